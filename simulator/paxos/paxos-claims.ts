@@ -25,6 +25,14 @@ interface AcceptorHistory {
   readonly heardAt: Map<string, number>
   /** Sessions that were notified of an acceptance, and whose lease has not expired since. */
   readonly accepted: Set<string>
+  /** By session, the acceptances that were decided since its lease last expired. */
+  readonly current: Map<string, WeakSet<PaxosReply>>
+}
+
+/** An answer, and the newest durable record at the time when it leaves. */
+interface Answer {
+  readonly reply: PaxosReply
+  readonly disk: AcceptorRecord | null
 }
 
 export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
@@ -41,6 +49,7 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
       decided: new Set(),
       heardAt: new Map(),
       accepted: new Set(),
+      current: new Map(),
     }))
   }
 
@@ -57,16 +66,12 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
   }
 
   /** Called before a message is sent. */
-  tells(
-    place: number,
-    session: string,
-    { reply, disk }: { readonly reply: PaxosReply; readonly disk: AcceptorRecord | null },
-  ): void {
+  tells(place: number, session: string, { reply, disk }: Answer): void {
     if (reply.type !== 'promise' && reply.type !== 'accepted') return
     const { instance, ballot, type } = reply
     const history = this.#acceptors[place] as AcceptorHistory
     const { given, told } = history
-    if (type === 'accepted') this.#remembers(place, history, { session, disk })
+    if (type === 'accepted') this.#remembers(place, history, { session, reply, disk })
     const ceiling = disk?.ceiling ?? 0
     this.ensure(ceiling >= ballot, 'ceiling-before-promise', () => {
       return `acceptor ${place + 1} says ${type} to ballot ${ballot} of ${instance}, and its disk has ${ceiling}`
@@ -105,13 +110,16 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
     highest.set(instance, Math.max(most, ballot))
   }
 
-  #hears(place: number, session: string, { type }: PaxosReply): void {
-    const { heardAt, accepted } = this.#acceptors[place] as AcceptorHistory
-    if (type === 'closed') accepted.delete(session)
+  #hears(place: number, session: string, reply: PaxosReply): void {
+    const { heardAt, accepted, current } = this.#acceptors[place] as AcceptorHistory
     // A rejected proposal does not count as a message of the session.
-    if (type !== 'keepalive-ack' && type !== 'accepted') return
-    if (!this.#mayCount(heardAt, session)) accepted.delete(session)
-    heardAt.set(session, this.now())
+    const isHeard = reply.type === 'keepalive-ack' || reply.type === 'accepted'
+    if (reply.type === 'closed' || (isHeard && !this.#mayCount(heardAt, session))) {
+      accepted.delete(session)
+      current.delete(session)
+    }
+    if (isHeard) heardAt.set(session, this.now())
+    if (reply.type === 'accepted') current.set(session, (current.get(session) ?? new WeakSet()).add(reply))
   }
 
   #mayCount(heardAt: ReadonlyMap<string, number>, session: string): boolean {
@@ -121,11 +129,12 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
   /** After a restart an acceptor waits for the longest lease on its disk before it calls an instance empty. */
   #remembers(
     place: number,
-    { heardAt, accepted }: AcceptorHistory,
-    { session, disk }: { readonly session: string; readonly disk: AcceptorRecord | null },
+    { heardAt, accepted, current }: AcceptorHistory,
+    { session, reply, disk }: Answer & { readonly session: string },
   ): void {
     const knownMs = disk?.longestLeaseMs ?? 0
-    accepted.add(session)
+    // A slow disk may delay an answer until the lease has expired. Later keepalives do not renew that acceptance.
+    if (current.get(session)?.has(reply) === true) accepted.add(session)
     for (const owner of accepted) {
       const leaseMs = this.#leaseMsOf(owner)
       const isCovered = knownMs >= leaseMs || (owner !== session && !this.#mayCount(heardAt, owner))

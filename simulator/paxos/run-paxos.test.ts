@@ -18,6 +18,12 @@ it('finds no violation in its first seeds, which evaluate all claims', () => {
   for (const fault of ['crash', 'cut', 'pause', 'late', 'false evidence']) expect(injected).toContain(fault)
 }, 120_000)
 
+it('does not count an acceptance that a slow disk delayed beyond its lease', () => {
+  const run = runPaxosSeed('4', { simulatedMs: 60_000, peers: [3, 5], faults: ['storm'] })
+  expect(run.violations).toEqual([])
+  expect(run.checked['longest-lease-on-disk']).toBeGreaterThan(1000)
+})
+
 it('gives the same run for the same seed', () => {
   const options = { simulatedMs: 10_000, peers: [3, 5] } as const
   expect(runPaxosSeed('7', options).traceHash).toBe(runPaxosSeed('7', options).traceHash)
