@@ -47,14 +47,16 @@ export class LeadershipClaims<Own extends string = never> extends Claims<
   Own | (typeof ofLeaderships)[number]
 > {
   readonly #tokens = new Map<string, Set<number>>()
+  /** By election, the highest token that was reported. */
+  protected readonly newest = new Map<string, number>()
 
   constructor(own: readonly Own[], now: () => number) {
     super([...ofLeaderships, ...own], now)
   }
 
-  /** Its token is above all that were reported before. */
-  protected isOrdered({ plan }: Leadership): boolean {
-    return plan.exclusivity === 'time'
+  /** The token of a new leadership must be above this one. Null: any token will do. */
+  protected floorOf({ plan }: Leadership): number | null {
+    return plan.exclusivity === 'time' ? (this.newest.get(plan.election) ?? 0) : null
   }
 
   override elected(leadership: Leadership): void {
@@ -62,11 +64,11 @@ export class LeadershipClaims<Own extends string = never> extends Claims<
     const tokens = this.#tokens.get(plan.election) ?? new Set<number>()
     this.#tokens.set(plan.election, tokens)
     this.ensure(!tokens.has(token), 'token-unique', () => `${about(leadership)}, and somebody had it before`)
-    if (this.isOrdered(leadership)) {
-      const newest = Math.max(0, ...tokens)
-      this.ensure(token > newest, 'token-monotone', () => `${about(leadership)}, after ${newest}`)
-    }
+    const floor = this.floorOf(leadership)
+    if (floor !== null)
+      this.ensure(token > floor, 'token-monotone', () => `${about(leadership)}, after ${floor}`)
     tokens.add(token)
+    this.newest.set(plan.election, Math.max(token, this.newest.get(plan.election) ?? 0))
     super.elected(leadership)
     this.stillLeads(leadership)
   }

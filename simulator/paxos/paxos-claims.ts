@@ -1,4 +1,5 @@
 /** Claims about ballots and leases of the bare Paxos cores, checked at each event. */
+import { electionInstance } from '../../src/protocols/paxos/proposer/state.ts'
 import type { AcceptorRecord, PaxosReply } from '../../src/protocols/paxos/types.ts'
 import { about, LeadershipClaims, leasesOf } from '../bare/leadership-claims.ts'
 import type { Leadership } from '../bare/candidate.ts'
@@ -38,10 +39,15 @@ interface Answer {
 export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
   readonly #acceptors: readonly AcceptorHistory[]
   readonly #leaseMsOf: (session: string) => number
+  /** By instance, its election. */
+  readonly #elections: ReadonlyMap<string, string>
+  /** By `acceptanceOf`, the highest token that was reported before the first acceptor accepted. */
+  readonly #newestAtAcceptance = new Map<string, number>()
 
   constructor(plan: CorePlan, now: () => number) {
     super(names, now)
     this.#leaseMsOf = leasesOf(plan)
+    this.#elections = new Map(plan.candidates.map(({ election }) => [electionInstance(election), election]))
     this.#acceptors = plan.peers.map(() => ({
       given: new Map(),
       told: new Map(),
@@ -53,9 +59,14 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
     }))
   }
 
-  /** Also holds in token mode. Otherwise a late winner could find a guard with only the older token. */
-  protected override isOrdered(): boolean {
-    return true
+  /**
+   * In token mode a paused winner may read its answers after its successor was elected. Its token is still above all that
+   * were reported before an acceptor accepted it.
+   */
+  protected override floorOf(leadership: Leadership): number | null {
+    const { plan, token, session } = leadership
+    const acceptance = acceptanceOf(electionInstance(plan.election), token, session)
+    return super.floorOf(leadership) ?? this.#newestAtAcceptance.get(acceptance) ?? Infinity
   }
 
   /** If a time-mode leadership is valid, fewer than a majority of the acceptors can promise its election to others. */
@@ -102,7 +113,10 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
     const { instance, ballot, type } = reply
     const { highest, decided } = this.#acceptors[place] as AcceptorHistory
     const most = highest.get(instance) ?? 0
-    const key = `${instance} ${ballot} ${session}`
+    const key = acceptanceOf(instance, ballot, session)
+    const election = this.#elections.get(instance)
+    if (type === 'accepted' && election !== undefined && !this.#newestAtAcceptance.has(key))
+      this.#newestAtAcceptance.set(key, this.newest.get(election) ?? 0)
     this.ensure(ballot >= most || decided.has(key), 'no-ballot-below-a-promise', () => {
       return `acceptor ${place + 1} says ${type} to ballot ${ballot} of ${instance} of ${session}, and promised ${most} before`
     })
@@ -158,3 +172,6 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
     })
   }
 }
+
+const acceptanceOf = (instance: string, ballot: number, session: string): string =>
+  `${instance} ${ballot} ${session}`

@@ -24,6 +24,12 @@ it('does not count an acceptance that a slow disk delayed beyond its lease', () 
   expect(run.checked['longest-lease-on-disk']).toBeGreaterThan(1000)
 })
 
+it('lets a paused winner in token mode learn of its win after its successor', () => {
+  const run = runPaxosSeed('99', { simulatedMs: 120_000, peers: [3, 5], faults: ['storm'] })
+  expect(run.violations).toEqual([])
+  expect(run.checked['token-monotone']).toBe(run.elections)
+})
+
 it('gives the same run for the same seed', () => {
   const options = { simulatedMs: 10_000, peers: [3, 5] } as const
   expect(runPaxosSeed('7', options).traceHash).toBe(runPaxosSeed('7', options).traceHash)
