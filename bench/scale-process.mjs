@@ -53,16 +53,18 @@ const tasks = {
     for (let index = 0; index < count; index++) {
       const own = raft({ peers, ...quiet })
       const candidate = { id: `candidate-${from + index}` }
-      void createElection({ name: 'crowd', backend: own, candidate, logger: false }).campaign()
+      void createElection({ name: 'held-0', backend: own, candidate, logger: false }).campaign()
       // Thousands of connections at once would only measure the queue of the listener.
       if (index % 20 === 19) await sleep(50)
     }
   },
   async usage() {
-    globalThis.gc()
-    globalThis.gc()
     const { user, system } = process.cpuUsage()
-    return { at: now(), cpuMs: (user + system) / 1000, heapBytes: process.memoryUsage().heapUsed }
+    return { at: now(), cpuMs: (user + system) / 1000 }
+  },
+  async heap() {
+    globalThis.gc()
+    return { bytes: process.memoryUsage().heapUsed }
   },
 }
 

@@ -69,8 +69,15 @@ async function busiest(voters) {
   return Math.max(...after.map(({ at, cpuMs }, i) => (100 * (cpuMs - before[i].cpuMs)) / (at - before[i].at)))
 }
 
-const heapOf = async (voters) =>
-  Math.max(...(await Promise.all(voters.map(({ ask }) => ask('usage')))).map(({ heapBytes }) => heapBytes))
+/** Of the largest voter. They collect garbage in turn, because leases end while a majority stands still. */
+async function heapOf(voters) {
+  let most = 0
+  for (const { ask } of voters) {
+    most = Math.max(most, (await ask('heap')).bytes)
+    await sleep(LEASE_MS)
+  }
+  return most
+}
 
 async function measure() {
   const ids = ['a', 'b', 'c']
