@@ -11,6 +11,7 @@ import type { GatewayMessage, PeerMessage, PeerStatus } from '../messages.ts'
 import type { EngineHost, HolderGateway, Link } from '../peer-engine.ts'
 import type { PeerOptions } from '../peer-options.ts'
 import type { Arbiter } from './arbiter.ts'
+import { CrowdBatches } from './crowd-batches.ts'
 import { electionStatuses } from './election-status.ts'
 import { KeepaliveRelay } from './keepalive-relay.ts'
 import { LeaderContact } from './leader-contact.ts'
@@ -54,6 +55,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
   readonly #reads: Reads
   readonly #handovers: HandoverRouter
   readonly #leaderContact: LeaderContact
+  readonly #crowd: CrowdBatches
 
   constructor(options: PeerOptions, parts: ClientServiceParts) {
     const { self, timing } = options
@@ -68,6 +70,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
     })
     const read = (done: (ok: boolean) => void): void => this.#read(2 * timing.electionTimeoutMs[1], done)
     this.#observers = new Observers(registry, read)
+    this.#crowd = new CrowdBatches(registry, host, timing.heartbeatMs)
     const relay = new KeepaliveRelay(options, this.#leaderContact, parts)
     this.gateway = new SessionGateway(registry, options, {
       ...{ members, others: this, arbiter, read },
@@ -75,7 +78,12 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
         const leader = parts.leader()
         if (leader !== null) sender.send(leader, { kind: 'propose', proposal })
       },
-      keepalive: (keepalive) => relay.send(keepalive),
+      keepalive: (keepalive) => {
+        // Voters answer a batch at once, so that all answers to a keepalive are in the next batch.
+        if (this.#crowd.includes(keepalive.session))
+          this.#crowd.add(() => relay.send({ ...keepalive, patient: false }))
+        else relay.send(keepalive)
+      },
     })
     this.#handovers = new HandoverRouter(
       self,
@@ -192,7 +200,8 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
   replied(reply: Exclude<VoterReply, { type: 'withdraw-answer' }>): void {
     if (reply.type === 'keepalive-ack' && reply.voter !== this.#options.self)
       this.#parts.stepTime.acknowledged(reply.session, reply.sequence, this.#now)
-    this.gateway.support(reply)
+    if (this.#crowd.includes(reply.session)) this.#crowd.add(() => this.gateway.support(reply))
+    else this.gateway.support(reply)
   }
 
   // ---- the log --------------------------------------------------------------------------------------------------

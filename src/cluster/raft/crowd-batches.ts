@@ -1,0 +1,45 @@
+/**
+ * Lets the keepalives of many waiting clients share their writes. Most of the time of a peer with hundreds of clients goes
+ * into system calls: without batches each keepalive causes a write to every other peer, and each answer one to its client.
+ */
+import type { Registry } from '../../registry/registry.ts'
+import type { SessionKey } from '../../protocols/support/types.ts'
+import type { EngineHost } from '../peer-engine.ts'
+
+/** A cluster with more sessions is crowded. */
+export const CROWD_SESSIONS = 100
+const BATCHES_PER_HEARTBEAT = 5
+
+export class CrowdBatches {
+  readonly #registry: Pick<Registry, 'sessions'>
+  readonly #host: Pick<EngineHost<never, never>, 'timers' | 'enqueue'>
+  readonly #delayMs: number
+  readonly #tasks: (() => void)[] = []
+
+  constructor(
+    registry: Pick<Registry, 'sessions'>,
+    host: Pick<EngineHost<never, never>, 'timers' | 'enqueue'>,
+    heartbeatMs: number,
+  ) {
+    this.#registry = registry
+    this.#host = host
+    this.#delayMs = heartbeatMs / BATCHES_PER_HEARTBEAT
+  }
+
+  /** Whether the keepalives of this session and their answers wait for a batch. Those of a leader never do. */
+  includes(session: SessionKey): boolean {
+    const { sessions } = this.#registry
+    return sessions.size > CROWD_SESSIONS && sessions.get(session)?.holds.size === 0
+  }
+
+  /** Runs the task in one turn with all others of its batch. */
+  add(task: () => void): void {
+    const { timers, enqueue } = this.#host
+    if (this.#tasks.push(task) > 1) return
+    timers.set('crowd', this.#delayMs, () =>
+      enqueue(() => {
+        for (const waiting of this.#tasks.splice(0)) waiting()
+      }),
+    )
+  }
+}
