@@ -8,6 +8,7 @@ const { raft } = await import('../dist/src/backends/raft.js')
 const quiet = { onBackgroundFailure: () => undefined }
 let backend
 let won
+const held = []
 
 const tasks = {
   async vote(options) {
@@ -20,12 +21,14 @@ const tasks = {
     let next = from
     const work = async () => {
       while (next < from + count) {
-        await createElection({ name: `held-${next++}`, backend, logger: false }).campaign()
+        held.push(await createElection({ name: `held-${next++}`, backend, logger: false }).campaign())
       }
     }
     await Promise.all(Array.from({ length: 256 }, work))
     return { at: now() }
   },
+  /** Counts the leaderships of `hold` that have ended. */
+  lost: async () => ({ count: held.filter((leadership) => !leadership.isValid()).length }),
   /**
    * Campaigns in `count` elections that are held, and answers when it stands in all of them.
    * @throws if it wins one, because its holder has lost the lease
@@ -40,7 +43,7 @@ const tasks = {
     for (const campaign of campaigns) void campaign.then(() => (isWon = true))
     won = Promise.all(campaigns).then(() => now())
     // Campaigns enter in their order, so the last one tells of all.
-    while (!(await isContested(`held-${from + count - 1}`))) {
+    while ((await waitingFor(`held-${from + count - 1}`)) === 0) {
       if (isWon)
         throw new Error('a holder lost its lease before it was killed: the machine is too busy to measure')
       await sleep(50)
@@ -58,6 +61,8 @@ const tasks = {
       if (index % 20 === 19) await sleep(50)
     }
   },
+  /** Counts the candidates of `stand` that wait. */
+  standing: async () => ({ count: await waitingFor('held-0') }),
   async usage() {
     const { user, system } = process.cpuUsage()
     return { at: now(), cpuMs: (user + system) / 1000 }
@@ -68,9 +73,9 @@ const tasks = {
   },
 }
 
-async function isContested(election) {
+async function waitingFor(election) {
   const { answers } = await backend.status({ election, timeoutMs: 1000 })
-  return answers.some(({ elections }) => elections[0]?.waiting.length > 0)
+  return Math.max(0, ...answers.map(({ elections }) => elections[0]?.waiting.length ?? 0))
 }
 
 process.on('disconnect', () => process.exit())

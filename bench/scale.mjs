@@ -28,8 +28,9 @@ const values = readOptions({ quick: off, json: off, markdown: off, help: off }, 
 const size = values.quick
   ? { held: 1_000, lost: 100, crowd: 10, clientsOfOne: 5, sampleMs: 500 }
   : { held: 100_000, lost: 10_000, crowd: 1_000, clientsOfOne: 250, sampleMs: 20_000 }
-/** Held before anything is measured. With them the cluster has `held` elections, which is its limit. */
-const FIRST = 100
+/** Each holder leads so many elections at first, so that the same processes send keepalives in both samples. */
+const FIRST = 10
+const holderCount = size.held / size.lost
 /** Of the preset `default`, in which all of this is measured. */
 const LEASE_MS = 1000
 
@@ -79,47 +80,63 @@ async function heapOf(voters) {
   return most
 }
 
-async function measure() {
+async function startCluster(name) {
   const ids = ['a', 'b', 'c']
   const ports = await freePorts(ids.length)
   const peers = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[index]}`]))
   const voters = await Promise.all(ids.map(start))
   await Promise.all(
-    voters.map(({ ask }, i) => ask('vote', { self: ids[i], peers, dataDir: join(folder, ids[i]) })),
+    voters.map(({ ask }, i) => ask('vote', { self: ids[i], peers, dataDir: join(folder, name, ids[i]) })),
   )
+  return { peers, voters }
+}
 
-  // Something has been elected, so that what is loaded on first use does not count.
-  const first = await start()
-  await first.ask('hold', { peers, from: size.held - FIRST, count: FIRST })
+const lostBy = async (holders) =>
+  (await Promise.all(holders.map(({ ask }) => ask('lost')))).reduce((sum, { count }) => sum + count, 0)
+
+async function manyElections() {
+  const { peers, voters } = await startCluster('elections')
+  const holders = await Promise.all(Array.from({ length: holderCount }, start))
+  const hold = async (from, count) => {
+    for (const [index, { ask }] of holders.entries())
+      await ask('hold', { peers, from: index * size.lost + from, count })
+  }
+  await hold(0, FIRST)
   await sleep(size.sampleMs)
   const idlePercent = await busiest(voters)
   const emptyBytes = await heapOf(voters)
 
   const since = now()
-  const holders = await Promise.all(Array.from({ length: size.held / size.lost }, start))
-  for (const [index, { ask }] of holders.entries()) {
-    const from = index * size.lost
-    await ask('hold', { peers, from, count: Math.min(size.lost, size.held - FIRST - from) })
-  }
+  await hold(FIRST, size.lost - FIRST)
   const holdingMs = now() - since
   await sleep(size.sampleMs)
   const heldPercent = await busiest(voters)
-  const bytesPerElection = ((await heapOf(voters)) - emptyBytes) / (size.held - FIRST)
+  const bytesPerElection = ((await heapOf(voters)) - emptyBytes) / (size.held - holderCount * FIRST)
 
   const successor = await start()
   await successor.ask('standBy', { peers, from: 0, count: size.lost })
+  await sleep(LEASE_MS)
   const killedAt = now()
   holders[0].kill()
-  const { at } = await successor.ask('takenOver')
-  const takeoverMs = at - killedAt
+  const takeoverMs = (await successor.ask('takenOver')).at - killedAt
+  const lostBeside = await lostBy(holders.slice(1))
+  return { idlePercent, heldPercent, holdingMs, bytesPerElection, takeoverMs, lostBeside }
+}
 
+async function manyCandidates() {
+  const { peers, voters } = await startCluster('candidates')
+  const first = await start()
+  await first.ask('hold', { peers, from: 0, count: 1 })
   const crowd = await Promise.all(Array.from({ length: size.crowd / size.clientsOfOne }, start))
-  await Promise.all(
-    crowd.map(({ ask }, i) => ask('stand', { peers, from: i * size.clientsOfOne, count: size.clientsOfOne })),
-  )
+  for (const [index, { ask }] of crowd.entries())
+    await ask('stand', { peers, from: index * size.clientsOfOne, count: size.clientsOfOne })
   await sleep(size.sampleMs)
   const crowdPercent = await busiest(voters)
-  return { idlePercent, heldPercent, holdingMs, bytesPerElection, takeoverMs, crowdPercent }
+  return { crowdPercent, standing: (await first.ask('standing')).count, lostInCrowd: await lostBy([first]) }
+}
+
+function endAll() {
+  for (const child of children.splice(0)) child.kill('SIGKILL')
 }
 
 const at = Date.now()
@@ -127,9 +144,11 @@ const begun = now()
 const loads = [load()]
 let measured
 try {
-  measured = await measure()
+  measured = await manyElections()
+  endAll()
+  Object.assign(measured, await manyCandidates())
 } finally {
-  for (const child of children) child.kill('SIGKILL')
+  endAll()
   rmSync(folder, { recursive: true, force: true })
 }
 loads.push(load())
@@ -145,18 +164,21 @@ const result = {
 /** Goals: see docs/performance.md. */
 const rows = [
   ['memory of a voter for each held election', `${round(result.bytesPerElection, 0)} bytes`, '<= 1000 bytes'],
-  [`CPU of the busiest voter, ${FIRST} elections held`, `${round(result.idlePercent, 2)} %`, '< 1 %'],
-  [`the same, ${size.held} elections held`, `${round(result.heldPercent, 2)} %`, 'unchanged'],
+  [
+    `CPU of the busiest voter, ${holderCount} clients hold ${holderCount * FIRST} elections`,
+    `${round(result.idlePercent, 2)} %`,
+    '-',
+  ],
+  [`the same, they hold ${size.held}`, `${round(result.heldPercent, 2)} %`, 'unchanged'],
   [
     `the process that leads ${size.lost} elections is killed: all are led again`,
     `${round(result.takeoverMs - LEASE_MS, 0)} ms after its lease`,
     '<= 1000 ms',
   ],
-  [
-    `CPU of the busiest voter, ${size.crowd} more processes stand`,
-    `${round(result.crowdPercent, 1)} %`,
-    '< 10 %',
-  ],
+  ['leaderships of the other processes that were lost', result.lostBeside, 0],
+  [`of ${size.crowd} clients in one election, those that stand`, result.standing, size.crowd],
+  ['CPU of the busiest voter beside them', `${round(result.crowdPercent, 1)} %`, '< 10 %'],
+  ['leaderships that were lost beside them', result.lostInCrowd, 0],
 ]
 const table = markdownTable(['what', 'measured', 'goal'], rows)
 if (values.json) process.stdout.write(`${JSON.stringify(result)}\n`)

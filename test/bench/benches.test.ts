@@ -144,7 +144,8 @@ describe('bench:scale', () => {
       expect(JSON.parse(stdout)).toMatchObject({
         ...{ schemaVersion: 1, command: 'bench:scale', version: expect.any(String), machine },
         ...{ bytesPerElection: anyNumber, idlePercent: anyNumber, heldPercent: anyNumber },
-        ...{ takeoverMs: anyNumber, crowdPercent: anyNumber },
+        ...{ takeoverMs: anyNumber, crowdPercent: anyNumber, standing: anyNumber },
+        ...{ lostBeside: anyNumber, lostInCrowd: anyNumber },
       })
     },
     patienceMs,
