@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { hasLogin, hideSecrets, isSecretName } from './secrets.ts'
+import { hasLogin, hideSecrets, hideSecretsOfUrl, isSecretName } from './secrets.ts'
 
 describe('names of secrets', () => {
   test.each([
@@ -10,6 +10,8 @@ describe('names of secrets', () => {
     'api-key',
     'apiKey',
     'DB_PASSWORD',
+    'PGPASSWORD',
+    'sslpassword',
     'privateKey',
     'client_secret',
     'accessKeyId',
@@ -65,4 +67,29 @@ describe('secrets in a text', () => {
     expect(hideSecrets(text)).toBe(text)
     expect(hasLogin(text)).toBe(false)
   })
+})
+
+describe('secrets in the URL of a database', () => {
+  test.each(['correct horse battery', "it's", 'a"b', '1,a', '2024#a', '12/a', "it's#a", 'a@b', 'a?b', 'a:b'])(
+    'the password %s',
+    (password) => {
+      for (const user of ['app', 'admin@server', ''])
+        expect(hideSecretsOfUrl(`postgres://${user}:${password}@db:5432/x?lease=5s`)).toBe(
+          `postgres://${user}:***@db:5432/x?lease=5s`,
+        )
+    },
+  )
+
+  test('values of its query', () => {
+    expect(hideSecretsOfUrl("postgres://db/x?sslpassword=a b&user=app&password=a;b'c")).toBe(
+      'postgres://db/x?sslpassword=***&user=app&password=***',
+    )
+  })
+
+  test.each([
+    'postgres://admin@server@db:5432/x',
+    'mysql://db:3306/x?user=a@b',
+    'redis://[::1]:6379',
+    'local:///run/a:b@c',
+  ])('none in %s', (url) => expect(hideSecretsOfUrl(url)).toBe(url))
 })

@@ -19,11 +19,11 @@ export function refusedSecret(what: string): string {
 export const hidden = '***'
 
 const secretWords =
-  /^(pass(word|wd|phrase)?s?|pwd|secrets?|tokens?|auth(orization)?|credentials?|bearer|cookie|(api|access|private|secret)-?key)$/
+  /^([a-z]*pass(word|wd|phrase)s?|pass|pwd|secrets?|tokens?|auth(orization)?|credentials?|bearer|cookie|(api|access|private|secret)-?key)$/
 /** As in `secretFile` and `tokenBase`, which are not secrets. */
 const harmlessEndings = ['file', 'path', 'base', 'scope']
 
-/** For names of keys and variables: `authToken`, `api-key`, `DB_PASSWORD`. */
+/** For names of keys and variables: `authToken`, `api-key`, `DB_PASSWORD`, `PGPASSWORD`. */
 export function isSecretName(name: string): boolean {
   const words = name
     .replace(/([a-z\d])([A-Z])/g, '$1-$2')
@@ -72,6 +72,20 @@ export function hideSecrets(
     .replace(loginAnywhere, `$1${hidden}@`)
     .replace(httpLogin, `$1 ${hidden}`)
   return hideSettings(hiding)
+}
+
+/**
+ * For text that is one URL of a database, and nothing else. Its password ends at the last `@` before the query, and a value
+ * of its query at `&`. So they may hold blanks and quotes, which end them in other text.
+ */
+export function hideSecretsOfUrl(url: string): string {
+  return hideSecrets(
+    url
+      .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?\w+=).)*@/s, `$1${hidden}@`)
+      .replace(/(?<=[?&])([\w-]+)=[^&]+/g, (pair, name: string) =>
+        isSecretName(name) ? `${name}=${hidden}` : pair,
+      ),
+  )
 }
 
 /** A value may hold more settings, as in `options=password=x`. */

@@ -5,7 +5,7 @@
 import type { Backend } from '../../backends/backend.ts'
 import { isDatabaseUrl, PASSWORD_HINT } from '../../backends/database/database-url.ts'
 import { nearestName } from '../config/nearest-name.ts'
-import { hideSecrets } from '../secrets.ts'
+import { hideSecretsOfUrl } from '../secrets.ts'
 import type { BackendContext, BackendKind } from './backend-kind.ts'
 import type { DatabaseDescription } from './description.ts'
 import { present } from './fields.ts'
@@ -50,7 +50,9 @@ function databaseKind(
     describe: (fields) => {
       const url = fields.text('url') ?? ''
       if (!isDatabaseUrl(url))
-        fields.problem(`'${hideSecrets(url)}' is not a URL: write ${type}://user@host/name; ${PASSWORD_HINT}`)
+        fields.problem(
+          `'${hideSecretsOfUrl(url)}' is not a URL: write ${type}://user@host/name; ${PASSWORD_HINT}`,
+        )
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,
@@ -88,7 +90,7 @@ export function databaseObject(text: string): Readonly<Record<string, unknown>> 
 
 /** Why this URL must not be on a command line. */
 export function commandLineProblem(text: string): string | undefined {
-  if (databaseObject(text) === undefined || hideSecrets(text) === text) return undefined
+  if (databaseObject(text) === undefined || hideSecretsOfUrl(text) === text) return undefined
   return (
     'the URL holds a password, and everybody on this machine can read a command line: put it into the variable ' +
     "MANDATE_BACKEND, or into a configuration file as 'backend'"

@@ -8,7 +8,7 @@ import { formatDuration } from './duration.ts'
 import { exitCode } from '../exit-codes.ts'
 import { misspeltKeys } from '../backends/database.ts'
 import { defaultLeaseMs, leaseTimes } from '../backends/index.ts'
-import { hidden, hideSecrets, isSecretName, secretVariables } from '../secrets.ts'
+import { hidden, hideSecrets, hideSecretsOfUrl, isSecretName, secretVariables } from '../secrets.ts'
 import { settingKeys, settings } from './settings.ts'
 import type { Setting } from './setting.ts'
 import type { SettingKey } from './settings.ts'
@@ -77,6 +77,7 @@ function figureRows(backend: BackendDescription, leaseMs = defaultLeaseMs(backen
 /** One row for each value of the description. A list of plain values is one value. */
 function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
   if (isSecretName(key.split('.').at(-1) ?? '')) return [{ key, value: hidden, source }]
+  if (key === 'backend.url') return [{ key, value: hideSecretsOfUrl(String(value)), source }]
   const isLeaf = Array.isArray(value) ? !value.some(isObject) : !isObject(value)
   if (isLeaf) return [{ key, value: hideSecrets(show(key, value)), source }]
   return Object.entries(value as BackendDescription).flatMap(([name, child]) =>
