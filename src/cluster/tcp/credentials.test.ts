@@ -153,9 +153,21 @@ describe('a shared secret', () => {
     await listening.close()
   })
 
+  it.each([
+    [
+      `${'a'.repeat(64)}\r\n${'b'.repeat(24)}\r\n`,
+      'has a secret of 24 characters in line 2; each line is a whole',
+    ],
+    ['correct horse battery staple and some more words', 'has blanks in line 1'],
+    [`# production\n${SECRET}`, 'has a comment in line 1'],
+    [`${SECRET}\n\n${'#'.repeat(40)}`, 'has a comment in line 3'],
+  ])('is refused with the line that is no secret: %j', (text, problem) => {
+    expect(() => credentialsOf({ secretFile: fileWith(text) })).toThrow(problem)
+  })
+
   it('must be long, and its file must exist', () => {
     expect(() => credentialsOf({ secretFile: fileWith('short\n') })).toThrow('has a secret of 5 characters')
-    expect(() => credentialsOf({ secretFile: fileWith('') })).toThrow('has a secret of 0 characters')
+    expect(() => credentialsOf({ secretFile: fileWith('') })).toThrow('is empty')
     expect(() => credentialsOf({ secretFile: join(folder, 'nowhere') })).toThrow('nowhere: Error: ENOENT')
   })
 })

@@ -174,6 +174,16 @@ const derive = (secret: string, use: string, bytes: number): Buffer =>
   Buffer.from(hkdfSync('sha256', secret, 'mandate', use, bytes))
 const idOf = (secret: string): string => derive(secret, 'name of the secret', 6).toString('base64url')
 
+function lineProblem(line: string, index: number): string | undefined {
+  const words = line.split(/\s+/).filter((word) => word !== '')
+  const where = `in line ${index + 1}`
+  // A ruler such as ######## would be a secret that everybody can guess.
+  if (words.some((word) => !/[\p{L}\d]/u.test(word))) return `has a comment ${where}`
+  const short = words.find((word) => word.length < SECRET_LENGTH_MIN)
+  if (short === undefined) return undefined
+  return words.length > 1 ? `has blanks ${where}` : `has a secret of ${short.length} characters ${where}`
+}
+
 /** Each line is a secret. The first one is shown, and all are accepted, so that a secret can be replaced. */
 function keysIn(text: string, file: string): Keys {
   const lines = text.split(/\s+/).filter((line) => line !== '')
@@ -183,11 +193,10 @@ function keysIn(text: string, file: string): Keys {
     const own = { psk: Buffer.from(key, 'base64url'), identity }
     return { isLimited: true, own: () => own, keyOf: () => null }
   }
-  const short = lines.find((line) => line.length < SECRET_LENGTH_MIN)
-  if (first === '' || short !== undefined) {
-    const size = short?.length ?? 0
-    const fix = `write one of at least ${SECRET_LENGTH_MIN}, as \`openssl rand -base64 32\` does`
-    throw unusable(file, `has a secret of ${size} characters; ${fix}`)
+  const problem = first === '' ? 'is empty' : text.split('\n').map(lineProblem).find(Boolean)
+  if (problem !== undefined) {
+    const rule = `each line is a whole secret of at least ${SECRET_LENGTH_MIN} characters, without blanks or comments`
+    throw unusable(file, `${problem}; ${rule}: write one with \`openssl rand -base64 32\``)
   }
   const secrets = new Map(lines.map((line) => [idOf(line), line]))
   const keyOf = (name: KeyName): Buffer | null => {
