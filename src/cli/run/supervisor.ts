@@ -12,6 +12,7 @@ import type { SettingValues } from '../config/settings.ts'
 import { exitCode, exitCodeOfSignal } from '../exit-codes.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
 import { pauseUnless, untilElected } from './candidacy.ts'
+import { withLeadership } from './command-environment.ts'
 import { CommandRun } from './command-run.ts'
 import type { CommandEnd, HeldLeadership, RunExclusivity } from './command-run.ts'
 import { GuardLink } from './guard-link.ts'
@@ -204,7 +205,7 @@ export class Supervisor {
     if (this.#stop.signal.aborted) return { is: 'stopped' }
     const lost = this.#mustGiveUp(leadership)
     if (lost !== undefined) return lost
-    const command = { ...this.#plan.command, env: this.#environment(leadership) }
+    const command = withLeadership(this.#plan, leadership)
     this.#commandRun = new CommandRun({ ...this.#plan, leadership, guard, command, log })
     this.#starts++
     const running = this.#commandRun.run()
@@ -213,18 +214,6 @@ export class Supervisor {
     const end = await running
     this.#commandRun = undefined
     return end
-  }
-
-  /**
-   * Our variables come last, so that an inherited value cannot win. An advisory leadership has no token: a command that needs
-   * one fails, instead of writing without protection.
-   */
-  #environment({ token, tokenScope, rank }: HeldLeadership): Record<string, string> {
-    const { election, id, command } = this.#plan
-    const { MANDATE_TOKEN: _token, MANDATE_TOKEN_SCOPE: _scope, MANDATE_RANK: _rank, ...given } = command.env
-    const own = { ...given, MANDATE_ELECTION: election, MANDATE_ID: id }
-    if (rank !== undefined) return { ...own, MANDATE_RANK: `${rank.epoch}.${rank.slot}` }
-    return { ...own, MANDATE_TOKEN: String(token), MANDATE_TOKEN_SCOPE: tokenScope ?? '' }
   }
 
   /** Tells the guard how to release the session if this process dies. */

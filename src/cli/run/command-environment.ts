@@ -1,0 +1,23 @@
+/** The variables by which a command learns of its leadership. */
+import type { HeldLeadership } from './command-run.ts'
+import type { CommandLine } from './guard-protocol.ts'
+
+/**
+ * Our variables come last, so that an inherited value cannot win. An advisory leadership has no token: a command that needs
+ * one fails, instead of writing without protection.
+ */
+export function withLeadership(
+  {
+    election,
+    id,
+    command,
+  }: { readonly election: string; readonly id: string; readonly command: CommandLine },
+  { token, tokenScope, rank }: HeldLeadership,
+): CommandLine {
+  const { MANDATE_TOKEN: _token, MANDATE_TOKEN_SCOPE: _scope, MANDATE_RANK: _rank, ...given } = command.env
+  const mark =
+    rank === undefined
+      ? { MANDATE_TOKEN: String(token), MANDATE_TOKEN_SCOPE: tokenScope ?? '' }
+      : { MANDATE_RANK: `${rank.epoch}.${rank.slot}` }
+  return { ...command, env: { ...given, MANDATE_ELECTION: election, MANDATE_ID: id, ...mark } }
+}
