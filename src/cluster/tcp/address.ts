@@ -8,23 +8,24 @@ export interface Address {
   readonly port: number
 }
 
-/** @throws INVALID_OPTIONS for anything but `host:port` or `[ipv6]:port` */
-export function parseAddress(text: string): Address {
+/** Undefined for anything but `host:port` or `[ipv6]:port`. For addresses that other peers name. */
+export function addressIn(text: string): Address | undefined {
   const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s]+)):(\d{1,5})$/.exec(text)
   const host = match?.[1] ?? match?.[2]
   const port = Number(match?.[3])
-  if (host === undefined || port > 65_535) {
-    throw new MandateError(
-      'INVALID_OPTIONS',
-      `'${text}' is no address; write host:port, such as 127.0.0.1:7401`,
-      {
-        option: 'address',
-        value: text,
-        expected: 'host:port',
-      },
-    )
-  }
-  return { host, port }
+  return host === undefined || port > 65_535 ? undefined : { host, port }
+}
+
+/** @throws INVALID_OPTIONS for anything but `host:port` or `[ipv6]:port` */
+export function parseAddress(text: string): Address {
+  const address = addressIn(text)
+  if (address !== undefined) return address
+  const message = `'${text}' is no address; write host:port, such as 127.0.0.1:7401`
+  throw new MandateError('INVALID_OPTIONS', message, {
+    option: 'address',
+    value: text,
+    expected: 'host:port',
+  })
 }
 
 /** Whether only processes on this machine can reach a listener on `host`. */

@@ -9,7 +9,7 @@ import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from '
 import { MandateError } from '../../errors.ts'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
 import { decodeText } from '../../system/text-file.ts'
-import { parseAddress } from './address.ts'
+import { addressIn } from './address.ts'
 
 /** Paths of PEM files. */
 export interface TlsFiles {
@@ -103,11 +103,8 @@ function identityIn(certificate: PeerCertificate): Identity {
 
 /** A peer that is not in the list shows its address itself, which may be malformed. */
 function isHost(certificate: PeerCertificate, address: string): boolean {
-  try {
-    return checkServerIdentity(parseAddress(address).host, certificate) === undefined
-  } catch {
-    return false
-  }
+  const host = addressIn(address)?.host
+  return host !== undefined && checkServerIdentity(host, certificate) === undefined
 }
 
 function sharedSecret(secretFile: string, self: string | undefined, report: ReportUnusable): Credentials {

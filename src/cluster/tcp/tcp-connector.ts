@@ -4,7 +4,7 @@ import { connect as connectTls, createServer as createTlsServer, TLSSocket } fro
 import { MandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../seams/connector.ts'
-import { cachedNames, isLoopback, parseAddress } from './address.ts'
+import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import { reasonOf, TcpConnection } from './tcp-connection.ts'
 
@@ -29,7 +29,10 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
   for (const address of known) names.refresh(parseAddress(address).host)
   return {
     dial(address, maxQueuedBytes, { connecting, connected, failed }) {
-      const { host, port } = parseAddress(address)
+      const parsed = addressIn(address)
+      if (parsed === undefined)
+        return clock.setTimer(0, () => failed(`'${address}' is no address`, 'unreachable'))
+      const { host, port } = parsed
       let cancelled = false
       let cancel = (): void => undefined
       const connectTo = (ip: string): void => {
