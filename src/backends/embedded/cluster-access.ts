@@ -94,14 +94,16 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     const { peers } = this.#options
     const { length } = Object.keys(peers)
     const enough = deferred<string>()
+    let isOver = false
     const ask = async (peer: string): Promise<PeerStatus | string> => {
       const answer = await Promise.race([this.ask(peer, request), enough.promise])
       if (typeof answer === 'string') return answer
-      if (isEnough?.(answer.status) === true) enough.resolve('another peer has answered')
+      isOver ||= isEnough?.(answer.status) === true
+      if (isOver) enough.resolve('another peer has answered')
       return answer.status
     }
     const view = await askPeers(peers, ask)
-    return Object.keys(peers).length > length ? askPeers(peers, ask) : view
+    return !isOver && Object.keys(peers).length > length ? askPeers(peers, ask) : view
   }
 
   /** Addresses in the list of this process stay, because it may see others. */
