@@ -288,6 +288,41 @@ describe('Membership', () => {
     expect(list.reasons).toEqual(new Set(['an operator has given up b and c']))
   })
 
+  it('counts the voters, and not the list, before it gives up missing peers', () => {
+    const list = new List('a', 'b', 'c', 'd', 'e')
+    const founding = { id: 'first', tokenFloor: 1, members: {} }
+    list.connected.add('b')
+    list.start('a', { founding }, { voters: () => ['a', 'b', 'c'] }).recover()
+    expect(list.startedOver).toEqual([])
+  })
+
+  it('does not leave the cluster that a recovery has just founded, when the request is repeated', () => {
+    const list = new List('a', 'b', 'c')
+    const [a] = ['a', 'b'].map((id) => list.start(id))
+    list.clock.advance(aLease)
+    a?.recover()
+    list.meet('a', 'b')
+    expect(a?.founding).not.toBeNull()
+    a?.recover()
+    expect(list.startedOver).toEqual([])
+    list.clock.advance(5000)
+    a?.recover()
+    expect(list.startedOver).toEqual(['a'])
+  })
+
+  it('counts a peer again whose own folder is back after a start with an empty one', () => {
+    const list = new List('a', 'b', 'c')
+    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
+    const a = list.start('a', { founding }, { replaces: () => true })
+    list.start('b')
+    list.start('c')
+    const how = { known: undefined, isLive: false, letsIn: false }
+    expect(a.letsReplace('b', list.shownBy('b'), how)).toBe(true)
+    expect(a.met('b', { storageId: 'b 0', membership: a.shown }, how)).toBeUndefined()
+    expect(a.letsReplace('c', list.shownBy('c'), how)).toBe(true)
+    expect(list.startedOver).toEqual([])
+  })
+
   it('members of two foundings start over if neither has a majority', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })

@@ -22,6 +22,8 @@ import { startOverReason } from './start-over-reason.ts'
 const START_OVER_PAUSE_MS = 60_000
 /** A member starts over after this time without a majority beside a peer that cannot join it. */
 const STUCK_MS = 10_000
+/** `mandate recover` repeats its request to peers that had no data a moment ago. They may have founded a cluster since. */
+const REPEATED_RECOVERY_MS = 5000
 
 export class Membership {
   /** What this peer does while it has no data. */
@@ -30,9 +32,11 @@ export class Membership {
   readonly #events: MembershipEvents
   readonly #since: number
   readonly #seen: SeenPeers
-  /** Peers that were members once, and have lost their folders. */
-  readonly #lost = new Set<PeerId>()
+  /** Peers that were members once, and have lost their folders. With the storage id of that folder, if it may come back. */
+  readonly #lost = new Map<PeerId, string | undefined>()
   #founding: Founding | null
+  /** When an operator last gave up the others while this peer had no data. */
+  #recoveredAt = -Infinity
 
   constructor(options: MembershipOptions, events: MembershipEvents) {
     const { clock, founding } = options
@@ -119,13 +123,17 @@ export class Membership {
     if (this.#founding === null || !isBlank || isLive || before === shown.storageId) return false
     if (this.#isStuck(this.#note(peer, shown))) return false
     const replaces = this.#events.replaces?.(before !== undefined) === true
-    if (replaces || before !== undefined) this.#lost.add(peer)
+    if (replaces || before !== undefined) this.#noteLost(peer, before)
     return replaces && this.#hasMajority
+  }
+
+  #noteLost(peer: PeerId, storageId: string | undefined): void {
+    if (!this.#lost.has(peer)) this.#lost.set(peer, storageId)
   }
 
   /** Peers that were replaced count again. */
   get #hasMajority(): boolean {
-    for (const peer of this.#lost)
+    for (const peer of this.#lost.keys())
       if (this.#events.isReplaced?.(peer, this.#seen.get(peer)?.storageId ?? '') === true)
         this.#lost.delete(peer)
     const voters = this.#voters
@@ -138,10 +146,15 @@ export class Membership {
 
   /** The user says that the peers that are missing never return. Nothing happens while the others are a majority. */
   recover(): void {
-    if (this.#founding === null) return this.blank.giveUpOthers()
-    const { self, peers } = this.#options
-    const missing = peers.filter((peer) => peer !== self && !this.#events.isConnected(peer))
-    if (peers.length - missing.length < majoritySize(peers.length) && !this.#seen.hasOldVersion)
+    const { self, clock } = this.#options
+    if (this.#founding === null) {
+      this.#recoveredAt = clock.monotonicMs()
+      return this.blank.giveUpOthers()
+    }
+    if (clock.monotonicMs() - this.#recoveredAt < REPEATED_RECOVERY_MS || this.#seen.hasOldVersion) return
+    const voters = this.#voters
+    const missing = voters.filter((peer) => peer !== self && !this.#events.isConnected(peer))
+    if (voters.length - missing.length < majoritySize(voters.length))
       this.#events.startOver(`an operator has given up ${missing.join(' and ')}`)
   }
 
@@ -162,12 +175,13 @@ export class Membership {
     const isKnown = known === seen.storageId
     const neverVoted = known === undefined && this.#events.remembersVoters?.() !== false
     if (seen.founding?.id === mine.id || (seen.founding === null && (isKnown || neverVoted))) {
-      if (isKnown && this.#events.replaces?.(true) !== true) this.#lost.delete(peer)
-      if (this.#events.isOutdated?.(peer, seen.storageId) === true) this.#lost.add(peer)
+      const isBack = this.#lost.get(peer) === seen.storageId
+      if (isBack || (isKnown && this.#events.replaces?.(true) !== true)) this.#lost.delete(peer)
+      if (this.#events.isOutdated?.(peer, seen.storageId) === true) this.#noteLost(peer, undefined)
       // An unknown folder is refused later, by its starts.
       return undefined
     }
-    this.#lost.add(peer)
+    this.#noteLost(peer, known)
     this.#considerLost(peer, seen.founding === null)
     return `${startOverReason(`peer '${peer}'`, seen.founding === null)}. To let it in, all peers start over within a minute, which ends every leadership for a moment`
   }
