@@ -57,6 +57,8 @@ export interface EngineMembers {
   isJoining(): boolean
   /** Where the peers are today. Undefined: they never changed. */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined
+  /** A majority of the voters may be no majority of the first peers. */
+  mayHaveOtherVoters(): boolean
   /**
    * A peer without data may take part, without another founding, although it may be a member that lost its folder. `isKnown`: this
    * peer remembers an earlier folder.

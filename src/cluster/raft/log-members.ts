@@ -15,6 +15,8 @@ interface LogMembersParts {
   readonly members: Members
   readonly raft: RaftRunner
   readonly returning: ReturningMembers
+  /** The voters with which the cluster began. Empty: this peer does not know them. */
+  readonly first: readonly PeerId[]
   /** The Raft leader, if this peer knows it. */
   leader(): PeerId | null
 }
@@ -63,8 +65,16 @@ export class LogMembers implements EngineMembers {
     return this.#parts.members.isJoining
   }
 
+  /** After a cluster has started over, it lets later peers in again although its log does not say that they are wanted. */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined {
-    return this.#named.wanted && this.#options.peers
+    const { members, first } = this.#parts
+    const hasMoved = this.#named.wanted !== undefined || members.all.some((peer) => !first.includes(peer))
+    return hasMoved ? this.#options.peers : undefined
+  }
+
+  mayHaveOtherVoters(): boolean {
+    if (this.isJoining() || this.movedPeers() !== undefined) return true
+    return this.#named.voters.length < this.#parts.first.length
   }
 
   /** Also without a leader: either one is elected soon, or a majority is lost. */

@@ -130,7 +130,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
       { self, peers: options.peers, host, registry, raft: this.#raft },
       this.#now,
     )
-    this.members = new LogMembers(options, { ...parts, returning: this.#returning })
+    this.members = new LogMembers(options, { ...parts, returning: this.#returning, first: voters })
     this.#compaction = new Compaction({
       ...{ storage: options.storage, logBytesMax: options.logBytesMax, registry, raft: this.#raft },
       place: () => members.all.indexOf(self),

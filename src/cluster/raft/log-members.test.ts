@@ -1,0 +1,39 @@
+/** What a member tells peers without data, by the members that its log names. */
+import { expect, it } from 'vitest'
+import { createRaft } from '../../protocols/raft/state.ts'
+import type { Members as Named } from '../../protocols/raft/types.ts'
+import type { Command } from '../../registry/types.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
+import { LogMembers } from './log-members.ts'
+import { Members } from './members.ts'
+
+const first = ['a', 'b', 'c']
+const peers = { a: 'a:1', b: 'b:1', c: 'c:1', d: 'd:1' }
+
+function membersAt(named: Named): LogMembers {
+  const timing = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leastSilenceMs: undefined } as const
+  const raft = createRaft<Command>(
+    {
+      ...{ self: 'a', configuration: { voters: first }, ...timing, mayHaveLeader: true, rankStepMs: 10 },
+      ...{ maxEntriesPerAppend: 10, maxInflightAppends: 10 },
+    },
+    {
+      hardState: { term: 3, votedFor: null },
+      entries: [{ index: 1, term: 3, data: { type: 'members', ...named } }],
+    },
+  )
+  const parts = { first, members: new Members(first, manualClock()), raft: { raft }, host: {} }
+  return new LogMembers({ self: 'a', peers }, parts as unknown as ConstructorParameters<typeof LogMembers>[1])
+}
+
+it.each<[string, Named, boolean, boolean]>([
+  ['a replaced disk', { voters: first, disks: { c: 'new' } }, false, false],
+  ['a removed disk', { voters: ['a', 'b'] }, false, true],
+  ['a voter that was let in after the cluster started over', { voters: [...first, 'd'] }, true, true],
+  ['such a learner', { voters: first, learners: ['d'] }, true, true],
+  ['a change that an operator wants', { voters: first, wanted: peers, list: first }, true, true],
+])('%s', (_, named, showsPeers, mayHaveOtherVoters) => {
+  const members = membersAt(named)
+  expect(members.movedPeers()).toEqual(showsPeers ? peers : undefined)
+  expect(members.mayHaveOtherVoters()).toBe(mayHaveOtherVoters)
+})
