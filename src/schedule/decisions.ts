@@ -4,7 +4,7 @@ import { deferred, pause } from '../backends/settled.ts'
 import type { Deferred } from '../backends/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
-import { begin, isCovered, readTicks, tickState, writeTicks } from './ticks.ts'
+import { begin, isCovered, isDamaged, readTicks, tickState, unknownUntil, writeTicks } from './ticks.ts'
 import type { Begun, Ticks } from './ticks.ts'
 
 export interface DecisionOptions {
@@ -41,6 +41,8 @@ export class Decisions {
   /** Looks that failed one after the other while this process leads. */
   #failures = 0
   #hasForgotten = false
+  /** Since when the memo cannot be read, in ms since 1970. The next tick that begins replaces it. */
+  #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
 
   constructor(options: DecisionOptions) {
@@ -83,7 +85,7 @@ export class Decisions {
     try {
       for (let tries = 0; tries < TRIES; tries++) {
         const from = await this.#read()
-        const ticks = readTicks(from)
+        const ticks = this.#ticksIn(from)
         const begun = ticks[job]
         if (begun?.tick !== tick || begun.token !== token || begun.isDone === true) return
         await this.#write(from, { ...ticks, [job]: { ...begun, isDone: true } }, leadership)
@@ -127,7 +129,7 @@ export class Decisions {
   async #look(): Promise<boolean> {
     const { env, repeats } = this.#options
     const from = await this.#read()
-    const ticks = readTicks(from)
+    const ticks = this.#ticksIn(from)
     const { leadership } = this
     const token = leadership?.token.toString()
     const now = { wallMs: env.clock.wallMs(), token, repeats }
@@ -153,6 +155,24 @@ export class Decisions {
 
   #read(): Promise<string | null> {
     return this.#options.memo.read(this.#options.election, this.#closed)
+  }
+
+  #ticksIn(text: string | null): Ticks {
+    if (!isDamaged(text)) {
+      this.#damagedAtMs = undefined
+      return readTicks(text)
+    }
+    if (this.#damagedAtMs === undefined) {
+      const { election, env, repeats } = this.#options
+      this.#damagedAtMs = env.clock.wallMs()
+      const reason = 'it is not a JSON object'
+      const result = repeats ? 'a tick may run again' : 'no tick that is due by now runs'
+      const message = `the record of the ticks that ran is damaged (${reason}), so ${result}; later ticks run, and replace it`
+      this.#report(
+        new MandateError('DATA_CORRUPT', message, { file: `memo of '${election}'`, offset: 0, reason }),
+      )
+    }
+    return unknownUntil(this.#damagedAtMs)
   }
 
   async #write(from: string | null, ticks: Ticks, { token }: Leadership): Promise<void> {

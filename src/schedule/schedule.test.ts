@@ -10,10 +10,14 @@ const HOUR_MS = 60 * MINUTE_MS
 type Memory = Schedule['remembers']
 
 /** The same backend with another memo, or as if its arbiter could keep none. */
-function changed(backend: Backend, change: { readonly memo: object | undefined }): Backend {
+function changed(
+  backend: Backend,
+  change: { readonly memo: object | undefined; readonly env?: object },
+): Backend {
   return new Proxy(backend, {
     get: (whole, name) => {
       if (name === 'memo') return change.memo
+      if (name === 'env') return change.env ?? whole.env
       const value: unknown = Reflect.get(whole, name)
       return typeof value === 'function' ? (value.bind(whole) as unknown) : value
     },
@@ -360,7 +364,7 @@ describe('a schedule', () => {
     const now = process.clock.wallMs()
     const names = Array.from({ length: 100 }, (_, index) => `reminder-for-customer-${index}`)
     for (const [index, name] of names.entries())
-      expect(await cluster.run(schedule.run(name, now + index, () => 'ran'))).toBe('ran')
+      expect(await cluster.run(schedule.run(name, now + index, () => ran.push(tick)))).toBe('ran')
     expect(process.failures).toMatchObject([{ error: { code: 'LIMIT_EXCEEDED' } }])
     await cluster.run(schedule.close())
     const again = names.map((name, index) => b.schedule.run(name, now + index, () => 'ran'))
@@ -396,3 +400,32 @@ describe('a schedule', () => {
     await expect(cluster.run(schedule.run('report', 1, () => 1))).rejects.toThrow("schedule 'jobs' is closed")
   })
 })
+
+it.each(['', '{"report":{"tick":17', '[]'])(
+  'reports the damaged record %j, and runs only later ticks',
+  async (damaged) => {
+    const cluster = testCluster()
+    const process = cluster.process('a')
+    let text = damaged
+    const memo = {
+      read: async () => text,
+      write: async (_: string, { to }: { to: string }) => void (text = to),
+    }
+    const reports: unknown[] = []
+    const env = {
+      ...process.backend.env,
+      report: ({ error }: { error: unknown }) => void reports.push(error),
+    }
+    const schedule = createSchedule({ name: 'jobs', backend: changed(process.backend, { memo, env }) })
+    const ran: number[] = []
+    const runs = (tick: number) => cluster.run(schedule.run('report', tick, () => 'ran'))
+    const due = process.clock.wallMs()
+    await runs(due)
+    await cluster.advance(MINUTE_MS)
+    await runs(due + MINUTE_MS)
+    expect(ran).toEqual([due + MINUTE_MS])
+    expect(reports).toMatchObject([{ code: 'DATA_CORRUPT' }])
+    expect(JSON.parse(text)).toHaveProperty('report')
+    await cluster.run(schedule.close())
+  },
+)

@@ -63,6 +63,12 @@ export function readTicks(text: string | null): Ticks {
   return Object.fromEntries(entries.filter((entry): entry is [string, Begun] => isBegun(entry[1])))
 }
 
+/** Leaders write nothing but objects. */
+export const isDamaged = (text: string | null): boolean => text !== null && !isFields(jsonIn(text))
+
+/** Any tick until `untilMs` may have been begun. */
+export const unknownUntil = (untilMs: number): Ticks => ({ [GAP]: { tick: untilMs, token: '0' } })
+
 function isBegun(value: unknown): boolean {
   return isFields(value) && typeof value['tick'] === 'number' && typeof value['token'] === 'string'
 }
