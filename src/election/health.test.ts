@@ -74,6 +74,19 @@ describe('health checks', () => {
     expect(patient.begun).toBe(4)
   })
 
+  it.each([
+    [false, 1],
+    [new Response(null, { status: 503 }), 1],
+    [new Response(null), 0],
+    [true, 0],
+  ])('report once that an answer which sounds like no is a success: %o', async (answer, count) => {
+    const { clock, reports, watch } = watched({ check: () => answer as never })
+    watch.use()
+    await clock.advanceAsync(500)
+    expect(watch.isHealthy).toBe(true)
+    expect(reports.filter(({ error }) => String(error).includes('counts as healthy'))).toHaveLength(count)
+  })
+
   it('the first check decides, then three failures in a row, then two successes', async () => {
     const { clock, patient, reports, watch } = watched()
     watch.use()

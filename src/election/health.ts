@@ -81,6 +81,7 @@ export class HealthWatch {
   #state: Hysteresis = unchecked
   /** Whether a check has finished since the last break. */
   #fresh = false
+  #hasWarned = false
   #cause: unknown
   #run: Run | null = null
   #timer: Timer | null = null
@@ -169,11 +170,21 @@ export class HealthWatch {
   /** Never rejects. */
   async #ask(run: Run): Promise<void> {
     try {
-      await this.#settings.check(run.abort.signal)
+      this.#checkAnswer(await this.#settings.check(run.abort.signal))
       this.#answered(run, undefined)
     } catch (error) {
       this.#answered(run, { error })
     }
+  }
+
+  /** Only a rejection fails, because a check such as `() => isClosed && fail()` gives false when all is well. */
+  #checkAnswer(answer: unknown): void {
+    const isNo = answer === false || Reflect.get(Object(answer), 'ok') === false
+    if (!isNo || this.#hasWarned) return
+    this.#hasWarned = true
+    const message = `the check gave ${answer === false ? 'false' : 'an answer that is not ok'}, which counts as healthy: throw an error if this process cannot do the work`
+    const error = new MandateError('INVALID_OPTIONS', message, { option: 'candidate.health', value: false })
+    this.#env.report({ during: this.#during, error })
   }
 
   #answered(run: Run, failure: { readonly error: unknown } | undefined): void {

@@ -247,6 +247,19 @@ describe('what lead() reports', () => {
     ])
   })
 
+  it.each([
+    ['a timer', setTimeout(() => undefined, 0)],
+    ['a cron task', { start: () => undefined, stop: () => undefined }],
+  ])('work that returns %s', async (_, value) => {
+    const { arbiter, election, win } = scripted()
+    const result = election.lead(() => value)
+    await win(1n)
+    await result
+    expect(arbiter.reports.map(({ error }) => String(error))).toEqual([
+      expect.stringContaining('it returned a timer or task after 0 ms'),
+    ])
+  })
+
   it('nothing for work that takes a second or has a result', async () => {
     const { arbiter, election, clock, win } = scripted()
     const slow = election.lead(after(clock, 1000))

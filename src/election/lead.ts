@@ -178,8 +178,8 @@ async function leadOnce<T>(
     // Work that was aborted may return early, so its value is ignored.
     if (result !== undefined && leadership.isValid()) {
       const tookMs = env.clock.monotonicMs() - startedAtMs
-      if (result.is === 'value' && result.value === undefined && tookMs < SHORT_MS)
-        reportShortWork(leadership.electionName, tookMs, env)
+      if (result.is === 'value' && tookMs < SHORT_MS)
+        checkShortWork(leadership.electionName, result.value, tookMs, env)
       return result
     }
     leadership.expire()
@@ -193,11 +193,18 @@ async function leadOnce<T>(
   }
 }
 
-/** Such work most likely started a timer or a cron job, which then goes on in every replica that has led. */
-function reportShortWork(election: string, tookMs: number, env: BackendEnv): void {
+/**
+ * Work that returns nothing, or something that can be stopped, most likely started a timer or a cron job. That goes on in every
+ * replica that has led.
+ */
+function checkShortWork(election: string, value: unknown, tookMs: number, env: BackendEnv): void {
+  const runs = ['unref', 'stop', 'cancel'].some(
+    (method) => typeof Reflect.get(Object(value), method) === 'function',
+  )
+  if (value !== undefined && !runs) return
   const reason =
-    `it returned nothing after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
-    'that it started goes on here. Return a promise that lasts as long as the work, or any value if the work is done'
+    `it returned ${runs ? 'a timer or task' : 'nothing'} after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
+    'that it started goes on here. Return a promise that lasts as long as the work, or another value if the work is done'
   env.report({
     during: `work of election '${election}'`,
     error: new MandateError('INVALID_OPTIONS', reason, { option: 'work', value: undefined }),
