@@ -21,6 +21,13 @@ describe('the URL of a database', () => {
     )
   })
 
+  it('of a local folder has an absolute path, and no host', () => {
+    for (const url of ['local://./f', 'local://run/billing', 'local://f'])
+      expect(() => parse(url)).toThrow(`'${url}' names no absolute folder`)
+    for (const url of ['local:///run/f', 'local://localhost/run/f'])
+      expect(parse(url)).toEqual({ type: 'local', url })
+  })
+
   it('may hold a password in a variable, and not on a command line', async () => {
     const { backend } = await resolveConfig(inVariable)
     expect(backend.value).toEqual({ type: 'postgres', url: withLogin })

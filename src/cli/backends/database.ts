@@ -53,6 +53,8 @@ function databaseKind(
         fields.problem(
           `'${hideSecretsOfUrl(url)}' is not a URL: write ${type}://user@host/name; ${PASSWORD_HINT}`,
         )
+      else if (type === 'local' && !/^local:(\/\/(localhost)?)?\/(?!\/)/i.test(url))
+        fields.problem(`'${url}' names no absolute folder: write three slashes, as in local:///run/billing`)
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,
