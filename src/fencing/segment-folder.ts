@@ -2,7 +2,7 @@
  * A folder with one file for each segment. It needs a local file system, on which a new file is visible to all
  * processes at once.
  */
-import { open, readdir } from 'node:fs/promises'
+import { open, readdir, stat, type FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
 import { MandateError } from '../errors.ts'
 import { durableBytes, SizeFile } from './segment-size.ts'
@@ -44,21 +44,7 @@ export function segmentFolder(folder: string, sync: 'every-write' | 'never'): Se
       const file = await openUnlessExists(pathOf(token))
       if (file === undefined) return undefined
       if (sync === 'every-write') await syncFolder(folder)
-      const size = new SizeFile(pathOf(token))
-      return {
-        async write(bytes, position) {
-          for (let done = 0; done < bytes.length;) {
-            done += (await file.write(bytes, done, bytes.length - done, position + done)).bytesWritten
-          }
-          if (sync === 'never') return
-          await file.datasync()
-          await size.write(position + bytes.length)
-        },
-        async close() {
-          await size.close()
-          await file.close()
-        },
-      }
+      return handleOf(file, pathOf(token), sync)
     },
     durableBytes: (token) => durableBytes(pathOf(token)),
     async read(token, purpose) {
@@ -73,6 +59,44 @@ export function segmentFolder(folder: string, sync: 'every-write' | 'never'): Se
       }
     },
   }
+}
+
+/** Closes the files of a writer that was dropped. Node.js 26 ends the process when it collects an open file. */
+const dropped = new FinalizationRegistry<() => Promise<void>>((close) => void close().catch(() => undefined))
+
+async function handleOf(
+  file: FileHandle,
+  path: string,
+  sync: 'every-write' | 'never',
+): Promise<SegmentHandle> {
+  const size = new SizeFile(path)
+  const close = async (): Promise<void> => {
+    await size.close()
+    await file.close()
+  }
+  const { ino } = await file.stat({ bigint: true })
+  const write = async (bytes: Buffer, position: number): Promise<void> => {
+    for (let done = 0; done < bytes.length;) {
+      done += (await file.write(bytes, done, bytes.length - done, position + done)).bytesWritten
+    }
+    if (sync === 'every-write') await file.datasync()
+    await checkIsStill(path, ino)
+    if (sync === 'every-write') await size.write(position + bytes.length)
+  }
+  const handle = { write, close }
+  dropped.register(handle, close)
+  return handle
+}
+
+/** A file that was deleted, or replaced by a copy, still takes writes, and nobody reads them. */
+async function checkIsStill(path: string, ino: bigint): Promise<void> {
+  const found = await stat(path, { bigint: true }).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error
+  })
+  if (found?.ino === ino) return
+  const reason = `the file was ${found === undefined ? 'deleted' : 'replaced'} while it was open`
+  const message = `${path}: ${reason}, so this line is not in the ledger; resign, and let the next leader open it`
+  throw new MandateError('DATA_CORRUPT', message, { file: path, offset: 0, reason })
 }
 
 /** The folder is not created here. If its volume is not mounted, an empty ledger would accept every old token. */

@@ -56,7 +56,7 @@ export interface SegmentWriter {
   /**
    * Adds one line. Calls are handled in order. After the first result other than `appended` nothing more is written.
    * @throws INVALID_OPTIONS for a text with a line break or above 64 KiB; LIMIT_EXCEEDED above 1024 waiting calls;
-   * CLOSED; errors of the file system, which are repeated for every later call
+   * CLOSED; DATA_CORRUPT for a replaced file and errors of the file system, which are repeated for every later call
    */
   append(text: string): Promise<AppendResult>
   /** Closes the file. Idempotent. */
