@@ -364,7 +364,7 @@ describe('a schedule', () => {
     const now = process.clock.wallMs()
     const names = Array.from({ length: 100 }, (_, index) => `reminder-for-customer-${index}`)
     for (const [index, name] of names.entries())
-      expect(await cluster.run(schedule.run(name, now + index, () => ran.push(tick)))).toBe('ran')
+      expect(await cluster.run(schedule.run(name, now + index, () => 'ran'))).toBe('ran')
     expect(process.failures).toMatchObject([{ error: { code: 'LIMIT_EXCEEDED' } }])
     await cluster.run(schedule.close())
     const again = names.map((name, index) => b.schedule.run(name, now + index, () => 'ran'))
@@ -418,7 +418,7 @@ it.each(['', '{"report":{"tick":17', '[]'])(
     }
     const schedule = createSchedule({ name: 'jobs', backend: changed(process.backend, { memo, env }) })
     const ran: number[] = []
-    const runs = (tick: number) => cluster.run(schedule.run('report', tick, () => 'ran'))
+    const runs = (tick: number) => cluster.run(schedule.run('report', tick, () => ran.push(tick)))
     const due = process.clock.wallMs()
     await runs(due)
     await cluster.advance(MINUTE_MS)
