@@ -42,6 +42,14 @@ test('writes the same objects as files, with a kustomization that lists them', a
   expect(parseAllDocuments(kustomization)[0]?.toJS()).toMatchObject({ resources: objects })
 })
 
+test('keeps the content of a file that it replaces, also when it runs again', async () => {
+  writeFileSync(join(stage.folder, 'deployment.yaml'), 'mine')
+  const write = async () => (await stage.finish(['manifests', 'billing', '--out', '.'])).stderr
+  expect(await write()).toContain('deployment.yaml.old')
+  expect(await write()).not.toContain('replaced')
+  expect(readFileSync(join(stage.folder, 'deployment.yaml.old'), 'utf8')).toBe('mine')
+})
+
 test('wrong arguments end with the matching exit code, and print no object', async () => {
   writeFileSync(join(stage.folder, 'taken'), '')
   const refused: readonly (readonly [number, RegExp, readonly string[]])[] = [

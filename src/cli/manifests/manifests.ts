@@ -1,5 +1,5 @@
 /** `mandate manifests NAME`: what an election needs on Kubernetes, as YAML for `kubectl apply -f -`. */
-import { writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { version } from '../../version.ts'
 import { MandateError } from '../../errors.ts'
@@ -92,10 +92,20 @@ function replicasOf(text: string): number {
 async function writeAll(folder: string, files: readonly ManifestFile[]): Promise<void> {
   try {
     makeFolders(folder)
-    await Promise.all(files.map(({ file, text }) => writeFile(join(folder, file), text)))
+    for (const { file, text } of files) await replace(join(folder, file), text)
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
     const message = `--out: nothing can be written to '${folder}': ${reason}`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'out', value: folder }, { cause })
   }
+}
+
+/** A file with this name may be the user's own. */
+async function replace(path: string, text: string): Promise<void> {
+  const before = await readFile(path).catch(() => undefined)
+  if (before !== undefined && !before.equals(Buffer.from(text))) {
+    await writeFile(`${path}.old`, before)
+    printError(`mandate: replaced ${path}, and kept its content as ${path}.old`)
+  }
+  await writeFile(path, text)
 }
