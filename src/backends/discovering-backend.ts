@@ -105,9 +105,7 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
   let driver!: DiscoveringDriver
   const create = (env: BackendEnv): DiscoveringDriver => {
     const isReplica = expect !== undefined && listen !== undefined
-    const credentials = credentialsOf(options, isReplica ? self : undefined, (error) =>
-      env.report({ during: 'reading changed credentials, while the former ones stay in use', error }),
-    )
+    const credentials = credentialsOf(options, isReplica ? self : undefined, (failure) => env.report(failure))
     driver = discoveringDriver(
       { cluster, timing, tuning, logBytesMax, peers, leaseMaxMs: Math.max(timing.leaseMs, GRANTED_MIN_MS) },
       {

@@ -136,7 +136,8 @@ function isSignal(value: unknown): value is AbortSignal {
 function checkBackend(backend: unknown): void {
   const isOne =
     typeof backend === 'object' && backend !== null && 'capabilities' in backend && 'share' in backend
-  if (!isOne) throw invalid('backend', backend, 'what raft(), memory() or another backend returned')
+  // The URL of a database, or its pool, would show a password.
+  if (!isOne) throw invalid('backend', typeof backend, 'what raft(), memory() or another backend returned')
 }
 
 function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {

@@ -2,7 +2,7 @@
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, it } from 'vitest'
-import { limitedKey, type TlsFiles } from '../../src/cluster/tcp/credentials.ts'
+import { credentialsOf, limitedKey, type TlsFiles } from '../../src/cluster/tcp/credentials.ts'
 import { createElection } from '../../src/election/election.ts'
 import { Authority } from './authority.ts'
 import { eventually, Loopback, peerTable, raftLeader, type Peers, type Watched } from './loopback.ts'
@@ -51,6 +51,17 @@ describe('with certificates', () => {
     const asked = client.requestHandover?.({ election: 'billing', token, to: null }, {})
     await expect(asked).rejects.toThrow("do not allow the role 'operator'")
     await election.close()
+  })
+
+  it('reports a role that is misspelt, and refuses a file of authorities without one', async () => {
+    const peers = await peerTable('a')
+    const tls = authority.issue('a')
+    const peer = await stage.peer(peers, 'a', { tls })
+    await stage.backend({ peers, tls: authority.issue('web', { role: 'Observers' }) }).status({})
+    await told(peer, "its OU 'Observers' is no role, so it may do everything; to limit it, write OU=observer")
+    expect(() => credentialsOf({ tls: { ...tls, caFile: tls.keyFile } })).toThrow(
+      'is no list of certificates',
+    )
   })
 
   it('refuses certificates that are expired, not yet valid, of another authority, of another peer, or missing, with the reason', async () => {

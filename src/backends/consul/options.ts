@@ -117,6 +117,7 @@ const rules: OptionRules<ConsulOptions> = {
   tls: [
     (value: unknown) => typeof value === 'object' && value !== null,
     'an object of ca, cert, key and serverName',
+    'secret',
   ],
   onClockStep: oneOf('lose', 'ignore'),
   ...COMMON_RULES,

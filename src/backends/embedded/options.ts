@@ -56,7 +56,7 @@ export const EMBEDDED_RULES: OptionRules<EmbeddedOptions> = {
     '1-64 printable characters without spaces',
   ],
   timing: anything,
-  tls: [isTlsFiles, 'the paths { certFile, keyFile, caFile }, all three'],
+  tls: [isTlsFiles, 'the paths { certFile, keyFile, caFile }, all three', 'secret'],
   secretFile: [isText, 'the path of a file that holds the secret'],
   insecure: oneOf(true, false),
   onClockStep: oneOf('lose', 'ignore'),

@@ -40,9 +40,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
   { cluster, heartbeatMs, env }: EdgeEnv,
 ): PeerEdges<ToPeer, FromHolder, ToHolder> {
   const { self, peers, dataDir, insecure = false } = options
-  const credentials = credentialsOf(options, self, (error) =>
-    env.report({ during: 'reading changed credentials, while the former ones stay in use', error }),
-  )
+  const credentials = credentialsOf(options, self, (failure) => env.report(failure))
   const dial = tcpClient(wire, env.clock, credentials)
   const connectClient: ConnectClient<FromHolder, ToHolder> = (request) => dial({ ...request, cluster })
   if (self === undefined || dataDir === undefined) return { peer: null, connectClient }

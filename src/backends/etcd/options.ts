@@ -55,6 +55,7 @@ const rules: OptionRules<EtcdOptions> = {
   tls: [
     (value: unknown) => typeof value === 'boolean' || (typeof value === 'object' && value !== null),
     'true, or an object of ca, cert, key and servername',
+    'secret',
   ],
   maxClockDrift: [(value: number) => isWithin(value, 0, 0.1) && value > 0, 'a ratio above 0 and below 0.1'],
   candidateId: [isText, 'a text'],

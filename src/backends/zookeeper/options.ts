@@ -73,7 +73,7 @@ const rules: OptionRules<ZooKeeperOptions> = {
     'secret',
   ],
   acl: oneOf('open', 'creator'),
-  tls: [isFields, 'an object of ca, cert, key and servername'],
+  tls: [isFields, 'an object of ca, cert, key and servername', 'secret'],
   frameBytesMax: [
     (value: unknown) => Number.isInteger(value) && isWithin(value, 4096, 2 ** 31 - 1),
     `a whole number of bytes from 4096, such as ${frameBytesMax}`,

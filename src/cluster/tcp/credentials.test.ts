@@ -118,7 +118,7 @@ describe('a shared secret', () => {
   it('stays in use when its file becomes invalid, which is reported once for each state of the file', () => {
     const file = fileWith(SECRET)
     const reports: string[] = []
-    const credentials = credentialsOf({ secretFile: file }, 'b', ({ message }) => reports.push(message))
+    const credentials = credentialsOf({ secretFile: file }, 'b', ({ error }) => reports.push(error.message))
     const shown = (): unknown => credentials?.client().pskCallback?.(null)
     const before = shown()
     const contents = ['short', 'shorter', SECRET, 'short']

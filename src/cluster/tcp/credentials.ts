@@ -3,7 +3,7 @@
  * secret. Changed files are read again, and apply to new connections.
  */
 import { hkdfSync } from 'node:crypto'
-import { readFileSync, statSync, type Stats } from 'node:fs'
+import { existsSync, readFileSync, statSync, type Stats } from 'node:fs'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { MandateError } from '../../errors.ts'
@@ -26,8 +26,8 @@ export interface CredentialOptions {
   readonly secretFile?: string | undefined
 }
 
-/** Called when changed files cannot be used, once for each state of the files. The former ones are used further. */
-export type ReportUnusable = (error: MandateError) => void
+/** Called when changed files cannot be used, once for each state of the files, and for a misspelt role. */
+export type ReportUnusable = (failure: { readonly during: string; readonly error: MandateError }) => void
 
 /** The credentials of a process, and its checks of other processes. */
 export interface Credentials {
@@ -53,6 +53,11 @@ export function credentialsOf(
 
 function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnusable): Credentials {
   const parse = ([cert, key, ca]: readonly string[]) => {
+    if (!/^-----BEGIN [\w ]*CERTIFICATE-----\s/m.test(ca ?? '') || ca?.includes('----------') === true)
+      throw unusable(
+        caFile,
+        'is no list of certificates; write those of the authorities as PEM, each from a new line',
+      )
     const texts = { ...PROTOCOL, cert, key, ca }
     return {
       // Accepts every certificate at first, so that the other process can be told why it is refused.
@@ -60,6 +65,19 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
       // `identityOf` compares the names, because a peer is known by its id.
       client: { secureContext: createSecureContext(texts), checkServerIdentity: () => undefined },
     }
+  }
+  const misspelt = new Set<string>()
+  // Not refused, because the unit may be that of a department.
+  const checkRole = ({ subject: { CN, OU } }: PeerCertificate): void => {
+    const unit = [OU].flat().find((each) => /^(observer|candidate|operator)s?$/i.test(String(each).trim()))
+    if (unit === undefined || misspelt.has(unit)) return
+    misspelt.add(unit)
+    const meant = unit.trim().toLowerCase().replace(/s$/, '')
+    const problem = `its OU '${unit}' is no role, so it may do everything; to limit it, write OU=${meant}`
+    report({
+      during: 'checking a certificate',
+      error: unusable(`the certificate of '${String(CN)}'`, problem),
+    })
   }
   const read = fresh([certFile, keyFile, caFile], parse, report)
   read()
@@ -71,7 +89,9 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
       if (Object.keys(certificate).length === 0)
         return 'it shows no certificate; give it `tls` with files of its own'
       if (!socket.authorized) return refusalOf(certificate, String(socket.authorizationError))
-      return identityIn(certificate)
+      const identity = identityIn(certificate)
+      if (identity.role === 'peer') checkRole(certificate)
+      return identity
     },
   }
 }
@@ -238,9 +258,10 @@ function fresh<Content>(
         read = { stamp, content: parse(files.map((file) => decodeText(readFileSync(file)))) }
       reported = undefined
     } catch (error) {
-      const problem = error instanceof MandateError ? error : unusable(files.join(', '), String(error))
+      const problem = error instanceof MandateError ? error : unreadable(files, error)
       if (read === undefined) throw problem
-      if (reported !== stamp) report(problem)
+      const during = 'reading changed credentials, while the former ones stay in use'
+      if (reported !== stamp) report({ during, error: problem })
       reported = stamp
     }
     return read.content
@@ -248,6 +269,15 @@ function fresh<Content>(
 }
 
 const stampOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
+
+/** A long path whose first part does not exist may be the secret or the key itself, so it is not shown. */
+function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
+  const mayBeSecret = (file: string): boolean =>
+    file.length >= SECRET_LENGTH_MIN && !existsSync(/^\/*[^/]*/.exec(file)?.[0] ?? '')
+  if (!files.some(mayBeSecret)) return unusable(files.join(', '), String(error))
+  const shown = files.map((file) => (mayBeSecret(file) ? '…' : file)).join(', ')
+  return unusable(shown, 'no such file; `secretFile` and `tls` take paths of files, and never their content')
+}
 
 function unusable(file: string, problem: string): MandateError<'INVALID_OPTIONS'> {
   const details = { option: 'credentials', value: file, expected: 'files that can be read' }

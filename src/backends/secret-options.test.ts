@@ -1,0 +1,27 @@
+/** A secret in the wrong option appears neither in the message of the error nor in its details. */
+import { inspect } from 'node:util'
+import { expect, it } from 'vitest'
+import { createElection } from '../election/election.ts'
+import { consul } from './consul.ts'
+import { etcd } from './etcd.ts'
+import { raft } from './raft.ts'
+import { zookeeper } from './zookeeper.ts'
+
+const SECRET = 'c2VjcmV0c2VjcmV0/2VjcmV0c2VjcmV0c2VjcmV0c2U='
+const key = `-----BEGIN PRIVATE KEY-----\n${SECRET}\n-----END PRIVATE KEY-----\n`
+const peers = { a: '127.0.0.1:1' }
+
+it.each<[string, () => unknown]>([
+  ['the options of node:tls', () => raft({ peers, tls: { key } as never })],
+  ['a key as its file', () => raft({ peers, tls: { certFile: 'a', keyFile: key, caFile: 'a' } }).start()],
+  ['a secret as its file', () => raft({ peers, secretFile: SECRET }).start()],
+  ['a secret that begins like a path', () => raft({ peers, secretFile: `/${SECRET}` }).start()],
+  ['a key as tls of etcd', () => etcd({ endpoints: ['127.0.0.1:1'], tls: key as never })],
+  ['a key as tls of Consul', () => consul({ tls: key as never })],
+  ['a key as tls of ZooKeeper', () => zookeeper({ tls: key } as never)],
+  ['a URL as the backend', () => createElection({ name: 'x', backend: `redis://:${SECRET}@h` as never })],
+])('%s', async (_, call) => {
+  const error: unknown = await (async () => call())().catch((thrown: unknown) => thrown)
+  expect(error).toMatchObject({ code: 'INVALID_OPTIONS' })
+  expect(inspect(error, { depth: 5 })).not.toContain(SECRET.slice(0, 12))
+})
