@@ -3,6 +3,7 @@
  * refuse a damaged folder, but never an undamaged one. It cannot notice that the folder was replaced by an older copy,
  * so the other peers have to refuse it then.
  */
+import type { BullyRecord } from '../../src/protocols/bully/types.ts'
 import type { HistoryEvent } from '../history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 import { diskEvents, Disks, foldedFrom, type Folder } from './models/disks.ts'
@@ -67,13 +68,27 @@ function difference(kept: Folder, found: Folder): string | null {
   if (place >= 0) {
     return `its entry ${place + 1} was of term ${kept.terms[place]}, and is of term ${found.terms[place]}`
   }
-  const [wrote, reads] = [kept.engine, found.engine].map((records) =>
-    records.map((one) => JSON.stringify(one)),
-  )
-  if (String(wrote) !== String(reads))
-    return `its engine had ${wrote?.length} records on its disk (…${wrote?.at(-1)}), and finds ${reads?.length} (…${reads?.at(-1)})`
+  const [wrote, reads] = [lastOfEachName(kept), lastOfEachName(found)]
+  for (const name of new Set([...wrote.keys(), ...reads.keys()])) {
+    if (wrote.get(name) !== reads.get(name))
+      return `its engine had ${wrote.get(name) ?? 'nothing'} on its disk, and finds ${reads.get(name) ?? 'nothing'}`
+  }
   const [had, has] = [withdrawalsOf(kept, found.open), withdrawalsOf(found, found.open)]
   return had === has ? null : `it had withdrawn ${had || 'nothing'}, and finds ${has || 'nothing'}`
+}
+
+/** A compaction leaves out the others. All records of Paxos have one name. */
+function lastOfEachName({ engine }: Folder): Map<string, string> {
+  const last = new Map<string, string>()
+  for (const write of engine) {
+    const { records } = write as { readonly records?: readonly BullyRecord[] }
+    if (records === undefined) last.set('', JSON.stringify(write))
+    for (const record of records ?? []) {
+      const name = 'election' in record ? record.election : record.withdrawal.session
+      last.set(`${record.type} ${name}`, JSON.stringify(record))
+    }
+  }
+  return last
 }
 
 /**

@@ -101,6 +101,7 @@ const bareWire = engineWire({
   request: object<object>({}),
   reply: object<object>({}),
   record: object<object>({}),
+  compacted: (records) => records,
   isKeepalive: () => false,
   isObserving: () => false,
 })

@@ -15,6 +15,7 @@ import {
   type Read,
   type Shape,
 } from '../../cluster/shapes.ts'
+import { neededRecords } from '../../protocols/bully/records.ts'
 import type {
   Ballot,
   BullyMessage,
@@ -132,6 +133,9 @@ export const bullyMessages: EngineMessages<BullyRequest, BullyReply, BullyWrite>
   request: bullyRequest(message),
   reply: bullyReply,
   record: write,
+  // One record in each write, because the log limits the size of a write.
+  compacted: (writes) =>
+    neededRecords(writes.flatMap(({ records }) => records)).map((one) => ({ records: [one] })),
   // A core sends the keepalives of all its sessions together, so a newer message does not replace an older one.
   isKeepalive: () => false,
   isObserving: ({ type }) => ['watch', 'unwatch', 'keepalive', 'close'].includes(type),

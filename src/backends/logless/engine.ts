@@ -45,6 +45,8 @@ export interface EngineOptions {
   readonly cluster: string
   readonly timing: Timing
   readonly tokenBase: bigint
+  /** Shorter logs are not compacted. Only simulations and tests set it. */
+  readonly logBytesMin?: number | undefined
   /** `peers` as this process was started. Absent: they never change. */
   readonly listed?: Readonly<Record<string, string>> | undefined
   /** Those of the peers with which the cluster began. Absent: it began with `peers`. */

@@ -92,6 +92,8 @@ export const paxosMessages: EngineMessages<PaxosRequest, PaxosReply, AcceptorRec
       }),
     ),
   }),
+  // Each record replaces all before it.
+  compacted: (records) => records.slice(-1),
   isKeepalive: ({ type }) => type === 'keepalive',
   isObserving: ({ type }) => ['watch', 'unwatch', 'keepalive', 'close'].includes(type),
 }

@@ -95,6 +95,8 @@ export interface EngineMessages<Request, Reply, Record> {
   readonly request: Shape<Request>
   readonly reply: Shape<Reply>
   readonly record: Shape<Record>
+  /** The records that a restart needs in place of all these. Both lists are oldest first. */
+  readonly compacted: (records: readonly Record[]) => readonly Record[]
   /** True for a request that is useless once a newer one of the same session waits, such as a keepalive. */
   isKeepalive(request: Request): boolean
   /** True for the requests of a session that only observes elections. */

@@ -27,6 +27,7 @@ async function peerOf(sent: Sent[]) {
     engine: 'paxos',
     createCore: () => echo,
     record: object({ text: text(1) }),
+    compacted: (records) => records,
     self: 'a',
     peers: { a: 'a', b: 'b', c: 'c' },
     cluster: 'test',

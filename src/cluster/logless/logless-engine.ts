@@ -12,6 +12,7 @@ import type { EngineHost, PeerEngine } from '../peer-engine.ts'
 import type { Leaderships } from '../founding.ts'
 import type { LogRecord, PeerStatus } from '../messages.ts'
 import { HandoverRouter } from '../handover-router.ts'
+import { Compaction } from './compaction.ts'
 import type { AnswerMessage, AskMessage, CarriedMessage, Core, CoreEffect, CoreInput } from './core.ts'
 import { coreSession } from './core.ts'
 import type { EnginePeerOptions } from './peer-options.ts'
@@ -51,6 +52,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
   /** The requests of the core itself to other peers. */
   readonly #asks: MessageBatcher<Request>
   readonly #handovers: HandoverRouter
+  readonly #compaction: Compaction<Record>
   /** The link of each session that is attached to this peer. */
   readonly #links = new Map<SessionKey, Link<Reply>>()
   readonly #lanes = new Lanes()
@@ -76,6 +78,15 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
       () => voters,
       host,
       () => new Set(this.#links.values()),
+    )
+    this.#compaction = new Compaction(
+      {
+        ...{ storage: options.storage, logBytesMin: options.logBytesMin, compacted: options.compacted },
+        place: voters.indexOf(self),
+        logOf: (kept) => [...host.memberRecords(), ...kept.map((record) => this.#recordOf(record))],
+        failed: (error) => options.report({ during: 'compacting the log', error }),
+      },
+      records,
     )
     this.#core = options.createCore({
       self,
@@ -105,6 +116,10 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     this.#asks.empty()
     this.#lanes.settle()
     return false
+  }
+
+  settled(): void {
+    this.#compaction.compactIfLong()
   }
 
   leaderships(): Leaderships {
@@ -198,6 +213,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
         return
       }
       case 'persist':
+        this.#compaction.add(effect.record)
         this.#host.disk.write('engine', effect.sequence, [this.#recordOf(effect.record)])
         return
       case 'wake-at':

@@ -27,6 +27,10 @@ export interface EnginePeerOptions<Request, Reply, Record extends object> {
   readonly engine: EngineName
   readonly createCore: (start: CoreStart<Record>) => Core<Request, Reply, Record>
   readonly record: Shape<Record>
+  /** As `EngineMessages.compacted`. */
+  readonly compacted: (records: readonly Record[]) => readonly Record[]
+  /** Shorter logs are not compacted. @default 1 MiB */
+  readonly logBytesMin?: number | undefined
   readonly self: PeerId
   /** id → address; the addresses are for `status` only. */
   readonly peers: Readonly<globalThis.Record<PeerId, string>>

@@ -23,6 +23,7 @@ import type {
   Stamp,
   Candidate,
 } from '../../../protocols/bully/classic/types.ts'
+import { neededClassicRecords } from '../../../protocols/bully/records.ts'
 import { bullyReply, bullyRequest, type BullyReply, type BullyRequest } from '../messages.ts'
 
 const stamp = object<Stamp>({
@@ -57,6 +58,8 @@ export const classicMessages: EngineMessages<ClassicRequest, BullyReply, Classic
   request: bullyRequest(object<ClassicMessage>({ stamp, body })),
   reply: bullyReply,
   record: write,
+  compacted: (writes) =>
+    neededClassicRecords(writes.flatMap(({ records }) => records)).map((one) => ({ records: [one] })),
   isKeepalive: () => false,
   isObserving: ({ type }) => ['watch', 'unwatch', 'keepalive', 'close'].includes(type),
 }

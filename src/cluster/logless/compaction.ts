@@ -1,0 +1,64 @@
+/** Keeps the folder of a peer small, by rewriting its log without the records that later ones have replaced. */
+import type { Storage } from '../../seams/storage.ts'
+import type { LogRecord } from '../messages.ts'
+
+/** Shorter logs are not compacted, because reading them takes no time. */
+const LOG_BYTES_MIN = 1024 * 1024
+/** The log is compacted when it has grown to so many times its last compacted size. */
+const GROWTH = 3
+/**
+ * Each peer waits for so much more of the log than the one before it. All peers write the same votes, and if they stood
+ * still for a large compaction at once, leaders could lose their leases.
+ */
+const STAGGER = 0.1
+/** After a failure, such as a full disk, the next attempt follows when the log has grown to so many times its size. */
+const RETRY_GROWTH = 1.1
+
+export interface CompactionHost<Record> {
+  readonly storage: Pick<Storage<LogRecord>, 'bytes' | 'compact'>
+  /** @default 1 MiB */
+  readonly logBytesMin?: number | undefined
+  /** The place of this peer in the list of all peers. */
+  readonly place: number
+  compacted(records: readonly Record[]): readonly Record[]
+  /** The whole content of a log with these records of the core. */
+  logOf(records: readonly Record[]): readonly LogRecord[]
+  failed(error: unknown): void
+}
+
+export class Compaction<Record> {
+  readonly #host: CompactionHost<Record>
+  /** A restart from these records is as good as one from the log. */
+  #records: Record[]
+  /** Infinity while a compaction runs. */
+  #dueBytes: number
+
+  constructor(host: CompactionHost<Record>, recovered: readonly Record[]) {
+    this.#host = host
+    this.#records = [...recovered]
+    this.#dueBytes = this.#dueAfter(0)
+  }
+
+  /** Called for each record that the core writes. */
+  add(record: Record): void {
+    this.#records.push(record)
+  }
+
+  /** Called at the end of every turn, when all earlier records have been given to the disk, which writes in order. */
+  compactIfLong(): void {
+    const host = this.#host
+    const { storage } = host
+    if (storage.compact === undefined || storage.bytes() <= this.#dueBytes) return
+    this.#dueBytes = Infinity
+    this.#records = [...host.compacted(this.#records)]
+    storage.compact(host.logOf(this.#records), (error) => {
+      this.#dueBytes = error === undefined ? this.#dueAfter(storage.bytes()) : RETRY_GROWTH * storage.bytes()
+      if (error !== undefined) host.failed(error)
+    })
+  }
+
+  #dueAfter(shortBytes: number): number {
+    const { logBytesMin = LOG_BYTES_MIN, place } = this.#host
+    return (1 + STAGGER * place) * Math.max(logBytesMin, GROWTH * shortBytes)
+  }
+}

@@ -1,0 +1,36 @@
+/** Chooses the records that a restart needs. */
+import type { ClassicRecord } from './classic/types.ts'
+import type { BullyRecord } from './types.ts'
+
+/**
+ * The last vote in each election, and for each session the highest epochs that were reopened and withdrawn. These two
+ * stay for ever, because no record says that a session has ended. `records`: oldest first.
+ */
+export function neededRecords(records: readonly BullyRecord[]): BullyRecord[] {
+  const ofSessions = records.filter((record) => record.type !== 'vote')
+  const votes = records.filter((record) => record.type === 'vote')
+  return [
+    ...highestOfEach(ofSessions, ({ type, withdrawal }) => [
+      `${type} ${withdrawal.session}`,
+      withdrawal.epoch,
+    ]),
+    ...highestOfEach(votes, ({ election, ballot }) => [election, ballot.epoch]),
+  ]
+}
+
+/** The highest epoch that a peer of the classic bully took in each election. */
+export function neededClassicRecords(records: readonly ClassicRecord[]): ClassicRecord[] {
+  return highestOfEach(records, ({ election, epoch }) => [election, epoch])
+}
+
+function highestOfEach<Record>(
+  records: readonly Record[],
+  rankOf: (record: Record) => readonly [name: string, epoch: number],
+): Record[] {
+  const highest = new Map<string, { readonly epoch: number; readonly record: Record }>()
+  for (const record of records) {
+    const [name, epoch] = rankOf(record)
+    if (epoch > (highest.get(name)?.epoch ?? -1)) highest.set(name, { epoch, record })
+  }
+  return Array.from(highest.values(), ({ record }) => record)
+}
