@@ -151,3 +151,21 @@ describe('bench:scale', () => {
     patienceMs,
   )
 })
+
+describe('bench:start', () => {
+  it(
+    'prints every promised field',
+    async () => {
+      const { code, stdout, stderr } = await run('start', '--json', '--quick')
+      expect(code, stderr).toBe(0)
+      const result = JSON.parse(stdout) as { made: number; changes: number }
+      expect(result).toMatchObject({
+        ...{ schemaVersion: 1, command: 'bench:start', version: expect.any(String), machine },
+        ...{ folderBytes: anyNumber, listensMs: anyNumber, leadsMs: anyNumber },
+        ...{ cpuMs: anyNumber, rssBeforeBytes: anyNumber, peakRssBytes: anyNumber },
+      })
+      expect(result.made).toBeGreaterThanOrEqual(result.changes)
+    },
+    patienceMs,
+  )
+})
