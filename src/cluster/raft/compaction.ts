@@ -8,7 +8,7 @@ import type { LogRecord } from '../messages.ts'
 import type { RaftRunner } from './raft-runner.ts'
 
 /** Shorter logs are not compacted, because reading them takes no time. */
-const LOG_BYTES_MIN = 4 * 1024 * 1024
+const LOG_BYTES_MIN = 1024 * 1024
 /** The log is compacted when it has grown to so many times its last compacted size. */
 const GROWTH = 3
 const GROWTH_MIN = 1.2
