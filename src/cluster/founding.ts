@@ -1,5 +1,6 @@
 /** The beginning of a cluster, as peers store it and show it to each other (`membership.ts`). */
 import type { PeerId } from '../protocols/quorum/types.ts'
+import type { LogBase } from '../protocols/raft/types.ts'
 
 export interface Founding {
   /** Random. Empty for a cluster that began with a version without foundings. */
@@ -56,6 +57,8 @@ export interface ShownMembership extends Leaderships {
   readonly address?: string | undefined
   /** Of a member whose cluster has other members than it began with: id → address. */
   readonly peers?: Readonly<Record<PeerId, string>>
+  /** With `peers`: the entry of the log that last changed the members. */
+  readonly changedAt?: LogBase | undefined
   /** The other peer has lost an earlier folder, and can be replaced without another founding. */
   readonly replaces?: boolean
   /** The cluster that this peer proposes to found. It takes part itself only after another peer does. */

@@ -3,7 +3,7 @@ import type { ClockBounds } from '../lease/deadline.ts'
 import type { PeerId } from '../protocols/quorum/types.ts'
 import type { Clock } from '../seams/clock.ts'
 import type { Random } from '../seams/random.ts'
-import type { Founding, Leaderships, LeftCluster } from './founding.ts'
+import type { Founding, Leaderships, LeftCluster, ShownMembership } from './founding.ts'
 
 export interface FoundingOptions {
   /** The lease of sessions that do not name another one. */
@@ -47,6 +47,8 @@ export interface MembershipEvents {
   isJoining?(): boolean
   /** Where the peers are today, if the members have changed. */
   movedPeers?(): Readonly<Record<PeerId, string>> | undefined
+  /** The entry of the log that last changed the members. */
+  changedAt?(): ShownMembership['changedAt']
   /** These are peers, too. */
   meet?(peers: Readonly<Record<PeerId, string>>): void
   /** An operator has removed this peer from the cluster. */

@@ -323,6 +323,17 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual([])
   })
 
+  it('is behind a member of its founding that knows a later change, and not behind one that was removed', () => {
+    const founding = { id: 'first', tokenFloor: 1, members: {} }
+    const a = new List('a').start('a', { founding }, { changedAt: () => ({ term: 2, index: 9 }) })
+    const isBehind = (term: number, index: number, id = founding.id): boolean =>
+      a.isBehind({ ...a.shown, founding: { ...founding, id }, changedAt: { term, index } })
+    expect([isBehind(2, 10), isBehind(3, 8)]).toEqual([true, true])
+    expect([isBehind(2, 9), isBehind(1, 20), isBehind(3, 20, 'other'), a.isBehind(a.shown)]).not.toContain(
+      true,
+    )
+  })
+
   it('members of two foundings start over if neither has a majority', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })

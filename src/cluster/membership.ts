@@ -13,6 +13,7 @@
  */
 import { majoritySize } from '../protocols/quorum/majority.ts'
 import type { PeerId } from '../protocols/quorum/types.ts'
+import { isNewer } from '../protocols/raft/members.ts'
 import { BlankMembership } from './blank-membership.ts'
 import type { Founding, ShownMembership } from './founding.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
@@ -85,7 +86,18 @@ export class Membership {
     const peers = this.#events.movedPeers?.()
     const leaderships = this.#events.leaderships()
     const { address } = this.#options
-    return { founding, isReady: false, proposal: null, address, ...leaderships, ...(peers && { peers }) }
+    const moved = peers && { peers, changedAt: this.#events.changedAt?.() }
+    return { founding, isReady: false, proposal: null, address, ...leaderships, ...moved }
+  }
+
+  /**
+   * True if the other peer is a member by a change that the log of this one lacks. It may be the Raft leader, and then only it can
+   * send that change. A peer that was removed knows no later change than the members.
+   */
+  isBehind({ founding, changedAt }: ShownMembership): boolean {
+    const own = this.#events.changedAt?.()
+    if (changedAt === undefined || own === undefined || founding?.id !== this.#founding?.id) return false
+    return isNewer(changedAt, own)
   }
 
   joined(founding: Founding): void {

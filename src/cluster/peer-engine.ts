@@ -57,6 +57,8 @@ export interface EngineMembers {
   isJoining(): boolean
   /** Where the peers are today. Undefined: they never changed. */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined
+  /** The entry of the log that last changed the members. */
+  changedAt(): { readonly term: number; readonly index: number }
   /** A majority of the voters may be no majority of the first peers. */
   mayHaveOtherVoters(): boolean
   /**

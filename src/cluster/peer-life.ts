@@ -80,6 +80,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
         voters: () => engine()?.members?.voters(),
         isJoining: () => engine()?.members?.isJoining() === true,
         movedPeers: () => engine()?.members?.movedPeers(),
+        changedAt: () => engine()?.members?.changedAt(),
         meet: (others) => {
           const unknown = Object.entries(others).filter(([peer]) => !peers[peer])
           if (unknown.length > 0)

@@ -107,6 +107,7 @@ const membership = optional(
     isReady: flag,
     address: optional(text(512)),
     peers: optional(textRecord(PEERS_BYTES_MAX)),
+    changedAt: optional(object({ term: count, index: count })),
     replaces: optional(flag),
     proposal: founding,
     highestToken: count,
@@ -215,11 +216,11 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
   return error === null ? { is: 'peer', hello } : { is: 'refused', error }
 }
 
-/** A peer without data may have an old list. Then a member that is not in it shows who the peers are today. */
+/** The list of a peer without data may be old, and so may the log of a member. Then a later member shows where it listens. */
 function isUnlistedMember({ from, membership: shown }: PeerHello, listener: Listener): boolean {
-  const { engine: ours = 'raft', self, isMember } = listener
-  const isBlank = isMember?.() === false
-  return ours === 'raft' && isBlank && from !== self && (shown?.founding ?? null) !== null
+  const { engine: ours = 'raft', self, isMember, isBehind } = listener
+  if (ours !== 'raft' || from === self || shown === undefined || shown.founding === null) return false
+  return isMember?.() === false || isBehind?.(shown) === true
 }
 
 export type Answer =

@@ -1,4 +1,5 @@
 /** Why a process that says hello is refused. Each answer names what differs, and the fix. */
+import type { ShownMembership } from '../founding.ts'
 import type { ErrorReply } from '../messages.ts'
 
 export const PROTOCOL = 2
@@ -15,6 +16,8 @@ export interface Listener {
   readonly wasPeer?: (id: string) => boolean
   /** False: this peer has no data, so no cluster runs here. */
   readonly isMember?: () => boolean
+  /** As `Membership.isBehind`. */
+  readonly isBehind?: (shown: ShownMembership) => boolean
   /** Set while this process is in no cluster. Returns the reason. */
   readonly waits?: () => string
 }

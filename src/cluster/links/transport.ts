@@ -95,6 +95,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         },
         wasPeer: (id) => this.#peers.wasLetIn(id),
         isMember: () => options.membership?.founding !== null,
+        isBehind: (shown) => options.membership?.isBehind(shown) === true,
       },
       clock,
       events: {

@@ -3,6 +3,7 @@ import { voters } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { isJoining, isOtherDisk } from '../../protocols/raft/members.ts'
 import { membersOf } from '../../protocols/raft/state.ts'
+import type { LogBase } from '../../protocols/raft/types.ts'
 import type { GatewayMessage, PeerMessage } from '../messages.ts'
 import type { EngineHost, EngineMembers } from '../peer-engine.ts'
 import type { PeerOptions } from '../peer-options.ts'
@@ -70,6 +71,10 @@ export class LogMembers implements EngineMembers {
     const { members, first } = this.#parts
     const hasMoved = this.#named.wanted !== undefined || members.all.some((peer) => !first.includes(peer))
     return hasMoved ? this.#options.peers : undefined
+  }
+
+  changedAt(): LogBase {
+    return this.#named.since
   }
 
   mayHaveOtherVoters(): boolean {

@@ -200,6 +200,6 @@ export function removalOf(raft: Raft<unknown>, peer: PeerId): LogBase | undefine
   return isMember ? undefined : committed.since
 }
 
-function isNewer(left: LogBase, right: LogBase): boolean {
+export function isNewer(left: LogBase, right: LogBase): boolean {
   return left.term > right.term || (left.term === right.term && left.index > right.index)
 }

@@ -1,0 +1,33 @@
+/** A member whose log or list does not name the Raft leader yet. */
+import { afterEach, it } from 'vitest'
+import { eventually, Loopback, peerTable } from './loopback.ts'
+
+let stage: Loopback
+afterEach(() => stage.close())
+
+it('catches up although all peers that it knows were replaced while it was away', async () => {
+  stage = new Loopback()
+  const all = await peerTable('a', 'b', 'c', 'd', 'e', 'f')
+  const { d = '', e = '', f = '', ...first } = all
+  const { clusterId: cluster } = stage.backend({ peers: first, cluster: 'billing' })
+  const operator = stage.backend({ peers: all, cluster })
+  const eventuallyVote = (asked: string, voters: string) =>
+    eventually(`${asked} to know the voters ${voters}`, async () => {
+      const { answers } = await operator.status({ timeoutMs: 500 })
+      const own = answers.find(({ peer, quorum }) => peer === asked && quorum)
+      return own?.members?.voters.toSorted().join('') === voters || undefined
+    })
+
+  const [a, b, c] = await Promise.all(['a', 'b', 'c'].map((id) => stage.peer(first, id, { cluster })))
+  await eventuallyVote('c', 'abc')
+  await c?.close()
+  await operator.changeMembers({ add: { d, e, f } })
+  await Promise.all(['d', 'e', 'f'].map((id) => stage.peer(all, id, { cluster })))
+  await eventuallyVote('d', 'abcdef')
+  await operator.changeMembers({ remove: ['a', 'b'] })
+  await eventuallyVote('d', 'cdef')
+  await Promise.all([a?.close(), b?.close()])
+
+  await stage.peer(first, 'c', { cluster })
+  await eventuallyVote('c', 'cdef')
+})
