@@ -1,10 +1,13 @@
 /** Opens connections with the PostgreSQL client of the application. Only the members that are used are declared. */
+import { MandateError } from '../../errors.ts'
 import { loadClient } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 
 /** A connected client of `pg`. */
 export interface PgClient {
   query(text: string, values?: unknown[]): Promise<{ readonly rows: readonly unknown[] }>
+  /** `I`: outside of a transaction. Older versions have no such method. */
+  getTransactionStatus?(): unknown
   on(event: 'notification', listener: (notice: { readonly payload?: string | undefined }) => void): unknown
   on(event: 'error' | 'end', listener: (error?: Error) => void): unknown
   off(event: 'notification', listener: (notice: { readonly payload?: string | undefined }) => void): unknown
@@ -54,12 +57,13 @@ export function sourceOf(database: PostgresDatabase, connectMs: number): Connect
   if (typeof database === 'string') return fromClients(() => openUrl(database, connectMs))
   if ('unsafe' in database) return fromPostgresJs(database)
   if ('totalCount' in database) return { ...fromClients(() => lend(database)), isLent: true }
-  const client = { client: database, close: () => Promise.resolve() }
+  const client = { client: database, isShared: true, close: () => Promise.resolve() }
   return { connect: (channel, on) => listenBy(client, channel, on), hasSessions: true }
 }
 
 interface OpenClient {
   readonly client: PgClient
+  readonly isShared?: boolean
   close(): Promise<void>
 }
 
@@ -93,11 +97,22 @@ async function lend(pool: PgPool): Promise<OpenClient> {
   return { client, close: () => Promise.resolve(client.release(true)) }
 }
 
-function connectionOf({ client, close }: OpenClient): SqlConnection {
+/** The application may use its client, too. Its rollback would undo a renewal that was counted. */
+function assertNoTransaction(client: PgClient): void {
+  if ((client.getTransactionStatus?.() ?? 'I') === 'I') return
+  const message =
+    'the Client is in a transaction of the application; give postgres() a URL, a Pool or a Client of its own'
+  throw new MandateError('BACKEND_UNAVAILABLE', message, {})
+}
+
+function connectionOf({ client, close, isShared = false }: OpenClient): SqlConnection {
   return {
     query: async (text, values = []) => {
+      if (isShared) assertNoTransaction(client)
       // A text with several statements has several results.
       const result = [await client.query(text, [...values])].flat().at(-1)
+      // A transaction may have begun while the statement waited in the queue of the client.
+      if (isShared) assertNoTransaction(client)
       return result?.rows as readonly Row[]
     },
     close,

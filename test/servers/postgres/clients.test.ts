@@ -57,6 +57,19 @@ describe('postgres()', () => {
     await client.end()
   })
 
+  it('counts no renewal inside a transaction of the application, and leads again after it', async () => {
+    const client = new Client({ connectionString: server.url })
+    await client.connect()
+    const election = candidate({ database: client, prefix: 'shared', leaseMs: 2000 })
+    const leadership = await election.campaign()
+    await client.query('BEGIN')
+    await leadership.lost
+    await client.query('ROLLBACK')
+    expect((await election.campaign()).token).toBeGreaterThan(leadership.token)
+    await election.close()
+    await client.end()
+  })
+
   it('accepts the function of the package postgres', async () => {
     const sql = postgresJs(server.url, { max: 3, onnotice: () => undefined })
     await handsOver({ database: sql, prefix: 'by_function' })
