@@ -164,7 +164,11 @@ export class DiscoveringDriver implements BackendDriver {
   }
 
   get #viewWithoutCluster(): ClusterView {
-    return viewWithoutCluster(this.#search.view, this.#lives.process?.replica.shown.waits)
+    return viewWithoutCluster(
+      this.#search.view,
+      this.#options.cluster,
+      this.#lives.process?.replica.shown.waits,
+    )
   }
 
   // ---- looking for others -----------------------------------------------------------------------------------------

@@ -9,11 +9,16 @@ const replica = (id: string, waits: string | null): Answer => {
   return { is: 'replica', replica: shown }
 }
 const reasonOf = (view: Readonly<Record<string, Answer>>, own?: string): string | undefined =>
-  missingQuorum(viewWithoutCluster(new Map(Object.entries(view)), own))
+  missingQuorum(viewWithoutCluster(new Map(Object.entries(view)), 'x', own))
 
 it('reports once why there is no cluster, in the words of the replicas', () => {
   const view = { 'a:1': replica('a', 'b:1 does not answer'), 'c:1': replica('c', 'b:1 does not answer') }
   expect(reasonOf(view)).toBe('no cluster yet: b:1 does not answer')
   expect(reasonOf(view, 'it waits for `mandate bootstrap`')).toContain('bootstrap')
   expect(reasonOf({ 'a:1': { is: 'refused' } })).toBe('no cluster yet: no replica answers at a:1')
+})
+
+it('names the cluster of the replicas, if this process looks for another one', () => {
+  const { noCluster } = viewWithoutCluster(new Map([['a:1', replica('a', null)]]), 'y')
+  expect(noCluster).toContain("looks for cluster 'y', and the replicas belong to 'x': give it cluster=x")
 })

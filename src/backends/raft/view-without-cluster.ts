@@ -3,8 +3,8 @@ import { replicasIn, type View } from '../../cluster/discovery/shown-replica.ts'
 import { version } from '../../version.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 
-/** `own`: why this process waits, if it is a replica. */
-export function viewWithoutCluster(view: View, own?: string | null): ClusterView {
+/** `cluster`: the name that this process looks for. `own`: why this process waits, if it is a replica. */
+export function viewWithoutCluster(view: View, cluster: string, own?: string | null): ClusterView {
   const replicas = replicasIn(view)
   const peers = replicas.map(({ address, replica: { id, waits } }) => {
     return { id, address, reachable: true, lastHeardMs: 0, problem: waits }
@@ -16,18 +16,22 @@ export function viewWithoutCluster(view: View, own?: string | null): ClusterView
     return { peer: address, address, reason }
   })
   return {
-    answers: replicas.map(({ replica: { id, cluster } }) => {
+    answers: replicas.map(({ replica: { id, cluster: theirs } }) => {
       const state = { role: 'follower', term: 0, leader: null, quorum: false, elections: [] } as const
-      return { peer: id, cluster, version, peers, ...state, ...nothing }
+      return { peer: id, cluster: theirs, version, peers, ...state, ...nothing }
     }),
     silent,
-    noCluster: own ?? reasonIn(view),
+    noCluster: own ?? reasonIn(view, cluster),
   }
 }
 
 /** Most replicas see the same, and give the same reason. */
-function reasonIn(view: View): string {
+function reasonIn(view: View, cluster: string): string {
   const replicas = replicasIn(view)
+  const names = replicas.map(({ replica }) => replica.cluster)
+  // Without a name, a list and a text of the same addresses name two clusters.
+  if (names.length > 0 && !names.includes(cluster))
+    return `this process looks for cluster '${cluster}', and the replicas belong to '${names[0]}': give it cluster=${names[0]}, or the same \`discover\`, letter by letter`
   const reasons = new Set(replicas.flatMap(({ replica }) => replica.waits ?? []))
   if (reasons.size > 0) return [...reasons].join('; ')
   if (replicas.length > 0) return 'it begins soon'
