@@ -10,6 +10,7 @@ import {
   flagName,
   misspeltVariables,
   quotedVariables,
+  unusedSecretFile,
   variableOf,
 } from './config/variables.ts'
 import { exitCode, exitCodeOf, UsageError } from './exit-codes.ts'
@@ -50,6 +51,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     const warnings = [
       ...misspeltVariables(process.env, variables),
       ...quotedVariables(process.env, variables),
+      ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
     ]
     // `run` and `serve` have a log, which may be JSON.
     if (!/^(run|serve)\b/.test(spec.usage)) for (const warning of warnings) tell(warning)

@@ -1,4 +1,6 @@
 /** Warnings about settings that work, but not as their author expects. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { freePorts } from '../../src/cli/free-ports.ts'
 import type { Mandate } from './processes.ts'
@@ -35,6 +37,19 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
       expect(stderr).toContain('did you mean MANDATE_BACKEND?')
       expect(stderr).toContain('No backend is named')
     }
+  })
+
+  test('the variable of `mandate key`, which protects no connection', async ({ stage }) => {
+    const env = { MANDATE_BACKEND: 'memory://', MANDATE_SECRET_FILE: 'secret' }
+    expect((await stage.finish(['leader', 'job'], env)).stderr).toContain('protects no connection')
+    expect((await stage.finish(['key', 'observer'], env)).stderr).not.toContain('protects no connection')
+  })
+
+  test('a script with the line ends of Windows', async ({ stage }) => {
+    writeFileSync(join(stage.folder, 'job.sh'), '#!/bin/sh\r\ntrue\r\n', { mode: 0o755 })
+    const { code, stderr } = await stage.finish(['run', 'job', '--backend', 'memory://', '--', './job.sh'])
+    expect(code).toBe(127)
+    expect(stderr).toContain('the interpreter of ./job.sh was not found')
   })
 
   test('a line break after a variable is ignored, and the command gets the variable unchanged', async ({

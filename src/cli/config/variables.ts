@@ -73,3 +73,11 @@ export function quotedVariables(env: Environment, settings: readonly string[]): 
     .filter((name) => name !== 'MANDATE_HEALTH' && isQuoted(env[name]?.trim() ?? ''))
     .map((name) => `the quotes around the value of ${name} belong to it: leave them out`)
 }
+
+/** Only `mandate key` reads this variable. Other commands would run without protection. */
+export function unusedSecretFile(env: Environment): readonly string[] {
+  if ((env['MANDATE_SECRET_FILE'] ?? '') === '') return []
+  return [
+    'the variable MANDATE_SECRET_FILE protects no connection: only secret-file=PATH in the URL of the backend does',
+  ]
+}

@@ -4,6 +4,7 @@
  * The guard kills the command at a deadline `marginMs` before the leadership ends. If the lease is not renewed, the command is
  * asked to stop `graceMs + marginMs` before that end, so that it has its grace and is dead in time.
  */
+import { existsSync } from 'node:fs'
 import type { AdvisoryRank } from '../../backends/advisory-rank.ts'
 import type { Exclusivity, LossReason } from '../../backends/backend.ts'
 import { exitCode, exitCodeOfSignal } from '../exit-codes.ts'
@@ -151,7 +152,7 @@ export class CommandRun {
     this.#end({
       is: 'cannot-run',
       exitCode: isAbsent ? exitCode.notFound : exitCode.cannotRun,
-      why: isAbsent ? 'the command was not found' : `the command cannot be run: ${message}`,
+      why: isAbsent ? whyNotFound(this.#options.command.file) : `the command cannot be run: ${message}`,
     })
   }
 
@@ -262,4 +263,10 @@ export class CommandRun {
     this.#state = 'over'
     this.#resolve(end)
   }
+}
+
+/** The kernel gives the same error for a script whose interpreter is missing. */
+function whyNotFound(file: string): string {
+  if (!file.includes('/') || !existsSync(file)) return 'the command was not found'
+  return `the interpreter of ${file} was not found: check its first line, and that its lines do not end in CRLF as on Windows`
 }
