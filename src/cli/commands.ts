@@ -101,7 +101,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'peer',
     summary: 'vote in a cluster without standing for anything',
-    settings: [],
+    settings: ['lease'],
     extra: [backend, self, data, ...httpFlags, config, json],
     examples: [
       'mandate peer --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403 --self c --data ./data/c',

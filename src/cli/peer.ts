@@ -35,6 +35,8 @@ export async function peer(context: CommandContext): Promise<number> {
       else report(each)
     },
     warn: tell,
+    leaseMs: resolved.lease.value,
+    onlyVotes: true,
   })
   for (const text of pitfallsOf(description)) tell(text)
   const server =

@@ -32,21 +32,21 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
       return { peers: url.namesPeers ? Object.fromEntries(peers) : undefined }
     },
     describe: (fields) => describeEmbedded(type, fields),
-    create: async (description, { onBackgroundFailure, leaseMs = 0 }) => {
+    create: async (description, { onBackgroundFailure, leaseMs = 0, onlyVotes = false }) => {
       const { preset = 'default', ...numbers } = description.timing ?? {}
       const { timingPresets } = await import('../../lease/timing.ts')
       const { self, peers, dataDir, listen, tokenBase, tuning, ...given } = checked(description)
       const { tls, secretFile, insecure, cluster, discover, expect, bootstrap } = given
+      const timing = { ...timingPresets[preset], ...numbers }
+      // A peer without data waits for its own lease, and replicas grant no longer one.
+      if (onlyVotes || discover !== undefined) timing.leaseMs = Math.max(timing.leaseMs, leaseMs)
       const common = {
-        ...{ self, tls, secretFile, insecure, cluster, onBackgroundFailure },
-        timing: { ...timingPresets[preset], ...numbers },
+        ...{ self, tls, secretFile, insecure, cluster, onBackgroundFailure, timing },
         tokenBase: bigIntOf(tokenBase),
       }
       if (discover !== undefined) {
         const { raft } = await import('../../backends/raft.ts')
-        // Replicas grant no longer lease than their own.
-        const timing = { ...common.timing, leaseMs: Math.max(common.timing.leaseMs, leaseMs) }
-        return raft({ ...common, timing, discover, expect, bootstrap, dataDir, listen, tuning })
+        return raft({ ...common, discover, expect, bootstrap, dataDir, listen, tuning })
       }
       const options = { ...common, peers, ...(self !== undefined && { dataDir, listen }) }
       switch (type) {

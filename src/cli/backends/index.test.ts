@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parse } from '../../testing/backend-descriptions.ts'
-import { defaultLeaseMs, leaseTimes } from './index.ts'
+import { backendFrom, defaultLeaseMs, leaseTimes } from './index.ts'
 
 const left = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).leastRemainingMs
 const takeover = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).takeoverMs
@@ -41,3 +41,18 @@ test('the figures of a timing are there where the backend knows them', () => {
   })
   expect(leaseTimes(parse('etcd://h'), 5000).figures).toEqual({})
 })
+
+test.each(['raft', 'paxos', 'bully'])(
+  'a peer of %s that only votes takes the lease of the candidates',
+  async (engine) => {
+    const leaseOf = async (leaseMs: number, onlyVotes: boolean): Promise<number> => {
+      const context = { onBackgroundFailure: () => undefined, warn: () => undefined, leaseMs, onlyVotes }
+      const backend = await backendFrom(parse(`${engine}://a@127.0.0.1:1`), context)
+      await backend.close()
+      return backend.timing.leaseMs
+    }
+    expect([await leaseOf(15_000, true), await leaseOf(500, true), await leaseOf(15_000, false)]).toEqual([
+      15_000, 1000, 1000,
+    ])
+  },
+)
