@@ -38,6 +38,7 @@ export function engineHost<ToPeer, FromHolder, ToHolder>(
     ],
     allKnowSnapshots: () => membership?.allAreNew !== false,
     sawOldVersion: () => membership?.sawOldVersion === true,
+    isOldVersion: (peer) => membership?.isOldVersion(peer) === true,
     status: () => peerStatus(options, life),
     get stopped() {
       return isStopped() || life.isOver

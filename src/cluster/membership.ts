@@ -64,6 +64,10 @@ export class Membership {
     return this.#seen.sawOldVersion
   }
 
+  isOldVersion(peer: PeerId): boolean {
+    return this.#seen.get(peer)?.isOldVersion === true
+  }
+
   /** False: this peer lets nobody in, and judges no loss. */
   get isVoter(): boolean {
     return this.#voters.includes(this.#options.self) && this.#events.isJoining?.() !== true

@@ -135,6 +135,8 @@ export interface EngineHost<ToPeer, ToHolder> {
   allKnowSnapshots(): boolean
   /** A peer is too old to read changes of the members. */
   sawOldVersion?(): boolean
+  /** The peer was too old to read snapshots when it last connected. */
+  isOldVersion?(peer: PeerId): boolean
   readonly contacts: PeerContacts
   /** The part of the status that every engine has. */
   status(): PeerStatus
