@@ -2,6 +2,7 @@
 import { changesMembers, withChangedMembers } from './changed-members.ts'
 import { withDiscovery } from './discovery.ts'
 import { losesDisks, withLostDisks } from './lost-disks.ts'
+import { withOlderPeers } from './older-peers.ts'
 import type { TuningMode } from '../src/cluster/peer-options.ts'
 import { resolveTiming, type Timing, type TimingInput } from '../src/lease/timing.ts'
 import { shortestLeaseMs } from '../src/lease/timing-rules.ts'
@@ -88,6 +89,15 @@ export function drawPlan(seed: string, options: DrawOptions = {}): Plan {
       places,
     }),
   }
+  const varied = withOtherVoters(plan)
+  // Release 0.1.0 has a fixed list of members, and an upgrade needs a restart.
+  const hasFixedList = !changesMembers(varied) && varied.expect === undefined
+  return hasFixedList && faults.includes('process') ? withOlderPeers(varied) : varied
+}
+
+/** A plan has at most one of lost disks, changed members and discovery. */
+function withOtherVoters(plan: Plan): Plan {
+  const { faults } = plan
   const lossy = faults.includes('disk') ? withLostDisks(plan) : plan
   if (!faults.includes('api') || losesDisks(lossy)) return lossy
   const changed = withChangedMembers(lossy)

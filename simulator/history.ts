@@ -95,7 +95,9 @@ export type PeerEvent =
 
 /** Faults of a process, and events that must never happen in it. */
 export type ProcessEvent =
-  | { readonly type: 'started' | 'crashed' | 'stopped' }
+  /** `isOlder`: this run is a peer of release 0.1.0. */
+  | { readonly type: 'started'; readonly isOlder?: boolean }
+  | { readonly type: 'crashed' | 'stopped' }
   /** `bit flipped` and `older folder restored` concern its disk. `goes on`: it was paused inside an event. */
   | { readonly type: 'fault'; readonly fault: string }
   | { readonly type: 'failed'; readonly during: string; readonly error: unknown }

@@ -30,6 +30,7 @@ import { observerOrder } from './observer-order.ts'
 import { observersAgree } from './observers-agree.ts'
 import { observersGoForward } from './observers-go-forward.ts'
 import { observersKnow } from './observers-know.ts'
+import { olderPeersCanRead } from './older-peers-can-read.ts'
 import { oneVotePerTerm } from './one-vote-per-term.ts'
 import { preVoteFirst } from './pre-vote-first.ts'
 import { recoveryIsFaithful } from './recovery-is-faithful.ts'
@@ -58,6 +59,7 @@ type Of = 'every' | 'raft' | 'others'
 /** If two checkers fail at one event, the first one is reported. So claims about causes come before their effects. */
 const claims: readonly (readonly [claim: Invariant, of: Of])[] = [
   [nothingFails, 'every'],
+  [olderPeersCanRead, 'raft'],
   [exclusivity, 'every'],
   [tokenUnique, 'every'],
   [tokenMonotone, 'every'],
@@ -111,6 +113,7 @@ export const invariants: readonly Invariant[] = claims.map(([claim]) => claim)
 /** Claims that also hold from one cluster to the next. The others are about one cluster in which no disk is lost. */
 const acrossClusters: readonly Invariant[] = [
   nothingFails,
+  olderPeersCanRead,
   exclusivity,
   tokenUnique,
   tokenMonotone,
@@ -122,7 +125,7 @@ const acrossClusters: readonly Invariant[] = [
 
 /** The checkers for a run of this engine, in order. `hasOtherVoters`: disks are lost, or the members change. */
 export function invariantsOf(protocol: Protocol, hasOtherVoters = false): readonly Invariant[] {
-  if (hasOtherVoters) return acrossClusters
   const other = protocol === 'raft' ? 'others' : 'raft'
-  return claims.flatMap(([claim, of]) => (of === other ? [] : [claim]))
+  const ofEngine = claims.flatMap(([claim, of]) => (of === other ? [] : [claim]))
+  return hasOtherVoters ? acrossClusters.filter((claim) => ofEngine.includes(claim)) : ofEngine
 }
