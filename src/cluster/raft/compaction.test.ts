@@ -7,7 +7,7 @@ import { Compaction } from './compaction.ts'
 
 const MIB = 1024 * 1024
 
-/** A log of 5 MiB with 200 entries. `compacted`: the index of each attempt. */
+/** A log of 1.25 MiB with 200 entries. `compacted`: the index of each attempt. */
 function scene({ error, place = 0 }: { error?: Error; place?: number } = {}) {
   const compacted: number[] = []
   const failures: unknown[] = []
@@ -21,7 +21,7 @@ function scene({ error, place = 0 }: { error?: Error; place?: number } = {}) {
   )
   const compaction = new Compaction({
     storage: {
-      bytes: () => 5 * MIB,
+      bytes: () => 1.25 * MIB,
       compact: (records, done) => {
         for (const record of records) if (record.type === 'snapshot') compacted.push(record.index)
         done(error)
