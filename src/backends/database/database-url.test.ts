@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { postgres } from '../postgres.ts'
 import { redis } from '../redis.ts'
-import { isDatabaseUrl } from './database-url.ts'
+import { ignoredKeys, isDatabaseUrl } from './database-url.ts'
 
 it.each([
   'postgres://app:aB/c@h/shop',
@@ -17,3 +17,17 @@ it.each([
   ...['postgres://app:a%zz@h/shop', 'postgres://app@/shop?host=/tmp', 'postgres:///shop', 'redis://h'],
   ...['postgres://%2Fvar%2Frun/shop', 'mysql://app:a%2Fb@h/shop', 'postgres://app:a b@h/shop'],
 ])('%s is accepted', (url) => expect(isDatabaseUrl(url)).toBe(true))
+
+it('reports the keys of the commands, unless the options say the same', async () => {
+  const database = 'postgres://127.0.0.1:1/shop?lease=5s&prefix=shop'
+  const reports: string[] = []
+  const backend = postgres({ database, onBackgroundFailure: ({ error }) => void reports.push(String(error)) })
+  await backend.start().catch(() => undefined)
+  await backend.close()
+  expect(reports.slice(0, 2)).toEqual([
+    expect.stringContaining('prefix=shop counts only'),
+    expect.stringContaining('lease= counts only'),
+  ])
+  expect(ignoredKeys({ database, prefix: 'shop', leaseMs: 5000 })).toEqual([])
+  expect(ignoredKeys({ database: 'redis://h?prefix=mandate' })).toEqual([])
+})

@@ -1,3 +1,5 @@
+import { MandateError } from '../../errors.ts'
+
 /** For errors that hide the password, which may be what is wrong. */
 export const PASSWORD_HINT = 'in its password, write / as %2F, # as %23, ? as %3F and % as %25'
 
@@ -8,4 +10,30 @@ export function isDatabaseUrl(text: string): boolean {
   const { protocol, password } = new URL(text.replace('@/', '@host/'))
   // `pg` takes a % as it is.
   return protocol.startsWith('postgres') || !/%(?![\da-f]{2})/i.test(password)
+}
+
+/**
+ * An error for each key that the commands read in the URL, and the library does not. If it did, a program that is upgraded
+ * would move to other tables, and lead beside its earlier version.
+ */
+export function ignoredKeys({
+  database,
+  prefix = 'mandate',
+  leaseMs,
+}: {
+  readonly database?: unknown
+  readonly prefix?: string | undefined
+  readonly leaseMs?: number | undefined
+}): readonly MandateError[] {
+  const keys = new URLSearchParams(typeof database === 'string' ? database.split('?')[1] : '')
+  const problems = [
+    (keys.get('prefix') ?? prefix) !== prefix &&
+      `prefix=${keys.get('prefix')} counts only for the commands, so they and this program elect a leader each: give the option \`prefix\`, too`,
+    keys.has('lease') &&
+      leaseMs === undefined &&
+      'lease= counts only for the commands: give the option `leaseMs`, too',
+  ]
+  return problems
+    .filter((problem) => problem !== false)
+    .map((message) => new MandateError('INVALID_OPTIONS', message, { option: 'database' }))
 }

@@ -4,7 +4,7 @@ import type { Backend, BackendEnv, BackendCapabilities } from '../backend.ts'
 import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
 import type { CommonOptions, OptionRule, OptionRules } from '../option-problems.ts'
 import { defineStore } from '../session/define-store.ts'
-import { isDatabaseUrl, PASSWORD_HINT } from './database-url.ts'
+import { ignoredKeys, isDatabaseUrl, PASSWORD_HINT } from './database-url.ts'
 import { DatabaseDriver } from './driver.ts'
 import type { ElectionTable } from './election-table.ts'
 import { Notices } from './notices.ts'
@@ -75,15 +75,18 @@ export interface TableEnv {
 }
 
 export function defineDatabase(
-  { leaseMs = LEASE_DEFAULT_MS, onClockStep = 'lose', clock, random, onBackgroundFailure }: DatabaseOptions,
+  options: DatabaseOptions & { readonly database?: unknown; readonly prefix?: string | undefined },
   create: (o: TableEnv) => ElectionTable,
   capabilities = databaseCapabilities,
 ): Backend {
+  const { leaseMs = LEASE_DEFAULT_MS, onClockStep = 'lose', clock, random, onBackgroundFailure } = options
   const connectMs = Math.max(CONNECT_MIN_MS, leaseMs / 2)
   const timing = { leaseMs, maxClockDrift: 0.001, tickMs: 1 }
   const unanswered = new Map<string, string>()
   return defineStore(
     (env) => {
+      for (const error of ignoredKeys(options))
+        env.report({ during: 'reading the URL of the database', error })
       const notices = new Notices(env.clock)
       const table = create({ env, notices, leaseMs, connectMs })
       return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered })
