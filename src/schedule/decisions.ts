@@ -41,7 +41,7 @@ export class Decisions {
   /** Looks that failed one after the other while this process leads. */
   #failures = 0
   #hasForgotten = false
-  /** Since when the memo cannot be read, in ms since 1970. The next tick that begins replaces it. */
+  /** Since when the memo cannot be read, in ms since 1970. */
   #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
 
@@ -148,7 +148,8 @@ export class Decisions {
         begun[job] = begin(ticks[job], { tick, token, elapsedMs })
       }
     }
-    if (leadership === undefined || Object.keys(begun).length === 0) return false
+    // A damaged record is replaced at once. Otherwise each new process would skip its first tick.
+    if (leadership === undefined || (Object.keys(begun).length === 0 && !isDamaged(from))) return false
     await this.#write(from, { ...begun, ...ticks, ...begun }, leadership)
     return true
   }
@@ -167,7 +168,7 @@ export class Decisions {
       this.#damagedAtMs = env.clock.wallMs()
       const reason = 'it is not a JSON object'
       const result = repeats ? 'a tick may run again' : 'no tick that is due by now runs'
-      const message = `the record of the ticks that ran is damaged (${reason}), so ${result}; later ticks run, and replace it`
+      const message = `the record of the ticks that ran is damaged (${reason}), so ${result}; later ticks run`
       this.#report(
         new MandateError('DATA_CORRUPT', message, { file: `memo of '${election}'`, offset: 0, reason }),
       )

@@ -416,12 +416,15 @@ it.each(['', '{"report":{"tick":17', '[]'])(
       ...process.backend.env,
       report: ({ error }: { error: unknown }) => void reports.push(error),
     }
-    const schedule = createSchedule({ name: 'jobs', backend: changed(process.backend, { memo, env }) })
+    const start = () => createSchedule({ name: 'jobs', backend: changed(process.backend, { memo, env }) })
+    let schedule = start()
     const ran: number[] = []
     const runs = (tick: number) => cluster.run(schedule.run('report', tick, () => ran.push(tick)))
     const due = process.clock.wallMs()
     await runs(due)
     await cluster.advance(MINUTE_MS)
+    await cluster.run(schedule.close())
+    schedule = start()
     await runs(due + MINUTE_MS)
     expect(ran).toEqual([due + MINUTE_MS])
     expect(reports).toMatchObject([{ code: 'DATA_CORRUPT' }])
