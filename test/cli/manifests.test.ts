@@ -44,9 +44,11 @@ test('writes the same objects as files, with a kustomization that lists them', a
 
 test('keeps the content of a file that it replaces, also when it runs again', async () => {
   writeFileSync(join(stage.folder, 'deployment.yaml'), 'mine')
-  const write = async () => (await stage.finish(['manifests', 'billing', '--out', '.'])).stderr
+  const write = async (...flags: string[]) =>
+    (await stage.finish(['manifests', 'billing', '--out', '.', ...flags])).stderr
   expect(await write()).toContain('deployment.yaml.old')
   expect(await write()).not.toContain('replaced')
+  expect(await write('--replicas', '5')).toContain('deployment.yaml.old2')
   expect(readFileSync(join(stage.folder, 'deployment.yaml.old'), 'utf8')).toBe('mine')
 })
 

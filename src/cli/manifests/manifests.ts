@@ -1,4 +1,5 @@
 /** `mandate manifests NAME`: what an election needs on Kubernetes, as YAML for `kubectl apply -f -`. */
+import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { version } from '../../version.ts'
@@ -104,8 +105,10 @@ async function writeAll(folder: string, files: readonly ManifestFile[]): Promise
 async function replace(path: string, text: string): Promise<void> {
   const before = await readFile(path).catch(() => undefined)
   if (before !== undefined && !before.equals(Buffer.from(text))) {
-    await writeFile(`${path}.old`, before)
-    printError(`mandate: replaced ${path}, and kept its content as ${path}.old`)
+    let kept = `${path}.old`
+    for (let number = 2; existsSync(kept); number++) kept = `${path}.old${number}`
+    await writeFile(kept, before)
+    printError(`mandate: replaced ${path}, and kept its content as ${kept}`)
   }
   await writeFile(path, text)
 }
