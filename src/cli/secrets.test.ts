@@ -88,7 +88,7 @@ describe('secrets in the URL of a database', () => {
 
   test.each([
     'postgres://admin@server@db:5432/x',
-    'mysql://db:3306/x?user=a@b',
+    'mysql://db:3306/x?ssl-mode=x&user=a@b',
     'redis://[::1]:6379',
     'local:///run/a:b@c',
   ])('none in %s', (url) => expect(hideSecretsOfUrl(url)).toBe(url))

@@ -81,7 +81,7 @@ export function hideSecrets(
 export function hideSecretsOfUrl(url: string): string {
   return hideSecrets(
     url
-      .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?\w+=).)*@/s, `$1${hidden}@`)
+      .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
       .replace(/(?<=[?&])([\w-]+)=[^&]+/g, (pair, name: string) =>
         isSecretName(name) ? `${name}=${hidden}` : pair,
       ),
