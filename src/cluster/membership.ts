@@ -96,7 +96,7 @@ export class Membership {
 
   /**
    * True if the other peer is a member by a change that the log of this one lacks. It may be the Raft leader, and then only it can
-   * send that change. A peer that was removed knows no later change than the members.
+   * send that change. A removed peer knows no later change than the members that removed it.
    */
   isBehind({ founding, changedAt }: ShownMembership): boolean {
     const own = this.#events.changedAt?.()
@@ -168,7 +168,7 @@ export class Membership {
       return this.blank.giveUpOthers()
     }
     if (clock.monotonicMs() - this.#recoveredAt < REPEATED_RECOVERY_MS || this.#seen.hasOldVersion) return
-    const voters = this.#voters
+    const voters = this.isVoter ? this.#voters : this.#options.peers
     const missing = voters.filter((peer) => peer !== self && !this.#events.isConnected(peer))
     if (voters.length - missing.length < majoritySize(voters.length))
       this.#events.startOver(`an operator has given up ${missing.join(' and ')}`)

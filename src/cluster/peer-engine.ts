@@ -1,6 +1,7 @@
 /** The interface between the peer of a process and its engine. */
 import type { MandateError } from '../errors.ts'
 import type { PeerId } from '../protocols/quorum/types.ts'
+import type { LogBase } from '../protocols/raft/types.ts'
 import type { SessionHost } from '../registry/types.ts'
 import type { Clock } from '../seams/clock.ts'
 import type { Storage } from '../seams/storage.ts'
@@ -58,7 +59,7 @@ export interface EngineMembers {
   /** Where the peers are today. Undefined: they never changed. */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined
   /** The entry of the log that last changed the members. */
-  changedAt(): { readonly term: number; readonly index: number }
+  changedAt(): LogBase
   /** A majority of the voters may be no majority of the first peers. */
   mayHaveOtherVoters(): boolean
   /**

@@ -95,7 +95,7 @@ async function checkIsStill(path: string, ino: bigint): Promise<void> {
   })
   if (found?.ino === ino) return
   const reason = `the file was ${found === undefined ? 'deleted' : 'replaced'} while it was open`
-  const message = `${path}: ${reason}, so this line is not in the ledger; resign, and let the next leader open it`
+  const message = `${path}: ${reason}, so this line may not be in the ledger; resign, and let the next leader open it`
   throw new MandateError('DATA_CORRUPT', message, { file: path, offset: 0, reason })
 }
 

@@ -216,7 +216,7 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
   return error === null ? { is: 'peer', hello } : { is: 'refused', error }
 }
 
-/** The list of a peer without data may be old, and so may the log of a member. Then a later member shows where it listens. */
+/** True for a member that this peer does not know, because it has no data or its log lags. */
 function isUnlistedMember({ from, membership: shown }: PeerHello, listener: Listener): boolean {
   const { engine: ours = 'raft', self, isMember, isBehind } = listener
   if (ours !== 'raft' || from === self || shown === undefined || shown.founding === null) return false

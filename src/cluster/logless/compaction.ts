@@ -1,16 +1,8 @@
 /** Keeps the folder of a peer small, by rewriting its log without the records that later ones have replaced. */
 import type { Storage } from '../../seams/storage.ts'
+import { GROWTH, LOG_BYTES_MIN, STAGGER } from '../compaction-rules.ts'
 import type { LogRecord } from '../messages.ts'
 
-/** Shorter logs are not compacted, because reading them takes no time. */
-const LOG_BYTES_MIN = 1024 * 1024
-/** The log is compacted when it has grown to so many times its last compacted size. */
-const GROWTH = 3
-/**
- * Each peer waits for so much more of the log than the one before it. All peers write the same votes, and if they stood
- * still for a large compaction at once, leaders could lose their leases.
- */
-const STAGGER = 0.1
 /** After a failure, such as a full disk, the next attempt follows when the log has grown to so many times its size. */
 const RETRY_GROWTH = 1.1
 

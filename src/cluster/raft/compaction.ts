@@ -4,19 +4,11 @@ import type { SnapshotBase } from '../../protocols/raft/types.ts'
 import type { Withdrawal } from '../../protocols/support/types.ts'
 import { snapshotOf, type Registry } from '../../registry/registry.ts'
 import type { Storage } from '../../seams/storage.ts'
+import { GROWTH, LOG_BYTES_MIN, STAGGER } from '../compaction-rules.ts'
 import type { LogRecord } from '../messages.ts'
 import type { RaftRunner } from './raft-runner.ts'
 
-/** Shorter logs are not compacted, because reading them takes no time. */
-const LOG_BYTES_MIN = 1024 * 1024
-/** The log is compacted when it has grown to so many times its last compacted size. */
-const GROWTH = 3
 const GROWTH_MIN = 1.2
-/**
- * Each peer waits for so much more of the log than the one before it. A peer with 100,000 elections stands still for some
- * 200 ms while it compacts, and if all did so at once, leaders could lose their leases.
- */
-const STAGGER = 0.1
 /**
  * The number of entries that stay in memory for followers that are a little behind. If the log has to be short, fewer
  * stay.

@@ -66,7 +66,7 @@ export class LogMembers implements EngineMembers {
     return this.#parts.members.isJoining
   }
 
-  /** After a cluster has started over, it lets later peers in again although its log does not say that they are wanted. */
+  /** A cluster that has started over lets added peers in again. Then the log has other members, and no `wanted`. */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined {
     const { members, first } = this.#parts
     const hasMoved = this.#named.wanted !== undefined || members.all.some((peer) => !first.includes(peer))
