@@ -1,5 +1,4 @@
 /** The ballots and epochs of one election. */
-import type { SessionKey } from '../support/types.ts'
 import type { Election } from './state.ts'
 import type { Ballot, Freed } from './types.ts'
 
@@ -39,11 +38,17 @@ export function noteEpoch(election: Election, epoch: number): void {
   election.highest = Math.max(election.highest, epoch)
 }
 
-export function noteFreed({ freed }: Election, { session, epoch }: Freed): void {
+/**
+ * Forgets the lowest epoch, because other peers report old releases again. The release of the last leader stays: its session may
+ * live on, and would be taken for the leader for ever.
+ */
+export function noteFreed({ freed, leader }: Election, { session, epoch }: Freed): void {
   if (epoch <= (freed.get(session) ?? 0)) return
-  freed.delete(session)
   freed.set(session, epoch)
-  if (freed.size > FREED_MAX) freed.delete(freed.keys().next().value as SessionKey)
+  if (freed.size <= FREED_MAX) return
+  const others = [...freed].filter(([one]) => one !== leader?.stand.of.session)
+  const [lowest] = others.reduce((left, right) => (right[1] < left[1] ? right : left))
+  freed.delete(lowest)
 }
 
 export function freedIn({ freed }: Election): Freed[] {
