@@ -33,7 +33,7 @@ export class Membership {
   readonly #events: MembershipEvents
   readonly #since: number
   readonly #seen: SeenPeers
-  /** Peers that were members once, and have lost their folders. With the storage id of that folder, if it may come back. */
+  /** The members that have lost their folders. The value is the storage id of the lost folder, if it may come back. */
   readonly #lost = new Map<PeerId, string | undefined>()
   #founding: Founding | null
   /** When an operator last gave up the others while this peer had no data. */

@@ -3,7 +3,7 @@ import type { Storage } from '../../seams/storage.ts'
 import { GROWTH, LOG_BYTES_MIN, STAGGER } from '../compaction-rules.ts'
 import type { LogRecord } from '../messages.ts'
 
-/** After a failure, such as a full disk, the next attempt follows when the log has grown to so many times its size. */
+/** After a failure, such as a full disk, the log must grow by this factor before the next attempt. */
 const RETRY_GROWTH = 1.1
 
 export interface CompactionHost<Record> {

@@ -1,4 +1,4 @@
-/** What a member tells peers without data, by the members that its log names. */
+/** A member shows its peers to blank ones if its log names other members than the first ones. */
 import { expect, it } from 'vitest'
 import { createRaft } from '../../protocols/raft/state.ts'
 import type { Members as Named } from '../../protocols/raft/types.ts'
