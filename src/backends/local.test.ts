@@ -96,6 +96,19 @@ describe('local', () => {
     await backend.close()
   })
 
+  it('lets a candidate stand again after its socket was removed', async () => {
+    const backend = local({ folder, leaseMs: 1500, onBackgroundFailure: () => undefined })
+    const election = createElection({ name: 'billing', backend })
+    const first = await election.campaign()
+    // This one keeps the session open.
+    await createElection({ name: 'reports', backend }).campaign()
+    const [session = ''] = readdirSync(join(folder, 'sessions'))
+    rmSync(join(folder, 'sessions', session, 'socket'))
+    await first.lost
+    expect((await election.campaign()).token).toBeGreaterThan(first.token)
+    await backend.close()
+  })
+
   it('gives higher tokens although the file was lost and the clock set back', async () => {
     const clock = manualClock()
     const backend = local({ folder, clock })

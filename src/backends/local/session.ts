@@ -84,9 +84,14 @@ export class LocalSession implements SessionDriver {
   }
 
   async renew(): Promise<number | undefined> {
-    if (!this.#isKept(`sessions/${this.#open.id}/socket`)) return undefined
-    this.check()
-    return this.grantedMs
+    if (this.#isKept(`sessions/${this.#open.id}/socket`)) {
+      this.check()
+      return this.grantedMs
+    }
+    // Processes that are still connected would take this session for alive, with its id and its elections.
+    for (const claim of [...this.#held.values()]) claim.lost('revoked')
+    await this.close()
+    return undefined
   }
 
   /** Reports elections whose files were removed or replaced. */
