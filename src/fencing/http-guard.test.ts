@@ -1,8 +1,11 @@
+import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { memory, memorySpace } from '../backends/memory.ts'
 import { createElection } from '../election/election.ts'
@@ -185,6 +188,29 @@ describe('the HTTP guard', () => {
       server.closeAllConnections()
       await new Promise((resolve) => server.close(resolve))
     }
+  })
+
+  it.each(['before', 'after'])('waits for a handler whose client left %s it was let in', async (when) => {
+    const guard = httpGuard({ store: fileFenceStore(file) })
+    const server = createServer().listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    const leader = new AbortController()
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+    fetch(url, { headers: fenceHeaders(fence(1n)), signal: leader.signal }).catch(() => undefined)
+    const [request, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse]
+    if (when === 'after') await guard.node(request, response)
+    leader.abort()
+    await once(response, 'close')
+    if (when === 'before') await guard.node(request, response)
+    const writes: string[] = []
+    const newer = guard.around(requestOf(fence(2n)), () => (writes.push('new'), done()))
+    await pause(200)
+    writes.push('old')
+    response.end()
+    expect(await statusOf(newer)).toBe(200)
+    expect(writes).toEqual(['old', 'new'])
+    server.closeAllConnections()
+    await once(server.close(), 'close')
   })
 })
 

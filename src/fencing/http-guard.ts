@@ -34,7 +34,7 @@ export interface HttpGuard {
   check(request: Request): Promise<Response | undefined>
   /**
    * For `node:http`. Resolves with undefined if the request was refused, which is then answered. An accepted request
-   * counts as running until its response is sent.
+   * counts as running until `response.end()`, and for at most `drainMs` after its connection has closed.
    */
   node(request: IncomingMessage, response: ServerResponse): Promise<Fence | undefined>
 }
@@ -50,6 +50,8 @@ export function fenceHeaders(fence: Fence | FenceJson): Record<string, string> {
     'mandate-election': encodeURIComponent(election),
   }
 }
+
+const LOOK_MS = 20
 
 interface Refusal {
   readonly status: number
@@ -115,13 +117,21 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
         response.writeHead(entered.status, { 'content-type': 'application/json' }).end(entered.body)
         return undefined
       }
-      // The client may have closed the connection before. If the handler still writes then, this method cannot notice
-      // it, and `around` can.
-      if (response.closed) entered.leave()
-      else response.once('close', entered.leave)
+      const leave = (): void => whenEnded(response, drainMs, entered.leave)
+      if (response.closed) leave()
+      else response.once('close', leave)
       return entered.fence
     },
   }
+}
+
+/**
+ * A leader that loses or dies closes its connection, while the handler may still write. No event tells when the handler
+ * ends a closed response, and it may never do so.
+ */
+function whenEnded(response: ServerResponse, limitMs: number, then: () => void): void {
+  if (response.writableEnded || limitMs <= 0) then()
+  else setTimeout(() => whenEnded(response, limitMs - LOOK_MS, then), LOOK_MS).unref()
 }
 
 function fenceOfHeaders(header: (name: string) => string | undefined): Fence | Refusal {
