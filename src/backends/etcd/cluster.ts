@@ -181,6 +181,19 @@ export class EtcdCluster {
   }
 
   /**
+   * A write that a majority has committed is answered in the present term. So a lower term than before shows that the
+   * store was rebuilt, and its terms begin again.
+   */
+  async committed<T extends { readonly header?: { readonly raftTerm: bigint } | undefined }>(
+    write: () => Promise<T>,
+  ): Promise<T> {
+    const before = this.#term
+    const answer = await write()
+    if (this.#term === before) this.#term = answer.header?.raftTerm ?? before
+    return answer
+  }
+
+  /**
    * False for the answer of a server that was replaced as leader and does not know it: another answer had a later term.
    */
   isPresent(term: bigint): boolean {

@@ -15,6 +15,9 @@ it('is reported by processes that knew it, and an observer shows no leader with 
   const servers = await EtcdEnsemble.start({ folder: 'memory' })
   onTestFinished(() => servers.close())
   for (let count = 0; count < 20; count++) await servers.etcdctl('put', 'x', String(count))
+  // The store that comes back has a lower Raft term than this one.
+  await servers.first.kill()
+  await servers.first.restart()
   const told: string[] = []
   const electionOf = (id: string) => {
     const backend = etcd({
@@ -45,6 +48,8 @@ it('is reported by processes that knew it, and an observer shows no leader with 
   await eventually('the observer to know that it knows nothing', () =>
     seen.at(-1) === 'unknown' ? true : undefined,
   )
+  const deadline = performance.now() + second.remainingMs()
+  await eventually('a renewal', () => (performance.now() > deadline && second.isValid()) || undefined)
   expect(second.tokenScope).not.toBe(first.tokenScope)
   const guard = etcdGuard({ endpoints: [`http://${servers.addresses[0]}`] })
   const write = [{ put: 'data', value: '1' }]
