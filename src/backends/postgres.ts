@@ -69,7 +69,7 @@ export function postgres(options: PostgresOptions): Backend {
       connectAside && hasSessions
         ? new LockWait({ ...o, open: connectAside, wait, leaders: Infinity })
         : undefined
-    return new PostgresTable({ link, lockWait, statements, leaseMs: o.leaseMs })
+    return new PostgresTable({ link, lockWait, statements, prefix, env: o.env, leaseMs: o.leaseMs })
   }
   return defineDatabase(options, create, postgresCapabilities)
 }

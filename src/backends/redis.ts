@@ -37,8 +37,11 @@ const PREFIX: OptionRule = [
 ]
 const DATABASE = databaseRule(
   /^rediss?:\/\//,
-  ['defineCommand', 'evalSha'],
-  'a URL, or a client of ioredis or redis',
+  [
+    ['duplicate', 'defineCommand'],
+    ['duplicate', 'evalSha'],
+  ],
+  'a URL, or a client of ioredis or redis, which is not a pool',
 )
 
 /**

@@ -1,5 +1,5 @@
 /** For commands that only read: a client of the backend, which is not a peer. */
-import type { Backend, Guarantee } from '../backends/backend.ts'
+import type { Backend, BackgroundFailure, Guarantee } from '../backends/backend.ts'
 import type { AdvisoryRank } from '../backends/advisory-rank.ts'
 import { MandateError, isMandateError } from '../errors.ts'
 import type { LeaderOf } from '../index.ts'
@@ -18,10 +18,14 @@ export async function backendType(context: CommandContext): Promise<string> {
 export async function openReader(context: CommandContext): Promise<Backend<Guarantee>> {
   const description = asClient(requireBackend(await resolveConfig(context)))
   return backendFrom(description, {
-    // A reader reports at its end what it could not reach.
-    onBackgroundFailure: () => undefined,
+    onBackgroundFailure: tellMistake,
     warn: tell,
   })
+}
+
+/** A reader reports at its end what it could not reach. A mistake in its settings may falsify what it has read. */
+export function tellMistake({ error }: BackgroundFailure): void {
+  if (isMandateError(error, 'INVALID_OPTIONS')) tell(error.message)
 }
 
 /** Longer than the client of a service tries (5 s), so that its error is known. */

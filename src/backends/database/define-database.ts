@@ -40,12 +40,16 @@ const RULES: OptionRules<DatabaseOptions> = {
   onClockStep: oneOf('lose', 'ignore'),
 }
 
-/** For a URL with a scheme, or a client that has one of these members. */
-export const databaseRule = (scheme: RegExp, members: readonly string[], expected: string): OptionRule => [
+/** For a URL with a scheme, or a client that has one of these members, or all members of one list. */
+export const databaseRule = (
+  scheme: RegExp,
+  members: readonly (string | readonly string[])[],
+  expected: string,
+): OptionRule => [
   (value: unknown) =>
     typeof value === 'string'
       ? scheme.test(value) && isDatabaseUrl(value)
-      : members.some((member) => member in Object(value)),
+      : members.some((all) => [all].flat().every((member) => member in Object(value))),
   `${expected}; ${PASSWORD_HINT}`,
   'secret',
 ]

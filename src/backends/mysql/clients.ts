@@ -14,6 +14,7 @@ export interface MysqlConnection {
   query(options: {
     readonly sql: string
     readonly rowsAsArray: boolean
+    readonly nestTables: boolean
     readonly typeCast: (field: Field) => unknown
   }): Promise<readonly [unknown, ...unknown[]]>
   on(event: 'error' | 'end', listener: (error?: Error) => void): unknown
@@ -79,15 +80,18 @@ async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promis
   }
 }
 
+interface Address {
+  readonly host: string
+  readonly port: number
+  readonly socketPath?: string
+}
+
 async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Connection> {
   const { createConnection } = await loadClient('mysql2', () => import('mysql2/promise'))
   let socket!: Socket
   // `mysql2` never destroys a socket. With a silent server it would keep this process alive.
-  const stream = ({
-    config,
-  }: {
-    readonly config: { readonly host: string; readonly port: number }
-  }): Socket => (socket = connectTo({ ...config, noDelay: true, keepAlive: true }))
+  const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
+    (socket = socketPath ? connectTo(socketPath) : connectTo({ host, port, noDelay: true, keepAlive: true }))
   const giveUp = (): void => void socket.destroy(signal.reason as Error)
   const closed = async (): Promise<void> => {
     if (!socket.closed) await new Promise<void>((resolve) => socket.once('close', () => resolve()))
@@ -120,7 +124,12 @@ async function prepared(
   const query = async (text: string, values: readonly unknown[] = []): Promise<readonly Row[]> => {
     const sql = text.replaceAll(/\$(\d)/g, (_, index: string) => literal(values[Number(index) - 1]))
     const [result] = await client
-      .query({ sql, rowsAsArray: false, typeCast: (field) => field.buffer()?.toString() ?? null })
+      .query({
+        sql,
+        rowsAsArray: false,
+        nestTables: false,
+        typeCast: (field) => field.buffer()?.toString() ?? null,
+      })
       .catch((error: unknown) => {
         // If a statement is running, the client reports a loss to it alone.
         if ((error as { readonly fatal?: unknown }).fatal === true) lost()

@@ -105,6 +105,12 @@ function assertNoTransaction(client: PgClient): void {
   throw new MandateError('BACKEND_UNAVAILABLE', message, {})
 }
 
+/** The client of an application may rename `is_held` to `isHeld`, `IsHeld` or `is-held`. */
+function withColumnNames(row: unknown): Row {
+  const nameOf = (key: string): string => key.replaceAll(/-|\B(?=[A-Z])/g, '_').toLowerCase()
+  return Object.fromEntries(Object.entries(row as Row).map(([key, value]) => [nameOf(key), value]))
+}
+
 function connectionOf({ client, close, isShared = false }: OpenClient): SqlConnection {
   return {
     query: async (text, values = []) => {
@@ -113,7 +119,7 @@ function connectionOf({ client, close, isShared = false }: OpenClient): SqlConne
       const result = [await client.query(text, [...values])].flat().at(-1)
       // A transaction may have begun while the statement waited in the queue of the client.
       if (isShared) assertNoTransaction(client)
-      return result?.rows as readonly Row[]
+      return (result?.rows ?? []).map(withColumnNames)
     },
     close,
   }
@@ -144,7 +150,7 @@ async function listenBy(open: OpenClient, channel: string, on: ConnectionEvents)
 
 function fromPostgresJs(sql: PostgresJs): ConnectionSource {
   const query: SqlConnection['query'] = async (text, values = []) =>
-    (await sql.unsafe(text, values as never[], { prepare: false })) as readonly Row[]
+    (await sql.unsafe(text, values as never[], { prepare: false })).map(withColumnNames)
   return {
     hasSessions: false,
     connect: async (channel, on) => {

@@ -52,6 +52,9 @@ CREATE TABLE IF NOT EXISTS ${election} (
 INSERT INTO ${store} VALUES (true, gen_random_uuid(), ${TIMELINE}, 'epoch') ON CONFLICT DO NOTHING`,
     ],
     scope: `SELECT 'postgres:' || scope AS answer FROM ${store}`,
+    /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */
+    schemas: `SELECT nspname::text AS answer FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+WHERE relname = '${store}' ORDER BY c.oid <> '${store}'::regclass, 1`,
     quiet: `UPDATE ${store} SET timeline = ${TIMELINE}, quiet_until = greatest(${inMs('$1')},
   clock_timestamp() + (SELECT max(lease) FROM ${session} WHERE expires_at + lease > clock_timestamp()))
 WHERE timeline <> ${TIMELINE}`,

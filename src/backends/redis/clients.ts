@@ -51,6 +51,7 @@ interface NodeRedisClient extends Client {
   readonly masters?: readonly object[]
   nodeClient?(node: object): Promise<NodeRedisClient>
   duplicate(): NodeRedisClient
+  withTypeMapping?(mapping: object): NodeRedisClient
   eval(
     script: string,
     options: { readonly keys: readonly string[]; readonly arguments: readonly string[] },
@@ -138,7 +139,9 @@ async function overNodeRedis(
   const node = master === undefined ? commands : await commands.nodeClient?.(master)
   const ears = await open((node ?? commands).duplicate())
   await ears.subscribe(channel, heard)
-  return (script, keys, args) => commands.eval(script, { keys, arguments: args })
+  // The application may want its own answers as buffers.
+  const plain = commands.withTypeMapping?.({}) ?? commands
+  return (script, keys, args) => plain.eval(script, { keys, arguments: args })
 }
 
 /** Rejects at the first failure, because some clients try for ever. */

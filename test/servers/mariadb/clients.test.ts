@@ -1,7 +1,7 @@
 /** The clients of applications, and other uses of them beside an election. */
 import { createPool as createPoolWithCallbacks } from 'mysql2'
 import { createConnection, createPool } from 'mysql2/promise'
-import type { Connection } from 'mysql2/promise'
+import type { Connection, RowDataPacket } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { mysql, mysqlSchema } from '../../../src/backends/mysql.ts'
 import type { MysqlDatabase } from '../../../src/backends/mysql.ts'
@@ -48,6 +48,15 @@ const clients: Readonly<Record<string, () => Promise<MysqlDatabase> | MysqlDatab
     const pool = createPool({ uri: url, connectionLimit: 4, ...settings })
     ending.push(() => pool.end())
     return pool
+  },
+  'a pool that nests tables': () => {
+    const pool = createPool({ uri: url, connectionLimit: 4, nestTables: true })
+    ending.push(() => pool.end())
+    return pool
+  },
+  'a socket': async () => {
+    const [rows] = await operator.query<RowDataPacket[]>('SELECT @@socket AS path')
+    return `${url.replace(/:\d+\//, ':1/')}?socketPath=${String(rows[0]?.['path'])}`
   },
   'a pool with callbacks': () => {
     const pool = createPoolWithCallbacks({ uri: url, connectionLimit: 4 })

@@ -76,6 +76,32 @@ describe('postgres()', () => {
     await sql.end()
   })
 
+  it.each(['camel', 'pascal', 'kebab'] as const)(
+    'reads its columns through the transform %s',
+    async (name) => {
+      const sql = postgresJs(server.url, { onnotice: () => undefined, transform: postgresJs[name] })
+      const election = candidate({ database: sql, prefix: `by_${name}` })
+      const { token } = await election.campaign()
+      expect(await election.current()).toMatchObject({ type: 'led', leader: { token } })
+      await election.close()
+      await sql.end()
+    },
+  )
+
+  it('reports tables of the same name that another search_path finds', async () => {
+    await server.run(`CREATE SCHEMA blue; ${postgresSchema('blue.twice')}`)
+    const toldBy = async (prefix: string): Promise<readonly string[]> => {
+      const told: string[] = []
+      const onBackgroundFailure = ({ error }: { readonly error: unknown }) => void told.push(String(error))
+      const election = candidate({ database: server.url, prefix, onBackgroundFailure })
+      await election.campaign()
+      await election.close()
+      return told
+    }
+    expect(await toldBy('twice')).toEqual([expect.stringMatching(/schema public.* prefix=blue\.twice$/)])
+    expect(await toldBy('blue.twice')).toEqual([])
+  })
+
   it('shows the schema to a role that may not create tables, and works once they exist', async () => {
     await server.run('CREATE ROLE app LOGIN')
     await server.run('REVOKE CREATE ON SCHEMA public FROM PUBLIC')

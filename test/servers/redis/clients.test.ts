@@ -1,5 +1,5 @@
 import { Cluster, Redis } from 'ioredis'
-import { createClient, createCluster } from 'redis'
+import { createClient, createClientPool, createCluster, RESP_TYPES } from 'redis'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
 import type { RedisDatabase } from '../../../src/backends/redis.ts'
@@ -43,6 +43,12 @@ const clients: Readonly<Record<string, () => Promise<RedisDatabase> | RedisDatab
     ending.push(() => client.destroy())
     return client.connect()
   },
+  'createClient of redis with buffers': async () => {
+    const typeMapping = { [RESP_TYPES.BLOB_STRING]: Buffer }
+    const client = createClient({ url: server.url, commandOptions: { typeMapping } })
+    ending.push(() => client.destroy())
+    return client.connect()
+  },
   'createCluster of redis': async () => {
     const client = createCluster({ rootNodes: [{ url: node.url }] })
     ending.push(() => client.destroy())
@@ -71,6 +77,11 @@ describe('a hand-over', () => {
     await b.close()
     await Promise.all(backends.map((backend) => backend.close()))
   })
+})
+
+it('refuses a pool of redis, which cannot be duplicated', () => {
+  const database = createClientPool({ url: server.url }) as never
+  expect(() => redis({ database })).toThrow('which is not a pool')
 })
 
 it('reports its version and its clock to `mandate doctor`', async () => {
