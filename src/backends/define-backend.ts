@@ -26,7 +26,7 @@ import { ManagedSession } from './session/managed-session.ts'
 import { requestWithin } from './request-within.ts'
 import { SharedResource } from './shared-resource.ts'
 import type { Reference } from './shared-resource.ts'
-import { warn } from './warn.ts'
+import { warn, warnSparingly } from './warn.ts'
 import { MandateError } from '../errors.ts'
 import { type ClockOption, withBothNames } from './clock-option.ts'
 import type { Random } from '../seams/random.ts'
@@ -310,9 +310,10 @@ async function inTurn(close: () => Promise<void>, driver: { release(): Promise<v
 }
 
 function environment(options: BackendOptions): BackendEnv {
-  const report = options.onBackgroundFailure ?? warn
+  const clock = withBothNames(options.clock ?? systemClock())
+  const report = options.onBackgroundFailure ?? warnSparingly(clock)
   return {
-    clock: withBothNames(options.clock ?? systemClock()),
+    clock,
     random: options.random ?? systemRandom(),
     report: (failure) => {
       try {

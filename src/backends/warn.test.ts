@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { warn } from './warn.ts'
+import { manualClock } from '../testing/manual-clock.ts'
+import { warn, warnSparingly } from './warn.ts'
 
 const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
 afterEach(() => emitted.mockClear())
@@ -15,6 +16,22 @@ it('shows the stack of an error that the caller threw, with its causes', () => {
 it('shows an outage without a stack', () => {
   warn({ during: 'renewal', error: new Error('no answer') })
   expect(emitted).toHaveBeenCalledWith('renewal: no answer', { type: 'MandateWarning' })
+})
+
+it('repeats an outage once a minute, and shows each error of a callback', async () => {
+  const clock = manualClock()
+  const report = warnSparingly(clock)
+  const outage = { during: 'renewal', error: new Error('no answer') }
+  const thrown = { during: 'work', error: new Error('no invoice'), fromCallback: true }
+  for (const failure of [outage, outage, thrown, thrown]) report(failure)
+  await clock.advance(60_000)
+  report(outage)
+  expect(emitted.mock.calls.map(([text]) => text)).toEqual([
+    'renewal: no answer',
+    'work: no invoice',
+    'work: no invoice',
+    'renewal: no answer',
+  ])
 })
 
 it('escapes line breaks and terminal commands in text of other processes', () => {

@@ -5,7 +5,7 @@ import { reportSparingly } from './report-sparingly.ts'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-it('a failure is repeated after ten seconds, and the return of the store is the last line', async () => {
+it('a failure is repeated after a minute, and the return of the store is the last line', async () => {
   const told: string[] = []
   let isUp = false
   const report = reportSparingly(
@@ -13,7 +13,7 @@ it('a failure is repeated after ten seconds, and the return of the store is the 
     async () => isUp,
   )
   const failure = { during: 'renewal', error: new MandateError('BACKEND_UNAVAILABLE', 'no answer', {}) }
-  for (let second = 0; second < 12; second++) {
+  for (let second = 0; second < 62; second++) {
     report(failure)
     await vi.advanceTimersByTimeAsync(1000)
   }

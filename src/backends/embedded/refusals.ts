@@ -34,7 +34,11 @@ export function silentSession(): MandateError<'CLOSED'> {
 }
 
 export function unreachableMessage(tried: readonly PeerProblem[]): string {
-  const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
+  // Sorted, so that the same outage has the same text.
+  const reasons = tried
+    .map(({ target, reason }) => `${target} (${reason})`)
+    .toSorted()
+    .join(', ')
   return tried.every(({ code }) => code === 'BACKEND_UNAVAILABLE')
     ? `No peer answers: ${reasons}. Start the peers, or check their addresses.`
     : `No peer serves this process: ${reasons}.`
