@@ -8,6 +8,7 @@ import {
   closedParents,
   drainFolder,
   drainMachine,
+  isMachineDrained,
   NOTICE_MS,
   stillLed,
   undrainMachine,
@@ -43,6 +44,10 @@ async function drainUnless(signal: AbortSignal, context: CommandContext): Promis
     tell(`${left.message}: this machine stays drained until \`mandate undrain\``)
     return left.exitCode
   }
+  if (left === 'undrained') {
+    tell('`mandate undrain` was called meanwhile: the candidates of this machine may lead again')
+    return exitCode.notElected
+  }
   const elections = left.flatMap((process) => process.elections)
   if (wantsJson(context))
     printJson('drain', version, {
@@ -53,7 +58,9 @@ async function drainUnless(signal: AbortSignal, context: CommandContext): Promis
     })
   if (left.length > 0) {
     const where = left.map(({ pid, host }) => `process ${pid} on ${host}`).join(', ')
-    tell(`after ${formatDuration(waitMs)} this machine still leads ${elections.join(', ')} (${where})`)
+    tell(
+      `after ${formatDuration(waitMs)} this machine still leads ${elections.join(', ') || 'something'} (${where})`,
+    )
     return exitCode.notElected
   }
   if (!wantsJson(context)) print('drained: nothing on this machine leads until `mandate undrain`')
@@ -106,9 +113,10 @@ async function untilNothingLeads(
   folder: string,
   waitMs: number,
   signal: AbortSignal,
-): Promise<readonly StillLed[] | Interrupted> {
+): Promise<readonly StillLed[] | Interrupted | 'undrained'> {
   const startMs = performance.now()
   for (;;) {
+    if (!isMachineDrained(folder)) return 'undrained'
     const left = stillLed(folder)
     const passedMs = performance.now() - startMs
     // A process that has not looked for the drain yet may still lead until then.

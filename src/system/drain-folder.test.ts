@@ -97,3 +97,24 @@ it('other users can read the leaderships of a process, whatever its umask is', (
     unwatch()
   }
 })
+
+it('the variable may end in a line break', () => {
+  expect(drainFolder({ MANDATE_DRAIN_FOLDER: `${folder}\r\n` })).toBe(folder)
+})
+
+it('a process on a full disk counts as a leader by its empty draft', () => {
+  writeFileSync(join(folder, '.leads-17-a.json'), '')
+  expect(stillLed(folder)).toMatchObject([{ pid: 17, elections: [] }])
+})
+
+it('a leader that cannot write its note says so once', () => {
+  // Not even root can write below a file.
+  const file = join(folder, 'drained')
+  writeFileSync(file, '')
+  const drain = new DrainWatch(file)
+  drain.lead('billing')
+  drain.watch(() => undefined)()
+  expect(drain.takeProblem()?.message).toContain('cannot wait for this process')
+  drain.watch(() => undefined)()
+  expect(drain.takeProblem()).toBeUndefined()
+})

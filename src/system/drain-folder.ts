@@ -5,6 +5,7 @@
  */
 import {
   chmodSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -17,7 +18,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { hostname } from 'node:os'
-import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { MandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
 import { makeFolders } from './make-folders.ts'
@@ -39,7 +40,7 @@ export function machineDrain(): Drain {
 
 /** @throws INVALID_OPTIONS for a relative path, because each process would look in another place */
 export function drainFolder(env: Readonly<Record<string, string | undefined>>): string {
-  const folder = env['MANDATE_DRAIN_FOLDER'] || DEFAULT_FOLDER
+  const folder = env['MANDATE_DRAIN_FOLDER']?.trim() || DEFAULT_FOLDER
   if (isAbsolute(folder)) return folder
   const message = `the drain folder '${folder}' is a relative path: write an absolute one, such as ${resolve(folder)}`
   throw new MandateError('INVALID_OPTIONS', message, { option: 'MANDATE_DRAIN_FOLDER', value: folder })
@@ -72,6 +73,7 @@ export class DrainWatch implements Drain {
   readonly #led = new Set<{ readonly election: string }>()
   #isDrained = false
   #canLook = true
+  #hasWarned = false
   #problem: Error | undefined
   #timer: NodeJS.Timeout | undefined
 
@@ -162,13 +164,17 @@ export class DrainWatch implements Drain {
     const elections = [...this.#led].map(({ election }) => election)
     const still: StillLed = { host: hostname(), pid: process.pid, elections }
     try {
-      if (elections.length === 0) return rmSync(path, { force: true })
+      if (elections.length === 0) return [path, draft].forEach((file) => rmSync(file, { force: true }))
       writeFileSync(draft, JSON.stringify(still))
       // `mandate drain` may run as another user, and the umask may be strict.
       chmodSync(draft, 0o644)
       renameSync(draft, path)
-    } catch {
-      // The folder was removed just now, or is mounted read-only: then the command cannot wait for this process.
+    } catch (cause) {
+      // The folder may have been removed just now. On a full disk the empty draft stands for the note.
+      if (this.#hasWarned || !existsSync(this.#folder) || existsSync(draft)) return
+      this.#hasWarned = true
+      const message = `\`mandate drain\` cannot wait for this process (${(cause as Error).message}): let it write to ${this.#folder}`
+      this.#problem = new Error(message, { cause })
     }
   }
 }
@@ -207,8 +213,17 @@ export function undrainMachine(folder: string): boolean {
 
 /** Every user can put files there, so it skips those that are not notes of a candidate. */
 export function stillLed(folder: string): readonly StillLed[] {
-  const notes = readdirSync(folder).filter((name) => isNote.test(name) && !name.startsWith('.'))
-  return notes.flatMap((name) => noteAt(join(folder, name)) ?? [])
+  const names = readdirSync(folder).filter((name) => isNote.test(name))
+  const notes = names.flatMap((name) => (name.startsWith('.') ? [] : (noteAt(join(folder, name)) ?? [])))
+  const drafts = names.flatMap((name) => (name.startsWith('.') ? (draftAt(join(folder, name)) ?? []) : []))
+  return [...notes, ...drafts.filter((draft) => !notes.some(({ pid }) => pid === draft.pid))]
+}
+
+/** On a full disk a process can only create an empty file, which does not say what it leads. */
+function draftAt(path: string): StillLed | undefined {
+  const stats = statSync(path, { throwIfNoEntry: false })
+  if (stats?.isFile() !== true || Date.now() - stats.mtimeMs > NOTICE_MS) return undefined
+  return { host: hostname(), pid: Number(basename(path).split('-')[1]), elections: [] }
 }
 
 function noteAt(path: string): StillLed | undefined {
