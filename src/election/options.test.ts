@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import { ScriptedArbiter } from '../testing/scripted-arbiter.ts'
@@ -103,4 +104,9 @@ describe('createElection() takes', () => {
     arbiter.candidacy.win(1n)
     await campaign
   })
+})
+
+it('keeps the value of an unknown option out of the error', () => {
+  const error = refusal({ name: 'billing', database: 'postgres://app:hunter2@db/shop' })
+  expect(inspect(error)).not.toContain('hunter2')
 })

@@ -109,8 +109,8 @@ export function checkKeys(options: unknown, known: readonly string[], prefix: st
   }
   for (const key of Object.keys(options)) {
     if (known.includes(key)) continue
-    const value: unknown = Reflect.get(options, key)
-    throw invalid(`${prefix}${key}`, value, `one of ${known.map((each) => prefix + each).join(', ')}`)
+    // The option may be meant for a backend, and hold a password.
+    throw invalid(`${prefix}${key}`, '…', `one of ${known.map((each) => prefix + each).join(', ')}`)
   }
 }
 
