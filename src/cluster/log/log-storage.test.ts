@@ -219,6 +219,18 @@ describe('logStorage', () => {
     }
   })
 
+  it('reports a log that was deleted', async () => {
+    const dataDir = freshFolder()
+    const first = storageIn(dataDir)
+    await first.open()
+    await first.close()
+    rmSync(join(dataDir, 'log'))
+    const second = storageIn(dataDir)
+    expect((await second.open()).blank).toBe(true)
+    expect(second.reports).toEqual([expect.stringContaining('log was deleted')])
+    await second.close()
+  })
+
   it('opens a folder without a mark, or with an empty one after a crash', async () => {
     const dataDir = freshFolder()
     const path = join(dataDir, 'log')

@@ -5,6 +5,7 @@
 import {
   closeSync,
   fdatasyncSync,
+  existsSync,
   fsyncSync,
   ftruncateSync,
   openSync,
@@ -147,6 +148,13 @@ class LogStorage implements Storage<LogRecord> {
       this.#lock = await lockFolder(this.#dataDir)
     } catch (error) {
       throw diskError(this.#dataDir, error)
+    }
+    const path = join(this.#dataDir, FILE_NAME)
+    if (!existsSync(path) && readMark(path) !== undefined) {
+      const error = new Error(
+        `${path} was deleted, so this peer starts without data: it holds votes, not messages`,
+      )
+      this.#options.report({ during: 'recovery of the log', error })
     }
     return this.#read()
   }

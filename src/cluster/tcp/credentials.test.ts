@@ -165,6 +165,13 @@ describe('a shared secret', () => {
     expect(() => credentialsOf({ secretFile: fileWith(text) })).toThrow(problem)
   })
 
+  it('names the one file that is binary', () => {
+    const file = fileWith('')
+    writeFileSync(file, Buffer.from([0x30, 0x82, 0x01, 0x0a]))
+    const tls = { certFile: fileWith(''), keyFile: file, caFile: fileWith('') }
+    expect(() => credentialsOf({ tls })).toThrow(new RegExp(`^${file}: is DER or PKCS #12`))
+  })
+
   it('must be long, and its file must exist', () => {
     expect(() => credentialsOf({ secretFile: fileWith('short\n') })).toThrow('has a secret of 5 characters')
     expect(() => credentialsOf({ secretFile: fileWith('') })).toThrow('is empty')

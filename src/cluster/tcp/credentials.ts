@@ -40,6 +40,8 @@ export interface Credentials {
 
 const PROTOCOL = { minVersion: 'TLSv1.3', ecdhCurve: 'X25519:P-256' } as const
 const SECRET_LENGTH_MIN = 32
+/** The first byte of a binary certificate. A length of several bytes follows, which is no text. */
+const DER_SEQUENCE = 0x30
 
 /** Undefined: connections are neither encrypted nor authenticated. @throws INVALID_OPTIONS for a file that cannot be used */
 export function credentialsOf(
@@ -254,8 +256,7 @@ function fresh<Content>(
     let stamp = 'missing'
     try {
       stamp = files.map((file) => stampOf(statSync(file))).join()
-      if (read?.stamp !== stamp)
-        read = { stamp, content: parse(files.map((file) => decodeText(readFileSync(file)))) }
+      if (read?.stamp !== stamp) read = { stamp, content: parse(files.map(textIn)) }
       reported = undefined
     } catch (error) {
       const problem = error instanceof MandateError ? error : unreadable(files, error)
@@ -265,6 +266,17 @@ function fresh<Content>(
       reported = stamp
     }
     return read.content
+  }
+}
+
+function textIn(file: string): string {
+  const bytes = readFileSync(file)
+  if (bytes[0] === DER_SEQUENCE && (bytes[1] ?? 0) >= 0x80)
+    throw unusable(file, 'is DER or PKCS #12; convert it to PEM with `openssl x509`, `pkey` or `pkcs12`')
+  try {
+    return decodeText(bytes)
+  } catch (error) {
+    throw unusable(file, (error as Error).message)
   }
 }
 
