@@ -10,6 +10,7 @@ import { isEmbedded } from './backends/description.ts'
 import { found } from './bootstrap.ts'
 import type { CommandContext } from './command.ts'
 import { requireBackend, resolveConfig, wantsJson } from './config/config.ts'
+import { outages } from './doctor/peers.ts'
 import { exitCode } from './exit-codes.ts'
 import { engineOf, statusOf } from './peer-lists.ts'
 import { hasStatus } from './quorum-watch.ts'
@@ -42,7 +43,8 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       return end(false, `there is nothing to recover: no cluster yet: ${noCluster}`)
     if (answers.some(({ quorum }) => quorum))
       return end(false, 'there is nothing to recover: the cluster has a quorum')
-    if (left.length === 0) return end(false, `no voter answers: ${lost.join(', ')}`, exitCode.unreachable)
+    if (left.length === 0)
+      return end(false, `no voter is left: ${outages(silent).join('; ')}`, exitCode.unreachable)
     const gone = silent.map(({ peer, address }) => `${peer} at ${address}`).join(' and ')
     // The replicas that are left may not have seen the last ones that took over a vote.
     const unseen =

@@ -33,6 +33,14 @@ test('a cluster that misses a peer has a problem, and a complete one has none', 
   expect(problem.stdout).toMatch(/^peers +PROBLEM +c does not answer .+ start them/m)
 })
 
+test('a bully cluster is only read, because a client cannot win there', async ({ stage }) => {
+  const [port] = await freePorts(1)
+  const backend = ['--backend', `bully://a@127.0.0.1:${port}`]
+  stage.start(['peer', ...backend, '--self', 'a', '--data', './data/a'])
+  await stage.finish(['status', '--wait', ...backend])
+  expect((await stage.finish(['doctor', ...backend])).stdout).toMatch(/^backend +ok .+ can be read/m)
+})
+
 test('a store that does not answer, an old certificate and a drained machine are problems', async ({
   stage,
 }) => {

@@ -1,6 +1,7 @@
 /** Checks of what arbitrates: a store, or the peers of a cluster. */
 import type { Backend, Guarantee } from '../../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
+import { isMandateError } from '../../errors.ts'
 import { createElection } from '../../election/election.ts'
 import { version } from '../../version.ts'
 import type { BackendDescription } from '../backends/description.ts'
@@ -8,6 +9,7 @@ import { refusalOfCandidates, reportOf } from '../cluster-report.ts'
 import type { PeerReport, StatusReport } from '../cluster-report.ts'
 import { statusOf } from '../peer-lists.ts'
 import { answerLimitMs, silence } from '../reader.ts'
+import { hasStatus } from '../quorum-watch.ts'
 import { bad, failed, good } from './check.ts'
 import type { Check } from './check.ts'
 import { peersCheck } from './peers.ts'
@@ -27,13 +29,18 @@ export async function elects(
   const signal = AbortSignal.timeout(answerLimitMs)
   const startMs = performance.now()
   try {
-    if (name === undefined) await (await election.campaign({ signal })).resign()
+    // With bully only the peers can win.
+    const isOnlyRead = name !== undefined || (hasStatus(backend) && backend.engine === 'bully')
+    if (!isOnlyRead) await (await election.campaign({ signal })).resign()
     else await election.current({ signal })
     const tookMs = Math.round(performance.now() - startMs)
-    const done = name === undefined ? 'a test election was won and released' : `'${name}' can be read`
+    const done = isOnlyRead ? `'${election.name}' can be read` : 'a test election was won and released'
     return good('backend', `${done} in ${tookMs} ms`)
   } catch (error) {
-    return failed('backend', reasonOf(error, servers))
+    if (name !== undefined || !isMandateError(error, 'FORBIDDEN') || !error.message.includes(TEST_ELECTION))
+      return failed('backend', reasonOf(error, servers))
+    const fix = 'with rights for some elections only, name one: mandate doctor NAME'
+    return bad('backend', `the test election '${TEST_ELECTION}' is forbidden: ${error.details.reason}`, fix)
   } finally {
     await election.close()
   }
@@ -53,8 +60,10 @@ const CLOCK_OFF_MS = 5000
 /** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
 export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
   const facts = await storeFacts(description, AbortSignal.timeout(answerLimitMs)).catch(() => undefined)
-  const { version: told, wallMs = Number.NaN } = facts ?? {}
+  const { version: told, wallMs = Number.NaN, missingNamespace } = facts ?? {}
   const checks = told === undefined ? [] : [good('version', `${description.type} ${told}`)]
+  if (missingNamespace !== undefined)
+    checks.push(bad('namespace', `'${missingNamespace}' does not exist`, 'create it, or name another one'))
   if (Number.isNaN(wallMs)) return checks
   const aheadS = Math.round((Date.now() - wallMs) / 1000)
   const found = `the clock of this machine is ${Math.abs(aheadS)} s ${aheadS < 0 ? 'behind' : 'ahead of'} that of ${description.type}`

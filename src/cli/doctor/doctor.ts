@@ -1,5 +1,6 @@
 /** `mandate doctor [NAME]`: what is wrong with this machine and its backend, and what to do. */
 import { timingPresets } from '../../lease/timing.ts'
+import { printable } from '../../system/control-characters.ts'
 import { version } from '../../version.ts'
 import type { CommandContext } from '../command.ts'
 import { backendFrom } from '../backends/index.ts'
@@ -9,7 +10,7 @@ import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
 import { checkElectionName } from '../election-name.ts'
 import { exitCode } from '../exit-codes.ts'
 import { hasStatus } from '../quorum-watch.ts'
-import { askedServers } from '../reader.ts'
+import { askedServers, tellMistake } from '../reader.ts'
 import { print, printJson, tell } from '../streams.ts'
 import { table } from '../table.ts'
 import { clusterChecks, elects, storeChecks } from './backend.ts'
@@ -32,14 +33,18 @@ export async function doctor(context: CommandContext): Promise<number> {
   const checks = [drained(context.env), ...found.flat().filter((check) => check !== undefined)]
   const ok = checks.every((check) => check.ok)
   if (wantsJson(context)) printJson('doctor', version, { at: Date.now(), ok, checks })
-  else
-    print(
-      table(
-        ['CHECK', 'RESULT', 'FOUND', 'FIX'],
-        checks.map((check) => [check.name, check.ok ? 'ok' : 'PROBLEM', check.found, check.fix ?? '']),
-      ),
-    )
+  else printChecks(checks)
   return ok ? exitCode.done : exitCode.negative
+}
+
+/** A Role or SQL statements stand below the table, so that they can be copied. */
+function printChecks(checks: readonly Check[]): void {
+  const rows = checks.map(({ name, ok, found, fix }) => [
+    ...[name, ok ? 'ok' : 'PROBLEM'],
+    ...[found.split('\n')[0] ?? '', fix ?? ''],
+  ])
+  print(table(['CHECK', 'RESULT', 'FOUND', 'FIX'], rows))
+  for (const line of checks.flatMap(({ found }) => found.split('\n').slice(1))) print(`  ${printable(line)}`)
 }
 
 async function backendChecks(
@@ -49,7 +54,7 @@ async function backendChecks(
 ): Promise<readonly Check[]> {
   try {
     const client = asClient(description)
-    const backend = await backendFrom(client, { onBackgroundFailure: () => undefined, warn: tell })
+    const backend = await backendFrom(client, { onBackgroundFailure: tellMistake, warn: tell })
     try {
       const { heartbeatMs } = { ...timingPresets.default, ...backend.timing }
       // Before the test election, whose end closes the connections.

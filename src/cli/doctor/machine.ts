@@ -1,6 +1,6 @@
 /** Checks of this machine. */
 import { existsSync } from 'node:fs'
-import { mkdtemp, open, readFile, rm, statfs } from 'node:fs/promises'
+import { access, constants, mkdtemp, open, readFile, rm, statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { isMandateError } from '../../errors.ts'
@@ -75,9 +75,17 @@ export async function diskSpace(dataDir: string): Promise<Check> {
 export async function fsyncTime(dataDir: string, heartbeatMs: number): Promise<Check> {
   let durations: readonly number[]
   try {
+    // After one start with sudo the log belongs to root.
+    const log = join(dataDir, 'log')
+    if (existsSync(log)) await access(log, constants.R_OK | constants.W_OK)
     durations = await timeWrites(existing(dataDir))
   } catch (error) {
-    return failed('fsync', error, `let this user write to ${dataDir}`)
+    const isFull = (error as NodeJS.ErrnoException).code === 'ENOSPC'
+    return failed(
+      'fsync',
+      error,
+      isFull ? 'free some space' : `let this user write to ${dataDir} and its files`,
+    )
   }
   const medianMs = durations.toSorted((a, b) => a - b)[WRITES / 2] ?? 0
   const longest = Math.max(...durations).toFixed(1)

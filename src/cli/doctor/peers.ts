@@ -17,13 +17,20 @@ export function peersCheck({ answers, silent }: ClusterView): Check {
   // A peer without a quorum is a consequence of the missing ones.
   if (missing.length === 0 && late.length > 0) missing.push(`no quorum yet on ${late.join(', ')}`)
   if (missing.length === 0) return good('peers', `all ${answers.length} answer and have caught up`)
-  return bad('peers', missing.join('; '), 'start them, or check the network between them')
+  const allRun = silent.length > 0 && silent.every(({ reason }) => isBlank(reason))
+  const fix = allRun
+    ? 'see "A lost disk" in docs/raft.md'
+    : 'start them and read what they print, or check the network between them'
+  return bad('peers', missing.join('; '), fix)
 }
 
-function outages(silent: ClusterView['silent']): string[] {
+const isBlank = (reason: string): boolean => reason.includes('has no data yet')
+
+/** One sentence for all peers with the same reason. */
+export function outages(silent: ClusterView['silent']): string[] {
   const byReason = new Map<string, string[]>()
   for (const { peer, address, reason } of silent) {
-    const short = reason.replace(` at ${address}`, '')
+    const short = reason.replace(` at ${address}`, '').replace(`peer '${peer}' has no`, 'the peer has no')
     byReason.set(short, [...(byReason.get(short) ?? []), peer])
   }
   return [...byReason].map(

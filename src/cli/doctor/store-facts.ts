@@ -1,7 +1,7 @@
 /** The version and the clock of a store, if it reports them to a client with these rights. */
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import type { BackendDescription, TlsFiles } from '../backends/description.ts'
+import type { BackendDescription, KubernetesDescription, TlsFiles } from '../backends/description.ts'
 import { readTls } from '../backends/tls-files.ts'
 import { splitAddress } from '../backends/url-grammar.ts'
 
@@ -9,6 +9,8 @@ export interface StoreFacts {
   readonly version?: string | undefined
   /** Unix time. */
   readonly wallMs?: number | undefined
+  /** Kubernetes reads a Lease in such a namespace as a vacant one. */
+  readonly missingNamespace?: string | undefined
 }
 
 const TEXT_MAX_BYTES = 1024 * 1024
@@ -35,7 +37,7 @@ export async function storeFacts(description: BackendDescription, signal: AbortS
       return { version: fieldOf(answer.text, 'Version'), wallMs: answer.wallMs }
     }
     case 'kubernetes':
-      return ofKubernetes(description.context, signal)
+      return ofKubernetes(description, signal)
     case 'zookeeper':
       return description.tls === undefined ? ofZooKeeper(description.servers[0] ?? '', signal) : {}
     case 'postgres':
@@ -79,7 +81,10 @@ const dateOf = (header: string | undefined): number => Date.parse(header ?? '') 
 const fieldOf = (json: string, name: string): string | undefined =>
   new RegExp(`"${name}"\\s*:\\s*"([^"]+)"`).exec(json)?.[1]
 
-async function ofKubernetes(context: string | undefined, signal: AbortSignal): Promise<StoreFacts> {
+async function ofKubernetes(
+  { context, namespace }: KubernetesDescription,
+  signal: AbortSignal,
+): Promise<StoreFacts> {
   const { findAccess } = await import('../../backends/kubernetes/access/find-access.ts')
   const { ApiClient } = await import('../../backends/kubernetes/api-client.ts')
   const { textOf } = await import('../../clients/http.ts')
@@ -88,7 +93,14 @@ async function ofKubernetes(context: string | undefined, signal: AbortSignal): P
   try {
     const answer = await client.stream({ method: 'GET', path: '/version', signal })
     const text = await textOf(answer, TEXT_MAX_BYTES)
-    return { version: fieldOf(text, 'gitVersion'), wallMs: dateOf(answer.headers.date) }
+    const facts = { version: fieldOf(text, 'gitVersion'), wallMs: dateOf(answer.headers.date) }
+    if (namespace === undefined) return facts
+    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}`
+    const isMissing = await client.stream({ method: 'GET', path, signal }).then(
+      (found) => textOf(found, TEXT_MAX_BYTES).then(() => false),
+      (error: unknown) => (error as { readonly status?: number }).status === 404,
+    )
+    return isMissing ? { ...facts, missingNamespace: namespace } : facts
   } finally {
     await client.close()
   }

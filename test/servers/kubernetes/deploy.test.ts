@@ -324,6 +324,13 @@ it('doctor finds no problem, and prints the version', async () => {
   expect(code).toBe(0)
 })
 
+it('doctor finds a misspelt namespace, although it only reads', async () => {
+  const env = { KUBECONFIG: server.kubeconfig('admin'), MANDATE_BACKEND: 'k8s://defualt' }
+  const { code, stdout } = await stage.finish(['doctor', 'billing'], env)
+  expect(stdout).toMatch(/^namespace +PROBLEM +'defualt' does not exist/m)
+  expect(code).toBe(1)
+})
+
 interface Answer {
   readonly candidate: { readonly token: string }
 }
