@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { exitCodeOf } from './exit-codes.ts'
 import { freePorts } from './free-ports.ts'
-import { members } from './members.ts'
+import { members, outcomeOf } from './members.ts'
 
 it.each(['paxos', 'bully'])(
   'the peers of %s cannot change, and the error names the safe way',
@@ -19,3 +19,18 @@ it.each(['paxos', 'bully'])(
     expect(exitCodeOf(error)).toBe(78)
   },
 )
+
+it.each([
+  [{ add: {}, remove: ['x'] }, ['x was not a member']],
+  [
+    { add: {}, remove: ['c'] },
+    ['c is not a member any more', expect.stringContaining('a cluster of 2 peers')],
+  ],
+  [
+    { add: { d: 'h4:7401' }, remove: ['c'] },
+    ['c votes until d can. To take this back: mandate members replace d c=h3:7401'],
+  ],
+  [{ add: { d: 'h4:7401' }, remove: [] }, []],
+])('says what %j has done', (change, lines) => {
+  expect(outcomeOf(change, { a: 'h1:7401', b: 'h2:7401', c: 'h3:7401' })).toEqual(lines)
+})

@@ -1,7 +1,7 @@
 /** `mandate members`: which peers vote, and how to change that. */
 import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
-import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
+import { missingQuorum, TWO_PEERS } from '../backends/embedded/missing-quorum.ts'
 import type { MembersChange, RaftBackend } from '../backends/raft.ts'
 import type { ClusterMembers } from '../cluster/messages.ts'
 import { MandateError, isMandateError } from '../errors.ts'
@@ -35,15 +35,16 @@ export async function members(context: CommandContext): Promise<number> {
   const backend = await openReader(context)
   try {
     if (!hasStatus(backend)) throw notEmbedded(await backendType(context))
-    if (change !== undefined && !(await isDone(backend, change, waitMs))) {
+    const before = await statusOf(backend, {})
+    if (change === undefined) return report(backend, before, wantsJson(context))
+    if (!(await isDone(backend, change, waitMs))) {
       tell(`not done within ${formatDuration(waitMs)}: ${nextStep(await statusOf(backend, {}))}`)
       return exitCode.notElected
     }
-    const code = report(backend, await statusOf(backend, {}), wantsJson(context))
-    const { add = {}, remove = [] } = change ?? {}
-    if (Object.keys(add).length === 0) for (const id of remove) tell(`${id} is not a member`)
+    report(backend, await statusOf(backend, {}), wantsJson(context))
+    for (const line of outcomeOf(change, bestView(before)?.members?.wanted ?? backend.peers)) tell(line)
     // The change is decided, even if the Raft leader has just handed over.
-    return change === undefined ? code : exitCode.done
+    return exitCode.done
   } finally {
     await backend.close()
   }
@@ -104,6 +105,21 @@ async function isDone(
     if (signal.aborted && isMandateError(error, 'CANCELLED')) return false
     throw error
   }
+}
+
+/** `before`: the voters that were wanted until the change. */
+export function outcomeOf(
+  { add = {}, remove = [] }: MembersChange,
+  before: Readonly<Record<string, string>>,
+): readonly string[] {
+  const [next] = Object.keys(add)
+  const lines = remove.map((id) => {
+    if (before[id] === undefined) return `${id} was not a member`
+    if (next === undefined || next === id) return `${id} is not a member any more`
+    return `${id} votes until ${next} can. To take this back: mandate members replace ${next} ${id}=${before[id]}`
+  })
+  const wanted = Object.keys({ ...before, ...add }).filter((id) => !remove.includes(id))
+  return wanted.length === 2 ? [...lines, TWO_PEERS] : lines
 }
 
 /** What to do when a change takes too long. */

@@ -88,7 +88,7 @@ it('the members survive a restart of all peers', async () => {
 
 it('an added peer needs an address, and another id than the one that it replaces', async () => {
   const backend = raft({ peers: { a: '127.0.0.1:1' } })
-  await expect(backend.changeMembers({ add: { d: 'here' } })).rejects.toThrow("'d=here' is not a member")
+  await expect(backend.changeMembers({ add: { d: 'here' } })).rejects.toThrow("'d=here' cannot be used")
   const replaced = backend.changeMembers({ add: { a: '127.0.0.1:1' }, remove: ['a'] })
   await expect(replaced).rejects.toThrow("'a' cannot replace itself")
 })

@@ -98,6 +98,6 @@ function refuseTwins(
 }
 
 function invalid(value: string, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `'${value}' is not a member: write ${expected}`
+  const message = `'${value}' cannot be used: write ${expected}`
   return new MandateError('INVALID_OPTIONS', message, { option: 'members', value, expected })
 }
