@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { TABLE_DROPPED } from '../backends/database/sql-failure.ts'
 import { MandateError } from '../errors.ts'
 import { explain } from './explain.ts'
 
@@ -34,6 +35,17 @@ test('what others wrote cannot look like a line of ours, nor talk to the termina
   ])
   const invalid = new MandateError('INVALID_OPTIONS', 'two problems:\n  - a\nmandate: b', { option: 'x' })
   expect(explain(invalid)).toBe('mandate: two problems:\n  - a\n  mandate: b')
+})
+
+test('statements for a database can be copied', () => {
+  const error = new MandateError('FORBIDDEN', 'run this once:\nCREATE TABLE a;\nCREATE TABLE b;', {
+    reason: '',
+  })
+  expect(explain(error)).toContain('once:\n  CREATE TABLE a;\n  CREATE TABLE b;\n')
+})
+
+test('rights are not the fix for a dropped table', () => {
+  expect(explain(new MandateError('FORBIDDEN', TABLE_DROPPED, { reason: '' }))).not.toContain('fix:')
 })
 
 test('a failure of the machine is not called a defect', () => {

@@ -1,4 +1,5 @@
 /** Errors for people: the cause first, then what to do. */
+import { TABLE_DROPPED } from '../backends/database/sql-failure.ts'
 import { isMandateError } from '../errors.ts'
 import type { MandateErrorCode } from '../errors.ts'
 import { printable } from '../system/control-characters.ts'
@@ -27,7 +28,7 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
 
 /** The fix for every error of this kind. */
 export function fixOf(error: unknown): string | undefined {
-  return isMandateError(error) ? fixes[error.code] : undefined
+  return isMandateError(error) && !error.message.endsWith(TABLE_DROPPED) ? fixes[error.code] : undefined
 }
 
 const otherList =
@@ -51,12 +52,13 @@ export function explain(error: unknown): string {
 }
 
 /**
- * Only messages about settings and the command line may have several lines. All but the first are indented, so that
- * none looks like a message of its own.
+ * Only messages about settings, the command line and missing rights may have several lines. All but the first are
+ * indented, so that none looks like a message of its own.
  */
 function messageOf(error: unknown): string {
   const text = readable(error)
-  if (!(error instanceof UsageError) && !isMandateError(error, 'INVALID_OPTIONS')) return printable(text)
+  const hasLines = isMandateError(error, 'INVALID_OPTIONS') || isMandateError(error, 'FORBIDDEN')
+  if (!(error instanceof UsageError) && !hasLines) return printable(text)
   return text
     .split('\n')
     .map((line, index) => (index === 0 || line.startsWith('  ') ? printable(line) : `  ${printable(line)}`))

@@ -56,7 +56,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     // `run` and `serve` have a log, which may be JSON.
     if (!/^(run|serve)\b/.test(spec.usage)) for (const warning of warnings) tell(warning)
     const env = cleanSettings(process.env)
-    result = await action({ flags, operands, wrapped: command, env, cwd: process.cwd(), warnings, inbox })
+    result = await action({ flags, operands, wrapped: command, env, cwd: currentFolder(), warnings, inbox })
   })
   if (args.length === 0) {
     program.outputHelp({ error: true })
@@ -64,6 +64,14 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
   }
   await program.parseAsync(wraps ? ['run', ...own] : [...own], { from: 'user' })
   return result ?? exitCode.done
+}
+
+function currentFolder(): string {
+  try {
+    return process.cwd()
+  } catch {
+    throw new UsageError('the current folder was deleted: change to one that exists')
+  }
 }
 
 const extraFlags = commands.flatMap(({ extra }) => extra.map(([flag]) => flag))

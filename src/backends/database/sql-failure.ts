@@ -12,6 +12,9 @@ export interface SqlServer {
   readonly hints?: Readonly<Record<string, string>>
 }
 
+export const TABLE_DROPPED =
+  'a table of the elections was dropped. Start this process again, and it is made anew'
+
 export const codeOf = (error: unknown): string =>
   String((error as { readonly code?: unknown } | undefined)?.code)
 

@@ -14,7 +14,7 @@ import type {
 } from './election-table.ts'
 import type { Link } from './link.ts'
 import type { LockWait } from './lock-wait.ts'
-import { codeOf, sqlFailure } from './sql-failure.ts'
+import { codeOf, sqlFailure, TABLE_DROPPED } from './sql-failure.ts'
 import type { SqlServer } from './sql-failure.ts'
 
 export interface Row {
@@ -184,7 +184,7 @@ export abstract class SqlTable<
     } catch (error) {
       if (!this.#hadTables || !this.#server.codes.missing.test(codeOf(error)))
         throw sqlFailure(error, this.#server, statements.schema)
-      const reason = `${(error as Error).message}: a table of the elections was dropped. Start this process again, and it is made anew`
+      const reason = `${(error as Error).message}: ${TABLE_DROPPED}`
       throw new MandateError('FORBIDDEN', reason, { reason }, { cause: error })
     }
   }

@@ -24,6 +24,8 @@ describe('the URL of a database', () => {
   it('of a local folder has an absolute path, and no host', () => {
     for (const url of ['local://./f', 'local://run/billing', 'local://f'])
       expect(() => parse(url)).toThrow(`'${url}' names no absolute folder`)
+    for (const url of ['local:///tmp/100%', 'local:///tmp/a#b'])
+      expect(() => parse(url)).toThrow('write # as %23, and % as %25')
     for (const url of ['local:///run/f', 'local://localhost/run/f'])
       expect(parse(url)).toEqual({ type: 'local', url })
   })
@@ -57,6 +59,7 @@ describe('the URL of a database', () => {
     const own =
       'sslmode=require&options=-c%20a=b&application_name=x&keepalives=1&ssl=true&family=4&keyPrefix=a'
     expect(await warningsOf(`postgres://h/db?${own}&lease=5s`)).toEqual([])
+    expect(await warningsOf('local:///run/f?prefix=shop')).toEqual([expect.stringContaining('no effect')])
     expect(await warningsOf('postgres://h/db?leaseMss=5000&Lease=5s&prefx=a')).toEqual([
       expect.stringMatching(/^'leaseMss' .*did you mean 'lease'/),
       expect.stringMatching(/^'Lease' .*did you mean 'lease'/),

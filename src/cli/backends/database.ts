@@ -55,6 +55,8 @@ function databaseKind(
         )
       else if (type === 'local' && !/^local:(\/\/(localhost)?)?\/(?!\/)/i.test(url))
         fields.problem(`'${url}' names no absolute folder: write three slashes, as in local:///run/billing`)
+      else if (type === 'local' && /#|%(?![\da-f]{2})/i.test(url))
+        fields.problem(`'${url}' has a # or % in its folder: write # as %23, and % as %25`)
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,
@@ -69,7 +71,9 @@ function databaseKind(
 }
 
 /** A warning for each key that looks like one of ours. Only the client knows its own keys, and it ignores others. */
-export function misspeltKeys({ type, url }: DatabaseDescription): readonly string[] {
+export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readonly string[] {
+  if (type === 'local' && prefix !== undefined)
+    return ["'prefix' has no effect with local://: give each application a folder of its own"]
   return [...new URLSearchParams(url.split('?')[1]).keys()].flatMap((key) => {
     const word = key.toLowerCase()
     const meant = OUR_KEYS.find((ours) => word.startsWith(ours)) ?? nearestName(word, OUR_KEYS)

@@ -29,6 +29,7 @@ describe('k8s://', () => {
     ['k8s://jobs/billing', 'has no path'],
     ['k8s://jobs?preset=slow', 'use fast or default or calm'],
     ['k8s://jobs?lock=leases', 'use lease or endpoints or configmaps'],
+    ['k8s://jobs?lease=30s', 'for a duration write --lease 30s'],
     ['k8s://jobs?nope=1', 'known: preset, lock'],
     ['k8s://jobs?token=hunter2', "'token' is a secret"],
   ])('%s is refused', (url, problem) => {

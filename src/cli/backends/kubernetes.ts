@@ -1,8 +1,10 @@
 /** `k8s://namespace?preset=fast`, and `{ type: kubernetes, … }`. For access see docs/kubernetes.md. */
 import { kubernetesPresets, scaledPace } from '../../backends/kubernetes/pace-options.ts'
 import { intervalsOf, paceFigures } from '../../lease/pace.ts'
+import { parseDuration } from '../config/duration.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { KubernetesDescription } from './description.ts'
+import type { Fields } from './fields.ts'
 import { bigIntOf, present } from './fields.ts'
 
 export const kubernetesKind: BackendKind<KubernetesDescription> = {
@@ -20,7 +22,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
       namespace: fields.text('namespace'),
       preset: fields.choice('preset', ['fast', 'default', 'calm']),
       lock: fields.choice('lock', ['lease', 'endpoints', 'configmaps']),
-      lease: fields.text('lease'),
+      lease: leaseNameOf(fields),
       context: fields.text('context'),
       scope: fields.text('scope'),
       leaderLabel: fields.text('leaderLabel'),
@@ -46,4 +48,12 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
     const { kubernetes } = await import('../../backends/kubernetes.ts')
     return kubernetes({ ...options, tokenBase: bigIntOf(tokenBase), onBackgroundFailure })
   },
+}
+
+/** With other backends the key `lease` is a duration. Here it would move the election to another Lease. */
+function leaseNameOf(fields: Fields): string | undefined {
+  const name = fields.text('lease')
+  if (name !== undefined && parseDuration(name).ok)
+    fields.problem(`'lease' names the Lease object here; for a duration write --lease ${name}`)
+  return name
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { kustomizationFor, objectsFor } from './documents.ts'
-import { planOf } from './manifests.ts'
+import { isForShell, planOf } from './manifests.ts'
 
 const deployed = fileURLToPath(new URL('../../../deploy', import.meta.url))
 const asked = (flags: Record<string, string | boolean> = {}, name = 'billing') =>
@@ -133,4 +133,15 @@ describe('deploy/Dockerfile', () => {
     const majors = lines.flatMap((line) => /^FROM node:(\d+)/.exec(line)?.[1] ?? [])
     expect(majors.map(Number).every((major) => major >= 24)).toBe(true)
   })
+})
+
+it.each([
+  ['node migrate.js && node main.js', true],
+  ['node main.js --port $PORT', true],
+  ['DEBUG=1 node main.js', true],
+  ['node main.js 2>log', true],
+  ['node main.js --port=$(PORT)', false],
+  ["sh -c 'node migrate.js && node main.js'", false],
+])('%s needs a shell: %s', (command, expected) => {
+  expect(isForShell(asked({ command }).command)).toBe(expected)
 })

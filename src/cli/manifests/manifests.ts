@@ -24,6 +24,8 @@ export async function manifests(context: CommandContext): Promise<number> {
   const plan = planOf(context)
   if (plan.shape === 'sidecar' && context.flags['command'] !== undefined)
     printError('mandate: --command has no effect with --sidecar: the image starts its own command')
+  else if (isForShell(plan.command))
+    printError(`mandate: --command is started without a shell: if it is a line for one, write "sh -c '…'"`)
   const objects = objectsFor(plan)
   const out = context.flags['out']
   if (out !== undefined) {
@@ -83,6 +85,9 @@ function commandOf(text: string): readonly string[] {
     word.replace(quotes, (_, double?: string, single?: string) => double ?? single ?? ''),
   )
 }
+
+export const isForShell = (words: readonly string[]): boolean =>
+  /^\w+=/.test(words[0] ?? '') || words.some((word) => /^(&&?|\|\|?|;|\d?[<>].*|\$\{?\w+\}?)$/.test(word))
 
 function replicasOf(text: string): number {
   const count = /^\d{1,4}$/.test(text) ? Number(text) : 0

@@ -60,6 +60,7 @@ export class CommandRun {
   /** Why the command is asked to stop. */
   #stopping: { readonly for: 'shutdown' | 'loss' | 'leftover'; readonly signal: NodeJS.Signals } | undefined
   #lossReason: string | undefined
+  #hasGrace = true
   #exit: Extract<CommandEnd, { is: 'ended' }> | undefined
   #renewal: NodeJS.Timeout | undefined
   #resolve: (end: CommandEnd) => void = () => undefined
@@ -160,7 +161,8 @@ export class CommandRun {
     const { graceEnd } = this.#kill
     const isGraceOver = graceEnd !== undefined && remainingUntil(graceEnd) <= 0
     const reason = isGraceOver ? 'grace' : 'deadline'
-    const why = isGraceOver ? 'it did not stop within its grace' : 'no new deadline came in time'
+    const afterGrace = this.#hasGrace ? 'it did not stop within its grace' : 'there was no time for a grace'
+    const why = isGraceOver ? afterGrace : 'no new deadline came in time'
     const { log, leadership } = this.#options
     const msg = `the guard killed the command: ${why}`
     log.event({ event: 'guard', level: 'warn', token: leadership.token, reason, msg })
@@ -212,6 +214,7 @@ export class CommandRun {
   }
 
   #grantGrace(graceMs: number): void {
+    if (graceMs === 0) this.#hasGrace = false
     this.#kill.grant(readClocks(), graceMs)
     this.#sendDeadline()
   }
