@@ -97,3 +97,14 @@ export function isMandateError<Code extends MandateErrorCode = MandateErrorCode>
   if (typeof error !== 'object' || error === null || !(brand in error)) return false
   return code === undefined || (error as { code?: unknown }).code === code
 }
+
+/** Like `instanceof Error`, which is false in Jest for the errors of Node.js itself. */
+export function isError(value: unknown): value is Error {
+  return (
+    value instanceof Error || /^\[object (Error|DOMException)\]$/.test(Object.prototype.toString.call(value))
+  )
+}
+
+export function messageOf(thrown: unknown): string {
+  return isError(thrown) ? thrown.message : String(thrown)
+}

@@ -12,8 +12,15 @@ import type { ConsulLayout } from '../clients/consul/layout.ts'
 import { ownLeaderIn } from '../clients/consul/lock-value.ts'
 import { consulToken, isConsulToken } from '../clients/consul/token.ts'
 import { SCOPE_MARK, tokenScope } from '../clients/token-scope.ts'
-import { isMandateError, MandateError } from '../errors.ts'
-import { checkFence, foreignScope, invalidOption, isServerUrl, staleToken } from './guard.ts'
+import { isMandateError, MandateError, messageOf } from '../errors.ts'
+import {
+  checkFence,
+  checkStoreOptions,
+  foreignScope,
+  invalidOption,
+  isServerUrl,
+  staleToken,
+} from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
 export interface ConsulGuardOptions {
@@ -69,6 +76,16 @@ const REQUEST_MS = 10_000
 
 /** @throws INVALID_OPTIONS */
 export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
+  checkStoreOptions('consulGuard', options, [
+    'url',
+    'prefix',
+    'layout',
+    'datacenter',
+    'namespace',
+    'scope',
+    'token',
+    'fetch',
+  ])
   const { prefix = '', layout = 'lock', tokenBase = 0n } = options
   const api = new ConsulApi(transportOf(options))
   let agentDatacenter: Promise<string> | undefined
@@ -140,7 +157,7 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
         return { status: answer.status, index, text: await answer.text() }
       } catch (cause) {
         if (signal?.aborted === true) throw cause
-        const reason = cause instanceof Error ? cause.message : String(cause)
+        const reason = messageOf(cause)
         const message = `Consul at ${url} does not answer: ${reason}`
         const details = { tried: [{ target: url, reason }] }
         throw new MandateError('BACKEND_UNAVAILABLE', message, details, { cause })
@@ -152,6 +169,8 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
 
 function operationOf(write: ConsulWrite): KvOperation {
   const { verb: Verb, key: Key } = write
+  if ((Verb === 'set' || Verb === 'cas') && !('value' in write))
+    throw invalidOption('value', `the text that '${Verb}' writes`)
   if (!('value' in write)) return { Verb, Key }
   return { Verb, Key, Value: encode64(write.value), ...('index' in write ? { Index: write.index } : {}) }
 }

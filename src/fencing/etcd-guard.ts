@@ -8,8 +8,15 @@ import { refusalOf, unauthorized } from '../clients/etcd/refusals.ts'
 import { SharedLogin } from '../clients/etcd/shared-login.ts'
 import { fieldsOf, jsonIn, textIn } from '../clients/foreign-data.ts'
 import { tokenScope } from '../clients/token-scope.ts'
-import { isMandateError, MandateError } from '../errors.ts'
-import { checkFence, foreignScope, invalidOption, isServerUrl, staleToken } from './guard.ts'
+import { isError, isMandateError, MandateError } from '../errors.ts'
+import {
+  checkFence,
+  checkStoreOptions,
+  foreignScope,
+  invalidOption,
+  isServerUrl,
+  staleToken,
+} from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
 export interface EtcdGuardOptions {
@@ -60,6 +67,7 @@ const KNOWN_MAX = 1000
 
 /** @throws INVALID_OPTIONS */
 export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
+  checkStoreOptions('etcdGuard', options, ['endpoints', 'prefix', 'layout', 'user', 'password', 'fetch'])
   const gateway = new Gateway(options)
   const { prefix = '', layout = 'go', tokenBase = 0n } = options
   const { electionPrefix, scopeMark } = layoutOf(layout, prefix)
@@ -166,7 +174,7 @@ class Gateway {
       } catch (error) {
         if (error instanceof MandateError || signal?.aborted === true) throw error
         const { cause, message } = error as Error
-        tried.push({ target, reason: cause instanceof Error ? cause.message : message })
+        tried.push({ target, reason: isError(cause) ? cause.message : message })
         this.#next++
         if (repeat === 'unless-sent' && !isRefusedConnection(cause)) break
       }

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest'
-import { checkFence, fenceFromEnvironment, fenceOf } from './guard.ts'
+import { expect, test, vi } from 'vitest'
+import { checkStoreOptions, checkFence, fenceFromEnvironment, fenceOf } from './guard.ts'
 import { httpGuard } from './http-guard.ts'
 import { postgresGuard } from './postgres-guard.ts'
 
@@ -43,3 +43,13 @@ test.each([
   ['a misspelt table', () => postgresGuard({ tabel: 'fences' } as never), /no option tabel/],
   ['a table without its key', () => postgresGuard('fences' as never), /options is 'string'/],
 ])('refuses %s', (_, make, message) => expect(make).toThrow(message))
+
+test('reports an option that the guard of a store ignores, and refuses a tokenBase that is text', () => {
+  const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  checkStoreOptions('consulGuard', { url: 'a', address: 'b', tokenBase: 1n }, ['url'])
+  expect(emitted.mock.calls.map(([text]) => text)).toEqual([
+    'consulGuard() ignores address: its options are url, tokenBase',
+  ])
+  emitted.mockRestore()
+  expect(() => checkStoreOptions('etcdGuard', { tokenBase: '0' }, [])).toThrow("tokenBase is '0'")
+})

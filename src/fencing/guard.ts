@@ -99,6 +99,21 @@ export function checkOptionNames(options: unknown, names: readonly string[]): vo
   })
 }
 
+/**
+ * Checks the options of a store's guard. Others are only reported, because programs pass the options of their backend.
+ * @throws INVALID_OPTIONS
+ */
+export function checkStoreOptions(guard: string, options: object, names: readonly string[]): void {
+  if (typeof options !== 'object' || options === null) throw wrong('options', typeof options, 'an object')
+  const { tokenBase = 0n } = options as { readonly tokenBase?: unknown }
+  if (typeof tokenBase !== 'bigint') throw wrong('tokenBase', tokenBase, 'a bigint, such as 0n')
+  const known = [...names, 'tokenBase']
+  const others = Object.keys(options).filter((name) => !known.includes(name))
+  if (others.length === 0) return
+  const text = `${guard}() ignores ${others.join(', ')}: its options are ${known.join(', ')}`
+  process.emitWarning(text, { type: 'MandateWarning' })
+}
+
 /** TypeScript programs get this error from the compiler. */
 function refuseAdvisory(given: object): void {
   if ('token' in given || !('rank' in given)) return

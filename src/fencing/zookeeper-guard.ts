@@ -14,7 +14,7 @@ import type { TlsOptions } from '../clients/zookeeper/socket.ts'
 import { MandateError } from '../errors.ts'
 import { systemClock } from '../system/clock.ts'
 import { systemRandom } from '../system/random.ts'
-import { checkFence, foreignScope, invalidOption, staleToken } from './guard.ts'
+import { checkFence, checkStoreOptions, foreignScope, invalidOption, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
 export interface ZooKeeperGuardOptions {
@@ -76,6 +76,14 @@ const KNOWN_MAX = 1000
 
 /** @throws INVALID_OPTIONS */
 export function zookeeperGuard(options: ZooKeeperGuardOptions): ZooKeeperGuard {
+  checkStoreOptions('zookeeperGuard', options, [
+    'servers',
+    'chroot',
+    'auth',
+    'tls',
+    'sessionMs',
+    'frameBytesMax',
+  ])
   return new Guard(options)
 }
 
