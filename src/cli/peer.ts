@@ -22,7 +22,7 @@ export async function peer(context: CommandContext): Promise<number> {
   const resolved = await resolveConfig(context)
   const description = requireBackend(resolved)
   const identity = identityOf(description)
-  const access = httpAccessIfAsked(resolved, context)
+  const access = httpAccessIfAsked(resolved, context, tell)
   const stopped = untilStopped()
   const health = new PeerHealth(identity.id, identity.expect)
   const dashboard = new ClusterOverview()

@@ -13,6 +13,8 @@ export function pitfallsOf(backend: BackendDescription): readonly string[] {
     found.push(
       `the data folder ${dataDir} has no effect, because this process is no peer: ${howToBePeer(backend)}`,
     )
+  if (dataDir?.includes('/~/') === true)
+    found.push(`the data folder is ${dataDir}, because only a shell replaces ~: write the whole path`)
   const hint = clientHint(backend)
   if (discover !== undefined && hint !== undefined && (self ?? listen) !== undefined)
     found.push(`self and listen have no effect: ${hint}`)

@@ -93,3 +93,7 @@ describe('secrets in the URL of a database', () => {
     'local:///run/a:b@c',
   ])('none in %s', (url) => expect(hideSecretsOfUrl(url)).toBe(url))
 })
+
+test('a login of Redis without a colon may be the password', () => {
+  expect(hideSecretsOfUrl('redis://hunter2@cache:6379')).toBe('redis://***@cache:6379')
+})

@@ -52,6 +52,8 @@ export function hasLogin(url: string): boolean {
 /** `password=x` in a query, and `"password": "x"` in JSON. */
 const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:=["']?|: ?["'])(?=[^\s&;,'"#])/g
 const settingEnd = /[\s&;,'"#]|$/g
+/** `redis-cli` takes a login without a colon for the password. */
+const redisLogin = /\b(rediss?:\/\/)[^\s:/@]{1,500}@/gi
 const httpLogin = /\b(bearer|basic) +[\w.~+/=-]{8,}/gi
 /** Shorter values may be ordinary words in a message. */
 const secretLengthMin = 8
@@ -70,6 +72,7 @@ export function hideSecrets(
   const hiding = known
     .reduce((rest, secret) => rest.replaceAll(secret, hidden), text)
     .replace(loginAnywhere, `$1${hidden}@`)
+    .replace(redisLogin, `$1${hidden}@`)
     .replace(httpLogin, `$1 ${hidden}`)
   return hideSettings(hiding)
 }

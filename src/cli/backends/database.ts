@@ -96,7 +96,8 @@ export function databaseObject(text: string): Readonly<Record<string, unknown>> 
 
 /** Why this URL must not be on a command line. */
 export function commandLineProblem(text: string): string | undefined {
-  if (databaseObject(text) === undefined || hideSecretsOfUrl(text) === text) return undefined
+  const withoutUser = text.replace(/\/\/[^:/@]*@/, '//')
+  if (databaseObject(text) === undefined || hideSecretsOfUrl(withoutUser) === withoutUser) return undefined
   return (
     'the URL holds a password, and everybody on this machine can read a command line: put it into the variable ' +
     "MANDATE_BACKEND, or into a configuration file as 'backend'"

@@ -29,7 +29,16 @@ export async function readStructured(path: string, problems: string[]): Promise<
       Pair: (_, { key }) => {
         if (isScalar(key)) key.value = key.source ?? key.value
       },
+      // YAML drops such a tag, so `! test -e file` would mean the opposite.
+      Scalar: (_, { tag, range }) => {
+        if (tag?.startsWith('!') === true)
+          throw new Error(
+            `a value that begins with ! needs quotes, see line ${lineAt(text, range?.[0] ?? 0)}`,
+          )
+      },
     })
+    const twice = document.errors.find(({ code }) => code === 'DUPLICATE_KEY')
+    if (twice !== undefined) throw new Error(yamlProblem(twice))
     // JSON is YAML as well, so this document knows how the values of both are spelled.
     const content: unknown = extension === '.json' ? fromJson(text) : fromYaml(document, text)
     // A file may hold nothing but comments.

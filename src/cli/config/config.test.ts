@@ -8,6 +8,7 @@ import type { Environment, Flags } from './config.ts'
 let folder: string
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'mandate-config-'))))
 afterEach(() => rmSync(folder, { recursive: true }))
+import { settings } from './settings.ts'
 
 const resolve = (flags: Flags, env: Environment = {}) => resolveConfig({ flags, env, cwd: folder })
 
@@ -247,3 +248,16 @@ test('an empty data folder is refused: it would be the working directory', async
   const backend = 'raft://a@h:1?self=a'
   expect(await messageOf(resolve({ backend, data: '' }))).toContain('--data is empty: name a folder')
 })
+
+test.each([
+  ['a.yaml', 'health:\n  command: ! test -e /etc/maintenance', 'begins with ! needs quotes, see line 2'],
+  ['b.yaml', 'id: !ENV POD', 'begins with ! needs quotes, see line 1'],
+  ['c.json', '{ "id": "a",\n"id": "b" }', 'keys must be unique at line 2'],
+])('%s would lose a part of its text, and is refused', async (name, text, problem) => {
+  expect(await messageOf(resolve({ config: file(name, text) }))).toContain(problem)
+})
+
+test.each(['curl -fsS -u admin:hunter2 http://db', 'mysqladmin -phunter2 ping'])(
+  'the options of the health command %s are not shown',
+  (command) => expect(settings.health.show(command)).toMatch(/^\w+ \*\*\*$/),
+)

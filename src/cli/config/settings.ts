@@ -2,6 +2,7 @@
  * Every setting, with its flag, its place in the configuration file, its parser and its default. Flags, variables,
  * files and `config print` all use this table.
  */
+import { hidden } from '../secrets.ts'
 import type { Exclusivity, Metadata } from '../../backends/backend.ts'
 import { serveSettings } from '../serve/settings.ts'
 import type { ServeSettingValues } from '../serve/settings.ts'
@@ -141,7 +142,8 @@ export const settings: { readonly [Key in SettingKey]: Setting<SettingValues[Key
     path: 'health.command',
     parse: (text) =>
       text.trim() === '' ? { ok: false, problem: 'the health command is empty' } : { ok: true, value: text },
-    show: (command) => command,
+    // Each program has options of its own for a password: `-u admin:x`, `-px`, `-a x`.
+    show: (command) => command.replace(/\s-.*/s, ` ${hidden}`),
   },
   healthInterval: {
     flag: '--health-interval <duration>',

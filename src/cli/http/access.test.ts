@@ -12,8 +12,10 @@ it('run and peer answer only if the flag --http says so, because MANDATE_HTTP ma
   })
   const context = { env: {}, cwd: '/' }
   const [byVariable, byFlag] = [settings('variable MANDATE_HTTP'), settings('flag --http')]
-  expect(httpAccessIfAsked(byVariable, { ...context, flags: {} })).toBeUndefined()
-  expect(httpAccessIfAsked(byFlag, { ...context, flags: { http: '127.0.0.1:4040' } })).toMatchObject({
+  expect(httpAccessIfAsked(byVariable, { ...context, flags: {} }, () => undefined)).toBeUndefined()
+  expect(
+    httpAccessIfAsked(byFlag, { ...context, flags: { http: '127.0.0.1:4040' } }, () => undefined),
+  ).toMatchObject({
     address,
   })
 })

@@ -22,11 +22,12 @@ type HttpSettings = Pick<Resolved, 'http' | 'httpTokenFile' | 'httpOperatorToken
 export function httpAccess(
   { http, httpTokenFile, httpOperatorTokenFile, httpInsecure }: HttpSettings,
   { env, cwd }: Pick<CommandContext, 'env' | 'cwd'>,
+  warn: (text: string) => void,
 ): HttpAccess {
   const check = ({ value: file, source }: HttpSettings['httpTokenFile'], variables: typeof env) => {
     // A relative path in a configuration file counts from that file.
     const from = source.startsWith('file ') ? dirname(source.slice('file '.length)) : cwd
-    return bearerCheck({ file, env: variables, cwd: from, nowMs: () => performance.now() })
+    return bearerCheck({ file, env: variables, cwd: from, nowMs: () => performance.now(), warn })
   }
   const reader = check(httpTokenFile, env)
   const operator = check(httpOperatorTokenFile, {})
@@ -49,6 +50,7 @@ export function httpAccess(
 export function httpAccessIfAsked(
   settings: HttpSettings,
   context: Pick<CommandContext, 'env' | 'cwd' | 'flags'>,
+  warn: (text: string) => void,
 ): HttpAccess | undefined {
-  return context.flags['http'] === undefined ? undefined : httpAccess(settings, context)
+  return context.flags['http'] === undefined ? undefined : httpAccess(settings, context, warn)
 }

@@ -8,8 +8,12 @@ const folder = mkdtempSync(join(tmpdir(), 'mandate-bearer-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const token = '0123456789abcdef0123456789abcdef'
 
-const from = (file: string | undefined, env: Record<string, string> = {}, nowMs = () => 0) =>
-  bearerCheck({ file, env, cwd: folder, nowMs })
+const from = (
+  file: string | undefined,
+  env: Record<string, string> = {},
+  nowMs = () => 0,
+  warnings: string[] = [],
+) => bearerCheck({ file, env, cwd: folder, nowMs, warn: (text) => void warnings.push(text) })
 
 describe('the token', () => {
   it('is none where none is set', () => {
@@ -37,10 +41,14 @@ describe('the token', () => {
   it('follows its file when that is replaced, and keeps the old one while there is nothing good', () => {
     let nowMs = 0
     writeFileSync(join(folder, 'token'), `${token}\n`)
-    const check = from('token', {}, () => nowMs)
+    const warnings: string[] = []
+    const check = from('token', {}, () => nowMs, warnings)
     writeFileSync(join(folder, 'token'), '')
-    nowMs += 10_000
-    expect(check?.(`Bearer ${token}`)).toBe(true)
+    for (const later of [10_000, 20_000]) {
+      nowMs = later
+      expect(check?.(`Bearer ${token}`)).toBe(true)
+    }
+    expect(warnings).toEqual([expect.stringMatching(/^the former token stays valid, .* holds no token/)])
     const next = 'f'.repeat(32)
     writeFileSync(join(folder, 'token'), next)
     nowMs += 10_000

@@ -2,7 +2,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { MandateError } from '../../errors.ts'
+import { MandateError, messageOf } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
 
 export const tokenVariable = 'MANDATE_HTTP_TOKEN'
@@ -18,6 +18,7 @@ export interface TokenSource {
   readonly cwd: string
   /** Monotonic. */
   readonly nowMs: () => number
+  readonly warn: (text: string) => void
 }
 
 /** Whether an `Authorization` header has the token. */
@@ -27,7 +28,7 @@ export type BearerCheck = (authorization: string | undefined) => boolean
  * Undefined if no token is set.
  * @throws INVALID_OPTIONS for a file that cannot be read, a token that is too short, and two sources at once
  */
-export function bearerCheck({ file, env, cwd, nowMs }: TokenSource): BearerCheck | undefined {
+export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): BearerCheck | undefined {
   const fromEnv = env[tokenVariable] ?? ''
   if (file !== undefined && fromEnv !== '') {
     throw invalid(`the token is in --http-token-file and in ${tokenVariable}: give one of them`, file)
@@ -40,10 +41,18 @@ export function bearerCheck({ file, env, cwd, nowMs }: TokenSource): BearerCheck
   const path = resolve(cwd, file)
   let wanted = digestOf(tokenIn(path))
   let readAtMs = nowMs()
+  let problem: string | undefined
   return (authorization) => {
     if (nowMs() - readAtMs >= rereadMs) {
       readAtMs = nowMs()
-      wanted = rereadOf(path) ?? wanted
+      try {
+        wanted = digestOf(tokenIn(path))
+        problem = undefined
+      } catch (error) {
+        // The file may be being replaced.
+        if (problem !== messageOf(error)) warn(`the former token stays valid, because ${messageOf(error)}`)
+        problem = messageOf(error)
+      }
     }
     return brings(authorization, wanted)
   }
@@ -64,19 +73,9 @@ function tokenIn(path: string): string {
   try {
     text = decodeText(readFileSync(path))
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause)
-    throw invalid(`the token file '${path}' cannot be read: ${why}`, path, cause)
+    throw invalid(`the token file '${path}' cannot be read: ${messageOf(cause)}`, path, cause)
   }
   return checked(text.trim(), `the token file '${path}'`)
-}
-
-/** Undefined while the file is being replaced: then the old token stays valid. */
-function rereadOf(path: string): Buffer | undefined {
-  try {
-    return digestOf(tokenIn(path))
-  } catch {
-    return undefined
-  }
 }
 
 function checked(token: string, where: string): string {

@@ -11,7 +11,7 @@ const tailBytes = 400
 export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCheck {
   return (signal) =>
     new Promise((resolve, reject) => {
-      if (signal.aborted) return reject(aborted(command))
+      if (signal.aborted) return reject(new Error('the health command was not started'))
       const child = spawn('/bin/sh', ['-c', command], {
         stdio: ['ignore', 'ignore', 'pipe'],
         detached: true,
@@ -39,11 +39,8 @@ export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCh
         if (code === 0) return resolve()
         const how = killedBy === null ? `exited with ${code}` : `was ended by ${killedBy}`
         const said = tail.trim().split('\n').at(-1) ?? ''
-        reject(new Error(`'${command}' ${how}${said === '' ? '' : `: ${said}`}`))
+        // The command is not repeated, because it may hold a password.
+        reject(new Error(`the health command ${how}${said === '' ? '' : `: ${said}`}`))
       })
     })
-}
-
-function aborted(command: string): Error {
-  return new Error(`'${command}' was not started`)
 }

@@ -68,7 +68,7 @@ async function start(
   const command = commandLine(context, resolved.shell.value)
   const problem = whyNotRunnable(command)
   if (problem !== undefined) return problem
-  const access = httpAccessIfAsked(resolved, context)
+  const access = httpAccessIfAsked(resolved, context, (text) => log.warn('settings', text))
   // The guard starts while this process campaigns, so that no takeover waits for it.
   const guard = new GuardLink(process.env)
   // The quorum watch does it for embedded clusters.

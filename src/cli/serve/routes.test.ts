@@ -250,6 +250,7 @@ describe('access', () => {
     env: { MANDATE_HTTP_TOKEN: token },
     cwd: '/',
     nowMs: () => 0,
+    warn: () => undefined,
   })
 
   it('needs the token, except for the probes, which then answer one word', async () => {

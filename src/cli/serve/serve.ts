@@ -24,8 +24,8 @@ export async function serve(given: CommandContext): Promise<number> {
   checkElectionName(election)
   const resolved = await resolveConfig(context)
   const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
-  const access = httpAccess(resolved, context)
   const log = new RunLog({ election, id, format, level, env: process.env })
+  const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
   for (const text of context.warnings ?? []) log.warn('settings', text)
   try {
     const service = await startService(context, resolved, access, log)
