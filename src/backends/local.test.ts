@@ -109,6 +109,26 @@ describe('local', () => {
     await backend.close()
   })
 
+  it('makes no folder for an observer, which sees the leader that comes later', async () => {
+    const missing = join(folder, 'missing')
+    const [observer, candidate] = [local({ folder: missing }), local({ folder: missing })]
+    for await (const state of createElection({ name: 'billing', backend: observer }).observe()) {
+      if (state.type === 'led') break
+      if (state.type !== 'vacant') continue
+      expect(readdirSync(folder)).toEqual([])
+      await createElection({ name: 'billing', backend: candidate }).campaign()
+    }
+    await Promise.all([observer.close(), candidate.close()])
+  })
+
+  it('names both leases if one candidate asks for two', async () => {
+    const backend = local({ folder })
+    await createElection({ name: 'billing', backend, leaseMs: 60_000 }).campaign()
+    const second = createElection({ name: 'reports', backend, leaseMs: 5000 }).campaign()
+    await expect(second).rejects.toThrow(/leaseMs is 5000, but .* a lease of 60000 ms/)
+    await backend.close()
+  })
+
   it('gives higher tokens although the file was lost and the clock set back', async () => {
     const clock = manualClock()
     const backend = local({ folder, clock })

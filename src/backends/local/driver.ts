@@ -1,4 +1,4 @@
-import { watch } from 'node:fs'
+import { existsSync, watch } from 'node:fs'
 import type { FSWatcher } from 'node:fs'
 import { duplicateId } from '../../errors.ts'
 import type {
@@ -62,7 +62,12 @@ export class LocalDriver implements StoreDriver, LocalHost {
     this.#leaseMs = leaseMs
   }
 
+  /** Observers create no folder, because it would belong to their user. They read until there is one. */
   async scope(): Promise<string> {
+    return existsSync(this.folder.path) ? this.#prepare() : this.folder.firstScope
+  }
+
+  #prepare(): string {
     const scope = this.folder.prepare()
     this.#watch()
     return scope
@@ -80,7 +85,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
     { candidateId, leaseMs = this.#leaseMs }: SessionRequest,
     { signal }: Cancellable,
   ): Promise<LocalSession> {
-    const scope = await this.scope()
+    const scope = this.#prepare()
     const id = this.env.random.id()
     const listener = await listen(this.folder, id)
     const end = (): Promise<void> => {

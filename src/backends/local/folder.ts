@@ -47,6 +47,10 @@ export class Folder {
     return join(this.path, ...names)
   }
 
+  get firstScope(): string {
+    return `local:${hostname()}:${this.path}`
+  }
+
   /** Creates missing folders, and returns the scope of the tokens. @throws INVALID_OPTIONS, BACKEND_UNAVAILABLE */
   prepare(): string {
     try {
@@ -59,7 +63,7 @@ export class Folder {
         fs.accessSync(this.at(part), fs.constants.R_OK | fs.constants.W_OK | fs.constants.X_OK)
       }
       // Unlike a file, a link is never empty. Its text is the same after a reboot that emptied the folder, because tokens grow by the clock.
-      unless(['EEXIST'], () => fs.symlinkSync(`local:${hostname()}:${this.path}`, this.at('scope')))
+      unless(['EEXIST'], () => fs.symlinkSync(this.firstScope, this.at('scope')))
       return fs.readlinkSync(this.at('scope'))
     } catch (error) {
       throw folderFailure(error, this.path)
