@@ -24,10 +24,11 @@ import { capabilitiesOf } from './capabilities.ts'
 import { GuardedSession } from './session/guarded-session.ts'
 import { ManagedSession } from './session/managed-session.ts'
 import { requestWithin } from './request-within.ts'
+import { twoLeases } from './session/failures.ts'
 import { SharedResource } from './shared-resource.ts'
 import type { Reference } from './shared-resource.ts'
 import { warn, warnSparingly } from './warn.ts'
-import { MandateError } from '../errors.ts'
+import { isMandateError, MandateError } from '../errors.ts'
 import { type ClockOption, withBothNames } from './clock-option.ts'
 import type { Random } from '../seams/random.ts'
 import { systemClock } from '../system/clock.ts'
@@ -137,7 +138,12 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     checkLease(leaseMs, this.capabilities, this.timing)
     checkCandidateId(request.candidateId, 'candidateId', this.capabilities.limits.idBytes)
     const key = JSON.stringify([request.candidateId, leaseMs])
-    const reference = await this.#whileOpen(() => this.#session(key, { ...request, leaseMs }).acquire(o))
+    const opening = this.#whileOpen(() => this.#session(key, { ...request, leaseMs }).acquire(o))
+    const reference = await opening.catch((error: unknown) => {
+      throw isMandateError(error, 'DUPLICATE_ID')
+        ? (this.#ownTwin(request.candidateId, leaseMs) ?? error)
+        : error
+    })
     const forget = this.#callBeforeClose(o)
     const { session } = reference.value
     return {
@@ -151,6 +157,15 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
         if (this.#sessions.get(key)?.idle === true) this.#sessions.delete(key)
       },
     }
+  }
+
+  /** A store takes the session of this candidate with another lease for that of another process. */
+  #ownTwin(candidateId: string, leaseMs: number): MandateError | undefined {
+    for (const [key, { idle }] of this.#sessions) {
+      const [id, otherMs] = JSON.parse(key) as [string, number]
+      if (id === candidateId && otherMs !== leaseMs && !idle) return twoLeases(id, leaseMs, otherMs)
+    }
+    return undefined
   }
 
   async shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }> {

@@ -18,13 +18,13 @@ it('shows an outage without a stack', () => {
   expect(emitted).toHaveBeenCalledWith('renewal: no answer', { type: 'MandateWarning' })
 })
 
-it('repeats an outage once a minute, and shows each error of a callback', async () => {
+it('repeats an outage once a minute, and shows each error of a callback', () => {
   const clock = manualClock()
   const report = warnSparingly(clock)
   const outage = { during: 'renewal', error: new Error('no answer') }
   const thrown = { during: 'work', error: new Error('no invoice'), fromCallback: true }
   for (const failure of [outage, outage, thrown, thrown]) report(failure)
-  await clock.advance(60_000)
+  clock.advance(60_000)
   report(outage)
   expect(emitted.mock.calls.map(([text]) => text)).toEqual([
     'renewal: no answer',

@@ -1,3 +1,4 @@
+import { isError, messageOf } from '../errors.ts'
 import type { BackgroundFailure } from './backend.ts'
 import type { Clock } from '../seams/clock.ts'
 import { printable } from '../system/control-characters.ts'
@@ -35,7 +36,7 @@ export function warnSparingly(clock: Clock): (failure: BackgroundFailure) => voi
 }
 
 function textOf({ during, error }: BackgroundFailure): string {
-  return `${during}: ${error instanceof Error ? error.message : String(error)}`
+  return `${during}: ${messageOf(error)}`
 }
 
 /** Reports a failure as a warning, if no listener was given. */
@@ -43,7 +44,7 @@ export function warn(failure: BackgroundFailure): void {
   const { error, fromCallback } = failure
   // A bug is found by its stack. The stack of an outage would only hide the message.
   const isBug = fromCallback === true || BUGS.some((kind) => error instanceof kind)
-  const detail = isBug && error instanceof Error ? { detail: stacksOf(error) } : {}
+  const detail = isBug && isError(error) ? { detail: stacksOf(error) } : {}
   // Another peer may have written the reason, and Node prints warnings unescaped.
   process.emitWarning(printable(textOf(failure)), { type: 'MandateWarning', ...detail })
 }
@@ -52,7 +53,7 @@ export function warn(failure: BackgroundFailure): void {
 function stacksOf(error: Error): string {
   const stacks: string[] = []
   let next: unknown = error
-  while (next instanceof Error && stacks.length < CAUSES_MAX) {
+  while (isError(next) && stacks.length < CAUSES_MAX) {
     stacks.push(next.stack ?? next.message)
     next = next.cause
   }

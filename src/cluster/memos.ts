@@ -2,7 +2,7 @@
  * What this peer remembers for the clients of its cluster: a memo for each election (`Backend.memo`). No engine knows of it. Clients ask
  * a majority of the peers, and give a peer the newest version if it lacks that.
  */
-import { MandateError } from '../errors.ts'
+import { MandateError, messageOf } from '../errors.ts'
 import type { StoredFile } from '../seams/storage.ts'
 import { jsonCodec } from './codec.ts'
 import { election, memoVersion, type MemoField, type MemoVersion } from './fields.ts'
@@ -63,7 +63,7 @@ export class Memos {
       if (content === undefined) return
       for (const { election: name, memo } of memos.decode(content)) this.#memos.set(name, memo)
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
+      const reason = messageOf(error)
       const message = `the file 'memos' in the data folder cannot be read (${reason}), so this peer has forgotten which ticks of schedules ran. Unless a majority of the peers knows them, a tick may run again. The next tick replaces the file`
       const details = { file: 'memos', offset: 0, reason }
       host.report({

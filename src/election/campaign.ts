@@ -7,7 +7,7 @@ import type { HeldLeadershipBase } from './leadership-base.ts'
 import { logLeadership } from './logger.ts'
 import type { ElectionSettings } from './options.ts'
 import { backOffMs, cancelled, isTransient, linkSignals, orAborted, pause } from './waiting.ts'
-import { MandateError } from '../errors.ts'
+import { isError, MandateError } from '../errors.ts'
 import { publish } from '../observability/channels.ts'
 
 /** Delay after a candidacy that ended without a win, in ms. It doubles up to the maximum. */
@@ -145,7 +145,7 @@ function handOverWhenUnhealthy(health: HealthWatch, leadership: HeldLeadershipBa
 }
 
 function refusal(name: string, cause: unknown): Error {
-  if (cause instanceof Error) return cause
+  if (isError(cause)) return cause
   const reason = `the backend refused the candidacy in '${name}' without saying why`
   return new MandateError('INTERNAL', reason, { reason }, { cause })
 }

@@ -5,7 +5,7 @@ import type { LeadershipOf } from './advisory-leadership.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import { checkCallback } from './options.ts'
 import { backOffMs, isTransient, orAborted, pause, within } from './waiting.ts'
-import { MandateError, isMandateError } from '../errors.ts'
+import { isError, isMandateError, MandateError } from '../errors.ts'
 
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
@@ -246,5 +246,5 @@ async function settle<T>(work: AnyWork<T>, leadership: HeldLeadershipBase): Prom
 /** Whether aborted work failed only because it was aborted. */
 function isAbort(error: unknown, signal: AbortSignal): boolean {
   if (error === signal.reason || isMandateError(error, 'LEADERSHIP_LOST')) return true
-  return error instanceof Error && (error.name === 'AbortError' || error.cause === signal.reason)
+  return isError(error) && (error.name === 'AbortError' || error.cause === signal.reason)
 }

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { open, readFile, rename } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { MandateError } from '../errors.ts'
+import { MandateError, messageOf } from '../errors.ts'
 import { foreignScope, staleToken } from './guard.ts'
 import type { Fence } from './guard.ts'
 
@@ -99,7 +99,7 @@ async function read(path: string): Promise<Map<string, Mark>> {
     // Windows editors may add a byte-order mark.
     return marksIn(JSON.parse(text.replace(/^\uFEFF/, '')))
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause)
+    const reason = messageOf(cause)
     // A damaged file must not count as empty, because every old token would then be accepted.
     throw new MandateError(
       'DATA_CORRUPT',

@@ -6,7 +6,7 @@
  * token waits until older requests are answered.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { isMandateError, MandateError } from '../errors.ts'
+import { isMandateError, MandateError, messageOf } from '../errors.ts'
 import type { FenceStore } from './fence-store.ts'
 import { checkFence, checkOptionNames, staleToken, wrong } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
@@ -142,7 +142,7 @@ function fenceOfHeaders(header: (name: string) => string | undefined): Fence | R
   try {
     return checkFence({ token, scope: decodeURIComponent(scope), election: decodeURIComponent(election) })
   } catch (error) {
-    return refusal(400, 'INVALID_OPTIONS', error instanceof Error ? error.message : String(error))
+    return refusal(400, 'INVALID_OPTIONS', messageOf(error))
   }
 }
 

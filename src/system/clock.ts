@@ -1,5 +1,4 @@
 import { uptime } from 'node:os'
-import { performance } from 'node:perf_hooks'
 import type { Clock, Timer } from '../seams/clock.ts'
 import { anchors, elapsedSince } from './elapsed.ts'
 import type { ClockReadings, ClockStepPolicy } from './elapsed.ts'
@@ -45,6 +44,7 @@ export function systemClock(options: SystemClockOptions = {}): Clock {
   }
 }
 
+/** The globals are read at each call, so that the fake timers of a test runner replace all of them. */
 const nodeTime: SystemTime = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),

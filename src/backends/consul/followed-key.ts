@@ -1,4 +1,5 @@
 /** The newest state of one key, and the wait for the next one. */
+import { isError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { isRefusal } from '../session/failures.ts'
 import { answerWithin, deferred, settledOrAborted } from '../settled.ts'
@@ -24,7 +25,7 @@ export class FollowedKey {
           if (!isSame(known, state)) this.#wake()
         },
         failed: (error) => {
-          if (error instanceof Error && isRefusal(error)) this.refusal = error
+          if (isError(error) && isRefusal(error)) this.refusal = error
           this.#wake()
         },
       },

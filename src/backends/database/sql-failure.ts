@@ -1,5 +1,5 @@
 /** Translates the errors of PostgreSQL and MySQL. */
-import { MandateError } from '../../errors.ts'
+import { isError, MandateError } from '../../errors.ts'
 import type { MandateErrorCode, MandateErrorDetails } from '../../errors.ts'
 
 type Problem = 'login' | 'rights' | 'missing' | 'database' | 'locked' | 'readOnly'
@@ -24,7 +24,7 @@ export function sqlFailure(
   { name, codes, hints }: SqlServer,
   schema: readonly string[],
 ): unknown {
-  if (error instanceof MandateError || !(error instanceof Error)) return error
+  if (error instanceof MandateError || !isError(error)) return error
   const reason = hints?.[codeOf(error)] ?? error.message
   const is = (problem: Problem): boolean => codes[problem].test(codeOf(error))
   const failure = <Code extends MandateErrorCode>(

@@ -1,3 +1,4 @@
+import { messageOf } from '../../errors.ts'
 import type { PeerStatus } from '../../cluster/messages.ts'
 import type { Backend, Cancellable, Guarantee } from '../backend.ts'
 
@@ -49,5 +50,5 @@ export async function askPeers(
 }
 
 export function stoppedByItself(failure: unknown): string {
-  return `it stopped by itself: ${failure instanceof Error ? failure.message : String(failure)}`
+  return `it stopped by itself: ${messageOf(failure)}`
 }

@@ -3,16 +3,6 @@ import type { PeerProblem } from '../../cluster/links/client.ts'
 import { MandateError } from '../../errors.ts'
 import type { CandidacyRequest, Exclusivity } from '../backend.ts'
 
-/** All elections of one candidate ride on one session of an embedded cluster. */
-export function twoLeases(id: string, leaseMs: number, other: number): MandateError<'INVALID_OPTIONS'> {
-  return new MandateError(
-    'INVALID_OPTIONS',
-    `leaseMs is ${leaseMs}, but candidate '${id}' has a session with a lease of ${other} ms, which all its elections share; ` +
-      'use the same lease, or another candidate id',
-    { option: 'leaseMs', value: leaseMs, expected: String(other) },
-  )
-}
-
 export function otherExclusivity(
   { election, exclusivity }: CandidacyRequest,
   theirs: Exclusivity,

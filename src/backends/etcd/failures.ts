@@ -1,7 +1,7 @@
 /** Classifies the error of a call: may the call succeed if it is repeated, at this endpoint or at another one? */
 import { refusalOf } from '../../clients/etcd/refusals.ts'
 import type { EtcdRefusal } from '../../clients/etcd/refusals.ts'
-import { isMandateError, MandateError } from '../../errors.ts'
+import { isError, isMandateError, MandateError } from '../../errors.ts'
 
 /** A `ConnectError`. It is recognised by its shape, so that only `grpc.ts` imports its library. */
 interface RpcError extends Error {
@@ -10,7 +10,7 @@ interface RpcError extends Error {
 }
 
 function isRpcError(error: unknown): error is RpcError {
-  return error instanceof Error && typeof (error as Partial<RpcError>).rawMessage === 'string'
+  return isError(error) && typeof (error as Partial<RpcError>).rawMessage === 'string'
 }
 
 /** The server ended a watch. The reason is its own text. */
@@ -35,7 +35,7 @@ export type Failure =
 export function failureOf(error: unknown): Failure {
   if (isMandateError(error)) return { is: 'final', error }
   // Our own code threw it while an answer was read.
-  if (error instanceof Error && isMandateError(error.cause)) return { is: 'final', error: error.cause }
+  if (isError(error) && isMandateError(error.cause)) return { is: 'final', error: error.cause }
   if (!isRpcError(error)) return { is: 'broken', reason: reasonOf(error) }
   if (error.code === UNIMPLEMENTED) return { is: 'final', error: noEtcd(error.rawMessage) }
   return refusalOf(error.rawMessage) ?? { is: 'broken', reason: reasonOf(error) }
@@ -46,12 +46,12 @@ export function isLeaseGone(error: unknown): boolean {
 }
 
 export function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error)
+  if (!isError(error)) return String(error)
   const text = isRpcError(error) ? error.rawMessage : error.message
   const { cause } = error
   // If all addresses of a name fail, Node throws one error without a message.
   const inner = cause instanceof AggregateError ? cause.errors[0] : cause
-  const why: unknown = inner instanceof Error ? inner.message : undefined
+  const why: unknown = isError(inner) ? inner.message : undefined
   return typeof why === 'string' && why !== '' && !text.includes(why)
     ? [text, why].filter((each) => each !== '').join(': ')
     : text

@@ -3,6 +3,7 @@
  * request can delay a renewal. A connection that hung once is never used again.
  */
 import type { Agent, IncomingMessage } from 'node:http'
+import { messageOf } from '../../errors.ts'
 import { agentWith, destroyAgents, exchange, retireAgent, socketsOf, textOf } from '../../clients/http.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -121,7 +122,7 @@ export class ApiClient {
 
   #failed(agent: Agent, signal: AbortSignal, cause: unknown): never {
     this.#distrust(agent)
-    const why = signal.aborted ? 'no answer in time' : cause instanceof Error ? cause.message : String(cause)
+    const why = signal.aborted ? 'no answer in time' : messageOf(cause)
     throw new ApiFailure(0, why, { cause })
   }
 

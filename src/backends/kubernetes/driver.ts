@@ -16,7 +16,7 @@ import { RecordSessions } from '../record-store/record-sessions.ts'
 import { requestWithin } from '../request-within.ts'
 import type { SessionDriver, StoreDriver } from '../session/store-driver.ts'
 import { cancelled, settledOrAborted } from '../settled.ts'
-import { isMandateError, MandateError } from '../../errors.ts'
+import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import { intervalsOf, type LeasePace } from '../../lease/pace.ts'
 import type { Identity } from '../../lease/record.ts'
 import type { ClusterAccess } from './access/access.ts'
@@ -261,7 +261,7 @@ function annotationOn(
 }
 
 function unreachable(server: string, cause: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
-  const reason = cause instanceof Error ? cause.message : String(cause)
+  const reason = messageOf(cause)
   const proxy = process.env['HTTPS_PROXY'] ?? process.env['https_proxy'] ?? ''
   const hint = proxy === '' ? '' : '; HTTPS_PROXY is set, and is not used for Kubernetes'
   const message = `the API server ${server} cannot be reached: ${reason}${hint}`

@@ -1,4 +1,5 @@
 /** Events on the Lease, as client-go writes them: `kubectl describe lease` shows who led when. */
+import { messageOf } from '../../errors.ts'
 import type { BackendEnv } from '../backend.ts'
 import { requestWithin } from '../request-within.ts'
 import { answerWithin } from '../settled.ts'
@@ -60,7 +61,7 @@ export class LeaseEvents {
       await requestWithin(env.clock, limits, (signal) => client.call({ method: 'POST', path, body, signal }))
     } catch (cause) {
       const isForbidden = cause instanceof ApiFailure && cause.status === 403
-      const why = cause instanceof Error ? cause.message : String(cause)
+      const why = messageOf(cause)
       this.#report(
         about,
         new Error(`${why}${isForbidden ? ' (the Role needs: events, create)' : ''}`, { cause }),

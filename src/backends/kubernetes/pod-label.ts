@@ -5,6 +5,7 @@
  * The label is written through the pod's `status` subresource, which accepts labels but no change of the specification.
  * This is the smallest right that can label a pod.
  */
+import { messageOf } from '../../errors.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../backend.ts'
 import { requestWithin } from '../request-within.ts'
@@ -116,7 +117,7 @@ export class PodLabel {
 
   #told(cause: unknown): Error {
     const { namespace, pod } = this.#options
-    const why = cause instanceof Error ? cause.message : String(cause)
+    const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
       403: `\nThis Role allows it:\n${labelRoleFor(namespace)}`,
       404: '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',

@@ -2,7 +2,7 @@
  * Runs the state machine of `lease/` for one candidacy: it keeps the timers, sends the requests and passes on the
  * answers.
  */
-import { MandateError } from '../../errors.ts'
+import { isError, MandateError, messageOf } from '../../errors.ts'
 import { freeing, leftBehind } from '../../lease/leaving.ts'
 import type {
   LeaseEffect,
@@ -81,7 +81,7 @@ export class LeaseCandidacy<V extends VersionValue> {
       if (written.is === 'applied') return 'released'
       if (written.is !== 'conflict') {
         const { error } = written
-        throw error instanceof Error ? error : new Error('the release got no answer', { cause: error })
+        throw isError(error) ? error : new Error('the release got no answer', { cause: error })
       }
       found = await this.#read()
     }
@@ -221,7 +221,7 @@ export class LeaseCandidacy<V extends VersionValue> {
 }
 
 function passing(cause: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
-  const reason = cause instanceof Error ? cause.message : String(cause)
+  const reason = messageOf(cause)
   const message = `the store forbids what it allowed before: ${reason}`
   return new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
 }

@@ -2,6 +2,7 @@
  * Opens connections with the Redis client of the application. It duplicates that client, and leaves the original
  * unchanged.
  */
+import { isError } from '../../errors.ts'
 import { loadClient } from '../database/load-client.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
@@ -150,7 +151,7 @@ function opened(client: Client, lost: () => void): Promise<unknown> {
     for (const event of ['error', 'close', 'end', 'reconnecting'])
       client.on(event, (error?: unknown) => {
         lost()
-        reject(error instanceof Error ? error : new Error('the connection was closed'))
+        reject(isError(error) ? error : new Error('the connection was closed'))
       })
     client.connect().then(resolve, reject)
   })

@@ -1,9 +1,9 @@
 /** Translates the errors of Redis. */
-import { MandateError } from '../../errors.ts'
+import { isError, MandateError } from '../../errors.ts'
 
 /** Looks for a word in the message, because errors of a script have their code in the middle. */
 export function failureOf(error: unknown, prefix: string): unknown {
-  if (error instanceof MandateError || !(error instanceof Error)) return error
+  if (error instanceof MandateError || !isError(error)) return error
   const { message } = error
   const cause = { cause: error }
   if (/WRONGPASS|NOAUTH|invalid password|invalid username/.test(message))

@@ -2,7 +2,7 @@
  * A client of a cluster. It keeps a connection to one of the peers, in a random order. It changes to the next one if
  * the connection breaks, or if the peer turns out to be cut off from the others.
  */
-import { isMandateError, type MandateErrorCode } from '../../errors.ts'
+import { isMandateError, messageOf, type MandateErrorCode } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Role } from '../../seams/connector.ts'
@@ -134,7 +134,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   #failed(target: string, error: unknown): void {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     const code = isMandateError(error) ? error.code : 'BACKEND_UNAVAILABLE'
     this.#problems.push({ target, reason, code })
     if (this.#problems.length < this.#order.length) {

@@ -1,6 +1,6 @@
 /** Sends batches to the thread that writes the log, and calls back in order. */
 import { Worker } from 'node:worker_threads'
-import { isMandateError, MandateError } from '../../errors.ts'
+import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import type { LogRecord } from '../messages.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from './log-format.ts'
 import { logWorkerSource } from './log-worker.generated.ts'
@@ -115,7 +115,7 @@ function startThread(dataDir: string, workerData: object): Worker {
 
 /** The thread reports errors of the disk in its answers. If the thread itself fails, the disk is not the cause. */
 function threadError(dataDir: string, cause: unknown): MandateError<'INTERNAL'> {
-  const message = cause instanceof Error ? cause.message : String(cause)
+  const message = messageOf(cause)
   const reason = `the worker thread that writes the log in ${dataDir} failed (${message}); the disk is not the cause. If this program is a bundle, leave mandate out of it: mark it as external`
   return new MandateError('INTERNAL', reason, { reason }, { cause })
 }

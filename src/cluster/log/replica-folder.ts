@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { MandateError } from '../../errors.ts'
+import { MandateError, messageOf } from '../../errors.ts'
 import { makeFolders } from '../../system/make-folders.ts'
 import { jsonCodec } from '../codec.ts'
 import { id } from '../fields.ts'
@@ -110,7 +110,7 @@ function read(file: string): Content | null {
   try {
     return contents.decode(readFileSync(file))
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause)
+    const reason = messageOf(cause)
     const fix = 'remove the data folder: a replica without data is let in'
     throw new MandateError(
       'DATA_CORRUPT',

@@ -1,6 +1,6 @@
 /** Finds the addresses of the replicas, again for each look-up, because replicas come and go. */
 import { lookup, resolveSrv } from 'node:dns/promises'
-import { MandateError } from '../../errors.ts'
+import { MandateError, messageOf } from '../../errors.ts'
 import { parseAddress, type Address } from './address.ts'
 
 /**
@@ -40,7 +40,7 @@ export function lookUpOf(discover: Discover, names = system): LookUp {
         return (await names.services(name)).map((service) => joined(service.name, service.port))
       return (await names.addresses(name)).map((address) => joined(address, port))
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause)
+      const reason = messageOf(cause)
       const fix = 'check the name, and that the name server knows replicas that are not ready yet'
       const message = `cannot look up ${name} (${reason}); ${fix}`
       throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })

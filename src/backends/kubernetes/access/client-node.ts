@@ -1,6 +1,6 @@
 /** The connection that an application has already configured with `@kubernetes/client-node`. */
 import type { RequestOptions } from 'node:https'
-import { MandateError } from '../../../errors.ts'
+import { MandateError, messageOf } from '../../../errors.ts'
 import type { ClusterAccess, Credentials } from './access.ts'
 import { refreshing } from './refreshing.ts'
 
@@ -81,7 +81,7 @@ async function applied(config: KubeConfigLike): Promise<RequestOptions> {
 }
 
 function withoutLogin(config: KubeConfigLike, error: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
-  const said = error instanceof Error ? error.message : String(error)
+  const said = messageOf(error)
   const reason = `the KubeConfig gives no credentials: ${said.trim().slice(0, 500) || 'its login failed'}`
   const details = { tried: [{ target: config.getCurrentCluster()?.server ?? '', reason }] }
   // The cause is left out, because Node names all arguments of a program in it. A client's secret may be one of them.

@@ -1,0 +1,11 @@
+import { runInNewContext } from 'node:vm'
+import { expect, it } from 'vitest'
+import { isError, messageOf } from './errors.ts'
+
+/** Jest runs the tests in another context than Node.js itself. */
+const foreign: unknown = runInNewContext("new Error('connect ECONNREFUSED')")
+
+it('knows an error of another context', () => {
+  expect([foreign, { message: 'no' }, 'no', null].map(isError)).toEqual([true, false, false, false])
+  expect([foreign, 'no'].map(messageOf)).toEqual(['connect ECONNREFUSED', 'no'])
+})
