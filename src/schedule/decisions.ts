@@ -35,6 +35,10 @@ export class Decisions {
   readonly #waiting = new Map<string, Waiting>()
   /** By job: the newest tick that ran here. A clock that is set back makes it due again. `dueMs` is the time of the monotonic clock. */
   readonly #newest = new Map<string, { readonly tick: number; readonly dueMs: number }>()
+  /** By job: the oldest tick that waited here, and that no leader is known to have begun. */
+  readonly #unbegun = new Map<string, Omit<Waiting, 'decision'>>()
+  /** The jobs of which a lost tick was reported, and none has run since. */
+  readonly #lost = new Set<string>()
   #leadership: Leadership | undefined
   #isDeciding = false
   #wake = new AbortController()
@@ -67,6 +71,7 @@ export class Decisions {
     const untilMs = this.#options.env.clock.monotonicMs() + this.#options.catchUpMs
     const decision = deferred<Leadership | undefined>()
     this.#waiting.set(job, { tick, untilMs, decision })
+    if (!this.#unbegun.has(job)) this.#unbegun.set(job, { tick, untilMs })
     // A process that does not lead first gives the leader time to begin.
     if (this.leadership !== undefined) this.#wake.abort()
     if (!this.#isDeciding) void this.#decideAll()
@@ -120,9 +125,31 @@ export class Decisions {
         this.#failures = this.leadership === undefined ? 0 : this.#failures + 1
         // The next look is soon, and may find what has just started.
         if (this.#failures === 2) this.#report(error)
+        this.#settleOverdue()
       }
     }
     this.#isDeciding = false
+  }
+
+  /** A process that does not lead needs no answer of the store to know that such a tick does not run here. */
+  #settleOverdue(): void {
+    const { env, repeats } = this.#options
+    if (repeats || this.leadership !== undefined) return
+    for (const [job, { untilMs }] of this.#waiting)
+      if (env.clock.monotonicMs() >= untilMs) this.#settle(job, undefined)
+  }
+
+  /** Waits for the next tick, because the leader's timer may fire long after that of this process. */
+  #noticeLoss(job: string, tick: number, newestBegun = -Infinity): void {
+    const { tick: oldest, untilMs } = this.#unbegun.get(job) ?? { tick, untilMs: Infinity }
+    if (newestBegun >= oldest) {
+      this.#unbegun.delete(job)
+      this.#lost.delete(job)
+    } else if (tick > oldest && this.#options.env.clock.monotonicMs() >= untilMs && !this.#lost.has(job)) {
+      this.#lost.add(job)
+      const message = `the tick ${oldest} of job '${job}' ran nowhere: no replica led, or the leader does not have this job. Give all replicas the same jobs`
+      this.#report(new MandateError('TIMEOUT', message, { afterMs: this.#options.catchUpMs }))
+    }
   }
 
   /** Settles the ticks whose fate is known. A leader writes down the others; then this gives true, because they may have begun. */
@@ -139,6 +166,7 @@ export class Decisions {
       const newest = this.#newest.get(job) ?? { tick: -Infinity, dueMs: nowMs }
       const ranHere = tick === newest.tick || isCovered(tick, newest.tick, now.wallMs)
       const state = ranHere ? 'over' : tickState(ticks, job, tick, now)
+      this.#noticeLoss(job, tick, state === 'due' ? ticks[job]?.tick : Infinity)
       if (state === 'own') this.#newest.set(job, { tick, dueMs: nowMs - Math.max(0, now.wallMs - tick) })
       if (state === 'own' || state === 'over') this.#settle(job, state === 'own' ? leadership : undefined)
       else if (state === 'due' && nowMs >= untilMs) this.#settle(job, undefined)

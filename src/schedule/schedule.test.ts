@@ -302,6 +302,35 @@ describe('a schedule', () => {
     await end()
   })
 
+  it('lets a job end before close() aborts its signal', async () => {
+    const { cluster, start, end, leads } = replicasOf('store')
+    const a = start('a')
+    await cluster.until(() => leads(a))
+    let closing: Promise<void> | undefined
+    const wasAborted = a.schedule.run('report', MINUTE_MS, async ({ signal }) => {
+      closing = a.schedule.close()
+      await new Promise<void>((resolve) => a.process.clock.setTimer(500, resolve))
+      return signal.aborted
+    })
+    expect(await cluster.run(wasAborted)).toBe(false)
+    await cluster.run(Promise.resolve(closing))
+    await end()
+  })
+
+  it('repeats a job that returns because its signal has aborted', async () => {
+    const { cluster, runs, start, end, leads } = replicasOf('store', { onInterrupted: 'repeat' })
+    const a = start('a')
+    await cluster.until(() => leads(a))
+    const repeated = start('b').fire(MINUTE_MS)
+    void a.schedule.run('report', MINUTE_MS, async ({ signal }) => {
+      void a.schedule.close()
+      await new Promise((resolve) => signal.addEventListener('abort', resolve))
+    })
+    await cluster.run(repeated)
+    expect(runs.map(({ id }) => id)).toEqual(['b'])
+    await end()
+  })
+
   it('repeats an interrupted job of node-cron on the next leader', async () => {
     const { cluster, start, end, leads } = replicasOf('store', { onInterrupted: 'repeat' })
     const a = start('a')
@@ -312,6 +341,7 @@ describe('a schedule', () => {
     const b = start('b')
     expect(await cluster.run(a.schedule.shouldRun(interrupted))).toBe(true)
     const closing = a.schedule.close()
+    await cluster.until(() => !leads(a))
     await cluster.run(a.schedule.onComplete(interrupted))
     await cluster.run(closing)
     await cluster.until(() => leads(b))
@@ -432,3 +462,43 @@ it.each(['', '{"report":{"tick":17', '[]'])(
     await cluster.run(schedule.close())
   },
 )
+
+describe('a tick that no replica begins', () => {
+  async function follower() {
+    const { cluster, start, end } = replicasOf('store')
+    start('without-the-job')
+    await cluster.advance(1000)
+    const process = cluster.process('b')
+    const reports: string[] = []
+    const env = {
+      ...process.backend.env,
+      report: ({ error }: { error: unknown }) => reports.push(String(error)),
+    }
+    const backend = changed(process.backend, { memo: process.backend.memo, env })
+    const schedule = createSchedule({ name: 'jobs', backend })
+    const run = (tick: number) => schedule.run('new', tick, () => 'ran')
+    return { cluster, process, reports, run, end: () => cluster.run(schedule.close()).then(end) }
+  }
+
+  it('is reported once, at the next tick', async () => {
+    const { cluster, reports, run, end } = await follower()
+    for (const tick of [1000, 1000]) expect(await cluster.run(run(tick))).toBeUndefined()
+    expect(reports).toEqual([])
+    for (const tick of [2000, 3000]) await cluster.run(run(tick))
+    expect(reports).toEqual([expect.stringContaining("the tick 1000 of job 'new' ran nowhere")])
+    await end()
+  })
+
+  it.each([null, '', false])('is refused if it is %j, which would be the same each time', async (tick) => {
+    const { run, end } = await follower()
+    await expect(run(tick as never)).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
+    await end()
+  })
+
+  it('is given up after catchUpMs, also while the store is away', async () => {
+    const { cluster, process, run, end } = await follower()
+    process.disconnect()
+    expect(await cluster.run(run(1000))).toBeUndefined()
+    await end()
+  })
+})

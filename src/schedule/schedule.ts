@@ -1,11 +1,12 @@
 import type { BackendCapabilities, Guarantee } from '../backends/backend.ts'
-import { deferred } from '../backends/settled.ts'
+import { answerWithin, deferred } from '../backends/settled.ts'
 import { createElection } from '../election/election.ts'
 import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { checkKeys, ELECTION_OPTIONS } from '../election/options.ts'
 import type { ElectionOptions } from '../election/options.ts'
 import { MandateError } from '../errors.ts'
+import type { Clock } from '../seams/clock.ts'
 import { machineDrain } from '../system/drain-folder.ts'
 import { CarriedMemo } from './carried-memo.ts'
 import { Decisions } from './decisions.ts'
@@ -52,7 +53,10 @@ export interface Schedule {
    * `memo`, so the leader shows them to the other replicas, and they are forgotten when no replica is left.
    */
   readonly remembers: 'store' | 'replicas'
-  /** Waits for jobs that run, for at most a lease, and lets another replica lead. Idempotent. Never rejects. */
+  /**
+   * Waits a lease for jobs that run. Then it aborts their signal, waits another lease at most, and lets another replica
+   * lead. Idempotent. Never rejects.
+   */
   readonly close: () => Promise<void>
   /** The same as `close()`. */
   [Symbol.asyncDispose](): Promise<void>
@@ -86,6 +90,8 @@ class ElectedSchedule implements Schedule {
   readonly #election: Election
   readonly #decisions: Decisions
   readonly #leading: Promise<void>
+  /** How long `close()` lets jobs run before it aborts their signal. */
+  readonly #patience: { readonly clock: Clock; readonly ms: number }
   /** By job and tick. */
   readonly #running = new Map<string, Run>()
   /** Why no tick runs here any more. */
@@ -126,6 +132,7 @@ class ElectedSchedule implements Schedule {
       catchUpMs: catchUpMs ?? Math.max(CATCH_UP_MS, leaseMs * CATCH_UP_LEASES),
       repeats: onInterrupted === 'repeat',
     })
+    this.#patience = { clock: backend.env.clock, ms: leaseMs }
     this.#leading = this.#lead(own, carried)
   }
 
@@ -136,22 +143,19 @@ class ElectedSchedule implements Schedule {
   readonly run: Schedule['run'] = async (job, tick, work) => {
     check(typeof job === 'string' && job !== '', 'job', job, 'the name of the job')
     const atMs = Number(tick)
-    check(Number.isFinite(atMs), 'tick', tick, 'a date, or ms since 1970')
+    const isTime = tick !== null && !['', 'true', 'false'].includes(String(tick))
+    check(isTime && Number.isFinite(atMs), 'tick', tick, 'a date, or ms since 1970')
     check(typeof work === 'function', 'work', work, 'a function')
     let leadership = await this.#begin(job, atMs)
+    let outcome
     while (leadership !== undefined) {
-      try {
-        const value = await work(leadership)
-        await this.#finish(job, atMs, true)
-        return value
-      } catch (error) {
-        const mayRepeat = await this.#finish(job, atMs, false)
-        // This replica may be the next leader.
-        leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined
-        if (leadership === undefined) throw error
-      }
+      outcome = (async (held) => work(held))(leadership)
+      await outcome.catch(() => undefined)
+      const mayRepeat = await this.#finish(job, atMs)
+      // This replica may be the next leader.
+      leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined
     }
-    return undefined
+    return outcome
   }
 
   readonly shouldRun = async (key: string): Promise<boolean> => {
@@ -161,14 +165,14 @@ class ElectedSchedule implements Schedule {
 
   readonly onComplete = async (key: string): Promise<void> => {
     const { job, tick } = parsed(key)
-    // node-cron does not tell whether the job threw an error.
-    await this.#finish(job, tick, false)
+    await this.#finish(job, tick)
   }
 
   readonly close = async (): Promise<void> => {
     this.#stop(
       new MandateError('CLOSED', `schedule '${this.#election.name}' is closed`, { what: 'schedule' }),
     )
+    if (this.#running.size > 0) await answerWithin(this.#jobsEnded(), 'late', this.#patience)
     await Promise.all([this.#election.close(), this.#leading])
   };
 
@@ -185,7 +189,7 @@ class ElectedSchedule implements Schedule {
       this.#decisions.lead(leadership)
       await lost
       // The next leader begins when these have ended.
-      await Promise.all([...this.#running.values()].map(({ ended }) => ended))
+      await this.#jobsEnded()
     }
     try {
       await this.#election.lead(work)
@@ -195,6 +199,10 @@ class ElectedSchedule implements Schedule {
     }
     this.#decisions.close()
     await carried?.close()
+  }
+
+  #jobsEnded(): Promise<unknown> {
+    return Promise.all([...this.#running.values()].map(({ ended }) => ended))
   }
 
   #stop(reason: Error): void {
@@ -212,11 +220,12 @@ class ElectedSchedule implements Schedule {
   }
 
   /** Resolves with true if the job was interrupted and may run here again. */
-  async #finish(job: string, tick: number, hasSucceeded: boolean): Promise<boolean> {
+  async #finish(job: string, tick: number): Promise<boolean> {
     const key = `${job}:${tick}`
     const run = this.#running.get(key)
     if (run === undefined) return false
-    const isInterrupted = !hasSucceeded && run.leadership.signal.aborted
+    // A job that returns may have stopped at its signal.
+    const isInterrupted = run.leadership.signal.aborted
     if (!isInterrupted) await this.#decisions.end(job, tick, run.leadership)
     this.#running.delete(key)
     run.end()
