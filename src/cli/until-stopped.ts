@@ -1,3 +1,4 @@
+import { onFirstSignal } from '../system/first-signal.ts'
 import { withoutIgnored } from './hangup.ts'
 
 const signals = withoutIgnored(['SIGTERM', 'SIGINT', 'SIGHUP'])
@@ -9,11 +10,5 @@ let stopped: Promise<NodeJS.Signals> | undefined
  * anything heavy is imported, because the first process of a container gets only signals that it catches.
  */
 export function untilStopped(): Promise<NodeJS.Signals> {
-  return (stopped ??= new Promise((resolve) => {
-    const stop = (signal: NodeJS.Signals): void => {
-      for (const other of signals) process.off(other, stop)
-      resolve(signal)
-    }
-    for (const signal of signals) process.on(signal, stop)
-  }))
+  return (stopped ??= new Promise((resolve) => onFirstSignal(signals, resolve)))
 }

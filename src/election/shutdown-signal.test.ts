@@ -17,13 +17,14 @@ afterEach(() => {
 })
 
 describe('shutdownSignal()', () => {
-  it.each(SIGNALS)('aborts on the first %s, and does not catch the second', (name) => {
+  it.each(SIGNALS)('aborts on the first %s, and catches only its immediate repetition', async (name) => {
     alone()
     const signal = shutdownSignal()
     expect(signal.aborted).toBe(false)
     process.emit(name, name)
     expect(signal.aborted).toBe(true)
     expect(String(signal.reason)).toContain(name)
-    for (const each of SIGNALS) expect(process.listenerCount(each)).toBe(0)
+    expect(SIGNALS.filter((each) => process.listenerCount(each) > 0)).toEqual([name])
+    await expect.poll(() => process.listenerCount(name), { timeout: 30_000 }).toBe(0)
   })
 })

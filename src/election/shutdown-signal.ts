@@ -1,4 +1,4 @@
-import process from 'node:process'
+import { onFirstSignal } from '../system/first-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
@@ -8,10 +8,6 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  */
 export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
-  const stop = (signal: NodeJS.Signals): void => {
-    for (const each of SIGNALS) process.removeListener(each, stop)
-    controller.abort(new Error(`received ${signal}`))
-  }
-  for (const each of SIGNALS) process.on(each, stop)
+  onFirstSignal(SIGNALS, (signal) => controller.abort(new Error(`received ${signal}`)))
   return controller.signal
 }

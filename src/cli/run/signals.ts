@@ -2,6 +2,7 @@
  * The signals of `run`. They are caught before anything heavy is imported, so that `run` also stops in order while it
  * starts.
  */
+import { REPEATED_WITHIN_MS } from '../../system/first-signal.ts'
 import { withoutIgnored } from '../hangup.ts'
 
 export interface SignalListener {
@@ -19,9 +20,6 @@ const stopping = ['SIGTERM', 'SIGINT'] as const
 /** These stop `run` while it waits. A command may use them for itself, as for a reload. */
 const endsWaiting = ['SIGHUP', 'SIGQUIT'] as const
 const passedOn = ['SIGUSR1', 'SIGUSR2', 'SIGWINCH', 'SIGCONT'] as const
-
-/** npm and npx repeat a Ctrl-C that the terminal has sent already. */
-const repeatedWithinMs = 50
 
 export class SignalInbox {
   #listener: SignalListener | undefined
@@ -60,7 +58,7 @@ export class SignalInbox {
       listener.stop(signal)
     } else if (
       stops &&
-      (signal !== this.#stoppedBy.signal || atMs - this.#stoppedBy.atMs > repeatedWithinMs)
+      (signal !== this.#stoppedBy.signal || atMs - this.#stoppedBy.atMs > REPEATED_WITHIN_MS)
     ) {
       if (listener.hasCommand()) listener.hurry()
       else this.#hurry()

@@ -1,0 +1,19 @@
+import process from 'node:process'
+
+/** The terminal and systemd signal all processes of a service, and npm passes the same signal on. */
+export const REPEATED_WITHIN_MS = 50
+
+/** Calls `stop` at the first of these signals. A later one ends the process, unless it only repeats the first. */
+export function onFirstSignal(
+  signals: readonly NodeJS.Signals[],
+  stop: (signal: NodeJS.Signals) => void,
+): void {
+  const first = (signal: NodeJS.Signals): void => {
+    const ignore = (): void => undefined
+    process.on(signal, ignore)
+    setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
+    for (const each of signals) process.off(each, first)
+    stop(signal)
+  }
+  for (const each of signals) process.on(each, first)
+}
