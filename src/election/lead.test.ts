@@ -250,6 +250,9 @@ describe('what lead() reports', () => {
   it.each([
     ['a timer', setTimeout(() => undefined, 0)],
     ['a cron task', { start: () => undefined, stop: () => undefined }],
+    ['a list of tasks', [{ stop: () => undefined }]],
+    ['a worker of a queue', { close: (): void => undefined }],
+    ['a function that cleans up', () => undefined],
   ])('work that returns %s', async (_, value) => {
     const { arbiter, election, win } = scripted()
     const result = election.lead(() => value)

@@ -198,9 +198,7 @@ async function leadOnce<T>(
  * replica that has led.
  */
 function checkShortWork(election: string, value: unknown, tookMs: number, env: BackendEnv): void {
-  const runs = ['unref', 'stop', 'cancel'].some(
-    (method) => typeof Reflect.get(Object(value), method) === 'function',
-  )
+  const runs = [value].flat().some(isStoppable)
   if (value !== undefined && !runs) return
   const reason =
     `it returned ${runs ? 'a timer or task' : 'nothing'} after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
@@ -209,6 +207,14 @@ function checkShortWork(election: string, value: unknown, tookMs: number, env: B
     during: `work of election '${election}'`,
     error: new MandateError('INVALID_OPTIONS', reason, { option: 'work', value: undefined }),
   })
+}
+
+/** Also true for a function that cleans up, and for a generator, whose body has not run. */
+function isStoppable(value: unknown): boolean {
+  const members = ['unref', 'stop', 'cancel', 'close', 'next'].map((name): unknown =>
+    Reflect.get(Object(value), name),
+  )
+  return [value, ...members].some((each) => typeof each === 'function')
 }
 
 /** Waits for aborted work to stop, and reports its failure. The lease is still renewed, unless it was lost. */
