@@ -1,4 +1,5 @@
 /** The common part of all database backends: options, capabilities and timing. */
+import { MandateError } from '../../errors.ts'
 import { systemClock } from '../../system/clock.ts'
 import type { Backend, BackendEnv, BackendCapabilities } from '../backend.ts'
 import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
@@ -91,10 +92,31 @@ export function defineDatabase(
     (env) => {
       for (const error of ignoredKeys(options))
         env.report({ during: 'reading the URL of the database', error })
+      if (isPoolOfOne(options.database)) env.report({ during: 'borrowing a connection', error: poolOfOne() })
       const notices = new Notices(env.clock)
       const table = create({ env, notices, leaseMs, connectMs })
       return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered })
     },
     { timing, clock: clock ?? systemClock({ onClockStep }), random, onBackgroundFailure },
   )
+}
+
+interface AnyPool {
+  /** Of `pg`. */
+  readonly totalCount?: number
+  readonly options?: { readonly max?: number }
+  /** Of `mysql2`, with callbacks and with promises. */
+  readonly config?: { readonly connectionLimit?: number }
+  readonly pool?: AnyPool
+}
+
+function isPoolOfOne(database: unknown): boolean {
+  const { totalCount, options, config, pool } = Object(database) as AnyPool
+  return (totalCount === undefined ? (pool?.config ?? config)?.connectionLimit : options?.max) === 1
+}
+
+function poolOfOne(): MandateError<'INVALID_OPTIONS'> {
+  const message =
+    'the election keeps the only connection of this pool, so other queries wait for ever: allow more connections, or give a URL'
+  return new MandateError('INVALID_OPTIONS', message, { option: 'database' })
 }

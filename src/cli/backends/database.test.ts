@@ -21,6 +21,10 @@ describe('the URL of a database', () => {
     )
   })
 
+  it('with an unknown scheme is refused for that, and not for its login', () => {
+    expect(() => parse('mariadb://app:s3cr-t@h/db')).toThrow("Unknown backend 'mariadb'")
+  })
+
   it('of a local folder has an absolute path, and no host', () => {
     for (const url of ['local://./f', 'local://run/billing', 'local://f'])
       expect(() => parse(url)).toThrow(`'${url}' names no absolute folder`)
@@ -59,6 +63,10 @@ describe('the URL of a database', () => {
     const own =
       'sslmode=require&options=-c%20a=b&application_name=x&keepalives=1&ssl=true&family=4&keyPrefix=a'
     expect(await warningsOf(`postgres://h/db?${own}&lease=5s`)).toEqual([])
+    expect(await warningsOf('postgres://h/db?tls-ca=ca.pem&token-base=7')).toEqual([
+      expect.stringContaining('for TLS write sslmode='),
+      expect.stringContaining('a key of other backends'),
+    ])
     expect(await warningsOf('local:///run/f?prefix=shop')).toEqual([expect.stringContaining('no effect')])
     expect(await warningsOf('postgres://h/db?leaseMss=5000&Lease=5s&prefx=a')).toEqual([
       expect.stringMatching(/^'leaseMss' .*did you mean 'lease'/),

@@ -70,6 +70,17 @@ function databaseKind(
   }
 }
 
+const TLS_HINTS = {
+  postgres: 'for TLS write sslmode=verify-full&sslrootcert=FILE',
+  mysql: 'for TLS write ssl={"rejectUnauthorized":true}',
+  redis: 'for TLS write rediss://',
+  local: 'there is no connection',
+}
+
+/** `ioredis` reads `tls` itself. */
+const isOfOtherBackends = (type: string, key: string): boolean =>
+  /^(tls(-.+)?|secret-file|token-base|ttl)$/.test(key) && !(type === 'redis' && key === 'tls')
+
 /** A warning for each key that looks like one of ours. Only the client knows its own keys, and it ignores others. */
 export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readonly string[] {
   if (type === 'local' && prefix !== undefined)
@@ -78,6 +89,8 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
     const word = key.toLowerCase()
     const meant = OUR_KEYS.find((ours) => word.startsWith(ours)) ?? nearestName(word, OUR_KEYS)
     const text = `'${key}' in the URL of the backend has no effect on the election`
+    if (isOfOtherBackends(type, word))
+      return [`${text}: ${word.startsWith('tls') ? TLS_HINTS[type] : 'it is a key of other backends'}`]
     if (meant !== undefined) return [`${text}: did you mean '${meant}'?`]
     return type === 'local' ? [text] : []
   })

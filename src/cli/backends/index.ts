@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from 'node:path'
 import type { Backend, Guarantee } from '../../backends/backend.ts'
 import { isMandateError, MandateError } from '../../errors.ts'
 import { describe, isRecord } from '../config/file-values.ts'
-import { isSecretName, refusedSecret } from '../secrets.ts'
+import { hasLogin, isSecretName, refusedSecret } from '../secrets.ts'
 import type { BackendContext, BackendKind, LeaseTimes } from './backend-kind.ts'
 import { consulKind } from './consul.ts'
 import { databaseKinds, databaseObject } from './database.ts'
@@ -45,6 +45,10 @@ export function describeUrl(
 ): BackendDescription | undefined {
   const database = databaseObject(text)
   if (database !== undefined) return describeObject(database, baseDir, problems)
+  // The URL of an unknown database may hold a login, which is not its problem.
+  const scheme = /^\s*([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase()
+  if (scheme !== undefined && hasLogin(text.trim()) && kindOf(scheme, problems) === undefined)
+    return undefined
   const url = splitUrl(text, problems)
   if (url === undefined) return undefined
   for (const key of url.keys.keys()) {

@@ -7,6 +7,8 @@ import type { Check } from './check.ts'
 export function peersCheck({ answers, silent }: ClusterView): Check {
   const strangers = silent.filter(({ reason }) => isOtherCluster(reason))
   // With a wrong list, the other peers may be silent only because their addresses are wrong.
+  if (strangers.some(({ reason }) => reason.includes('the same `cluster`')))
+    return bad('peers', outages(strangers).join('; '), 'give all processes the same `cluster`')
   if (strangers.length > 0) {
     const [, difference = ''] = /(: .+);/.exec(strangers[0]?.reason ?? '') ?? []
     const found = `another list of peers on ${strangers.map(({ peer }) => peer).join(', ')}${difference}`

@@ -49,6 +49,13 @@ describe('postgres()', () => {
     await pool.end()
   })
 
+  it('reports a pool whose only connection it would keep', () => {
+    const told: unknown[] = []
+    const database = new Pool({ connectionString: server.url, max: 1 })
+    postgres({ database, onBackgroundFailure: ({ error }) => void told.push(String(error)) })
+    expect(told).toEqual([expect.stringContaining('other queries wait for ever')])
+  })
+
   it('accepts a connected client, and leaves it open', async () => {
     const client = new Client({ connectionString: server.url })
     await client.connect()
