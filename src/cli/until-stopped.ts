@@ -1,4 +1,4 @@
-import { onFirstSignal } from '../system/first-signal.ts'
+import { onFirstSignal } from '../election/first-signal.ts'
 import { withoutIgnored } from './hangup.ts'
 
 const signals = withoutIgnored(['SIGTERM', 'SIGINT', 'SIGHUP'])

@@ -1,4 +1,4 @@
-import { onFirstSignal } from '../system/first-signal.ts'
+import { onFirstSignal } from './first-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 

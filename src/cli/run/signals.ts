@@ -2,7 +2,7 @@
  * The signals of `run`. They are caught before anything heavy is imported, so that `run` also stops in order while it
  * starts.
  */
-import { REPEATED_WITHIN_MS } from '../../system/first-signal.ts'
+import { REPEATED_WITHIN_MS } from '../../election/first-signal.ts'
 import { withoutIgnored } from '../hangup.ts'
 
 export interface SignalListener {
