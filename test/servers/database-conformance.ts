@@ -26,6 +26,8 @@ export interface DatabaseSuite<Server extends DatabaseServer> {
   start(): Promise<Server>
   backend(address: string, options: DatabaseOptions & { readonly prefix: string }): Backend
   readonly isRequest: Matcher
+  /** Called before a case uses this prefix on the shared server. */
+  readonly prepare?: (server: Server, prefix: string) => Promise<unknown>
   /** Ends the connections of this candidate at the server. Absent if that frees no election. */
   readonly evidence?: (server: Server, prefix: string, id: string) => Promise<void>
   readonly ownsSockets?: boolean
@@ -95,7 +97,11 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
     toleratedStallMs,
     server,
     absent: { ...absent, restartArbiter: sharing },
-    create: () => Promise.resolve(worldOn(shared, () => Promise.resolve())),
+    create: async () => {
+      const world = worldOn(shared, () => Promise.resolve())
+      await suiteOf.prepare?.(shared, `world_${worlds}`)
+      return world
+    },
   }
   const leftOut = Object.entries(suite.absent ?? {}).map(([hook, reason]) => `no ${hook} here: ${reason}`)
   playOnServers(suite, [...leftOut, ...new Set(skip.map(({ reason }) => reason))])

@@ -29,20 +29,21 @@ end
 
 /**
  * Sets the time until which nobody may win. A promoted replica, a server that read its file, and one that was emptied
- * may lack the newest writes. They grant nothing for the longest lease that any session may rely on. ARGV: the lease in
- * ms, the scope.
+ * may lack the newest writes. They grant nothing for the longest lease that any session may rely on. ARGV: the longest
+ * lease of the process in ms, the scope.
  */
 const quiet = `
 local function quietUntil()
-  local known = redis.call('HMGET', KEYS[1], 'server', 'quiet')
-  if known[1] == server() then return tonumber(known[2]) end
+  local known = redis.call('HMGET', KEYS[1], 'server', 'quiet', 'since')
+  -- The process that came first may have had a shorter lease. Older versions write no 'since'.
+  if known[1] == server() then return math.max(known[2], (known[3] or 0) + ARGV[1] * 1000) end
   local longest = ARGV[1] * 1000
   local sessions = redis.call('HGETALL', KEYS[2])
   for i = 2, #sessions, 2 do
     local ends, lease = string.match(sessions[i], ' (%d+) (%d+)$')
     if ends + lease > now then longest = math.max(longest, lease) end
   end
-  put(KEYS[1], 'server', server(), 'quiet', text(now + longest))
+  put(KEYS[1], 'server', server(), 'quiet', text(now + longest), 'since', text(now))
   redis.call('HSETNX', KEYS[1], 'scope', ARGV[2])
   return now + longest
 end
@@ -58,7 +59,8 @@ redis.call('PUBLISH', ARGV[3], '- - ')
 if redis.call('HSETNX', KEYS[1], 'scope', ARGV[2]) == 1 then
   -- Redis subtracts whole seconds of the clock, which may give one too many.
   local upSeconds = math.max(0, string.match(redis.call('INFO', 'server'), 'uptime_in_seconds:(%d+)') - 1)
-  redis.call('HSET', KEYS[1], 'server', server(), 'quiet', text(now - upSeconds * 1000000 + ARGV[1] * 1000))
+  local since = now - upSeconds * 1000000
+  redis.call('HSET', KEYS[1], 'server', server(), 'quiet', text(since + ARGV[1] * 1000), 'since', text(since))
 end
 local memory = redis.call('INFO', 'memory')
 local isLimited = string.match(memory, 'maxmemory:(%d+)') ~= '0'

@@ -26,9 +26,12 @@ export interface RedisTableOptions {
 export class RedisTable implements ElectionTable {
   readonly #options: RedisTableOptions
   #scope = ''
+  /** Of the backend and its sessions. Other replicas most likely had the same before a restart of the server. */
+  #longestLeaseMs: number
 
   constructor(options: RedisTableOptions) {
     this.#options = options
+    this.#longestLeaseMs = options.leaseMs
   }
 
   async prepare(o: Call): Promise<string> {
@@ -47,6 +50,7 @@ export class RedisTable implements ElectionTable {
 
   async join(session: NewSession, o: Call): Promise<number> {
     const { id, candidateId, forMs, leaseMs } = session
+    this.#longestLeaseMs = Math.max(this.#longestLeaseMs, leaseMs)
     return Number(await this.#run('join', '', [candidateId, id, forMs, leaseMs], o))
   }
 
@@ -65,7 +69,7 @@ export class RedisTable implements ElectionTable {
   ): Promise<SeenElection> {
     const { id = '', candidateId = '', forMs = 0 } = o.standby ?? {}
     const standby = [candidateId, id, forMs]
-    const answer = await this.#run('read', election, [this.#options.leaseMs, this.#scope, ...standby], o)
+    const answer = await this.#run('read', election, [this.#longestLeaseMs, this.#scope, ...standby], o)
     const [token, session, holder, metadata, isHeld, freeInMs, isRenewed] = answer as Reading
     const isLed = isHeld === 1 && holder !== null && metadata !== null
     const newest = BigInt(token ?? 0)
@@ -77,7 +81,7 @@ export class RedisTable implements ElectionTable {
 
   async take(bid: Bid, o: Call): Promise<bigint | undefined> {
     const { election, seen, session, candidateId, metadata, above } = bid
-    const mine = [this.#options.leaseMs, this.#scope, candidateId, session]
+    const mine = [this.#longestLeaseMs, this.#scope, candidateId, session]
     const values = [...mine, seen, JSON.stringify(metadata), above, this.#options.channel, election]
     const token = await this.#run('take', election, values, o)
     return token === null ? undefined : BigInt(token as string)

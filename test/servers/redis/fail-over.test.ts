@@ -117,6 +117,20 @@ it('elects no leader for the longest lease of a known session', async () => {
   expect(performance.now() - restartedAt).toBeGreaterThan(longMs * 0.9)
 })
 
+it('lets a candidate wait for its own lease after a start without data, whoever came first', async () => {
+  const startedAt = performance.now()
+  const server = await keep(RedisServer.start(['--appendonly', 'no']))
+  const [first, second] = [500, 4000].map((lease) => {
+    const backend = redis({ database: server.url, leaseMs: 500 })
+    const election = createElection({ name: `of-${lease}`, backend, leaseMs: lease })
+    open.push(backend, election)
+    return election
+  })
+  await first?.campaign()
+  await second?.campaign()
+  expect(performance.now() - startedAt).toBeGreaterThan(4000)
+})
+
 it('frees a released election if the server lacks the release', async () => {
   const server = await keep(RedisServer.start())
   const backend = redis({ database: server.url, leaseMs, onBackgroundFailure: () => undefined })
