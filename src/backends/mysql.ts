@@ -55,7 +55,7 @@ export function mysql(options: MysqlOptions): Backend {
   const source = sourceOf(database)
   return defineDatabase(options, (o) => {
     const open = source.connect
-    const link = new Link({ clock: o.env.clock, open, isLent: source.isLent, ...o })
+    const link = new Link({ clock: o.env.clock, open, hint: source.hint, ...o })
     const wait = async ({ query }: Connection, { election, seen }: Claimed): Promise<readonly string[]> => {
       await query(statements.hear, [election, seen, LOCK_WAIT_S])
       return []

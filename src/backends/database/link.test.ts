@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { Link } from './link.ts'
+import { Link, POOL_HINT } from './link.ts'
 
 it('says that no connection came, not that the caller gave up, which would end lead()', async () => {
   const clock = manualClock()
@@ -15,7 +15,7 @@ it('says that no connection came, not that the caller gave up, which would end l
 it('names a full pool as a possible cause', async () => {
   const clock = manualClock()
   const open = (): Promise<never> => new Promise(() => undefined)
-  const full = new Link({ clock, connectMs: 2000, isLent: true, open })
+  const full = new Link({ clock, connectMs: 2000, hint: POOL_HINT, open })
   const answer = full.run(new AbortController().signal, () => Promise.resolve())
   const refused = expect(answer).rejects.toThrow('perhaps all connections of the pool are in use')
   await clock.advanceAsync(2000)

@@ -8,11 +8,13 @@ export interface LinkOptions<Open> {
   /** The notices that arrive over this connection. */
   readonly notices?: Notices
   readonly connectMs: number
-  /** True if a pool of the application lends the connection. */
-  readonly isLent?: boolean | undefined
+  /** A likely reason why no connection opens, besides the network. */
+  readonly hint?: string | undefined
   /** Settles soon after `signal` aborts, and leaves no socket then. `lost` may be called more than once. */
   open(o: { readonly signal: AbortSignal; readonly lost: () => void }): Promise<Open>
 }
+
+export const POOL_HINT = 'perhaps all connections of the pool are in use'
 
 /** How long `close` waits for a connection, because a pool may never lend the one that was requested. */
 const CLOSE_MS = 1000
@@ -28,15 +30,15 @@ export class Link<Open extends { close(): Promise<void> }> {
     this.#options = options
   }
 
-  /** Abandons the connection if `signal` aborts before there is an answer. */
-  async run<T>(signal: AbortSignal, send: (open: Open) => Promise<T>): Promise<T> {
+  /** Abandons the connection if `signal` aborts before there is an answer, or if `send` calls `abandon`. */
+  async run<T>(signal: AbortSignal, send: (open: Open, abandon: () => void) => Promise<T>): Promise<T> {
     const connection = (this.#connection ??= this.#connect())
     const open = await connection
     signal.throwIfAborted()
     const giveUp = (): void => this.#drop(connection)
     signal.addEventListener('abort', giveUp, { once: true })
     try {
-      return await send(open)
+      return await send(open, giveUp)
     } finally {
       signal.removeEventListener('abort', giveUp)
     }
@@ -51,11 +53,12 @@ export class Link<Open extends { close(): Promise<void> }> {
   }
 
   #connect(): Promise<Open> {
-    const { clock, notices, connectMs, isLent = false, open } = this.#options
-    const hint = isLent ? ': perhaps all connections of the pool are in use' : ''
+    const { clock, notices, connectMs, hint, open } = this.#options
     const attempt = (this.#attempt = new AbortController())
     const timer = clock.setTimer(connectMs, () =>
-      attempt.abort(new Error(`no connection within ${connectMs} ms${hint}`)),
+      attempt.abort(
+        new Error(`no connection within ${connectMs} ms${hint === undefined ? '' : `: ${hint}`}`),
+      ),
     )
     const lost = (): void => this.#drop(connecting)
     const opening = open({ signal: attempt.signal, lost })

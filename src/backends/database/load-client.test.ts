@@ -1,19 +1,18 @@
 import { expect, it } from 'vitest'
-import { loadClient } from './load-client.ts'
+import { loadFailure } from './load-client.ts'
 
-const failing = (fields: object) =>
-  loadClient('pg', () => Promise.reject(Object.assign(new Error('no'), fields)))
+const failing = (fields: object) => loadFailure('pg', Object.assign(new Error('no'), fields))
 
 it.each([
   [{ code: 'ERR_MODULE_NOT_FOUND' }, 'is not installed'],
   [{}, 'cannot be loaded (Error: no)'],
-])('refuses a client that fails with %j', async (fields, problem) => {
-  await expect(failing(fields)).rejects.toMatchObject({
+])('refuses a client that fails with %j', (fields, problem) => {
+  expect(failing(fields)).toMatchObject({
     code: 'INVALID_OPTIONS',
     message: expect.stringContaining(problem),
   })
 })
 
-it('passes on an error of the system, which may pass', async () => {
-  await expect(failing({ code: 'EMFILE', syscall: 'open' })).rejects.toMatchObject({ code: 'EMFILE' })
+it('passes on an error of the system, which may pass', () => {
+  expect(failing({ code: 'EMFILE', syscall: 'open' })).toMatchObject({ code: 'EMFILE' })
 })

@@ -180,7 +180,13 @@ export abstract class SqlTable<
   protected async ask(text: string, values: readonly unknown[], { signal }: Call): Promise<readonly Row[]> {
     const { link, statements } = this.options
     try {
-      return await link.run(signal, (open) => open.query(text, values))
+      return await link.run(signal, (open, abandon) =>
+        open.query(text, values).catch((error: unknown) => {
+          // A new connection to the same address may reach the new primary.
+          if (this.#server.codes.readOnly.test(codeOf(error))) abandon()
+          throw error
+        }),
+      )
     } catch (error) {
       if (!this.#hadTables || !this.#server.codes.missing.test(codeOf(error)))
         throw sqlFailure(error, this.#server, statements.schema)

@@ -1,7 +1,8 @@
 /** Makes one connection of any MySQL client that the application has. Only the members that are used are declared. */
 import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
-import { loadClient } from '../database/load-client.ts'
+import { POOL_HINT } from '../database/link.ts'
+import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 import { settledOrAborted } from '../settled.ts'
 
@@ -48,8 +49,8 @@ export interface ConnectionSource {
   connect(o: ConnectOptions): Promise<Connection>
   /** False: `connect` returns the same connection each time. */
   readonly isPool: boolean
-  /** True if a pool of the application lends the connections. */
-  readonly isLent?: boolean
+  /** A likely reason why no connection opens. */
+  readonly hint?: string
 }
 
 /**
@@ -57,12 +58,12 @@ export interface ConnectionSource {
  * connection. MySQL executes the first comment, MariaDB the second.
  */
 const SETTINGS = `SET SESSION innodb_lock_wait_timeout = 1, autocommit = 1, time_zone = '+00:00',
-  /*!80000 transaction_isolation */ /*M! tx_isolation */ = 'REPEATABLE-READ'`
+  sql_safe_updates = 0,  /*!80000 transaction_isolation */ /*M! tx_isolation */ = 'REPEATABLE-READ'`
 
 export function sourceOf(database: MysqlDatabase): ConnectionSource {
   if (typeof database === 'string') return { isPool: true, connect: (o) => byUrl(database, o) }
   const client = 'promise' in database ? database.promise() : database
-  if ('getConnection' in client) return { isPool: true, isLent: true, connect: (o) => byPool(client, o) }
+  if ('getConnection' in client) return { isPool: true, hint: POOL_HINT, connect: (o) => byPool(client, o) }
   // The application's own connection stays open.
   return { isPool: false, connect: ({ lost }) => prepared(client, lost, () => undefined) }
 }
@@ -87,7 +88,9 @@ interface Address {
 }
 
 async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Connection> {
-  const { createConnection } = await loadClient('mysql2', () => import('mysql2/promise'))
+  const { createConnection } = await import('mysql2/promise').catch((cause: unknown) => {
+    throw loadFailure('mysql2', cause)
+  })
   let socket!: Socket
   // `mysql2` never destroys a socket. With a silent server it would keep this process alive.
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>

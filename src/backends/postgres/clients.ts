@@ -1,6 +1,7 @@
 /** Opens connections with the PostgreSQL client of the application. Only the members that are used are declared. */
 import { MandateError } from '../../errors.ts'
-import { loadClient } from '../database/load-client.ts'
+import { POOL_HINT } from '../database/link.ts'
+import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 
 /** A connected client of `pg`. */
@@ -47,8 +48,8 @@ export interface ConnectionSource {
   connectAside?(): Promise<SqlConnection>
   /** True if all statements of a connection reach the same session of the server, which keeps locks. */
   readonly hasSessions: boolean
-  /** True if a pool of the application lends the connections. */
-  readonly isLent?: boolean
+  /** A likely reason why no connection opens. */
+  readonly hint?: string
 }
 
 export type PostgresDatabase = string | PgPool | PgClient | PostgresJs
@@ -56,9 +57,10 @@ export type PostgresDatabase = string | PgPool | PgClient | PostgresJs
 export function sourceOf(database: PostgresDatabase, connectMs: number): ConnectionSource {
   if (typeof database === 'string') return fromClients(() => openUrl(database, connectMs))
   if ('unsafe' in database) return fromPostgresJs(database)
-  if ('totalCount' in database) return { ...fromClients(() => lend(database)), isLent: true }
+  if ('totalCount' in database) return { ...fromClients(() => lend(database)), hint: POOL_HINT }
   const client = { client: database, isShared: true, close: () => Promise.resolve() }
-  return { connect: (channel, on) => listenBy(client, channel, on), hasSessions: true }
+  const hint = 'perhaps connect() was not called on the Client, or it is busy'
+  return { connect: (channel, on) => listenBy(client, channel, on), hasSessions: true, hint }
 }
 
 interface OpenClient {
@@ -76,7 +78,7 @@ function fromClients(open: () => Promise<OpenClient>): ConnectionSource {
 }
 
 async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
-  const { default: pg } = await loadClient('pg', () => import('pg'))
+  const { default: pg } = await loadPg()
   const client = new pg.Client({
     connectionString: url,
     connectionTimeoutMillis: connectMs,
@@ -87,6 +89,14 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
   client.on('error', () => undefined)
   await client.connect()
   return { client, close: () => client.end() }
+}
+
+async function loadPg() {
+  try {
+    return await import('pg')
+  } catch (cause) {
+    throw loadFailure('pg', cause)
+  }
 }
 
 async function lend(pool: PgPool): Promise<OpenClient> {

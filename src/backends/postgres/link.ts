@@ -43,14 +43,14 @@ export class PostgresLink {
         await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
       return connection
     }
-    this.#link = new Link({ clock: env.clock, notices, connectMs, isLent: source.isLent, open })
+    this.#link = new Link({ clock: env.clock, notices, connectMs, hint: source.hint, open })
   }
 
   get keepsLocks(): boolean {
     return this.#isNotified === true && this.#options.source.hasSessions
   }
 
-  run<T>(signal: AbortSignal, send: (open: SqlConnection) => Promise<T>): Promise<T> {
+  run<T>(signal: AbortSignal, send: (open: SqlConnection, abandon: () => void) => Promise<T>): Promise<T> {
     return this.#link.run(signal, send)
   }
 

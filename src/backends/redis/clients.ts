@@ -3,7 +3,7 @@
  * unchanged.
  */
 import { isError } from '../../errors.ts'
-import { loadClient } from '../database/load-client.ts'
+import { loadFailure } from '../database/load-client.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -43,6 +43,7 @@ interface Client {
 }
 interface IoRedisClient extends Client {
   readonly isCluster?: boolean
+  readonly options?: object
   nodes?(role: 'master'): IoRedisClient[]
   duplicate(...options: readonly object[]): IoRedisClient
   eval(script: string, keyCount: number, ...rest: readonly string[]): Promise<unknown>
@@ -110,7 +111,12 @@ async function overIoRedis(
     ...{ disconnectTimeout: DISCONNECT_MS, connectionName: 'mandate', stringNumbers: false },
   }
   const given = typeof database === 'string' ? undefined : (database as unknown as IoRedisClient)
-  const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions: own }
+  // In version 5 these replace the options of the application, with its password.
+  const redisOptions = {
+    ...(Reflect.get(given?.options ?? {}, 'redisOptions') as object | undefined),
+    ...own,
+  }
+  const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions }
   const commands = await open(
     given === undefined
       ? await byUrl(database as string, own)
@@ -126,8 +132,16 @@ async function overIoRedis(
 }
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
-  const { Redis } = await loadClient('ioredis', () => import('ioredis'))
+  const { Redis } = await loadIoRedis()
   return new Redis(url, options)
+}
+
+async function loadIoRedis() {
+  try {
+    return await import('ioredis')
+  } catch (cause) {
+    throw loadFailure('ioredis', cause)
+  }
 }
 
 async function overNodeRedis(

@@ -5,6 +5,8 @@ import { isError, MandateError } from '../../errors.ts'
 export function failureOf(error: unknown, prefix: string): unknown {
   if (error instanceof MandateError || !isError(error)) return error
   const { message } = error
+  // `ioredis` 5 names the command, whose arguments may hold the password.
+  Reflect.deleteProperty(error, 'command')
   const cause = { cause: error }
   if (/WRONGPASS|NOAUTH|invalid password|invalid username/.test(message))
     return new MandateError('UNAUTHORIZED', `Redis refuses the login: ${message}`, { reason: message }, cause)

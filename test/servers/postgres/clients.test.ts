@@ -56,6 +56,20 @@ describe('postgres()', () => {
     expect(told).toEqual([expect.stringContaining('other queries wait for ever')])
   })
 
+  it('leaves a connection that can only read, and leads when new ones can write', async () => {
+    await server.run('CREATE ROLE reader LOGIN SUPERUSER')
+    await server.run(postgresSchema('spell'))
+    await server.run('ALTER ROLE reader SET default_transaction_read_only = on')
+    const election = candidate({ database: server.url.replace('mandate@', 'reader@'), prefix: 'spell' })
+    // An observer keeps the connection in use.
+    const states = election.observe()[Symbol.asyncIterator]()
+    await states.next()
+    await expect(election.campaign()).rejects.toThrow('this server only reads')
+    await server.run('ALTER ROLE reader RESET default_transaction_read_only')
+    expect(await election.lead(() => 'led')).toBe('led')
+    await election.close()
+  })
+
   it('accepts a connected client, and leaves it open', async () => {
     const client = new Client({ connectionString: server.url })
     await client.connect()
