@@ -45,6 +45,23 @@ describe('mandate serve', () => {
     )
   })
 
+  test('on one machine, is not followed while a permit outlives its process', async () => {
+    const env = { MANDATE_BACKEND: `local://${stage.folder}/f` }
+    const args = ['serve', 'billing', ...anyPort, '--lease', '4s', '--valid-for', '2s']
+    const first = stage.start(args, env)
+    const url = await urlOf(first)
+    await answers(first, url, '/leader', led)
+    const second = stage.start(args, env)
+    const secondUrl = await urlOf(second)
+    const askedAt = performance.now()
+    const permit = JSON.parse((await answers(first, url, '/leader', led)).text) as {
+      candidate: { validForMs: number }
+    }
+    first.kill('SIGKILL')
+    await answers(second, secondUrl, '/leader', led)
+    expect(performance.now() - askedAt).toBeGreaterThan(permit.candidate.validForMs)
+  })
+
   test('reports its leadership in answers, events and metrics, and releases it on SIGTERM', async () => {
     const args = ['serve', 'billing', ...anyPort, ...longLease, '--id', 'me', '--log-format', 'json']
     const serve = stage.start(args, inMemory)

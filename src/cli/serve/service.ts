@@ -1,6 +1,7 @@
 /** One `serve`: its candidate, its answers, and the order in which they begin and end. */
 import type { Backend } from '../../backends/backend.ts'
 import { within } from '../../election/waiting.ts'
+import type { Leadership } from '../../election/leadership.ts'
 import { createElection } from '../../index.ts'
 import type { Election } from '../../index.ts'
 import { version } from '../../version.ts'
@@ -88,9 +89,7 @@ export class Service {
       this.#watchQuorum(true)
       const observing = this.#answers.observe(election)
       const drainMs = validFor + DRAIN_SLACK_MS
-      const leading = observe
-        ? stopped
-        : election.lead(this.#candidate.work, { signal: this.#stop.signal, drainMs })
+      const leading = observe ? stopped : election.lead(this.#work, { signal: this.#stop.signal, drainMs })
       const signal = await Promise.race([stopped, leading.then(() => stopped)])
       this.#stopAnswering()
       this.#answers.publish()
@@ -101,6 +100,19 @@ export class Service {
     } finally {
       await this.#close(election)
     }
+  }
+
+  /** Where the death of a process frees its elections, a ticket makes the successor wait. Permits outlive this process. */
+  readonly #work = async (leadership: Leadership): Promise<never> => {
+    if (this.#backend.capabilities.heldBy === 'process') {
+      const share = await this.#backend.share({ candidateId: this.#plan.id, leaseMs: this.#plan.leaseMs }, {})
+      try {
+        share.session.ticket?.()
+      } finally {
+        await share.leave({})
+      }
+    }
+    return this.#candidate.work(leadership)
   }
 
   #announce({ url, address }: HttpServer): void {
