@@ -44,7 +44,7 @@ export const consulKind: BackendKind<ConsulDescription> = {
     const sessionMs = checkMs === undefined ? leaseMs : Math.max(ttlMs, leaseMs)
     return {
       // A third passes between two renewals.
-      leastRemainingMs: 0.6 * Math.min(leaseMs, ttlMs),
+      leastRemainingMs: 0.6 * leaseMs,
       takeoverMs: 2 * sessionMs + (lockDelayMs ?? defaultLockDelayMs({ ttlMs, checkMs, serfHealth })),
     }
   },

@@ -3,6 +3,9 @@
  * `raft://?discover=dns:billing-peers:7401&expect=3`, too.
  */
 import { MandateError } from '../../errors.ts'
+import { shortestLeaseMs } from '../../lease/timing-rules.ts'
+import { timingPresets } from '../../lease/timing.ts'
+import type { Timing } from '../../lease/timing.ts'
 import { describe, isRecord } from '../config/file-values.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { EmbeddedDescription, EmbeddedEngine } from './description.ts'
@@ -32,12 +35,14 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
       return { peers: url.namesPeers ? Object.fromEntries(peers) : undefined }
     },
     describe: (fields) => describeEmbedded(type, fields),
+    // A renewal comes once a heartbeat, and takes a part of one.
+    times: (description, leaseMs) => ({
+      leastRemainingMs: Math.min(0.9 * leaseMs, leaseMs - 1.2 * timingIn(description).heartbeatMs),
+    }),
     create: async (description, { onBackgroundFailure, leaseMs = 0, onlyVotes = false }) => {
-      const { preset = 'default', ...numbers } = description.timing ?? {}
-      const { timingPresets } = await import('../../lease/timing.ts')
       const { self, peers, dataDir, listen, tokenBase, tuning, ...given } = checked(description)
       const { tls, secretFile, insecure, cluster, discover, expect, bootstrap } = given
-      const timing = { ...timingPresets[preset], ...numbers }
+      const timing = { ...timingIn(description) }
       // A peer without data waits for its own lease, and replicas grant no longer one.
       if (onlyVotes || discover !== undefined) timing.leaseMs = Math.max(timing.leaseMs, leaseMs)
       const common = {
@@ -155,6 +160,13 @@ function certificatesOf(fields: Fields): EmbeddedDescription['tls'] {
     return { certFile, keyFile, caFile }
   fields.problem('TLS between peers needs three files: a certificate, its key and the authority')
   return undefined
+}
+
+/** No key names the lease of the peers, so it grows with a heartbeat that the preset's lease is too short for. */
+function timingIn(description: EmbeddedDescription): Timing {
+  const { preset = 'default', ...numbers } = description.timing ?? {}
+  const timing = { ...timingPresets[preset], ...numbers }
+  return timing.leaseMs >= shortestLeaseMs(timing) ? timing : { ...timing, leaseMs: 10 * timing.heartbeatMs }
 }
 
 function timingOf(fields: Fields): EmbeddedDescription['timing'] {

@@ -10,6 +10,7 @@ test('a grace is measured against what is left of a lease just before it is rene
   // Renewed each third of the lease, and the check of Consul each quarter.
   expect(left('etcd://h', 6000)).toBeLessThan(4000)
   expect(left('consul://h', 9000)).toBeLessThan(6000)
+  expect(left('consul://h', 60_000)).toBe(36_000)
   expect(left('consul://h?check=4s', 4000)).toBeLessThan(3000)
   // The session behind a long check is renewed each third all the same.
   expect(left('consul://h?ttl=10s&check=10s', 10_000)).toBeLessThan(6667)
@@ -56,3 +57,11 @@ test.each(['raft', 'paxos', 'bully'])(
     ])
   },
 )
+
+test('a slow heartbeat leaves less of the lease, and raises that of the peers', async () => {
+  expect(left('raft://a@127.0.0.1:7401?timing=calm', 3000)).toBe(2400)
+  const slow = parse('raft://a@127.0.0.1:7401?heartbeat=500ms&election-timeout=2s-4s')
+  const backend = await backendFrom(slow, { onBackgroundFailure: () => undefined, warn: () => undefined })
+  expect(backend.timing.leaseMs).toBe(5000)
+  await backend.close()
+})

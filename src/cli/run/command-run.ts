@@ -12,6 +12,7 @@ import type { GuardLink } from './guard-link.ts'
 import { readClocks, remainingUntil } from './guard-protocol.ts'
 import type { CommandLine, FromGuard } from './guard-protocol.ts'
 import { KillInstant } from './kill-instant.ts'
+import { NOT_RENEWED, TOO_LITTLE_LEFT } from './restart.ts'
 import type { RunLog } from './run-log.ts'
 
 /** The part of a leadership that `run` uses. An advisory one has a rank instead of a token. */
@@ -78,7 +79,7 @@ export class CommandRun {
       message: (message) => this.#receive(message),
       lost: (reason) => this.#end({ is: 'guard-lost', reason }),
     })
-    if (this.#renew() <= this.#stepDownMs) this.#loseUnstarted('too little of the lease was left')
+    if (this.#renew() <= this.#stepDownMs) this.#loseUnstarted(TOO_LITTLE_LEFT)
     else if (this.#state === 'starting') {
       guard.send({ type: 'start', command, deadline: this.#kill.at(readClocks()) })
       this.#scheduleRenewal()
@@ -166,7 +167,7 @@ export class CommandRun {
     const { log, leadership } = this.#options
     const msg = `the guard killed the command: ${why}`
     log.event({ event: 'guard', level: 'warn', token: leadership.token, reason, msg })
-    if (!isGraceOver) this.giveUp('not renewed in time', undefined, 0)
+    if (!isGraceOver) this.giveUp(NOT_RENEWED, undefined, 0)
   }
 
   #exited({ code, signal, leftover }: Extract<FromGuard, { type: 'exited' }>): void {
@@ -239,7 +240,7 @@ export class CommandRun {
     const delayMs = this.#stopping === undefined ? Math.max(1, Math.min(everyMs, untilStepDownMs)) : everyMs
     this.#renewal = setTimeout(() => {
       if (this.#state === 'over') return
-      if (this.#renew() <= this.#stepDownMs) this.giveUp('not renewed in time')
+      if (this.#renew() <= this.#stepDownMs) this.giveUp(NOT_RENEWED)
       this.#sendDeadline()
       this.#checkGuard()
       this.#scheduleRenewal()

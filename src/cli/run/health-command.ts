@@ -10,7 +10,7 @@ const tailBytes = 400
 /** After a check, its whole process group is killed, so that no processes pile up. */
 export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCheck {
   return (signal) =>
-    new Promise((resolve, reject) => {
+    new Promise<void>((resolve, reject) => {
       if (signal.aborted) return reject(new Error('the health command was not started'))
       const child = spawn('/bin/sh', ['-c', command], {
         stdio: ['ignore', 'ignore', 'pipe'],

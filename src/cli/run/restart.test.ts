@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { RestartPause, startsAgain } from './restart.ts'
+import { NOT_RENEWED, RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
 
 test.each([
   ['never', 0, false],
@@ -19,4 +19,13 @@ test('pauses double up to ten seconds, and start again from the first after a lo
   expect(pauses).toEqual([100, 200, 400, 800, 1600, 3200, 6400, 10_000, 10_000])
   expect(pause.after(9_999)).toBe(10_000)
   expect(pause.after(10_000)).toBe(100)
+})
+
+test('three short leaderships in a row are reported once', () => {
+  const short = new ShortLeaderships()
+  const told = [0, 100, 5000, 0, 0, 0, 0].map((ledMs) => short.ended(NOT_RENEWED, ledMs, 3000) !== undefined)
+  expect(told).toEqual([false, false, false, false, false, true, false])
+  expect(short.isLasting).toBe(true)
+  short.ended('revoked', 0, 3000)
+  expect(short.isLasting).toBe(false)
 })

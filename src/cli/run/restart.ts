@@ -31,3 +31,25 @@ export class RestartPause {
     return pauseMs
   }
 }
+
+/** The reasons for which `run` itself gives up a leadership, because the grace would not fit into its rest. */
+export const TOO_LITTLE_LEFT = 'too little of the lease was left'
+export const NOT_RENEWED = 'not renewed in time'
+const SHORT_IN_A_ROW = 3
+
+/** Notices a grace that never fits, because the store grants a shorter lease than was asked for, or renews it slowly. */
+export class ShortLeaderships {
+  #inARow = 0
+
+  get isLasting(): boolean {
+    return this.#inARow >= SHORT_IN_A_ROW
+  }
+
+  /** Returns a warning, once for each row. */
+  ended(reason: string, ledMs: number, leaseMs: number): string | undefined {
+    const isShort = ledMs < leaseMs && [TOO_LITTLE_LEFT, NOT_RENEWED].includes(reason)
+    this.#inARow = isShort ? this.#inARow + 1 : 0
+    if (this.#inARow !== SHORT_IN_A_ROW) return undefined
+    return `${SHORT_IN_A_ROW} leaderships in a row had no room for the grace: the backend grants a shorter lease than was asked for, or renews it slowly. Choose a shorter --grace`
+  }
+}

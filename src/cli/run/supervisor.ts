@@ -18,7 +18,7 @@ import type { CommandEnd, HeldLeadership, RunExclusivity } from './command-run.t
 import { GuardLink } from './guard-link.ts'
 import type { CommandLine } from './guard-protocol.ts'
 import { whyNotElected } from './leader-watch.ts'
-import { RestartPause, startsAgain } from './restart.ts'
+import { RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
 import type { CommandCounts } from './run-answers.ts'
 import type { Ending, RunLog } from './run-log.ts'
 import type { SignalInbox } from './signals.ts'
@@ -68,6 +68,7 @@ export class Supervisor {
   /** Aborts when `run` begins to stop. */
   readonly stopping: AbortSignal = this.#stop.signal
   #stopSignal: NodeJS.Signals = 'SIGTERM'
+  readonly #short = new ShortLeaderships()
   #guard: GuardLink
   #guardsLost = 0
   #commandRun: CommandRun | undefined
@@ -107,7 +108,8 @@ export class Supervisor {
       for (;;) {
         const ending = await this.#campaignOnce()
         if (ending !== undefined) return ending
-        const pauseMs = this.#request === undefined ? AFTER_LOSS_MS : AFTER_REQUEST_MS
+        const pauseMs =
+          this.#request === undefined && !this.#short.isLasting ? AFTER_LOSS_MS : AFTER_REQUEST_MS
         await pauseUnless(this.#stop.signal, pauseMs)
       }
     } finally {
@@ -143,7 +145,14 @@ export class Supervisor {
     this.#informed = undefined
     this.#leads = true
     const unwatch = health?.onceUnhealthy(() => this.#commandRun?.giveUp('unhealthy'))
+    const electedAtMs = performance.now()
     const end = await this.#lead(leadership)
+    const warning = this.#short.ended(
+      end.is === 'lost' ? end.reason : '',
+      performance.now() - electedAtMs,
+      this.#plan.leaseMs,
+    )
+    if (warning !== undefined) log.warn('settings', warning)
     unwatch?.()
     this.#leads = false
     if (end.is === 'guard-lost') {
