@@ -108,3 +108,8 @@ export function isError(value: unknown): value is Error {
 export function messageOf(thrown: unknown): string {
   return isError(thrown) ? thrown.message : String(thrown)
 }
+
+/** A wrong value in a message. Text has quotes, because '5000' from a variable is no number. */
+export function shown(value: unknown): string {
+  return typeof value === 'string' ? `'${value}'` : String(value)
+}

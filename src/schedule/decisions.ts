@@ -45,6 +45,7 @@ export class Decisions {
   /** Looks that failed one after the other while this process leads. */
   #failures = 0
   #hasForgotten = false
+  #hadRecord = false
   /** Since when the memo cannot be read, in ms since 1970. */
   #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
@@ -177,7 +178,8 @@ export class Decisions {
       }
     }
     // A damaged record is replaced at once. Otherwise each new process would skip its first tick.
-    if (leadership === undefined || (Object.keys(begun).length === 0 && !isDamaged(from))) return false
+    if (leadership === undefined || (Object.keys(begun).length === 0 && this.#damagedAtMs === undefined))
+      return false
     await this.#write(from, { ...begun, ...ticks, ...begun }, leadership)
     return true
   }
@@ -187,14 +189,17 @@ export class Decisions {
   }
 
   #ticksIn(text: string | null): Ticks {
-    if (!isDamaged(text)) {
+    // A store that was restarted without its data has forgotten the ticks.
+    const hasVanished = text === null && this.#hadRecord
+    if (!isDamaged(text) && !hasVanished) {
+      this.#hadRecord = text !== null
       this.#damagedAtMs = undefined
       return readTicks(text)
     }
     if (this.#damagedAtMs === undefined) {
       const { election, env, repeats } = this.#options
       this.#damagedAtMs = env.clock.wallMs()
-      const reason = 'it is not a JSON object'
+      const reason = hasVanished ? 'it has vanished' : 'it is not a JSON object'
       const result = repeats ? 'a tick may run again' : 'no tick that is due by now runs'
       const message = `the record of the ticks that ran is damaged (${reason}), so ${result}; later ticks run`
       this.#report(

@@ -302,6 +302,30 @@ describe('a schedule', () => {
     await end()
   })
 
+  it('runs no tick again after its record has vanished', async () => {
+    const { cluster, start, end } = replicasOf('store')
+    const { process } = start('a')
+    let text: string | null = null
+    const memo = {
+      read: async () => text,
+      write: async (_: string, { to }: { to: string }) => void (text = to),
+    }
+    const [first, second] = ['b', 'c'].map((id) =>
+      createSchedule({ name: 'other', backend: changed(process.backend, { memo }), candidate: { id } }),
+    ) as [Schedule, Schedule]
+    const run = (schedule: Schedule, tick: number) => cluster.run(schedule.run('report', tick, () => 'ran'))
+    const tick = process.clock.wallMs()
+    expect([await run(first, tick), await run(second, tick)]).toEqual(['ran', undefined])
+    await cluster.run(first.close())
+    text = null
+    expect(await run(second, tick)).toBeUndefined()
+    expect(process.failures).toMatchObject([{ error: { code: 'DATA_CORRUPT' } }])
+    await cluster.advance(1000)
+    expect(await run(second, process.clock.wallMs())).toBe('ran')
+    await cluster.run(second.close())
+    await end()
+  })
+
   it('lets a job end before close() aborts its signal', async () => {
     const { cluster, start, end, leads } = replicasOf('store')
     const a = start('a')
@@ -418,11 +442,13 @@ describe('a schedule', () => {
     const { process, schedule } = start('a')
     const create = (options: object) => () =>
       createSchedule({ name: 'jobs', backend: process.backend, ...options })
-    expect(create({ onInterrupted: 'again' })).toThrow("onInterrupted is again: expected 'skip' or 'repeat'")
+    expect(create({ onInterrupted: 'again' })).toThrow(
+      "onInterrupted is 'again': expected 'skip' or 'repeat'",
+    )
     expect(create({ logger: false })).not.toThrow()
     expect(create({ catchUp: 5 })).toThrow('onInterrupted, catchUpMs')
     expect(create({ catchUpMs: -1 })).toThrow('catchUpMs is -1: expected a number of ms, at least 1000')
-    expect(create({ catchUpMs: '5000' })).toThrow('catchUpMs is 5000: expected')
+    expect(create({ catchUpMs: '5000' })).toThrow("catchUpMs is '5000': expected")
     expect(create({ catchUpMs: Infinity })).not.toThrow()
     await expect(schedule.run('report', new Date('x'), () => 1)).rejects.toThrow('tick is Invalid Date')
     await expect(schedule.shouldRun('report')).rejects.toThrow('key is report')

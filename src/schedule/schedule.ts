@@ -5,7 +5,7 @@ import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { checkKeys, ELECTION_OPTIONS } from '../election/options.ts'
 import type { ElectionOptions } from '../election/options.ts'
-import { MandateError } from '../errors.ts'
+import { MandateError, shown } from '../errors.ts'
 import type { Clock } from '../seams/clock.ts'
 import { machineDrain } from '../system/drain-folder.ts'
 import { CarriedMemo } from './carried-memo.ts'
@@ -141,7 +141,7 @@ class ElectedSchedule implements Schedule {
   }
 
   readonly run: Schedule['run'] = async (job, tick, work) => {
-    check(typeof job === 'string' && job !== '', 'job', job, 'the name of the job')
+    check(typeof job === 'string' && job !== '' && job !== '__proto__', 'job', job, 'the name of the job')
     const atMs = Number(tick)
     const isTime = tick !== null && !['', 'true', 'false'].includes(String(tick))
     check(isTime && Number.isFinite(atMs), 'tick', tick, 'a date, or ms since 1970')
@@ -243,6 +243,6 @@ function parsed(key: unknown): { readonly job: string; readonly tick: number } {
 /** @throws INVALID_OPTIONS */
 function check(isRight: boolean, option: string, value: unknown, expected: string): void {
   if (isRight) return
-  const message = `${option} is ${String(value)}: expected ${expected}`
+  const message = `${option} is ${shown(value)}: expected ${expected}`
   throw new MandateError('INVALID_OPTIONS', message, { option, value, expected })
 }
