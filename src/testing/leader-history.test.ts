@@ -144,3 +144,15 @@ describe('leaderHistory', () => {
     ])
   })
 })
+
+it('refuses a test that leads past the watched election', () => {
+  const recorded = history()
+  recorded.watch({ name: 'billing', leadership: new Held('a', 1n).leadership } as never)
+  expect(() => recorded.assertSafe()).toThrow('campaign with the result of watch()')
+})
+
+it('compares tokens that are text as numbers', () => {
+  const recorded = history()
+  for (const token of ['10', '9']) recorded.effect({ resource: 'ledger', token: token as never })
+  expect(() => recorded.assertSafe()).toThrow("'ledger' took 9 after 10")
+})

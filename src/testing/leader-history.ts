@@ -32,7 +32,7 @@ export interface HistoryViolation {
  * and end with `assertSafe()`. It checks at each event, and sees only the leaders of this process.
  */
 export interface LeaderHistory {
-  /** Gives the same election, and records its leaderships from now on. */
+  /** Use the result in place of `election`: only the leaderships that are won through it are recorded. */
   watch(election: Election): Election
   /** Records a leadership of an election that is not watched. */
   elected(leadership: Leadership): void
@@ -82,12 +82,14 @@ class RecordedHistory implements LeaderHistory {
   /** The newest token that each resource accepted. */
   readonly #accepted = new Map<string, bigint>()
   readonly #leaderships: Leadership[] = []
+  readonly #watched: Election[] = []
 
   constructor(now: () => number) {
     this.#now = now
   }
 
   watch(election: Election): Election {
+    this.#watched.push(election)
     return new WatchedElection(election, this)
   }
 
@@ -113,7 +115,9 @@ class RecordedHistory implements LeaderHistory {
     if (leadership.signal.aborted) this.#aborted(leadership)
   }
 
-  effect({ resource, token, election, accepted = true, note = '' }: Effect): void {
+  effect({ resource, token: given, election, accepted = true, note = '' }: Effect): void {
+    // A token from a header is text.
+    const token = BigInt(given)
     const owner = this.#leaderships.findLast(
       (one) => one.token === token && (election === undefined || one.electionName === election),
     )
@@ -159,6 +163,13 @@ class RecordedHistory implements LeaderHistory {
   }
 
   assertSafe(): void {
+    const unseen = this.#watched.find(
+      ({ leadership }) => leadership && !this.#leaderships.includes(leadership),
+    )
+    if (unseen !== undefined)
+      throw new Error(
+        `a leadership of '${unseen.name}' was not recorded: campaign with the result of watch()`,
+      )
     for (const name of new Set(this.leading().map(({ electionName }) => electionName))) this.#oneIsValid(name)
     if (this.violations.length === 0) return
     const messages = this.violations.map(({ atMs, message }) => `${atMs.toFixed(1)} ms: ${message}`)
