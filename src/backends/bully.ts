@@ -10,7 +10,7 @@ import { classicEngine } from './bully/classic/engine.ts'
 import { bullyEngine } from './bully/engine.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
 import { loglessBackend, type LoglessBackend } from './logless-backend.ts'
-import { MandateError } from '../errors.ts'
+import { MandateError, shown } from '../errors.ts'
 
 export type * from './embedded/public-types.ts'
 export type { LoglessBackend } from './logless-backend.ts'
@@ -56,7 +56,7 @@ function withoutTokens(options: EmbeddedOptions): EmbeddedOptions {
 }
 
 function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
-  return new MandateError('INVALID_OPTIONS', `${option} is ${String(value)}; expected ${expected}`, {
+  return new MandateError('INVALID_OPTIONS', `${option} is ${shown(value)}; expected ${expected}`, {
     option,
     value,
     expected,

@@ -85,7 +85,12 @@ const rules: OptionRules<KubernetesOptions> = {
   ...{ namespace: text, lease: text, leaseMs: anything },
   lock: oneOf(...Object.keys(lockFormats)),
   preset: oneOf(...Object.keys(kubernetesPresets)),
-  ...{ renewDeadlineMs: anything, retryMs: anything, context: text, kubeconfig: anything, scope: text },
+  ...{ renewDeadlineMs: anything, retryMs: anything, context: text, scope: text },
+  kubeconfig: [
+    (value: unknown) => typeof value === 'string' || 'getCurrentCluster' in Object(value),
+    'a path, or a KubeConfig of @kubernetes/client-node',
+    'secret',
+  ],
   ...{ leaderLabel: anything, pod: text, events: oneOf(true, false), maxClockDrift: anything },
   ...COMMON_RULES,
 }

@@ -10,7 +10,7 @@ import type { Random } from '../seams/random.ts'
 import { systemClock } from '../system/clock.ts'
 import type { Backend, BackgroundFailure } from './backend.ts'
 import { LocalDriver, localCapabilities } from './local/driver.ts'
-import { checkOptions, COMMON_RULES, isWithin } from './option-problems.ts'
+import { hasLineEnd, checkOptions, COMMON_RULES, isWithin } from './option-problems.ts'
 import type { OptionRules } from './option-problems.ts'
 import { defineStore } from './session/define-store.ts'
 
@@ -43,8 +43,11 @@ const RULES: OptionRules<LocalOptions> = {
   onBackgroundFailure: COMMON_RULES.onBackgroundFailure,
   folder: [
     (value: unknown) =>
-      typeof value === 'string' && isAbsolute(value) && Buffer.byteLength(value) <= FOLDER_BYTES_MAX,
-    `an absolute path of at most ${FOLDER_BYTES_MAX} bytes`,
+      typeof value === 'string' &&
+      isAbsolute(value) &&
+      !hasLineEnd(value) &&
+      Buffer.byteLength(value) <= FOLDER_BYTES_MAX,
+    `an absolute path of at most ${FOLDER_BYTES_MAX} bytes, without a line break`,
   ],
   leaseMs: [
     (value: unknown) => isWithin(value, localCapabilities.limits.minLeaseMs, LEASE_MAX_MS),

@@ -32,12 +32,20 @@ export const withoutSecret = (value: unknown): unknown => {
 }
 
 export const isText = (value: unknown): boolean => typeof value === 'string' && value !== ''
+/** A variable from a file of Windows ends in a carriage return. As a prefix it would name another election. */
+export const hasLineEnd = (value: string): boolean => /[\r\n]$/.test(value)
 export const isWithin = (value: unknown, min: number, max: number): boolean =>
   typeof value === 'number' && value >= min && value <= max
 export const oneOf = (...values: readonly unknown[]): OptionRule => [
   (value: unknown) => values.includes(value),
   values.map((value) => inspect(value)).join(' or '),
 ]
+
+/** For the option `tls` of a store. The path of a file would only fail at each connection, like an outage. */
+export function hasPemTexts(tls: unknown): boolean {
+  const texts = ['ca', 'cert', 'key'].flatMap((name): unknown => Reflect.get(Object(tls), name))
+  return texts.every((text) => typeof text !== 'string' || text === '' || text.includes('-----BEGIN'))
+}
 
 /** Options that the backends have in common. */
 export interface CommonOptions {

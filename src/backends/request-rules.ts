@@ -6,15 +6,13 @@ import type {
   LeaseTiming,
   Metadata,
 } from './capabilities.ts'
-import { MandateError } from '../errors.ts'
+import { MandateError, shown } from '../errors.ts'
 import { holderValidityMs } from '../lease/deadline.ts'
 
 /** The limit for election names, whatever the backend allows, because names appear in URLs, headers and file names. */
 const NAME_BYTES_MAX = 253
 
 /** Text is shown in quotes. Without them the text '5' would look like a valid number. */
-const shown = (value: unknown): string => (typeof value === 'string' ? `'${value}'` : String(value))
-
 /** Every backend can store and send numbers up to this one. */
 const PRIORITY_MAX = 1_000_000
 

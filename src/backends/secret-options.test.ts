@@ -25,3 +25,18 @@ it.each<[string, () => unknown]>([
   expect(error).toMatchObject({ code: 'INVALID_OPTIONS' })
   expect(inspect(error, { depth: 5 })).not.toContain(SECRET.slice(0, 12))
 })
+
+it.each([
+  () => etcd({ endpoints: ['127.0.0.1:2379'], tls: { ca: '/etc/ca.pem' } }),
+  () => consul({ tls: { cert: 'a.pem', key: 'a.key' } }),
+  () => zookeeper({ servers: ['127.0.0.1:2181'], tls: { ca: 'ca.pem' } }),
+])('refuses a path in place of a PEM text (%#)', (create) => {
+  expect(create).toThrow('PEM texts, not paths')
+})
+
+it.each([
+  () => etcd({ endpoints: ['127.0.0.1:2379'], prefix: '/shop\r' }),
+  () => consul({ prefix: 'shop\r' }),
+])('refuses a prefix from a variable with a carriage return (%#)', (create) => {
+  expect(create).toThrow('line break')
+})

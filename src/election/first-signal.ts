@@ -11,6 +11,7 @@ export function onFirstSignal(
   const first = (signal: NodeJS.Signals): void => {
     const ignore = (): void => undefined
     process.on(signal, ignore)
+    // oxlint-disable-next-line no-restricted-globals -- signals belong to the process, and to no backend's clock
     setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
     for (const each of signals) process.off(each, first)
     stop(signal)

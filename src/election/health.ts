@@ -1,5 +1,5 @@
 import type { BackendEnv } from '../backends/backend.ts'
-import { MandateError } from '../errors.ts'
+import { MandateError, shown } from '../errors.ts'
 import { afterCheck, unchecked, type Hysteresis } from '../protocols/detector/hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
 
@@ -7,7 +7,7 @@ import type { Timer } from '../seams/clock.ts'
  * Resolves if this process can do the leader's work, and rejects if it cannot. `signal` aborts after `timeoutMs`. A check that
  * ignores it counts as failed while it hangs, and the next one starts only after it has settled.
  */
-export type HealthCheck = (signal: AbortSignal) => PromiseLike<void> | void
+export type HealthCheck = (signal: AbortSignal) => PromiseLike<void | object> | void
 
 export interface HealthOptions {
   readonly check: HealthCheck
@@ -58,7 +58,7 @@ function withoutAbsent(given: object): object {
 }
 
 function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `option ${option} is ${String(value)}; expected ${expected}`
+  const message = `option ${option} is ${shown(value)}; expected ${expected}`
   return new MandateError('INVALID_OPTIONS', message, { option, value, expected })
 }
 

@@ -5,7 +5,7 @@ import type { LeadershipOf } from './advisory-leadership.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import { checkCallback } from './options.ts'
 import { backOffMs, isTransient, orAborted, pause, within } from './waiting.ts'
-import { isError, isMandateError, MandateError } from '../errors.ts'
+import { isError, isMandateError, MandateError, shown } from '../errors.ts'
 
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
@@ -76,7 +76,7 @@ export function checkLeadOptions(work: unknown, options: LeadOptions): void {
   const { drainMs = 0 } = options
   if (Number.isFinite(drainMs) && drainMs >= 0 && drainMs <= DRAIN_MAX_MS) return
   const expected = `0 to ${DRAIN_MAX_MS} ms`
-  throw new MandateError('INVALID_OPTIONS', `drainMs is ${drainMs}; give ${expected}`, {
+  throw new MandateError('INVALID_OPTIONS', `drainMs is ${shown(drainMs)}; give ${expected}`, {
     option: 'drainMs',
     value: drainMs,
     expected,

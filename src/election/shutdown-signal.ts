@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events'
 import { onFirstSignal } from './first-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
@@ -8,6 +9,8 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  */
 export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
+  // Every election of the process may listen.
+  setMaxListeners(0, controller.signal)
   onFirstSignal(SIGNALS, (signal) => controller.abort(new Error(`received ${signal}`)))
   return controller.signal
 }

@@ -33,6 +33,8 @@ export function fenceOf(leadership: {
   readonly tokenScope: string
   readonly electionName: string
 }): Fence {
+  if (typeof leadership !== 'object' || leadership === null)
+    throw wrong('leadership', leadership, 'a leadership: this process does not lead')
   refuseAdvisory(leadership)
   const { token, tokenScope, electionName } = leadership
   return fenceWith(token, tokenScope, electionName)

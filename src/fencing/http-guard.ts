@@ -6,7 +6,7 @@
  * token waits until older requests are answered.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { isMandateError, MandateError, messageOf } from '../errors.ts'
+import { isMandateError, MandateError, messageOf, shown } from '../errors.ts'
 import type { FenceStore } from './fence-store.ts'
 import { checkFence, checkOptionNames, staleToken, wrong } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
@@ -65,10 +65,14 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
   if (typeof (store as FenceStore | undefined)?.raise !== 'function')
     throw wrong('store', typeof store, "a FenceStore, such as fileFenceStore('./data/tokens.json')")
   if (!(Number.isFinite(drainMs) && drainMs > 0 && drainMs < 2 ** 31))
-    throw new MandateError('INVALID_OPTIONS', `drainMs is ${drainMs}: expected a number of ms above 0`, {
-      option: 'drainMs',
-      value: drainMs,
-    })
+    throw new MandateError(
+      'INVALID_OPTIONS',
+      `drainMs is ${shown(drainMs)}: expected a number of ms above 0`,
+      {
+        option: 'drainMs',
+        value: drainMs,
+      },
+    )
   const atWork = new AtWork()
   /** Resolves when the request may continue. The caller calls the result after the answer. */
   const enter = async (

@@ -2,7 +2,7 @@
  * Keeps the newest token in a row of PostgreSQL, and checks it in the transaction that writes. So only writes of the
  * newest leader are committed. No clock is involved.
  */
-import { MandateError } from '../errors.ts'
+import { MandateError, shown } from '../errors.ts'
 import { checkFence, checkOptionNames, foreignScope, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
@@ -53,10 +53,14 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
         { option, value: name },
       )
   if (!Number.isInteger(idleMs) || idleMs < 0 || idleMs >= 2 ** 31)
-    throw new MandateError('INVALID_OPTIONS', `idleMs is ${idleMs}: expected a whole number of ms, or 0`, {
-      option: 'idleMs',
-      value: idleMs,
-    })
+    throw new MandateError(
+      'INVALID_OPTIONS',
+      `idleMs is ${shown(idleMs)}: expected a whole number of ms, or 0`,
+      {
+        option: 'idleMs',
+        value: idleMs,
+      },
+    )
   // Set until the end of the transaction, in the statement that locks the row, so that it costs no round trip.
   const limitIdle =
     idleMs === 0

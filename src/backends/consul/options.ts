@@ -1,5 +1,5 @@
 import { consulToken, isConsulToken } from '../../clients/consul/token.ts'
-import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
+import { hasLineEnd, hasPemTexts, checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
 import type { OptionRule, OptionRules, StoreOptions } from '../option-problems.ts'
 import { pathProblem } from '../../clients/consul/layout.ts'
 import type { ConsulLayout } from '../../clients/consul/layout.ts'
@@ -96,8 +96,9 @@ const rules: OptionRules<ConsulOptions> = {
     'host:port, with http:// or https:// or without',
   ],
   prefix: [
-    (value: unknown) => value === '' || (typeof value === 'string' && pathProblem(value) === undefined),
-    "parts with single slashes between them, such as 'service/leaders'",
+    (value: unknown) =>
+      value === '' || (typeof value === 'string' && pathProblem(value) === undefined && !hasLineEnd(value)),
+    "parts with single slashes between them and no line break, such as 'service/leaders'",
   ],
   layout: oneOf('lock', 'key'),
   ttlMs: [
@@ -115,8 +116,8 @@ const rules: OptionRules<ConsulOptions> = {
   scope: printable,
   token: [isConsulToken, 'printable characters without spaces', 'secret'],
   tls: [
-    (value: unknown) => typeof value === 'object' && value !== null,
-    'an object of ca, cert, key and serverName',
+    (value: unknown) => typeof value === 'object' && value !== null && hasPemTexts(value),
+    'an object of ca, cert, key and serverName; the first three are PEM texts, not paths',
     'secret',
   ],
   onClockStep: oneOf('lose', 'ignore'),

@@ -1,5 +1,13 @@
 import type { LayoutName } from '../../clients/etcd/layout.ts'
-import { checkOptions, COMMON_RULES, isText, isWithin, oneOf } from '../option-problems.ts'
+import {
+  hasLineEnd,
+  hasPemTexts,
+  checkOptions,
+  COMMON_RULES,
+  isText,
+  isWithin,
+  oneOf,
+} from '../option-problems.ts'
 import type { OptionRules, StoreOptions } from '../option-problems.ts'
 
 /** PEM texts, as Node's `tls.connect` takes them. */
@@ -40,21 +48,22 @@ const ENDPOINT =
   /^(?:(?<protocol>https?:)\/\/)?(?<host>\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9_][A-Za-z0-9._-]*)(?::(?<port>\d{1,5}))?\/?$/
 
 const isPath = (value: string): boolean =>
-  isText(value) && value.length <= 200 && !value.endsWith('/') && !value.includes('//')
+  isText(value) && value.length <= 200 && !value.endsWith('/') && !value.includes('//') && !hasLineEnd(value)
 
 const rules: OptionRules<EtcdOptions> = {
   endpoints: [
     (all: unknown) => Array.isArray(all) && all.length > 0 && all.length <= ENDPOINTS_MAX,
     `1 to ${ENDPOINTS_MAX} addresses such as 'etcd-1:2379'`,
   ],
-  prefix: [isPath, 'a path of at most 200 characters that does not end in a slash'],
+  prefix: [isPath, 'a path of at most 200 characters that does not end in a slash or a line break'],
   ttlMs: [(value: unknown) => isWithin(value, 1000, 86_400_000), '1000 to 86400000 ms'],
   layout: oneOf('go', 'etcd3'),
   user: [isText, 'the name of an etcd user'],
   password: [(value: unknown) => typeof value === 'string', 'a string', 'secret'],
   tls: [
-    (value: unknown) => typeof value === 'boolean' || (typeof value === 'object' && value !== null),
-    'true, or an object of ca, cert, key and servername',
+    (value: unknown) =>
+      typeof value === 'boolean' || (typeof value === 'object' && value !== null && hasPemTexts(value)),
+    'true, or an object of ca, cert, key and servername; the first three are PEM texts, not paths',
     'secret',
   ],
   maxClockDrift: [(value: number) => isWithin(value, 0, 0.1) && value > 0, 'a ratio above 0 and below 0.1'],

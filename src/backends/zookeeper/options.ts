@@ -3,7 +3,7 @@ import { frameBytesMax } from '../../clients/zookeeper/frame-reader.ts'
 import type { AclPolicy } from '../../clients/zookeeper/layout.ts'
 import { isServerAddress } from '../../clients/zookeeper/server-list.ts'
 import type { TlsOptions } from '../../clients/zookeeper/socket.ts'
-import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
+import { hasPemTexts, checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
 import type { OptionRule, OptionRules, StoreOptions } from '../option-problems.ts'
 import { dialects } from './dialects.ts'
 import type { ZooKeeperDialect } from './dialects.ts'
@@ -73,7 +73,11 @@ const rules: OptionRules<ZooKeeperOptions> = {
     'secret',
   ],
   acl: oneOf('open', 'creator'),
-  tls: [isFields, 'an object of ca, cert, key and servername', 'secret'],
+  tls: [
+    (value: unknown) => isFields(value) && hasPemTexts(value),
+    'an object of ca, cert, key and servername; the first three are PEM texts, not paths',
+    'secret',
+  ],
   frameBytesMax: [
     (value: unknown) => Number.isInteger(value) && isWithin(value, 4096, 2 ** 31 - 1),
     `a whole number of bytes from 4096, such as ${frameBytesMax}`,

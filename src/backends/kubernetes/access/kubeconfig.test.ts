@@ -277,3 +277,14 @@ describe('in a pod', () => {
     expect(inCluster({ env: {}, folder, nowMs: clocks.nowMs })).toBeUndefined()
   })
 })
+
+it.each([config('token: hunter2'), '{"token":"hunter2"}', 'aHVudGVyMg'.repeat(40)])(
+  'does not show the content of a kubeconfig that stands in place of its path',
+  async (KUBECONFIG) => {
+    const error: unknown = await fromKubeconfig({ env: { KUBECONFIG } } as never).catch(
+      (thrown: unknown) => thrown,
+    )
+    expect(String(error)).toContain('looks like its content')
+    expect(JSON.stringify(error)).not.toMatch(/hunter2|aHVudGVyMg/)
+  },
+)

@@ -38,6 +38,12 @@ interface Merged {
  * Resolves with undefined if no file exists. @throws INVALID_OPTIONS for a file that cannot be used, with the reason
  */
 export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<ClusterAccess | undefined> {
+  // YAML, JSON or base64, as stores of secrets hand it out. The message must not show it.
+  if (/\S\s*\n\s*\S|^\s*\{|^\s*[\w+=][\w+/=]{300}/.test(o.env['KUBECONFIG'] ?? '')) {
+    const message =
+      '`kubeconfig` and KUBECONFIG take the path of a file, and this looks like its content: save it first'
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', expected: 'a path' })
+  }
   const named = (o.env['KUBECONFIG'] ?? '').split(delimiter).flatMap((path) => path.trim() || [])
   const isNamed = named.length > 0
   const merged = await mergedFiles(isNamed ? named : [join(o.env['HOME'] ?? homedir(), '.kube', 'config')])
