@@ -4,8 +4,9 @@ import { memory } from 'mandate/memory'
 import { postgres } from 'mandate/postgres'
 
 // In development there is one process and no server, so it leads at once.
-const { NODE_ENV, DATABASE_URL } = process.env
-const backend = NODE_ENV === 'production' ? postgres({ database: DATABASE_URL }) : memory()
+const { NODE_ENV = 'development', DATABASE_URL } = process.env
+const isAlone = NODE_ENV === 'development' && DATABASE_URL === undefined
+const backend = isAlone ? memory() : postgres({ database: DATABASE_URL })
 
 const election = createElection({ name: 'development', backend })
 const lead = async ({ signal }) => {

@@ -45,6 +45,8 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       return end(false, 'there is nothing to recover: the cluster has a quorum')
     if (left.length === 0)
       return end(false, `no voter is left: ${outages(silent).join('; ')}`, exitCode.unreachable)
+    if (lost.length === 0)
+      return end(false, 'there is nothing to recover: all peers answer, so wait for their quorum')
     const gone = silent.map(({ peer, address }) => `${peer} at ${address}`).join(' and ')
     // The replicas that are left may not have seen the last ones that took over a vote.
     const unseen =
@@ -55,7 +57,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     if (yes !== true)
       return end(
         false,
-        `${loss}, and ${left.join(' and ')} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'}${unseen}`,
+        `${loss}, and ${left.join(' and ')} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}`,
       )
     const clock = systemClock()
     const connector = tcpConnector({ clock, credentials: credentialsOf(description) })

@@ -62,7 +62,7 @@ it('payload: one instance runs the queue, and the next one when it dies', async 
 })
 
 it('development: one process leads without a server', async () => {
-  const replicas = startReplicas('development/main.js', 1)
+  const replicas = startReplicas('development/main.js', 1, { NODE_ENV: undefined })
   await replicas.printed(/leads/)
   await replicas.stop()
 })

@@ -96,10 +96,16 @@ export async function clusterChecks(
   const isTimed = peers.every(({ reachable }) => reachable)
   const isSilent = !peers.some(({ reachable }) => reachable)
   return [
-    peersCheck(view),
+    peersCheck(withMembers(view, peers)),
     ...(isTimed ? [timing(fastestMs / ROUND_TRIPS, heartbeatMs)] : []),
     ...(isSilent ? [] : [logs(report), versions(peers)]),
   ]
+}
+
+/** The list of this process may still name a peer that was removed. */
+function withMembers(view: ClusterView, members: readonly PeerReport[]): ClusterView {
+  const isMember = ({ peer }: { readonly peer: string }): boolean => members.some(({ id }) => id === peer)
+  return { ...view, answers: view.answers.filter(isMember), silent: view.silent.filter(isMember) }
 }
 
 function timing(roundTripMs: number, heartbeatMs: number): Check {

@@ -44,9 +44,10 @@ export function outages(silent: ClusterView['silent']): string[] {
 function lostConnections(answers: ClusterView['answers'], silent: ClusterView['silent']): string[] {
   const named = new Set(silent.map(({ peer }) => peer))
   return answers.flatMap(({ peer, peers }) => {
-    const lost = peers.filter(({ id, reachable }) => !reachable && !named.has(id)).map(({ id }) => id)
+    const lost = peers.filter(({ id, reachable }) => !reachable && !named.has(id))
     if (lost.length === 0 || named.has(peer)) return []
-    for (const id of [peer, ...lost]) named.add(id)
-    return [`${peer} has no connection to ${lost.join(', ')}`]
+    for (const id of [peer, ...lost.map((each) => each.id)]) named.add(id)
+    const reasons = lost.map(({ id, problem }) => (problem ? `${id} (${problem})` : id))
+    return [`${peer} has no connection to ${reasons.join(', ')}`]
   })
 }

@@ -31,6 +31,10 @@ export function httpAccess(
   }
   const reader = check(httpTokenFile, env)
   const operator = check(httpOperatorTokenFile, {})
+  if (operator !== undefined && reader === undefined)
+    warn(
+      'reading needs a token too, and only that of the operator is set: give programs one with --http-token-file',
+    )
   const bearer =
     reader && operator ? (given?: string) => reader(given) || operator(given) : (reader ?? operator)
   if (bearer !== undefined || httpInsecure.value || isLocal(http.value))
