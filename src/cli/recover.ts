@@ -52,7 +52,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     const unseen =
       description.discover === undefined ? '' : ', nor any other replica that has one of their votes'
     const loss = `${lost.join(' and ')} ${lost.length === 1 ? 'is' : 'are'} given up`
-    // A peer that refuses this process still runs.
+    // A peer that refuses this process, or has no data, still runs.
     for (const outage of outages(silent)) tell(outage)
     if (yes !== true)
       return end(

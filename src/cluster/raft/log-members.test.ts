@@ -10,7 +10,7 @@ import { Members } from './members.ts'
 const first = ['a', 'b', 'c']
 const peers = { a: 'a:1', b: 'b:1', c: 'c:1', d: 'd:1' }
 
-function membersAt(named: Named): LogMembers {
+function membersAt(named: Named, host = {}): LogMembers {
   const timing = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leastSilenceMs: undefined } as const
   const raft = createRaft<Command>(
     {
@@ -22,7 +22,7 @@ function membersAt(named: Named): LogMembers {
       entries: [{ index: 1, term: 3, data: { type: 'members', ...named } }],
     },
   )
-  const parts = { first, members: new Members(first, manualClock()), raft: { raft }, host: {} }
+  const parts = { first, members: new Members(first, manualClock()), raft: { raft }, host }
   return new LogMembers({ self: 'a', peers }, parts as unknown as ConstructorParameters<typeof LogMembers>[1])
 }
 
@@ -33,7 +33,10 @@ it.each<[string, Named, boolean, boolean]>([
   ['such a learner', { voters: first, learners: ['d'] }, true, true],
   ['a change that an operator wants', { voters: first, wanted: peers, list: first }, true, true],
 ])('%s', (_, named, showsPeers, mayHaveOtherVoters) => {
-  const members = membersAt(named)
+  const followed: unknown[] = []
+  const members = membersAt(named, { followPeers: (now: unknown) => followed.push(now) })
+  // Only then are clients told of them.
+  expect(followed).toEqual(showsPeers ? [peers] : [])
   expect(members.movedPeers()).toEqual(showsPeers ? peers : undefined)
   expect(members.mayHaveOtherVoters()).toBe(mayHaveOtherVoters)
 })

@@ -54,7 +54,8 @@ export class LogMembers implements EngineMembers {
     const { host, members } = this.#parts
     const now = wanted ?? peers
     const others = members.all.filter((peer) => now[peer] === undefined)
-    if (wanted === undefined && others.length === 0) return
+    // After a start-over this process may know an added peer already, and its clients do not.
+    if (others.length === 0 && this.movedPeers() === undefined) return
     host.followPeers?.({ ...Object.fromEntries(others.map((peer) => [peer, peers[peer] ?? ''])), ...now })
   }
 
