@@ -128,6 +128,9 @@ function nextStep(view: ClusterView): string {
   if (problem !== undefined) return `${problem}. Start the other peers, and repeat the command`
   const { voters = [], wanted = {} } = bestView(view)?.members ?? {}
   const awaited = Object.keys(wanted).filter((id) => !voters.includes(id))
+  const down = view.silent.flatMap(({ peer }) => (wanted[peer] === undefined ? [] : peer))
+  if (awaited.length === 0 && down.length > 0)
+    return `the change waits for ${down.join(' and ')}. Start what is missing, and the cluster goes on by itself`
   if (awaited.length === 0) return 'see `mandate status`, and repeat the command'
   return `the last voter waits for ${awaited.join(' and ')}. Start what is missing, and the cluster goes on by itself`
 }

@@ -49,7 +49,8 @@ function databaseKind(
     fieldsOf: () => ({}),
     describe: (fields) => {
       const url = fields.text('url') ?? ''
-      if (!isDatabaseUrl(url))
+      if (type === 'local' && url === '') fields.problem('url is missing: write local:///run/billing')
+      else if (!isDatabaseUrl(url))
         fields.problem(
           `'${hideSecretsOfUrl(url)}' is not a URL: write ${type}://user@host/name; ${PASSWORD_HINT}`,
         )

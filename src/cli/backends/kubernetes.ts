@@ -13,7 +13,10 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
   fieldsOf: ({ peers: [namespace, ...others], path, scheme }, problems) => {
     if (others.length > 0 || namespace?.id !== undefined || namespace?.port !== undefined)
       problems.push(`it names one namespace, and no server: write ${scheme}://jobs`)
-    if (path !== '') problems.push(`it has no path: the election's name is the Lease's, or lease=${path}`)
+    if (path !== '')
+      problems.push(
+        `it has no path: write ${scheme}://NAMESPACE. The election's name is the Lease's, or lease=${path}`,
+      )
     return { namespace: namespace?.host }
   },
   describe: (fields) => ({

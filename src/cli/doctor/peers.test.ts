@@ -30,3 +30,18 @@ it('for another list of peers, the fix is the list', () => {
   expect(found).toBe('another list of peers on a: b is b:7401 there and b:7402 here')
   expect(fix).toMatch(/^give all processes the same list/)
 })
+
+it.each([
+  ['they have no secret in common', /^give this command the credentials/],
+  ["peer 'a' has no data yet, and waits", /A lost disk/],
+  ['the other belongs to cluster x, and needs the same `cluster`', /the same `cluster`/],
+  ['connection refused', /^start them/],
+])('for peers that say "%s", the fix is %s', (reason, fix) => {
+  expect(peersCheck(view({}, { a: reason })).fix).toMatch(fix)
+})
+
+it('a peer that is shut out is named with the reason', () => {
+  const peers = [{ id: 'b', reachable: false, problem: 'its folder was restored' }]
+  const answers = [{ peer: 'a', quorum: true, peers }] as unknown as ClusterView['answers']
+  expect(peersCheck({ answers, silent: [] }).found).toBe('a has no connection to b (its folder was restored)')
+})

@@ -19,14 +19,16 @@ export function peersCheck({ answers, silent }: ClusterView): Check {
   // A peer without a quorum is a consequence of the missing ones.
   if (missing.length === 0 && late.length > 0) missing.push(`no quorum yet on ${late.join(', ')}`)
   if (missing.length === 0) return good('peers', `all ${answers.length} answer and have caught up`)
-  const allRun = silent.length > 0 && silent.every(({ reason }) => isBlank(reason))
+  const allSay = (words: RegExp): boolean =>
+    silent.length > 0 && silent.every(({ reason }) => words.test(reason))
+  if (allSay(/secret|certificate/))
+    return bad('peers', missing.join('; '), 'give this command the credentials of the peers')
+  const allRun = allSay(/has no data yet/)
   const fix = allRun
     ? 'see "A lost disk" in docs/raft.md'
     : 'start them and read what they print, or check the network between them'
   return bad('peers', missing.join('; '), fix)
 }
-
-const isBlank = (reason: string): boolean => reason.includes('has no data yet')
 
 /** One sentence for all peers with the same reason. */
 export function outages(silent: ClusterView['silent']): string[] {
