@@ -121,7 +121,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
         response.writeHead(entered.status, { 'content-type': 'application/json' }).end(entered.body)
         return undefined
       }
-      const leave = (): void => whenEnded(response, drainMs, entered.leave)
+      const leave = (): void => whenEnded(response, performance.now() + drainMs, entered.leave)
       if (response.closed) leave()
       else response.once('close', leave)
       return entered.fence
@@ -133,9 +133,9 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
  * A leader that loses or dies closes its connection, while the handler may still write. No event tells when the handler
  * ends a closed response, and it may never do so.
  */
-function whenEnded(response: ServerResponse, limitMs: number, then: () => void): void {
-  if (response.writableEnded || limitMs <= 0) then()
-  else setTimeout(() => whenEnded(response, limitMs - LOOK_MS, then), LOOK_MS).unref()
+function whenEnded(response: ServerResponse, untilMs: number, then: () => void): void {
+  if (response.writableEnded || performance.now() + LOOK_MS >= untilMs) then()
+  else setTimeout(() => whenEnded(response, untilMs, then), LOOK_MS).unref()
 }
 
 function fenceOfHeaders(header: (name: string) => string | undefined): Fence | Refusal {

@@ -67,6 +67,9 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
       ? '1'
       : `CASE current_setting('${IDLE_SETTING}') WHEN '0' THEN set_config('${IDLE_SETTING}', '${idleMs}', true) END`
   if (elections !== undefined) return { schema: '', check: electionCheck(elections, limitIdle) }
+  // New shared locks of a row pass a transaction that waits for it, so a busy old leader would keep the new one out. An
+  // advisory lock has a queue.
+  const queue = `${LOCK_CLASS}, hashtext(tableoid::text || election)`
   return {
     schema: `CREATE TABLE IF NOT EXISTS ${table} (election text PRIMARY KEY, scope text NOT NULL, token bigint NOT NULL)`,
     async check(client, given) {
@@ -75,10 +78,14 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
       await assertInside(client, table)
       // A shared lock keeps newer tokens out, and allows other writes of this leader.
       const shared = await client.query(
-        `SELECT ${limitIdle} FROM ${table} WHERE election = $1 AND scope = $2 AND token = $3 FOR SHARE`,
+        `SELECT ${limitIdle}, pg_advisory_xact_lock_shared(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token = $3 FOR SHARE`,
         values,
       )
       if (shared.rows.length > 0) return
+      await client.query(
+        `SELECT pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
+        values,
+      )
       // Waits until the row is free. Then this token replaces an older one, or is refused.
       const raised = await client.query(
         `INSERT INTO ${table} AS seen (election, scope, token) VALUES ($1, $2, $3) ON CONFLICT (election) DO UPDATE ` +
@@ -94,8 +101,10 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
 /** Locks the row of the election until the end of the transaction, so that no other candidate can win it meanwhile. */
 function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'] {
   // Without the row the division fails. That also ends the transaction of a caller who ignores the error.
+  // Without the session, overlapping transactions of a former leader could keep the row locked for ever.
   const text = `SELECT 1 / count(*), ${limitIdle} FROM (
   SELECT FROM ${prefix}_election WHERE name = $1 AND token = $2
+    AND EXISTS (SELECT FROM ${prefix}_session s WHERE s.id = session AND s.expires_at > clock_timestamp())
     AND $3 = (SELECT 'postgres:' || scope FROM ${prefix}_store) FOR SHARE) held`
   const known = new WeakSet<PostgresClient>()
   return async (client, given) => {
@@ -126,6 +135,8 @@ async function assertInside(client: PostgresClient, table: string): Promise<void
   }
 }
 
+/** The first key of the advisory locks. */
+const LOCK_CLASS = 7218
 const NO_ACTIVE_TRANSACTION = '25P01'
 const DIVISION_BY_ZERO = '22012'
 const IDLE_SETTING = 'idle_in_transaction_session_timeout'

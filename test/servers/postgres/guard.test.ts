@@ -142,6 +142,25 @@ describe('the guard of PostgreSQL', () => {
     expect(await authors()).toEqual(['first', 'beside'])
   })
 
+  it('lets no later transaction of the old leader pass a new leader that waits', async () => {
+    await write(a, fence(1n), 'first')
+    await a.query('BEGIN')
+    await guard.check(a, fence(1n))
+    const [next, late] = [await server.client(), await server.client()]
+    const waiting = (count: number) =>
+      eventually(`${count} that wait`, async () =>
+        (await b.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount === count ? true : undefined,
+      )
+    const raised = write(next, fence(2n), 'new')
+    await waiting(1)
+    const refused = write(late, fence(1n), 'late').catch((error: unknown) => error)
+    await waiting(2)
+    await a.query('COMMIT')
+    await raised
+    expect(await refused).toMatchObject({ code: 'LEADERSHIP_LOST' })
+    expect(await authors()).toEqual(['first', 'new'])
+  })
+
   it('accepts the first transactions of a new leader, however many come together', async () => {
     const clients = await Promise.all(Array.from({ length: 8 }, () => server.client()))
     await Promise.all(clients.map((client) => write(client, fence(9n), 'new')))

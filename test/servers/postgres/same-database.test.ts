@@ -47,6 +47,18 @@ describe('the guard beside the election', () => {
     await Promise.all([first.close(), second.close()])
   })
 
+  it('refuses the token of a session that has ended, although no successor has won', async () => {
+    const election = candidate('abandoned')
+    const fence = fenceOf(await election.campaign())
+    await server.run(
+      `DELETE FROM mandate_session WHERE id = (SELECT session FROM mandate_election WHERE name = 'abandoned')`,
+    )
+    await client.query('BEGIN')
+    await expect(guard.check(client, fence)).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+    await client.query('ROLLBACK')
+    await election.close()
+  })
+
   it('frees the election of a leader that is frozen inside of its transaction', async () => {
     const [first, second] = [candidate('reports'), candidate('reports')]
     const leadership = await first.campaign()
