@@ -1,7 +1,8 @@
 import { MandateError } from '../../errors.ts'
 
 /** For errors that hide the password, which may be what is wrong. */
-export const PASSWORD_HINT = 'in its password, write / as %2F, # as %23, ? as %3F and % as %25'
+export const PASSWORD_HINT =
+  'it names one host; in its password, write / as %2F, # as %23, ? as %3F and % as %25'
 
 /** Whether the clients of databases can read the URL. */
 export function isDatabaseUrl(text: string): boolean {

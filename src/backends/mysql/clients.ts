@@ -1,6 +1,7 @@
 /** Makes one connection of any MySQL client that the application has. Only the members that are used are declared. */
 import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
+import { MandateError, messageOf } from '../../errors.ts'
 import { POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
@@ -58,7 +59,7 @@ export interface ConnectionSource {
  * connection. MySQL executes the first comment, MariaDB the second.
  */
 const SETTINGS = `SET SESSION innodb_lock_wait_timeout = 1, autocommit = 1, time_zone = '+00:00',
-  sql_safe_updates = 0,  /*!80000 transaction_isolation */ /*M! tx_isolation */ = 'REPEATABLE-READ'`
+  sql_safe_updates = 0, /*!80000 transaction_isolation */ /*M! tx_isolation */ = 'REPEATABLE-READ'`
 
 export function sourceOf(database: MysqlDatabase): ConnectionSource {
   if (typeof database === 'string') return { isPool: true, connect: (o) => byUrl(database, o) }
@@ -91,13 +92,13 @@ async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Con
   const { createConnection } = await import('mysql2/promise').catch((cause: unknown) => {
     throw loadFailure('mysql2', cause)
   })
-  let socket!: Socket
+  let socket: Socket | undefined
   // `mysql2` never destroys a socket. With a silent server it would keep this process alive.
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
     (socket = socketPath ? connectTo(socketPath) : connectTo({ host, port, noDelay: true, keepAlive: true }))
-  const giveUp = (): void => void socket.destroy(signal.reason as Error)
+  const giveUp = (): void => void socket?.destroy(signal.reason as Error)
   const closed = async (): Promise<void> => {
-    if (!socket.closed) await new Promise<void>((resolve) => socket.once('close', () => resolve()))
+    if (socket?.closed === false) await new Promise((resolve) => socket?.once('close', resolve))
   }
   try {
     const connecting = createConnection({ uri, stream })
@@ -105,10 +106,14 @@ async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Con
     const connection = await connecting
     return await prepared(connection, lost, () => {
       void connection.end()
-      socket.destroySoon()
+      socket?.destroySoon()
       return closed()
     })
   } catch (error) {
+    if (socket === undefined) {
+      const message = `mysql2 refuses the URL: ${messageOf(error)}. For TLS write ssl={}`
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'database' })
+    }
     socket.destroy()
     await closed()
     throw error

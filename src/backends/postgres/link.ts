@@ -39,6 +39,10 @@ export class PostgresLink {
       const connection = await source.connect(channel, { notice, lost })
       this.#isNotified ??= await this.#isProbeReceived(connection, o.signal)
       notices.arrive = this.#isNotified === true
+      // A server that waits for a lock does not notice that its client has left, so abandoned connections would pile up.
+      // Behind a pooler the setting would reach other clients.
+      if (this.keepsLocks)
+        await connection.query(`SET lock_timeout = ${Math.ceil(connectMs)}`).catch(() => undefined)
       if (this.keepsLocks && this.locked.size > 0)
         await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
       return connection

@@ -18,6 +18,7 @@ const SERVER = {
     locked: /^55P03$/,
     readOnly: /^(25006|55000)$/,
   },
+  hints: { '3F000': 'the schema for the tables does not exist, so begin with CREATE SCHEMA' },
 }
 
 interface PostgresTableOptions extends SqlTableOptions<SqlConnection, Statements> {
@@ -49,7 +50,8 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
     if (others.length === 0) return scope
     const message =
       `this login elects in the schema ${own}, and the tables in ${others.join(', ')} have other leaders: ` +
-      `name the schema in every process, as in prefix=${others[0]}.${this.#prefix}`
+      'if they belong together, stop all processes and name one schema in their prefix; ' +
+      `otherwise write prefix=${own}.${this.#prefix}`
     const error = new MandateError('INVALID_OPTIONS', message, { option: 'prefix', value: this.#prefix })
     this.#env.report({ during: 'looking for the tables', error })
     return scope

@@ -29,8 +29,8 @@ end
 
 /**
  * Sets the time until which nobody may win. A promoted replica, a server that read its file, and one that was emptied
- * may lack the newest writes. They grant nothing for the longest lease that any session may rely on. ARGV: the longest
- * lease of the process in ms, the scope.
+ * may lack the newest writes. They grant nothing for the longest lease that any session may rely on. ARGV: the lease of
+ * the candidate in ms, the scope.
  */
 const quiet = `
 local function quietUntil()

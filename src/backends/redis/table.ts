@@ -26,12 +26,14 @@ export interface RedisTableOptions {
 export class RedisTable implements ElectionTable {
   readonly #options: RedisTableOptions
   #scope = ''
-  /** Of the backend and its sessions. Other replicas most likely had the same before a restart of the server. */
-  #longestLeaseMs: number
+  /**
+   * By election, while a candidate with a longer lease than the backend's waits. The leader before a restart of the server
+   * most likely had the same.
+   */
+  readonly #longerLeases = new Map<string, number>()
 
   constructor(options: RedisTableOptions) {
     this.#options = options
-    this.#longestLeaseMs = options.leaseMs
   }
 
   async prepare(o: Call): Promise<string> {
@@ -50,7 +52,6 @@ export class RedisTable implements ElectionTable {
 
   async join(session: NewSession, o: Call): Promise<number> {
     const { id, candidateId, forMs, leaseMs } = session
-    this.#longestLeaseMs = Math.max(this.#longestLeaseMs, leaseMs)
     return Number(await this.#run('join', '', [candidateId, id, forMs, leaseMs], o))
   }
 
@@ -69,7 +70,7 @@ export class RedisTable implements ElectionTable {
   ): Promise<SeenElection> {
     const { id = '', candidateId = '', forMs = 0 } = o.standby ?? {}
     const standby = [candidateId, id, forMs]
-    const answer = await this.#run('read', election, [this.#longestLeaseMs, this.#scope, ...standby], o)
+    const answer = await this.#run('read', election, [this.#leaseOf(election), this.#scope, ...standby], o)
     const [token, session, holder, metadata, isHeld, freeInMs, isRenewed] = answer as Reading
     const isLed = isHeld === 1 && holder !== null && metadata !== null
     const newest = BigInt(token ?? 0)
@@ -81,10 +82,17 @@ export class RedisTable implements ElectionTable {
 
   async take(bid: Bid, o: Call): Promise<bigint | undefined> {
     const { election, seen, session, candidateId, metadata, above } = bid
-    const mine = [this.#longestLeaseMs, this.#scope, candidateId, session]
+    if (bid.leaseMs > this.#options.leaseMs) this.#longerLeases.set(election, bid.leaseMs)
+    const mine = [this.#leaseOf(election), this.#scope, candidateId, session]
     const values = [...mine, seen, JSON.stringify(metadata), above, this.#options.channel, election]
     const token = await this.#run('take', election, values, o)
-    return token === null ? undefined : BigInt(token as string)
+    if (token === null) return undefined
+    this.#longerLeases.delete(election)
+    return BigInt(token as string)
+  }
+
+  #leaseOf(election: string): number {
+    return this.#longerLeases.get(election) ?? this.#options.leaseMs
   }
 
   async free({ election, session, seen }: Claimed, o: Call): Promise<boolean> {

@@ -66,6 +66,12 @@ const clients: Readonly<Record<string, () => Promise<MysqlDatabase> | MysqlDatab
 }
 
 describe('mysql()', () => {
+  it('does not take a URL that its client refuses for an outage', async () => {
+    const election = candidate(`${url}?ssl=true`, 'refused')
+    await expect(election.lead(() => 'led')).rejects.toThrow(/mysql2 refuses the URL: SSL profile/)
+    await election.close()
+  })
+
   it.each(Object.entries(clients))('hands over far sooner than a lease with %s', async (name, connect) => {
     const database = await connect()
     const prefix = name.toLowerCase().replaceAll(/\W+/g, '_')

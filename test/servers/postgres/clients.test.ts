@@ -70,6 +70,19 @@ describe('postgres()', () => {
     await election.close()
   })
 
+  it('leaves no connection behind at a locked table', async () => {
+    const election = candidate({ database: server.url, prefix: 'blocked', leaseMs: 2000 })
+    const leadership = await election.campaign()
+    const [locker, watcher] = [await server.client(), await server.client()]
+    await locker.query('BEGIN; LOCK TABLE blocked_session')
+    await leadership.lost
+    await election.close()
+    await eventually('no connection that waits', async () =>
+      (await watcher.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount === 0 ? true : undefined,
+    )
+    await locker.query('ROLLBACK')
+  })
+
   it('accepts a connected client, and leaves it open', async () => {
     const client = new Client({ connectionString: server.url })
     await client.connect()
@@ -119,7 +132,7 @@ describe('postgres()', () => {
       await election.close()
       return told
     }
-    expect(await toldBy('twice')).toEqual([expect.stringMatching(/schema public.* prefix=blue\.twice$/)])
+    expect(await toldBy('twice')).toEqual([expect.stringMatching(/tables in blue .* prefix=public\.twice$/)])
     expect(await toldBy('blue.twice')).toEqual([])
   })
 
