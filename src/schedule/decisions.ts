@@ -28,6 +28,8 @@ interface Waiting {
 const LOOK_MS = 1000
 /** How often the end of a job is written down anew, if another write came first. */
 const TRIES = 5
+/** The clock of an earlier leader may have been ahead. */
+const CLOCKS_DIFFER_MS = 5000
 
 export class Decisions {
   readonly #options: DecisionOptions
@@ -40,13 +42,15 @@ export class Decisions {
   /** The jobs of which a lost tick was reported, and none has run since. */
   readonly #lost = new Set<string>()
   #leadership: Leadership | undefined
+  /** In ms since 1970. */
+  #leadsSinceMs = 0
   #isDeciding = false
   #wake = new AbortController()
   /** Looks that failed one after the other while this process leads. */
   #failures = 0
   #hasForgotten = false
   #hadRecord = false
-  /** Since when the memo cannot be read, in ms since 1970. */
+  /** While the memo cannot be read: until when unknown ticks may have begun, in ms since 1970. */
   #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
 
@@ -61,6 +65,7 @@ export class Decisions {
 
   lead(leadership: Leadership): void {
     this.#leadership = leadership
+    this.#leadsSinceMs = this.#options.env.clock.wallMs()
     this.#wake.abort()
   }
 
@@ -198,9 +203,11 @@ export class Decisions {
     }
     if (this.#damagedAtMs === undefined) {
       const { election, env, repeats } = this.#options
-      this.#damagedAtMs = env.clock.wallMs()
+      // Ticks of this leadership ran here, and are known without the record.
+      const othersUntilMs = this.leadership === undefined ? Infinity : this.#leadsSinceMs + CLOCKS_DIFFER_MS
+      this.#damagedAtMs = Math.min(env.clock.wallMs(), othersUntilMs)
       const reason = hasVanished ? 'it has vanished' : 'it is not a JSON object'
-      const result = repeats ? 'a tick may run again' : 'no tick that is due by now runs'
+      const result = repeats ? 'a tick may run again' : 'no tick runs that another leader may have begun'
       const message = `the record of the ticks that ran is damaged (${reason}), so ${result}; later ticks run`
       this.#report(
         new MandateError('DATA_CORRUPT', message, { file: `memo of '${election}'`, offset: 0, reason }),

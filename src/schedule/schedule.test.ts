@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '../backends/backend.ts'
+import type { Leadership } from '../election/leadership.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 import { createSchedule } from './schedule.ts'
 import type { Schedule, ScheduleOptions } from './schedule.ts'
@@ -322,7 +323,24 @@ describe('a schedule', () => {
     expect(process.failures).toMatchObject([{ error: { code: 'DATA_CORRUPT' } }])
     await cluster.advance(1000)
     expect(await run(second, process.clock.wallMs())).toBe('ran')
+    await cluster.advance(HOUR_MS)
+    text = null
+    expect(await run(second, process.clock.wallMs())).toBe('ran')
     await cluster.run(second.close())
+    await end()
+  })
+
+  it('does not repeat a job here that returns after its leadership', async () => {
+    const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
+    const { schedule } = start('a')
+    let runs = 0
+    const blocking = async ({ lost }: Leadership): Promise<number> => {
+      cluster.space.revoke('jobs')
+      await lost
+      return ++runs
+    }
+    expect(await cluster.run(schedule.run('backup', MINUTE_MS, blocking))).toBe(1)
+    expect(await cluster.run(schedule.run('backup', MINUTE_MS, blocking))).toBeUndefined()
     await end()
   })
 
@@ -451,7 +469,7 @@ describe('a schedule', () => {
     expect(create({ catchUpMs: '5000' })).toThrow("catchUpMs is '5000': expected")
     expect(create({ catchUpMs: Infinity })).not.toThrow()
     await expect(schedule.run('report', new Date('x'), () => 1)).rejects.toThrow('tick is Invalid Date')
-    await expect(schedule.shouldRun('report')).rejects.toThrow('key is report')
+    await expect(schedule.shouldRun('report')).rejects.toThrow("key is 'report'")
     await end()
     await expect(cluster.run(schedule.run('report', 1, () => 1))).rejects.toThrow("schedule 'jobs' is closed")
   })

@@ -150,8 +150,11 @@ class ElectedSchedule implements Schedule {
     let outcome
     while (leadership !== undefined) {
       outcome = (async (held) => work(held))(leadership)
-      await outcome.catch(() => undefined)
-      const mayRepeat = await this.#finish(job, atMs)
+      const hasFailed = await outcome.then(
+        () => false,
+        () => true,
+      )
+      const mayRepeat = await this.#finish(job, atMs, hasFailed)
       // This replica may be the next leader.
       leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined
     }
@@ -165,7 +168,8 @@ class ElectedSchedule implements Schedule {
 
   readonly onComplete = async (key: string): Promise<void> => {
     const { job, tick } = parsed(key)
-    await this.#finish(job, tick)
+    // node-cron does not tell whether the job threw an error.
+    await this.#finish(job, tick, true)
   }
 
   readonly close = async (): Promise<void> => {
@@ -220,7 +224,7 @@ class ElectedSchedule implements Schedule {
   }
 
   /** Resolves with true if the job was interrupted and may run here again. */
-  async #finish(job: string, tick: number): Promise<boolean> {
+  async #finish(job: string, tick: number, hasFailed: boolean): Promise<boolean> {
     const key = `${job}:${tick}`
     const run = this.#running.get(key)
     if (run === undefined) return false
@@ -229,7 +233,8 @@ class ElectedSchedule implements Schedule {
     if (!isInterrupted) await this.#decisions.end(job, tick, run.leadership)
     this.#running.delete(key)
     run.end()
-    return isInterrupted && this.#decisions.forget(job, tick)
+    // A job that blocks for longer than the lease would be repeated here for ever.
+    return isInterrupted && hasFailed && this.#decisions.forget(job, tick)
   }
 }
 
