@@ -1,4 +1,4 @@
-import { existsSync, watch } from 'node:fs'
+import { watch } from 'node:fs'
 import type { FSWatcher } from 'node:fs'
 import { duplicateId } from '../../errors.ts'
 import type {
@@ -64,7 +64,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
 
   /** Observers create no folder, because it would belong to their user. They read until there is one. */
   async scope(): Promise<string> {
-    return existsSync(this.folder.path) ? this.#prepare() : this.folder.firstScope
+    return this.folder.isMissing ? this.folder.firstScope : this.#prepare()
   }
 
   #prepare(): string {

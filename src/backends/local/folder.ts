@@ -47,6 +47,15 @@ export class Folder {
     return join(this.path, ...names)
   }
 
+  /** False after other errors, which `prepare` explains. */
+  get isMissing(): boolean {
+    try {
+      return fs.statSync(this.path, { throwIfNoEntry: false }) === undefined
+    } catch {
+      return false
+    }
+  }
+
   get firstScope(): string {
     return `local:${hostname()}:${this.path}`
   }

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs'
+import type { Timer } from '../../seams/clock.ts'
 import type { BackendEnv, Metadata, SessionTicket } from '../backend.ts'
 import type { Notices } from '../database/notices.ts'
 import type { Claim, SessionDriver } from '../session/store-driver.ts'
@@ -37,6 +38,7 @@ export class LocalSession implements SessionDriver {
   readonly #open: OpenSession
   /** The claims of this session, by place. */
   readonly #held = new Map<string, Claim>()
+  #closeTimer: Timer | undefined
 
   constructor(host: LocalHost, open: OpenSession) {
     this.scope = open.scope
@@ -88,9 +90,13 @@ export class LocalSession implements SessionDriver {
       this.check()
       return this.grantedMs
     }
-    // Processes that are still connected would take this session for alive, with its id and its elections.
-    for (const claim of [...this.#held.values()]) claim.lost('revoked')
-    await this.close()
+    // Processes that are still connected take this session for alive. Its id is free for the next session at once, and its
+    // elections after a lease, in which their work can stop.
+    const { folder, env } = this.#host
+    folder.leave(placeOf('candidates', this.#open.candidateId), this.#open.id)
+    const close = (): void =>
+      void this.close().catch((error: unknown) => env.report({ during: 'close of a session', error }))
+    this.#closeTimer ??= env.clock.setTimer(this.grantedMs, close)
     return undefined
   }
 
@@ -114,6 +120,7 @@ export class LocalSession implements SessionDriver {
   }
 
   close(): Promise<void> {
+    this.#closeTimer?.cancel()
     return this.#open.end()
   }
 
