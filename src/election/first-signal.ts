@@ -3,18 +3,23 @@ import process from 'node:process'
 /** The terminal and systemd signal all processes of a service, and npm passes the same signal on. */
 export const REPEATED_WITHIN_MS = 50
 
-/** Calls `stop` at the first of these signals. A later one ends the process, unless it only repeats the first. */
+/** Calls `stop` at the first of these signals. A later one ends the process, unless it is npm's repetition of the first. */
 export function onFirstSignal(
   signals: readonly NodeJS.Signals[],
   stop: (signal: NodeJS.Signals) => void,
 ): void {
   const first = (signal: NodeJS.Signals): void => {
-    const ignore = (): void => undefined
-    process.on(signal, ignore)
-    // oxlint-disable-next-line no-restricted-globals -- signals belong to the process, and to no backend's clock
-    setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
+    // Elsewhere a repetition comes from the program itself, which ends in this way after its clean-up.
+    if (process.env['npm_lifecycle_event'] !== undefined) ignoreBriefly(signal)
     for (const each of signals) process.off(each, first)
     stop(signal)
   }
   for (const each of signals) process.on(each, first)
+}
+
+function ignoreBriefly(signal: NodeJS.Signals): void {
+  const ignore = (): void => undefined
+  process.on(signal, ignore)
+  // oxlint-disable-next-line no-restricted-globals -- signals belong to the process, and to no backend's clock
+  setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
 }

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { shutdownSignal } from './shutdown-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
@@ -10,6 +10,7 @@ function alone(): void {
 }
 
 afterEach(() => {
+  vi.unstubAllEnvs()
   for (const [signal, listeners] of before) {
     process.removeAllListeners(signal)
     for (const listener of listeners) process.on(signal, listener)
@@ -17,8 +18,9 @@ afterEach(() => {
 })
 
 describe('shutdownSignal()', () => {
-  it.each(SIGNALS)('aborts on the first %s, and catches only its immediate repetition', async (name) => {
+  it.each(SIGNALS)('aborts on the first %s, and catches only its repetition by npm', async (name) => {
     alone()
+    vi.stubEnv('npm_lifecycle_event', 'start')
     const signal = shutdownSignal()
     expect(signal.aborted).toBe(false)
     process.emit(name, name)
@@ -26,5 +28,13 @@ describe('shutdownSignal()', () => {
     expect(String(signal.reason)).toContain(name)
     expect(SIGNALS.filter((each) => process.listenerCount(each) > 0)).toEqual([name])
     await expect.poll(() => process.listenerCount(name), { timeout: 30_000 }).toBe(0)
+  })
+
+  it('catches no second signal outside of npm', () => {
+    alone()
+    vi.stubEnv('npm_lifecycle_event', undefined)
+    shutdownSignal()
+    process.emit('SIGTERM', 'SIGTERM')
+    expect(process.listenerCount('SIGTERM')).toBe(0)
   })
 })
