@@ -38,7 +38,7 @@ test('quorum: false makes an advisory backend, in its type as well', async () =>
 test('refuses a quorum that is not a boolean, and tokenBase with quorum: false', () => {
   const peers = { a: '127.0.0.1:1' }
   const given = { peers, quorum: 'no' } as unknown as Parameters<typeof bully>[0]
-  expect(() => bully(given)).toThrow(/quorum is no; expected true or false/)
+  expect(() => bully(given)).toThrow(/quorum is 'no'; expected true or false/)
   const based = { peers, quorum: false, tokenBase: 7n } as unknown as Parameters<typeof bully>[0]
   expect(() => bully(based)).toThrow(/tokenBase/)
 })

@@ -12,7 +12,6 @@ import { holderValidityMs } from '../lease/deadline.ts'
 /** The limit for election names, whatever the backend allows, because names appear in URLs, headers and file names. */
 const NAME_BYTES_MAX = 253
 
-/** Text is shown in quotes. Without them the text '5' would look like a valid number. */
 /** Every backend can store and send numbers up to this one. */
 const PRIORITY_MAX = 1_000_000
 

@@ -75,12 +75,12 @@ const serveSettings = [
 export const commands: readonly CommandSpec[] = [
   {
     usage: 'run <name>',
-    summary: 'run a command for as long as this process leads; exactly one of the replicas does',
+    summary: 'run a command for as long as this process leads; one of the replicas does at a time',
     settings: runSettings,
     extra: [backend, self, data, ...httpFlags, config],
     examples: [
       'mandate run billing --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403 --self a --data ./data/a -- node job.js',
-      'mandate run backup --wait 10s -- pg_dump -f /backup/db.sql db',
+      "mandate run backup --wait 10s -- sh -c 'pg_dump -f /backup/db.sql db && sleep 60'",
       "mandate run report --shell -- 'make report | mail ops'",
     ],
     load: async () => (await import('./run/run.ts')).run,

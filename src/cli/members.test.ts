@@ -21,14 +21,14 @@ it.each(['paxos', 'bully'])(
 )
 
 it.each([
-  [{ add: {}, remove: ['x'] }, ['x was not a member']],
+  [{ add: {}, remove: ['x'] }, ['x is not a member: nothing has changed for it']],
   [
     { add: {}, remove: ['c'] },
     ['c is not a member any more', expect.stringContaining('a cluster of 2 peers')],
   ],
   [
     { add: { d: 'h4:7401' }, remove: ['c'] },
-    ['c votes until d can. To take this back: mandate members replace d c=h3:7401'],
+    ['d takes the place of c as soon as it runs. To take this back: mandate members replace d c=h3:7401'],
   ],
   [{ add: { d: 'h4:7401' }, remove: [] }, []],
 ])('says what %j has done', (change, lines) => {

@@ -114,9 +114,9 @@ export function outcomeOf(
 ): readonly string[] {
   const [next] = Object.keys(add)
   const lines = remove.map((id) => {
-    if (before[id] === undefined) return `${id} was not a member`
+    if (before[id] === undefined) return `${id} is not a member: nothing has changed for it`
     if (next === undefined || next === id) return `${id} is not a member any more`
-    return `${id} votes until ${next} can. To take this back: mandate members replace ${next} ${id}=${before[id]}`
+    return `${next} takes the place of ${id} as soon as it runs. To take this back: mandate members replace ${next} ${id}=${before[id]}`
   })
   const wanted = Object.keys({ ...before, ...add }).filter((id) => !remove.includes(id))
   return wanted.length === 2 ? [...lines, TWO_PEERS] : lines

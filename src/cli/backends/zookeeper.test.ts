@@ -79,3 +79,10 @@ describe('the credentials', () => {
     await backend.close()
   })
 })
+
+test.each(['zk://h1/app,h2/app', 'zk://h1:2181/app,h2:2181/app'])(
+  '%s has its chroot twice, and is refused',
+  (url) => {
+    expect(() => parse(url)).toThrow('name the path once')
+  },
+)

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { requireBackend, resolveConfig } from './config.ts'
 import type { Environment, Flags } from './config.ts'
+import { settings } from './settings.ts'
 
 let folder: string
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'mandate-config-'))))
 afterEach(() => rmSync(folder, { recursive: true }))
-import { settings } from './settings.ts'
 
 const resolve = (flags: Flags, env: Environment = {}) => resolveConfig({ flags, env, cwd: folder })
 

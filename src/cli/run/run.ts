@@ -117,7 +117,10 @@ async function start(
         command: () => supervisor.command,
       })
     }
-    return await supervisor.run()
+    const ending = await supervisor.run()
+    if (ending.whose === 'command' && ending.code === 0)
+      log.note('the next replica that waits runs the command again; for a job of cron, see docs/run.md')
+    return ending
   } finally {
     quorum.stop()
     const limit = new Promise<void>((resolve) => setTimeout(resolve, closingMs(description)))

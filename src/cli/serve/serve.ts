@@ -71,6 +71,11 @@ async function startService(
   const id = resolved.id.value ?? backend.defaultCandidateId ?? `candidate-${backend.env.random.id()}`
   log.identify(id)
   for (const text of pitfallsOf(description)) log.warn('settings', text)
+  if (resolved.health.value !== undefined && !resolved.observe.value)
+    log.warn(
+      'settings',
+      `the health command (${resolved.health.source}) has no effect: only \`mandate run\` checks it`,
+    )
   const plan = {
     ...{ ...valuesOf(resolved), id, election, access },
     leaseMs: resolved.lease.value ?? backend.timing.leaseMs,

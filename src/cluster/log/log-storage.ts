@@ -152,7 +152,7 @@ class LogStorage implements Storage<LogRecord> {
     const path = join(this.#dataDir, FILE_NAME)
     if (!existsSync(path) && readMark(path) !== undefined) {
       const error = new Error(
-        `${path} was deleted, so this peer starts without data: it holds votes, not messages`,
+        `${path} was deleted, so this peer starts without data. Never delete that file: it holds the peer's votes`,
       )
       this.#options.report({ during: 'recovery of the log', error })
     }
