@@ -1,4 +1,6 @@
 /** A real Redis. It writes its data to a file, so that it can be killed and started again. */
+import { chmodSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { freePorts } from '../../src/cli/free-ports.ts'
 import { LoneServer, newFolder } from './lone-server.ts'
@@ -29,14 +31,22 @@ export class RedisServer extends LoneServer {
     // The default is 10,000 above the other port, where another program may listen.
     const cluster = options.includes('--cluster-enabled') ? ['--cluster-port', `${bus}`] : []
     const { libraries } = found.programs
+    // A sentinel needs a file that it can write.
+    const [isSentinel, settings] = [options.includes('--sentinel'), join(folder, 'sentinel.conf')]
+    if (isSentinel) {
+      writeFileSync(settings, '')
+      chmodSync(settings, 0o666)
+    }
     const command = {
       ...{ name: 'redis', folder, port },
       program: programOf(found, 'redis'),
       // Debian's package has one program under several names.
       argv0: 'redis-server',
       args: [
+        ...(isSentinel ? [settings] : []),
         ...['--port', `${port}`, '--bind', '127.0.0.1', '--dir', folder],
-        ...['--save', '', '--appendonly', 'yes', '--appendfsync', 'no', ...cluster, ...options],
+        ...(isSentinel ? [] : ['--save', '', '--appendonly', 'yes', '--appendfsync', 'no']),
+        ...[...cluster, ...options],
       ],
       ...(libraries === undefined ? {} : { env: { LD_LIBRARY_PATH: libraries } }),
     }

@@ -109,6 +109,8 @@ async function overIoRedis(
   const own = {
     ...{ lazyConnect: true, retryStrategy: null, autoResendUnfulfilledCommands: false },
     ...{ disconnectTimeout: DISCONNECT_MS, connectionName: 'mandate', stringNumbers: false },
+    // After a planned fail-over of Sentinel, the old master renews leases for ten more seconds.
+    failoverDetector: true,
   }
   const given = typeof database === 'string' ? undefined : (database as unknown as IoRedisClient)
   // In version 5 these replace the options of the application, with its password.

@@ -1,4 +1,5 @@
 /** The master is replaced by its replica, which may lack the newest writes, because Redis replicates asynchronously. */
+import { Redis } from 'ioredis'
 import { afterEach, expect, it } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
 import { createElection } from '../../../src/election/election.ts'
@@ -79,6 +80,31 @@ it('finds the new master if the old one became a replica and keeps its connectio
   await master.operator.replicaof(...(replica.address.split(':') as [string, string]))
   await first.resign()
   expect((await election.campaign()).token).toBeGreaterThan(first.token)
+})
+
+it('follows a planned fail-over of Sentinel while the old master still takes writes', async () => {
+  // Sentinel can never demote this one.
+  const master = await keep(
+    RedisServer.start(['--rename-command', 'SLAVEOF', '', '--rename-command', 'REPLICAOF', '']),
+  )
+  const replica = await keep(RedisServer.replicaOf(master.address))
+  const sentinel = await keep(RedisServer.start(['--sentinel']))
+  await sentinel.operator.call('SENTINEL', 'MONITOR', 'shop', ...master.address.split(':'), 1)
+  const port = Number(sentinel.address.split(':')[1])
+  const database = new Redis({ sentinels: [{ host: '127.0.0.1', port }], name: 'shop', lazyConnect: true })
+  const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
+  const election = createElection({ name: 'billing', backend })
+  open.push(backend, election)
+  await election.campaign()
+  void election.observe()[Symbol.asyncIterator]().next()
+  await sentinel.process.until(
+    'a fail-over',
+    async () => (await sentinel.operator.call('SENTINEL', 'FAILOVER', 'shop')) === 'OK',
+  )
+  await replica.process.until('the backend', async () =>
+    String(await replica.operator.client('LIST')).includes('name=mandate'),
+  )
+  expect(await master.operator.info('replication')).toContain('role:master')
 })
 
 it('a server that starts without its data elects no leader while an earlier one may be alive', async () => {
