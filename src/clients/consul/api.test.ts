@@ -70,3 +70,8 @@ it("a session for another datacentre than the agent's is refused with both names
     message: expect.stringContaining("in 'dc1'"),
   })
 })
+
+it('the page of a proxy is no applied transaction', async () => {
+  const { api } = apiWith(() => [200, '<html>maintenance</html>'])
+  await expect(api.transact([{ Verb: 'delete', Key: 'a' }], call)).rejects.toThrow('is no JSON')
+})

@@ -214,6 +214,9 @@ export class ConsulApi {
     }
     const how = { lane: 'work', isIdempotent: false } as const
     const { status, text } = await this.#requests.put('/v1/txn', asked, call, body, how)
+    // A proxy may answer 200 with a page of its own.
+    if (status === 200 && !text.trimStart().startsWith('{'))
+      throw malformed('the answer to a transaction is no JSON')
     if (status === 200) return { is: 'applied', index: () => lastIndexIn(text) }
     const errors = txnErrorsIn(text)
     const what = errors.map((each) => each.what).join('; ')
