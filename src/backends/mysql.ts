@@ -9,6 +9,7 @@ import {
   databaseCapabilities,
   databaseRule,
   defineDatabase,
+  poolSizeOf,
   SQL_PREFIX,
 } from './database/define-database.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
@@ -60,7 +61,9 @@ export function mysql(options: MysqlOptions): Backend {
       await query(statements.hear, [election, seen, LOCK_WAIT_S])
       return []
     }
-    const lockWait = source.isPool ? new LockWait({ ...o, open, wait, leaders: 1 }) : undefined
+    // The application needs a connection of its pool, too.
+    const lockWait =
+      source.isPool && poolSizeOf(database) > 2 ? new LockWait({ ...o, open, wait, leaders: 1 }) : undefined
     return new MysqlTable({ link, lockWait, statements, leaseMs: o.leaseMs })
   })
 }

@@ -92,7 +92,8 @@ export function defineDatabase(
     (env) => {
       for (const error of ignoredKeys(options))
         env.report({ during: 'reading the URL of the database', error })
-      if (isPoolOfOne(options.database)) env.report({ during: 'borrowing a connection', error: poolOfOne() })
+      if (poolSizeOf(options.database) === 1)
+        env.report({ during: 'borrowing a connection', error: poolOfOne() })
       const notices = new Notices(env.clock)
       const table = create({ env, notices, leaseMs, connectMs })
       return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered })
@@ -110,9 +111,10 @@ interface AnyPool {
   readonly pool?: AnyPool
 }
 
-function isPoolOfOne(database: unknown): boolean {
+/** Infinity for anything but a pool that lends connections. */
+export function poolSizeOf(database: unknown): number {
   const { totalCount, options, config, pool } = Object(database) as AnyPool
-  return (totalCount === undefined ? (pool?.config ?? config)?.connectionLimit : options?.max) === 1
+  return (totalCount === undefined ? (pool?.config ?? config)?.connectionLimit : options?.max) || Infinity
 }
 
 function poolOfOne(): MandateError<'INVALID_OPTIONS'> {

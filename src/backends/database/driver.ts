@@ -92,6 +92,10 @@ export class DatabaseDriver implements StoreDriver {
       }
       // The session of a dead process is not renewed, and ends soon.
       if (takenMs > leftMs) throw duplicateId(session.candidateId)
+      if (leftMs === Infinity && takenMs > leaseMs) {
+        const message = `another process has, or had, the id '${session.candidateId}': waiting up to ${Math.ceil(takenMs / 1000)} s for its session to end`
+        env.report({ during: 'opening a session', error: new Error(message) })
+      }
       leftMs = takenMs
       await pause(env.clock, Math.min(takenMs, leaseMs / 2), o.signal)
     }

@@ -9,7 +9,7 @@ export function loadFailure(name: string, cause: unknown): unknown {
   // Such as a lack of file descriptors, which may pass.
   if (syscall !== undefined) return cause
   const message = ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(code)
-    ? `the package '${name}' is not installed: run \`npm install ${name}\``
+    ? `the package '${name}' is not installed: run \`npm install ${name}\` where Mandate is installed, with -g if that is global`
     : `the package '${name}' cannot be loaded (${String(cause)}): install it again, or mark it as external in a bundle`
   return new MandateError('INVALID_OPTIONS', message, { option: 'database', expected: message }, { cause })
 }

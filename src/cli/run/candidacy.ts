@@ -2,7 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../backends/backend.ts'
 import type { HealthWatch } from '../../election/health.ts'
-import { isMandateError } from '../../errors.ts'
+import { isTransient } from '../../election/waiting.ts'
+import { messageOf } from '../../errors.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
 import type { HeldLeadership } from './command-run.ts'
 import { reportLeader } from './leader-watch.ts'
@@ -71,9 +72,9 @@ async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise
     try {
       return await candidacy.campaign(signal)
     } catch (error) {
-      const isAway = isMandateError(error, 'BACKEND_UNAVAILABLE') && candidacy.waitsForStore
+      const isAway = isTransient(error) && candidacy.waitsForStore
       if (signal.aborted || !isAway) throw error
-      if (isFirst) candidacy.log.warn('backend', `${error.message}; waiting for it`)
+      if (isFirst) candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
       await pauseUnless(signal, WHILE_AWAY_MS)
     }
   }

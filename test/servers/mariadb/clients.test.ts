@@ -66,6 +66,17 @@ const clients: Readonly<Record<string, () => Promise<MysqlDatabase> | MysqlDatab
 }
 
 describe('mysql()', () => {
+  it('leaves one connection of a pool of two to the application', async () => {
+    const pool = createPool({ uri: url, connectionLimit: 2 })
+    ending.push(() => pool.end())
+    const [leader, standby] = [candidate(url, 'small'), candidate(pool, 'small')]
+    await leader.campaign()
+    standby.campaign().catch(() => undefined)
+    for await (const seen of standby.observe()) if (seen.type === 'led') break
+    for (let count = 0; count < 20; count++) expect(await pool.query('SELECT sleep(0.02)')).toBeDefined()
+    await Promise.all([standby.close(), leader.close()])
+  }, 25_000)
+
   it('does not take a URL that its client refuses for an outage', async () => {
     const election = candidate(`${url}?ssl=true`, 'refused')
     await expect(election.lead(() => 'led')).rejects.toThrow(/mysql2 refuses the URL: SSL profile/)

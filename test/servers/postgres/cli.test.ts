@@ -34,6 +34,21 @@ it('the guard of a killed supervisor frees the election before its lease is over
   expect(await stage.finish(['leader', 'billing'], env)).toMatchObject({ code: 0, stdout: 'b\n' })
 })
 
+it('run waits for a database whose statements hang', async () => {
+  const env = { MANDATE_BACKEND: `${server.url}?lease=3s&prefix=slow` }
+  await stage.finish(['leader', 'billing'], env)
+  const locker = await server.client()
+  await locker.query('BEGIN; LOCK TABLE slow_session')
+  const run = stage.start(['run', 'billing', '--log-format', 'json', '--', process.execPath, job], env)
+  await until(
+    () => run.stderr.includes('waiting for it'),
+    'the warning',
+    () => run.stderr,
+  )
+  await locker.query('ROLLBACK')
+  expect(await run.commandPid()).toBeGreaterThan(0)
+})
+
 it('a password on the command line is refused, with the fix', async () => {
   const url = server.url.replace('mandate@', 'mandate:s3cr-t@')
   const refused = await stage.finish(['leader', 'billing', '--backend', url])
