@@ -22,8 +22,9 @@ export const anything: OptionRule = [() => true, 'anything']
 /** Replaces a value in a message if it may be a secret, such as that of a misspelt `password`. */
 export const NOT_SHOWN = '…'
 
-/** An address may hold a password, as in `http://user:password@host`. */
-export const withoutLogin = (text: string): string => text.replace(/[^\s'"]*:.*@/s, '***@')
+/** An address may hold a password, as in `http://user:password@host` and `http://host?token=…`. */
+export const withoutLogin = (text: string): string =>
+  text.replace(/[^\s'"]*:.*@/s, '***@').replaceAll(/([?&](?:token|secret|password)=)[^&'"]+/gi, '$1***')
 
 /** The value itself, or a replacement if it contains a login. */
 export const withoutSecret = (value: unknown): unknown => {

@@ -40,3 +40,11 @@ it.each([
 ])('refuses a prefix from a variable with a carriage return (%#)', (create) => {
   expect(create).toThrow('line break')
 })
+
+it.each([
+  () => consul({ address: 'http://host:8500/?token=hunter2' }),
+  () => raft({ peers: 'raft://h:7401?secret=hunter2' as never }),
+  () => createElection('postgres://app:hunter2@db/shop' as never),
+])('hides a secret in a URL that stands in a wrong place (%#)', (create) => {
+  expect(create).toThrow(expect.toSatisfy((error) => !inspect(error, { depth: 5 }).includes('hunter2')))
+})

@@ -105,7 +105,11 @@ export function copyOf(metadata: Metadata): Metadata {
 /** Refuses unknown keys, because a misspelt option would silently have its default. */
 export function checkKeys(options: unknown, known: readonly string[], prefix: string): void {
   if (typeof options !== 'object' || options === null) {
-    throw invalid(prefix === '' ? 'options' : prefix.slice(0, -1), options, 'an object')
+    throw invalid(
+      prefix === '' ? 'options' : prefix.slice(0, -1),
+      typeof options === 'string' ? '…' : options,
+      'an object',
+    )
   }
   for (const key of Object.keys(options)) {
     if (known.includes(key)) continue

@@ -153,7 +153,7 @@ export class Decisions {
       this.#lost.delete(job)
     } else if (tick > oldest && this.#options.env.clock.monotonicMs() >= untilMs && !this.#lost.has(job)) {
       this.#lost.add(job)
-      const message = `the tick ${oldest} of job '${job}' ran nowhere: no replica led, or the leader does not have this job. Give all replicas the same jobs`
+      const message = `the tick ${oldest} of job '${job}' ran nowhere: no replica led, or the leader skipped it or does not have this job`
       this.#report(new MandateError('TIMEOUT', message, { afterMs: this.#options.catchUpMs }))
     }
   }
