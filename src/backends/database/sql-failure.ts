@@ -33,6 +33,11 @@ export function sqlFailure(
     details: MandateErrorDetails[Code],
   ): MandateError<Code> => new MandateError(code, message, details, { cause: error })
   if (is('login')) return failure('UNAUTHORIZED', `${name} refuses the login: ${reason}`, { reason })
+  // `pg` gives this error no code.
+  if (/^SASL: .*password must be/.test(reason))
+    return failure('UNAUTHORIZED', `${name} wants a password: give it in the URL, or in PGPASSWORD`, {
+      reason,
+    })
   if (is('rights') || is('missing')) {
     const rights = 'grant SELECT, INSERT, UPDATE and DELETE on the tables to the user of this process'
     const message = `${reason}: let a user with the right to CREATE run this once, and ${rights}:\n${schema.join(';\n')};`

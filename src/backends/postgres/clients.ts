@@ -87,7 +87,11 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
   })
   // Without a listener, the end of a connection would end the process.
   client.on('error', () => undefined)
-  await client.connect()
+  await client.connect().catch((error: unknown) => {
+    // After a login that it could not even try, `pg` leaves the socket open.
+    client.end().catch(() => undefined)
+    throw error
+  })
   return { client, close: () => client.end() }
 }
 

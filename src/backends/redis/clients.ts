@@ -83,6 +83,9 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
       // A master that became a replica keeps its connections. A new connection to the same address may reach the new
       // master.
       if (String(error).includes('READONLY')) lost()
+      // Only a client without cluster mode is a wrong option then.
+      if (isCluster(database) && /MOVED|ASK /.test(String(error)))
+        throw new Error('the cluster still names a master that is gone, or moves the keys')
       throw error
     }
     return { run: (...request) => run(...request).catch(refused), close }
@@ -92,6 +95,11 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   } finally {
     signal.removeEventListener('abort', giveUp)
   }
+}
+
+function isCluster(database: RedisDatabase): boolean {
+  const client = Object(database) as Partial<IoRedisClient & NodeRedisClient>
+  return client.isCluster === true || client.nodeClient !== undefined
 }
 
 /** How long to wait for a silent server before a socket is destroyed. */

@@ -1,4 +1,7 @@
 /** The clients of applications: a pool, a client, or the function of the package `postgres`. */
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import type { AddressInfo } from 'node:net'
 import { Client, Pool } from 'pg'
 import postgresJs from 'postgres'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -81,6 +84,23 @@ describe('postgres()', () => {
       (await watcher.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount === 0 ? true : undefined,
     )
     await locker.query('ROLLBACK')
+  })
+
+  it('refuses a URL without the password that the server wants, and leaves no socket', async () => {
+    const asksForScram = Buffer.from('R\0\0\0\x17\0\0\0\x0ASCRAM-SHA-256\0\0')
+    const goesOn = Buffer.from('R\0\0\0\x0B\0\0\0\x0Br=x')
+    const strict = createServer((socket) => {
+      const answers = [asksForScram, goesOn]
+      socket.on('data', () => void socket.write(answers.shift() ?? '')).on('error', () => undefined)
+    })
+    await once(strict.listen(0, '127.0.0.1'), 'listening')
+    const election = candidate({
+      database: `postgres://app@127.0.0.1:${(strict.address() as AddressInfo).port}/shop`,
+    })
+    await expect(election.lead(() => 'led')).rejects.toThrow('PostgreSQL wants a password')
+    // It waits for all connections.
+    await once(strict.close(), 'close')
+    await election.close()
   })
 
   it('accepts a connected client, and leaves it open', async () => {

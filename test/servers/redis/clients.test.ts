@@ -1,6 +1,6 @@
 import { Cluster, Redis } from 'ioredis'
 import { createClient, createClientPool, createCluster, RESP_TYPES } from 'redis'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
 import type { RedisDatabase } from '../../../src/backends/redis.ts'
 import { storeFacts } from '../../../src/cli/doctor/store-facts.ts'
@@ -77,6 +77,16 @@ describe('a hand-over', () => {
     await b.close()
     await Promise.all(backends.map((backend) => backend.close()))
   })
+})
+
+it('takes redirections of a cluster client for an outage', async () => {
+  const database = new Cluster([node.url], { lazyConnect: true })
+  const moved = new Error('Too many Cluster redirections. Last error: ReplyError: MOVED 4666 127.0.0.1:1')
+  const failing = vi.spyOn(Cluster.prototype, 'eval').mockRejectedValue(moved)
+  const election = createElection({ name: 'billing', backend: redis({ database }) })
+  await expect(election.campaign()).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+  failing.mockRestore()
+  await election.close()
 })
 
 it('refuses a pool of redis, which cannot be duplicated', () => {
