@@ -7,10 +7,14 @@ import { becomeInit } from './run/init-script.ts'
 import { readable } from './readable.ts'
 import { hideSecrets } from './secrets.ts'
 import { SignalInbox } from './run/signals.ts'
+import { replaceProcessStreams } from './streams.ts'
 import { untilStopped } from './until-stopped.ts'
 
 const args = process.argv.slice(2)
-if (args[0] === 'run') becomeInit()
+if (args[0] === 'run') {
+  becomeInit()
+  replaceProcessStreams()
+}
 const inbox = args[0] === 'run' ? new SignalInbox() : undefined
 if (args[0] === 'serve' || args[0] === 'peer') void untilStopped()
 

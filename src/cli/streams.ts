@@ -4,6 +4,7 @@
  * it, such as the wrapped command.
  */
 import { writeSync } from 'node:fs'
+import { Readable, Writable } from 'node:stream'
 import { MandateError } from '../errors.ts'
 import { printable, printableJson } from '../system/control-characters.ts'
 import { hideSecrets } from './secrets.ts'
@@ -28,6 +29,19 @@ export function writeFully(descriptor: number, text: string): 'written' | 'close
     }
   }
   return 'written'
+}
+
+/** For processes that share their descriptors with a command. Even the import of `node:http2` opens `process.stderr`. */
+export function replaceProcessStreams(): void {
+  const writerTo = (descriptor: number): Writable =>
+    new Writable({
+      write(chunk: Buffer, _encoding, done) {
+        writeFully(descriptor, chunk.toString())
+        done()
+      },
+    })
+  const streams = { stdin: Readable.from([]), stdout: writerTo(1), stderr: writerTo(2) }
+  for (const [name, value] of Object.entries(streams)) Object.defineProperty(process, name, { value })
 }
 
 function noRoom(code: string, cause: unknown): MandateError<'DISK_FULL'> {

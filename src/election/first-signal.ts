@@ -1,4 +1,4 @@
-import process from 'node:process'
+// `process` is not imported, because that would open its three streams, and make pipes non-blocking.
 
 /** The terminal and systemd signal all processes of a service, and npm passes the same signal on. */
 export const REPEATED_WITHIN_MS = 50

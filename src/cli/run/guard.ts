@@ -15,6 +15,7 @@ import type { ChildProcess } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { devNull } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { replaceProcessStreams } from '../streams.ts'
 import { remainingUntil } from './guard-protocol.ts'
 import type { CommandLine, Deadline, FromGuard, ReleasePlan, ToGuard } from './guard-protocol.ts'
 import { ProcessTree } from './process-tree.ts'
@@ -167,6 +168,7 @@ async function isSupervisorDead(): Promise<boolean> {
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGPIPE'] as const) {
   process.on(signal, () => undefined)
 }
+replaceProcessStreams()
 process.title = 'mandate guard'
 process.on('message', (message) => receive(message as ToGuard))
 process.once('disconnect', () => void supervisorLost().finally(() => process.exit(0)))

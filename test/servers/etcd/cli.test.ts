@@ -1,4 +1,5 @@
 /** The commands with a real etcd, as a user types them. */
+import { constants } from 'node:fs'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { eventually } from '../../integration/loopback.ts'
 import { Stage, job, until, type Mandate } from '../../cli/processes.ts'
@@ -108,4 +109,12 @@ it('doctor finds no problem, and prints the version', async () => {
   expect(stdout).toMatch(/^version +ok +etcd 3\./m)
   expect(stdout).toMatch(/^store clock +ok/m)
   expect(code).toBe(0)
+})
+
+it.runIf(process.platform === 'linux')('leaves the descriptors of its command blocking', async () => {
+  // The guard loads its client of etcd after the command has started.
+  const script = 'sleep 2; grep -h flags /proc/$$/fdinfo/[012]'
+  const { stdout } = await ask('run', 'pipes', '--lease', '10s', '--', 'sh', '-c', script)
+  const flags = [...stdout.matchAll(/\d+/g)].map(([octal]) => Number.parseInt(octal, 8))
+  expect(flags.map((each) => each & constants.O_NONBLOCK)).toEqual([0, 0, 0])
 })
