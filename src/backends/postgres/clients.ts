@@ -165,12 +165,21 @@ async function listenBy(open: OpenClient, channel: string, on: ConnectionEvents)
 function fromPostgresJs(sql: PostgresJs): ConnectionSource {
   const query: SqlConnection['query'] = async (text, values = []) =>
     (await sql.unsafe(text, values as never[], { prepare: false })).map(withColumnNames)
+  let hasListened = false
   return {
     hasSessions: false,
     connect: async (channel, on) => {
       // The client listens again by itself after a loss, and may have missed notices.
-      const listening = await sql.listen(channel, on.notice, () => on.notice(''))
-      return { query, close: () => listening.unlisten() }
+      const listening = sql.listen(channel, on.notice, () => on.notice(''))
+      const unlisten = async (): Promise<void> => (await listening).unlisten()
+      // It has one connection for that, which cannot be replaced if it hangs. Statements must not wait for it again.
+      if (hasListened) {
+        listening.catch(() => undefined)
+        return { query, close: async () => void unlisten().catch(() => undefined) }
+      }
+      await listening
+      hasListened = true
+      return { query, close: unlisten }
     },
     connectAside: () => Promise.resolve({ query, close: () => Promise.resolve() }),
   }

@@ -66,6 +66,19 @@ const clients: Readonly<Record<string, () => Promise<MysqlDatabase> | MysqlDatab
 }
 
 describe('mysql()', () => {
+  it('does not write as a privileged user while the server only reads, and leads afterwards', async () => {
+    for (const statement of mysqlSchema('replica')) await operator.query(statement)
+    const election = candidate(url, 'replica')
+    await operator.query('SET GLOBAL read_only = 1')
+    try {
+      await expect(election.campaign()).rejects.toThrow('this server only reads')
+    } finally {
+      await operator.query('SET GLOBAL read_only = 0')
+    }
+    expect(await election.lead(() => 'led')).toBe('led')
+    await election.close()
+  })
+
   it('leaves one connection of a pool of two to the application', async () => {
     const pool = createPool({ uri: url, connectionLimit: 2 })
     ending.push(() => pool.end())
