@@ -142,3 +142,18 @@ it('a candidate that cannot look whether its machine is drained leads, and repor
   expect(a.reports).toEqual(['EACCES'])
   await settled(a.election.close())
 })
+
+it('work that ignores its signal keeps the drain waiting, also after the release', async () => {
+  const { clock, settled, a, b } = twoMachines()
+  let endWork: (() => void) | undefined
+  void a.election.lead(() => new Promise<void>((resolve) => (endWork = resolve)))
+  await advanceUntil(clock, () => endWork !== undefined, 1000)
+  a.machine.set(true)
+  await settled(b.election.campaign())
+  await clock.advanceAsync(100)
+  expect(a.machine.led).toEqual(['billing'])
+  endWork?.()
+  await clock.advanceAsync(100)
+  expect(a.machine.led).toEqual([])
+  await settled(Promise.all([a.election.close(), b.election.close()]))
+})

@@ -33,10 +33,10 @@ export class DrainedCandidate {
     if (this.#drain.isDrained) entry.giveWay()
   }
 
-  /** `mandate drain` waits until this leadership is released. */
+  /** `mandate drain` waits until this leadership is released, and its work has ended. */
   leads(leadership: HeldLeadershipBase): void {
     const released = this.#drain.lead(leadership.electionName)
-    void leadership.lost.then(() => leadership.release()).then(released)
+    void leadership.lost.then(() => Promise.all([leadership.release(), leadership.working])).then(released)
   }
 
   close(): void {

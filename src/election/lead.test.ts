@@ -263,6 +263,16 @@ describe('what lead() reports', () => {
     ])
   })
 
+  it('work that returns only the empty results of what it has started', async () => {
+    const { arbiter, election, win } = scripted()
+    const result = election.lead(() => [undefined, undefined])
+    await win(1n)
+    await result
+    expect(arbiter.reports.map(({ error }) => String(error))).toEqual([
+      expect.stringContaining('returned nothing'),
+    ])
+  })
+
   it('nothing for work that takes a second or has a result', async () => {
     const { arbiter, election, clock, win } = scripted()
     const slow = election.lead(after(clock, 1000))

@@ -173,6 +173,7 @@ async function leadOnce<T>(
     if (!leadership.isValid()) return { is: 'lost' }
     const startedAtMs = env.clock.monotonicMs()
     const working = settle(plan.work, leadership)
+    leadership.working = working
     const ended = leadership.lost.then(() => undefined)
     const result = await Promise.race([working, ended])
     // Work that was aborted may return early, so its value is ignored.
@@ -198,8 +199,10 @@ async function leadOnce<T>(
  * replica that has led.
  */
 function checkShortWork(election: string, value: unknown, tookMs: number, env: BackendEnv): void {
-  const runs = [value].flat().some(isStoppable)
-  if (value !== undefined && !runs) return
+  const values = [value].flat()
+  const runs = values.some(isStoppable)
+  const isNothing = values.length > 0 && values.every((each) => each === undefined)
+  if (!isNothing && !runs) return
   const reason =
     `it returned ${runs ? 'a timer or task' : 'nothing'} after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
     'that it started goes on here. Return a promise that lasts as long as the work, or another value if the work is done'
@@ -211,7 +214,7 @@ function checkShortWork(election: string, value: unknown, tookMs: number, env: B
 
 /** Also true for a function that cleans up, and for a generator, whose body has not run. */
 function isStoppable(value: unknown): boolean {
-  const members = ['unref', 'stop', 'cancel', 'close', 'next'].map((name): unknown =>
+  const members = ['unref', 'stop', 'cancel', 'close', 'unsubscribe', 'next'].map((name): unknown =>
     Reflect.get(Object(value), name),
   )
   return [value, ...members].some((each) => typeof each === 'function')

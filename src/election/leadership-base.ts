@@ -86,6 +86,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     },
   }
   readonly #win: Win
+  #working: Promise<unknown> | undefined
   readonly [abort] = new LateSignal()
   #isHeld = true
   /** The campaign has resolved with this leadership. Otherwise nobody is told of its end. */
@@ -223,6 +224,15 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   /** The release waits for `drained`. Until then the lease is renewed. */
   drainFirst(drained: Promise<void>): void {
     this.#drained = drained
+  }
+
+  /** Settles when the work of `lead()` has ended, which may be long after the release. */
+  get working(): Promise<unknown> | undefined {
+    return this.#working
+  }
+
+  set working(working: Promise<unknown>) {
+    this.#working = working
   }
 
   /** Ends the leadership, and resolves when the store has released it. Never rejects. */
