@@ -344,6 +344,16 @@ describe('a schedule', () => {
     await end()
   })
 
+  it('rejects a tick that waits when its candidate is refused', async () => {
+    const { cluster, start, end, leads } = replicasOf('store')
+    const a = start('a')
+    await cluster.until(() => leads(a))
+    const twin = createSchedule({ name: 'other', backend: a.process.backend, leaseMs: 5000 })
+    await expect(cluster.run(twin.run('report', MINUTE_MS, () => 1))).rejects.toThrow('leaseMs is 5000')
+    await cluster.run(twin.close())
+    await end()
+  })
+
   it('lets a job end before close() aborts its signal', async () => {
     const { cluster, start, end, leads } = replicasOf('store')
     const a = start('a')

@@ -96,6 +96,8 @@ class ElectedSchedule implements Schedule {
   readonly #running = new Map<string, Run>()
   /** Why no tick runs here any more. */
   #end: Error | undefined
+  /** The same, unless the schedule was closed. Ticks that wait reject with it. */
+  #failure: Error | undefined
 
   constructor(options: ScheduleOptions) {
     checkKeys(options, [...ELECTION_OPTIONS, 'onInterrupted', 'catchUpMs'], '')
@@ -198,7 +200,8 @@ class ElectedSchedule implements Schedule {
     try {
       await this.#election.lead(work)
     } catch (error) {
-      this.#stop(error as Error)
+      this.#failure = error as Error
+      this.#stop(this.#failure)
       backend.env.report({ during: `schedule '${name}', which runs nothing any more`, error })
     }
     this.#decisions.close()
@@ -217,7 +220,8 @@ class ElectedSchedule implements Schedule {
   async #begin(job: string, tick: number): Promise<Leadership | undefined> {
     if (this.#end !== undefined) throw this.#end
     const leadership = await this.#decisions.decide(job, tick)
-    if (leadership === undefined) return undefined
+    if (leadership === undefined)
+      return this.#failure === undefined ? undefined : Promise.reject(this.#failure)
     const { promise: ended, resolve: end } = deferred<void>()
     this.#running.set(`${job}:${tick}`, { leadership, end, ended })
     return leadership

@@ -113,3 +113,7 @@ describe('testCluster', () => {
     expect(histories[0]).toBe(histories[1])
   })
 })
+
+it('refuses a condition that gives a promise', async () => {
+  await expect(testCluster().until((async () => false) as never)).rejects.toThrow('always true')
+})

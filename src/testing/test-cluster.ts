@@ -117,7 +117,13 @@ class MemoryCluster implements TestCluster {
   }
 
   async until(condition: () => boolean, withinMs = PATIENCE_MS): Promise<void> {
-    if (await advanceUntil(this.clock, condition, withinMs)) return
+    const holds = (): boolean => {
+      const answer: unknown = condition()
+      if (typeof Reflect.get(Object(answer), 'then') !== 'function') return Boolean(answer)
+      const message = 'the condition gives a promise, which is always true: await it with cluster.run()'
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'condition' })
+    }
+    if (await advanceUntil(this.clock, holds, withinMs)) return
     const message = `the condition did not hold within ${withinMs} ms\n\n${String(this.history)}`
     throw new MandateError('TIMEOUT', message, { afterMs: withinMs })
   }
