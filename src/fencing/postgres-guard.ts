@@ -82,8 +82,14 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
         values,
       )
       if (shared.rows.length > 0) return
+      // Old transactions that waited in the queue hold a shared lock by now. At the row they would wait for each other.
+      const refused = await client.query(
+        `SELECT FROM ${table} WHERE election = $1 AND (scope <> $2 OR token > $3)`,
+        values,
+      )
+      if (refused.rows.length > 0) throw await refusal(client, table, fence)
       await client.query(
-        `SELECT pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
+        `SELECT ${limitIdle}, pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
         values,
       )
       // Waits until the row is free. Then this token replaces an older one, or is refused.
@@ -104,7 +110,7 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
   // Without the session, overlapping transactions of a former leader could keep the row locked for ever.
   const text = `SELECT 1 / count(*), ${limitIdle} FROM (
   SELECT FROM ${prefix}_election WHERE name = $1 AND token = $2
-    AND EXISTS (SELECT FROM ${prefix}_session s WHERE s.id = session AND s.expires_at > clock_timestamp())
+    AND EXISTS (SELECT FROM ${prefix}_session s WHERE s.id = session AND s.expires_at > now())
     AND $3 = (SELECT 'postgres:' || scope FROM ${prefix}_store) FOR SHARE) held`
   const known = new WeakSet<PostgresClient>()
   return async (client, given) => {

@@ -146,18 +146,23 @@ describe('the guard of PostgreSQL', () => {
     await write(a, fence(1n), 'first')
     await a.query('BEGIN')
     await guard.check(a, fence(1n))
-    const [next, late] = [await server.client(), await server.client()]
+    const [next, ...late] = await Promise.all([
+      server.client(),
+      server.client(),
+      server.client(),
+      server.client(),
+    ])
     const waiting = (count: number) =>
       eventually(`${count} that wait`, async () =>
         (await b.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount === count ? true : undefined,
       )
     const raised = write(next, fence(2n), 'new')
     await waiting(1)
-    const refused = write(late, fence(1n), 'late').catch((error: unknown) => error)
-    await waiting(2)
+    const refused = late.map((client) => write(client, fence(1n), 'late').catch((error: unknown) => error))
+    await waiting(4)
     await a.query('COMMIT')
     await raised
-    expect(await refused).toMatchObject({ code: 'LEADERSHIP_LOST' })
+    for (const each of refused) expect(await each).toMatchObject({ code: 'LEADERSHIP_LOST' })
     expect(await authors()).toEqual(['first', 'new'])
   })
 
