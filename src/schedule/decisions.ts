@@ -29,7 +29,7 @@ const LOOK_MS = 1000
 /** How often the end of a job is written down anew, if another write came first. */
 const TRIES = 5
 /** The clock of an earlier leader may have been ahead. */
-const CLOCKS_DIFFER_MS = 5000
+const CLOCKS_DIFFER_MS = 600_000
 
 export class Decisions {
   readonly #options: DecisionOptions

@@ -330,7 +330,7 @@ describe('a schedule', () => {
     await end()
   })
 
-  it('does not repeat a job here that returns after its leadership', async () => {
+  it('repeats a job once that returns after each leadership', async () => {
     const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
     const { schedule } = start('a')
     let runs = 0
@@ -339,7 +339,7 @@ describe('a schedule', () => {
       await lost
       return ++runs
     }
-    expect(await cluster.run(schedule.run('backup', MINUTE_MS, blocking))).toBe(1)
+    expect(await cluster.run(schedule.run('backup', MINUTE_MS, blocking))).toBe(2)
     expect(await cluster.run(schedule.run('backup', MINUTE_MS, blocking))).toBeUndefined()
     await end()
   })

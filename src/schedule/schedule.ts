@@ -150,13 +150,15 @@ class ElectedSchedule implements Schedule {
     check(typeof work === 'function', 'work', work, 'a function')
     let leadership = await this.#begin(job, atMs)
     let outcome
+    let returns = 0
     while (leadership !== undefined) {
       outcome = (async (held) => work(held))(leadership)
       const hasFailed = await outcome.then(
         () => false,
         () => true,
       )
-      const mayRepeat = await this.#finish(job, atMs, hasFailed)
+      // A job that blocks for longer than the lease returns after each leadership, and would be repeated for ever.
+      const mayRepeat = await this.#finish(job, atMs, hasFailed || ++returns === 1)
       // This replica may be the next leader.
       leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined
     }
@@ -228,7 +230,7 @@ class ElectedSchedule implements Schedule {
   }
 
   /** Resolves with true if the job was interrupted and may run here again. */
-  async #finish(job: string, tick: number, hasFailed: boolean): Promise<boolean> {
+  async #finish(job: string, tick: number, repeatsHere: boolean): Promise<boolean> {
     const key = `${job}:${tick}`
     const run = this.#running.get(key)
     if (run === undefined) return false
@@ -237,8 +239,7 @@ class ElectedSchedule implements Schedule {
     if (!isInterrupted) await this.#decisions.end(job, tick, run.leadership)
     this.#running.delete(key)
     run.end()
-    // A job that blocks for longer than the lease would be repeated here for ever.
-    return isInterrupted && hasFailed && this.#decisions.forget(job, tick)
+    return isInterrupted && repeatsHere && this.#decisions.forget(job, tick)
   }
 }
 
