@@ -10,5 +10,5 @@ let stopped: Promise<NodeJS.Signals> | undefined
  * anything heavy is imported, because the first process of a container gets only signals that it catches.
  */
 export function untilStopped(): Promise<NodeJS.Signals> {
-  return (stopped ??= new Promise((resolve) => onFirstSignal(signals, resolve)))
+  return (stopped ??= new Promise((resolve) => onFirstSignal(signals, resolve, { isRepeated: true })))
 }

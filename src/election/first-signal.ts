@@ -3,14 +3,14 @@
 /** The terminal and systemd signal all processes of a service, and npm passes the same signal on. */
 export const REPEATED_WITHIN_MS = 50
 
-/** Calls `stop` at the first of these signals. A later one ends the process, unless it is npm's repetition of the first. */
+/** Calls `stop` at the first of these signals. A later one ends the process, unless it only repeats the first and `isRepeated` expects that. */
 export function onFirstSignal(
   signals: readonly NodeJS.Signals[],
   stop: (signal: NodeJS.Signals) => void,
+  { isRepeated }: { readonly isRepeated: boolean },
 ): void {
   const first = (signal: NodeJS.Signals): void => {
-    // Elsewhere a repetition comes from the program itself, which ends in this way after its clean-up.
-    if (process.env['npm_lifecycle_event'] !== undefined) ignoreBriefly(signal)
+    if (isRepeated) ignoreBriefly(signal)
     for (const each of signals) process.off(each, first)
     stop(signal)
   }

@@ -174,7 +174,10 @@ function fromPostgresJs(sql: PostgresJs): ConnectionSource {
       const unlisten = async (): Promise<void> => (await listening).unlisten()
       // It has one connection for that, which cannot be replaced if it hangs. Statements must not wait for it again.
       if (hasListened) {
-        listening.catch(() => undefined)
+        listening.catch(() => {
+          hasListened = false
+          on.lost()
+        })
         return { query, close: async () => void unlisten().catch(() => undefined) }
       }
       await listening

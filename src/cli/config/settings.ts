@@ -62,7 +62,7 @@ export const settings: { readonly [Key in SettingKey]: Setting<SettingValues[Key
   },
   priority: {
     flag: '--priority <number>',
-    help: 'higher leads first among those who wait; with raft and bully only',
+    help: 'higher leads first among those who wait; no effect on stores',
     path: 'candidate.priority',
     fallback: 0,
     parse: parsePriority,

@@ -118,7 +118,7 @@ async function start(
       })
     }
     const ending = await supervisor.run()
-    if (ending.whose === 'command' && ending.code === 0)
+    if (ending.whose === 'command' && ending.code === 0 && !inbox.wasStopped)
       log.note('the next replica that waits runs the command again; for a job of cron, see docs/run.md')
     return ending
   } finally {

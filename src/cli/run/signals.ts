@@ -37,6 +37,10 @@ export class SignalInbox {
     process.on('SIGPIPE', () => undefined)
   }
 
+  get wasStopped(): boolean {
+    return this.#stoppedBy !== undefined
+  }
+
   /** Also delivers earlier signals. */
   attach(listener: SignalListener): void {
     this.#listener = listener
