@@ -94,6 +94,6 @@ describe('secrets in the URL of a database', () => {
   ])('none in %s', (url) => expect(hideSecretsOfUrl(url)).toBe(url))
 })
 
-test('a login of Redis without a colon may be the password', () => {
+test('hides a Redis login without a colon, because it may be the password', () => {
   expect(hideSecretsOfUrl('redis://hunter2@cache:6379')).toBe('redis://***@cache:6379')
 })

@@ -3,7 +3,7 @@
 /** The terminal and systemd signal all processes of a service, and npm passes the same signal on. */
 export const REPEATED_WITHIN_MS = 50
 
-/** Calls `stop` at the first of these signals. A later one ends the process, unless it only repeats the first and `isRepeated` expects that. */
+/** Calls `stop` at the first of these signals. A later one ends the process. `isRepeated`: an immediate repetition is ignored. */
 export function onFirstSignal(
   signals: readonly NodeJS.Signals[],
   stop: (signal: NodeJS.Signals) => void,

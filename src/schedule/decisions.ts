@@ -50,7 +50,7 @@ export class Decisions {
   #failures = 0
   #hasForgotten = false
   #hadRecord = false
-  /** While the memo cannot be read: until when unknown ticks may have begun, in ms since 1970. */
+  /** Set while the memo is damaged. Any tick up to this time may have begun. In ms since 1970. */
   #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
 

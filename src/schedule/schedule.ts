@@ -157,7 +157,7 @@ class ElectedSchedule implements Schedule {
         () => false,
         () => true,
       )
-      // A job that blocks for longer than the lease returns after each leadership, and would be repeated for ever.
+      // A job that blocks longer than the lease loses every leadership. So a job that returns is repeated only once.
       const mayRepeat = await this.#finish(job, atMs, hasFailed || ++returns === 1)
       // This replica may be the next leader.
       leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined

@@ -2,7 +2,7 @@ import { MandateError } from '../../errors.ts'
 
 /**
  * The error for a client of a database that cannot be imported. Users install it themselves, so waiting for the server
- * would not help. The import stands directly in a `try`, where bundlers accept a package that is not installed.
+ * would not help. Callers import inside a `try`, because only then do bundlers accept a missing package.
  */
 export function loadFailure(name: string, cause: unknown): unknown {
   const { code = '', syscall } = cause as NodeJS.ErrnoException

@@ -78,7 +78,7 @@ const TLS_HINTS = {
   local: 'there is no connection',
 }
 
-/** `ioredis` reads `tls` itself. */
+/** True for a key that only our other backends read. On Redis `tls` is valid, because `ioredis` reads it. */
 const isOfOtherBackends = (type: string, key: string): boolean =>
   /^(tls(-.+)?|secret-file|token-base|ttl)$/.test(key) && !(type === 'redis' && key === 'tls')
 

@@ -35,7 +35,7 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
       return { peers: url.namesPeers ? Object.fromEntries(peers) : undefined }
     },
     describe: (fields) => describeEmbedded(type, fields),
-    // A renewal comes once a heartbeat, and takes a part of one.
+    // The lease is renewed once per heartbeat. A fifth of a heartbeat is allowed for the answer.
     times: (description, leaseMs) => ({
       leastRemainingMs: Math.min(0.9 * leaseMs, leaseMs - 1.2 * timingIn(description).heartbeatMs),
     }),

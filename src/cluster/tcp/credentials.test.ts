@@ -165,7 +165,7 @@ describe('a shared secret', () => {
     expect(() => credentialsOf({ secretFile: fileWith(text) })).toThrow(problem)
   })
 
-  it('names the one file that is binary', () => {
+  it('names only the TLS file that is DER instead of PEM', () => {
     const file = fileWith('')
     writeFileSync(file, Buffer.from([0x30, 0x82, 0x01, 0x0a]))
     const tls = { certFile: fileWith(''), keyFile: file, caFile: fileWith('') }
