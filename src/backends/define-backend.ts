@@ -159,7 +159,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     }
   }
 
-  /** A store takes the session of this candidate with another lease for that of another process. */
+  /** One candidate with two leases has two sessions. The store mistakes the second one for another process. */
   #ownTwin(candidateId: string, leaseMs: number): MandateError | undefined {
     for (const [key, { idle }] of this.#sessions) {
       const [id, otherMs] = JSON.parse(key) as [string, number]

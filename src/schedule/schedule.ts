@@ -96,7 +96,7 @@ class ElectedSchedule implements Schedule {
   readonly #running = new Map<string, Run>()
   /** Why no tick runs here any more. */
   #end: Error | undefined
-  /** The same, unless the schedule was closed. Ticks that wait reject with it. */
+  /** The error that ended the schedule. Ticks that wait reject with it. */
   #failure: Error | undefined
 
   constructor(options: ScheduleOptions) {

@@ -172,7 +172,7 @@ function fromPostgresJs(sql: PostgresJs): ConnectionSource {
       // The client listens again by itself after a loss, and may have missed notices.
       const listening = sql.listen(channel, on.notice, () => on.notice(''))
       const unlisten = async (): Promise<void> => (await listening).unlisten()
-      // It has one connection for that, which cannot be replaced if it hangs. Statements must not wait for it again.
+      // The client listens on one connection, which we cannot replace. After a reconnect, statements do not wait for it.
       if (hasListened) {
         listening.catch(() => {
           hasListened = false

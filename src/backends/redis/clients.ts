@@ -83,7 +83,7 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
       // A master that became a replica keeps its connections. A new connection to the same address may reach the new
       // master.
       if (String(error).includes('READONLY')) lost()
-      // Only a client without cluster mode is a wrong option then.
+      // For a cluster client a redirection is an outage, and not a wrong option.
       if (isCluster(database) && /MOVED|ASK /.test(String(error)))
         throw new Error('the cluster still names a master that is gone, or moves the keys')
       throw error

@@ -162,7 +162,7 @@ function certificatesOf(fields: Fields): EmbeddedDescription['tls'] {
   return undefined
 }
 
-/** No key names the lease of the peers, so it grows with a heartbeat that the preset's lease is too short for. */
+/** Users cannot set the peers' lease in a URL. So it is raised if it is too short for their heartbeat. */
 function timingIn(description: EmbeddedDescription): Timing {
   const { preset = 'default', ...numbers } = description.timing ?? {}
   const timing = { ...timingPresets[preset], ...numbers }

@@ -45,7 +45,7 @@ export function describeUrl(
 ): BackendDescription | undefined {
   const database = databaseObject(text)
   if (database !== undefined) return describeObject(database, baseDir, problems)
-  // The URL of an unknown database may hold a login, which is not its problem.
+  // An unknown scheme is reported first. Otherwise the error would blame the login.
   const scheme = /^\s*([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase()
   if (scheme !== undefined && hasLogin(text.trim()) && kindOf(scheme, problems) === undefined)
     return undefined

@@ -53,7 +53,7 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
     return undefined
   }
   const [, scheme = '', authority = '', path = '', query, fragment] = match
-  // It would be another path than that of the replicas with the right URL.
+  // In `h1/app,h2/app` the second server would become a part of the path.
   if (/,[\w.-]+(:\d+|\/)/.test(path))
     problems.push('a server stands behind the path: name the path once, after the last server')
   if (fragment !== undefined) problems.push("a '#' has no meaning in it: write %23 if it belongs to a value")

@@ -45,7 +45,7 @@ export class ShortLeaderships {
     return this.#inARow >= SHORT_IN_A_ROW
   }
 
-  /** Returns a warning, once for each row. */
+  /** Returns a warning at the third short leadership in a row. */
   ended(reason: string, ledMs: number, leaseMs: number): string | undefined {
     const isShort = ledMs < leaseMs && [TOO_LITTLE_LEFT, NOT_RENEWED].includes(reason)
     this.#inARow = isShort ? this.#inARow + 1 : 0
