@@ -130,3 +130,20 @@ describe.runIf(mayUnshare)('as the first process', { concurrent: true }, () => {
     await second.commandPid()
   })
 })
+
+test('SIGTERM ends it although stderr is a full pipe', async ({ stage }) => {
+  const fullPipe = ['sh', '-c', 'mkfifo pipe; exec "$@" 2<>pipe', 'sh']
+  const command = ['sh', '-c', 'timeout 1 cat /dev/zero >&2; echo full; exec sleep 1000']
+  const mandate = stage.start([...memory, '--', ...command], {}, fullPipe)
+  await until(() => mandate.stdout.includes('full'), 'the full pipe')
+  mandate.kill('SIGTERM')
+  await mandate.ended
+  expect(mandate.process.signalCode).toBe('SIGTERM')
+})
+
+test('an argument or variable that is not UTF-8 draws a warning', async ({ stage }) => {
+  const latin1 = ['sh', '-c', `export FILE=$(printf 'caf\\351'); exec "$@" "$FILE"`, 'sh']
+  const mandate = stage.start([...memory, '--', 'true'], {}, latin1)
+  expect(await mandate.ended).toBe(0)
+  expect(mandate.stderr).toMatch(/an argument is not UTF-8.+\n.+the variable FILE is not UTF-8/)
+})

@@ -104,10 +104,11 @@ export class RunLog {
     this.#add(this.#format({ event: 'exited', level, exitCode: code, reason: whose, msg: full }))
   }
 
-  /** Resolves when everything is written, or after `limitMs`. */
-  async flush(limitMs: number): Promise<void> {
+  /** Resolves with true when everything is written, or with false after `limitMs`. */
+  async flush(limitMs: number): Promise<boolean> {
     const limit = new Promise<void>((resolve) => void setTimeout(resolve, limitMs).unref())
     await Promise.race([this.#draining, limit])
+    return this.#draining === undefined
   }
 
   #add(line: string): void {

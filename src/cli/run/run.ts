@@ -29,6 +29,7 @@ import { Supervisor } from './supervisor.ts'
 import type { RunPlan } from './supervisor.ts'
 
 const LEASE_MS = 3000
+const FLUSH_MS = 5000
 const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
@@ -48,7 +49,8 @@ export async function run(context: CommandContext): Promise<number> {
     details: explain(error),
   }))
   log.end(ending)
-  await log.flush(1000)
+  // Node does not exit while a write waits for a full pipe.
+  if (!(await log.flush(FLUSH_MS))) context.inbox?.stopCatching()
   return ending.code
 }
 
@@ -95,6 +97,7 @@ async function start(
   }
   announce(plan, log)
   for (const text of pitfallsOf(description)) log.warn('settings', text)
+  for (const text of changedTexts(command)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
   if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
   const inbox = context.inbox ?? new SignalInbox()
@@ -184,6 +187,18 @@ function announce({ leaseMs, graceMs, marginMs, exclusivity, backend }: RunPlan,
 function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
   const [file = '', ...args] = shell ? ['/bin/sh', '-c', wrapped.join(' ')] : wrapped
   return { file, args, env: process.env as Record<string, string> }
+}
+
+/** Node reads arguments and variables as UTF-8, and puts U+FFFD in place of other bytes. */
+function changedTexts({ args, env }: CommandLine): readonly string[] {
+  const isChanged = (text: string): boolean => text.includes('\ufffd')
+  return [
+    ...(args.some(isChanged) ? ['an argument'] : []),
+    ...Object.entries(env).flatMap(([name, value]) => (isChanged(value) ? [`the variable ${name}`] : [])),
+  ].map(
+    (what) =>
+      `${what} is not UTF-8, so the command gets other bytes: put the value into a script, and run that`,
+  )
 }
 
 /** Checked first, because each replica would win the election in turn with a command that cannot run. */

@@ -41,6 +41,12 @@ export class SignalInbox {
     return this.#stoppedBy !== undefined
   }
 
+  /** Lets TERM and INT end this process, also one that has arrived already. */
+  stopCatching(): void {
+    for (const signal of stopping) process.removeAllListeners(signal)
+    if (this.wasStopped) process.kill(process.pid, 'SIGTERM')
+  }
+
   /** Also delivers earlier signals. */
   attach(listener: SignalListener): void {
     this.#listener = listener
