@@ -20,7 +20,7 @@ test('a cluster that misses a peer has a problem, and a complete one has none', 
   const [, , last] = peerIds.map((id) => cluster.peer(id))
   expect((await cluster.ask('status', '--wait')).code).toBe(0)
   const whole = await cluster.askJson('doctor', '--self', 'a', '--data', './data/a')
-  const names = ['backend', 'peers', 'timing', 'log', 'versions', 'disk', 'fsync', 'drain']
+  const names = ['backend', 'peers', 'timing', 'log', 'versions', 'disk', 'fsync', 'data', 'drain']
   expect(outcome(whole.answer as unknown as Answer)).toMatchObject(
     Object.fromEntries(names.map((name) => [name, true])),
   )

@@ -17,7 +17,7 @@ import { clusterChecks, elects, storeChecks } from './backend.ts'
 import { certificates } from './certificates.ts'
 import { failed } from './check.ts'
 import type { Check } from './check.ts'
-import { clock, descriptors, diskSpace, drained, fsyncTime } from './machine.ts'
+import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
 
 export async function doctor(context: CommandContext): Promise<number> {
   const [name] = context.operands
@@ -62,8 +62,9 @@ async function backendChecks(
         isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : []
       const checks = [await elects(backend, name, await askedServers(context)), ...ofCluster]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
-      if (dataDir !== undefined) checks.push(await diskSpace(dataDir), await fsyncTime(dataDir, heartbeatMs))
-      return checks
+      if (dataDir === undefined) return checks
+      const disk = [await diskSpace(dataDir), await fsyncTime(dataDir, heartbeatMs), await storedLog(dataDir)]
+      return [...checks, ...disk.filter((check) => check !== undefined)]
     } finally {
       await backend.close()
     }

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { access, constants, mkdtemp, open, readFile, rm, statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { readLog } from '../../cluster/log/log-recovery.ts'
 import { isMandateError } from '../../errors.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import type { Environment } from '../config/config.ts'
@@ -69,6 +70,21 @@ export async function diskSpace(dataDir: string): Promise<Check> {
   const found = `${freeMib} MiB are free for ${dataDir}`
   if (freeMib >= FREE_MIN_MIB) return good('disk', found)
   return bad('disk', found, `free ${FREE_MIN_MIB} MiB or more: a peer stops when its disk is full`)
+}
+
+/** Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. */
+export async function storedLog(dataDir: string): Promise<Check | undefined> {
+  const path = join(dataDir, 'log')
+  const file = await open(path).catch(() => undefined)
+  if (file === undefined) return undefined
+  try {
+    await readLog(file.fd, path)
+    return good('data', `${path} is intact`)
+  } catch (error) {
+    return failed('data', error)
+  } finally {
+    await file.close()
+  }
 }
 
 /** A peer answers after its write is durable, so a heartbeat must be longer. */
