@@ -25,3 +25,19 @@ it('a failure is repeated after a minute, and the return of the store is the las
   report(failure)
   expect(told.slice(3)).toEqual(['renewal: no answer'])
 })
+
+it('a store that answers reads and refuses writes is not called back again and again', async () => {
+  const told: string[] = []
+  const report = reportSparingly(
+    (text) => void told.push(text),
+    async () => true,
+  )
+  const failure = { during: 'campaign', error: new MandateError('BACKEND_UNAVAILABLE', 'NOREPLICAS', {}) }
+  for (let second = 0; second < 50; second += 2) {
+    report(failure)
+    await vi.advanceTimersByTimeAsync(2000)
+  }
+  expect(told).toEqual(['campaign: NOREPLICAS', 'the backend answers again', 'campaign: NOREPLICAS'])
+  await vi.advanceTimersByTimeAsync(30_000)
+  expect(told.slice(3)).toEqual(['the backend answers again'])
+})

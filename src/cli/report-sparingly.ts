@@ -8,6 +8,8 @@ import { readable } from './readable.ts'
 /** Between two questions to a store that is away. */
 const askAgainMs = 1000
 const answerLimitMs = 5000
+/** A store that fails again so soon may answer reads and refuse writes. It is back only after so long without a failure. */
+const RELAPSE_MS = 30_000
 
 /**
  * Reports a failure at once, and the same one again after a minute at the earliest. With `answers`, it also reports that
@@ -19,10 +21,13 @@ export function reportSparingly(
 ): (failure: BackgroundFailure) => void {
   const repetitions = new Repetitions()
   let isAway = false
+  let [failedAt, backAt] = [-Infinity, -Infinity]
   const awaitReturn = async (): Promise<void> => {
+    const quietMs = failedAt - backAt < RELAPSE_MS ? RELAPSE_MS : 0
     do await new Promise<void>((resolve) => void setTimeout(resolve, askAgainMs).unref())
-    while ((await answers?.()) === false)
+    while (performance.now() - failedAt < quietMs || (await answers?.()) === false)
     isAway = false
+    backAt = performance.now()
     // The next failure is a new one.
     repetitions.forget()
     say('the backend answers again')
@@ -31,9 +36,11 @@ export function reportSparingly(
     if (isQuorumFailure(failure)) return
     const { during, error } = failure
     const text = `${during}: ${readable(error)}`
+    const isOutage = isMandateError(error, 'BACKEND_UNAVAILABLE')
+    if (isOutage) failedAt = performance.now()
     if (!repetitions.passes(text, performance.now())) return
     say(text)
-    if (answers === undefined || isAway || !isMandateError(error, 'BACKEND_UNAVAILABLE')) return
+    if (answers === undefined || isAway || !isOutage) return
     isAway = true
     void awaitReturn()
   }

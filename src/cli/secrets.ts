@@ -85,6 +85,8 @@ export function hideSecretsOfUrl(url: string): string {
   return hideSecrets(
     url
       .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
+      // YAML cuts a URL at ` #`, also within the password.
+      .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
       .replace(/(?<=[?&])([\w-]+)=[^&]+/g, (pair, name: string) =>
         isSecretName(name) ? `${name}=${hidden}` : pair,
       ),
