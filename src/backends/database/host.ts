@@ -21,6 +21,8 @@ const POLL_SHARE = 1 / 10
 const POLL_MIN_MS = 50
 /** The clocks of two machines run at different rates, so a reader waits a little longer than the lease. */
 const MARGIN_MS = 1
+/** A shorter wait needs no explanation. */
+const QUIET_UNREPORTED_MS = 3000
 
 /** After so many leases an election is read although its leader lives, because an operator may have deleted it. */
 const UNREAD_LEASES = 10
@@ -44,6 +46,8 @@ export class DatabaseHost {
   readonly #requests: RequestQueue
   /** By session: the end of its lease as it was read last, in `clock.monotonicMs()`. */
   readonly #leases = new Map<string, number>()
+  /** The end of the quiet time that was reported last, in `clock.monotonicMs()`. */
+  #quietUntil = -Infinity
 
   constructor({ table, notices, env, timing }: Database) {
     this.table = table
@@ -67,6 +71,15 @@ export class DatabaseHost {
       this.#leases.set(seen.session ?? '', this.env.clock.monotonicMs() + seen.freeInMs)
       return seen
     }, o)
+  }
+
+  /** For a candidate that waits although nobody leads. Reports it once for all elections. */
+  reportQuietTime(leftMs: number): void {
+    const now = this.env.clock.monotonicMs()
+    if (leftMs < QUIET_UNREPORTED_MS || now < this.#quietUntil) return
+    this.#quietUntil = now + leftMs
+    const message = `the server was just started or replaced, and may have lost a leader: nobody wins for ${Math.ceil(leftMs / 1000)} s`
+    this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
   }
 
   /**

@@ -84,6 +84,7 @@ export class DatabaseSession implements SessionDriver {
           if (leader !== null && exclusivity !== claim.exclusivity) throw otherExclusivity(claim, exclusivity)
           if (seen.freeInMs > 0) {
             claim.waiting()
+            if (leader === null) this.#host.reportQuietTime(seen.freeInMs)
             const notice = await reader.next(this.#host.againInMs(seen))
             if (notice === undefined) last = seen
             free = notice?.freed

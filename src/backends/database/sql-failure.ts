@@ -54,6 +54,8 @@ export function sqlFailure(
     ? 'an open transaction holds the row of the election'
     : is('readOnly')
       ? 'this server only reads, as a replica does'
-      : `${name} does not answer`
+      : (error as NodeJS.ErrnoException).syscall === 'open'
+        ? 'a file that the URL names cannot be read'
+        : `${name} does not answer`
   return failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
 }

@@ -136,8 +136,9 @@ it('elects no leader for the longest lease of a known session', async () => {
     'a second session',
     async () => (await server.operator.hlen('{mandate}:sessions')) === 2,
   )
-  await server.restart()
+  // `restart` may resolve a second after the server answers, because its client pauses while Redis reads its file.
   const restartedAt = performance.now()
+  await server.restart()
   await first.close()
   await next
   expect(performance.now() - restartedAt).toBeGreaterThan(longMs * 0.9)

@@ -105,3 +105,14 @@ it('warns of a policy that drops elections, and works with a full memory', async
   await leadership.resign()
   await expect(election.campaign()).resolves.toBeDefined()
 })
+
+it('says once why nobody wins after the start of the server', async () => {
+  const server = await serverWith()
+  const backend = backendAt(server.url, 600_000)
+  for (const name of ['billing', 'mail'])
+    createElection({ name, backend })
+      .campaign()
+      .catch(() => undefined)
+  await told(/was just started or replaced, and may have lost a leader: nobody wins for \d+ s/)
+  expect(failures).toHaveLength(1)
+})

@@ -1,0 +1,11 @@
+import { readFile } from 'node:fs/promises'
+import { expect, it } from 'vitest'
+import { MYSQL } from '../mysql/table.ts'
+import { sqlFailure } from './sql-failure.ts'
+
+it('a missing certificate file is not blamed on the server', async () => {
+  const error: unknown = await readFile('missing.pem').catch((thrown: unknown) => thrown)
+  expect(String(sqlFailure(error, MYSQL, []))).toMatch(
+    /a file that the URL names cannot be read.+missing\.pem/,
+  )
+})
