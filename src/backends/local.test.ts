@@ -6,6 +6,7 @@ import {
   chownSync,
   statSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   rmSync,
@@ -119,6 +120,20 @@ describe('local', () => {
       await createElection({ name: 'billing', backend: candidate }).campaign()
     }
     await Promise.all([observer.close(), candidate.close()])
+  })
+
+  it("leaves the application's own sessions alone, and removes a dead one", async () => {
+    const [dead, foreign] = ['0123456789abcdef/socket', ['alice/login', 'fedcba9876543210/login']] as const
+    for (const file of [dead, ...foreign]) {
+      mkdirSync(join(folder, 'sessions', file, '..'), { recursive: true })
+      writeFileSync(join(folder, 'sessions', file), '')
+    }
+    const isKept = (file: string): boolean => existsSync(join(folder, 'sessions', file))
+    const backend = local({ folder })
+    await createElection({ name: 'billing', backend }).campaign()
+    await expect.poll(() => isKept(dead), { timeout: 30_000 }).toBe(false)
+    await backend.close()
+    expect(foreign.filter(isKept)).toEqual(foreign)
   })
 
   it('names both leases if one candidate asks for two', async () => {

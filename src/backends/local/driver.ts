@@ -156,8 +156,8 @@ export class LocalDriver implements StoreDriver, LocalHost {
 
   /** Removes dead sessions. Other processes notice the death of a session only if it led. */
   async #removeDead(): Promise<void> {
-    for (const session of this.folder.list('sessions'))
-      if (!session.startsWith('.') && (await this.#lives.of(session)) === 'gone') this.folder.remove(session)
+    for (const session of this.folder.sessions())
+      if ((await this.#lives.of(session)) === 'gone') this.folder.remove(session)
   }
 
   #watch(): void {

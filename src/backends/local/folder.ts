@@ -98,6 +98,13 @@ export class Folder {
     return names
   }
 
+  /** The application may keep its own files in a folder `sessions`. */
+  sessions(): readonly string[] {
+    return this.list('sessions').filter(
+      (name) => /^[\da-f]{16}$/.test(name) && fs.existsSync(this.at('sessions', name, 'socket')),
+    )
+  }
+
   /** Returns whether the file exists. Gives it a new date, because programs that clean /tmp remove old files. */
   keep(file: string, wallMs: number): boolean {
     return unless(['ENOENT'], () => fs.utimesSync(this.at(file), wallMs / 1000, wallMs / 1000))
@@ -141,8 +148,7 @@ export class Folder {
   /** Called only by the session that holds the place. */
   write(place: string, record: LocalRecord): void {
     const draft = this.at('sessions', record.session, 'record')
-    fs.writeFileSync(draft, JSON.stringify(record))
-    this.#share(draft, 0o666)
+    this.put(draft, JSON.stringify(record))
     fs.renameSync(draft, this.at(`${place}.json`))
   }
 
@@ -155,9 +161,14 @@ export class Folder {
   /** Only a leader writes, and a stopped process keeps its election, so no write comes late. */
   writeMemo(place: string, text: string): void {
     const [draft, file] = [this.at(`${place}.memo.new`), this.at(`${place}.memo`)]
-    fs.writeFileSync(draft, text)
-    this.#share(draft, 0o666)
+    this.put(draft, text)
     fs.renameSync(draft, file)
+  }
+
+  /** Writes a file that every user of the folder can read. */
+  put(path: string, text: string): void {
+    fs.writeFileSync(path, text)
+    this.#share(path, 0o666)
   }
 
   /** Every user of the folder must be able to remove the files of the others, including those of root. */

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs'
 import type { Timer } from '../../seams/clock.ts'
 import type { BackendEnv, Metadata, SessionTicket } from '../backend.ts'
 import type { Notices } from '../database/notices.ts'
@@ -115,7 +114,8 @@ export class LocalSession implements SessionDriver {
    * started.
    */
   ticket(): SessionTicket {
-    writeFileSync(this.#host.folder.at('sessions', this.#open.id, 'guard'), String(this.grantedMs))
+    const { folder } = this.#host
+    folder.put(folder.at('sessions', this.#open.id, 'guard'), String(this.grantedMs))
     return { session: this.#open.id }
   }
 
