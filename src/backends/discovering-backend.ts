@@ -46,7 +46,8 @@ export interface DiscoveryOptions extends Omit<RaftOptions, 'peers'> {
   readonly cluster?: string | undefined
 }
 
-const { peers: _, ...COMMON } = RAFT_RULES
+// Not at the top level: for ES2017, esbuild gives the temporary of a rest pattern a name that is in use there.
+const COMMON = (({ peers: _, ...rest }) => rest)(RAFT_RULES)
 
 const isTokenBase = (value: unknown): boolean =>
   typeof value === 'bigint' && value >= 0n && value <= BigInt(highestStart)

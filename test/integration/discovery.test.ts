@@ -1,4 +1,5 @@
-import { rmSync } from 'node:fs'
+import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { createElection, type Election } from '../../src/index.ts'
 import { raft, type DiscoveryOptions, type RaftBackend } from '../../src/backends/raft.ts'
@@ -40,12 +41,16 @@ it('three replicas found a cluster, a fourth one and a client campaign in it, an
   const [first = '', second = '', third = '', fourth = ''] = addresses
   addresses = [first, second, third]
   const disk = (id: string) => ({ dataDir: stage.dataDir(id) })
+  const foreign = join(stage.dataDir('a'), 'cluster-backups')
+  mkdirSync(foreign, { recursive: true })
   const a = await start('a', first, disk('a'))
   const b = await start('b', second, disk('b'))
   expect((await b.status()).answers.map(({ quorum }) => quorum)).toEqual([false, false])
   const c = await start('c', third, disk('c'))
   await clusterOf(a)
   expect(Object.keys(a.peers).toSorted()).toEqual(['a', 'b', 'c'])
+
+  expect(existsSync(foreign)).toBe(true)
 
   const client = raft({ discover: () => addresses, cluster: 'billing', timing: 'fast' })
   const election = createElection({ name: 'job', backend: client })

@@ -26,6 +26,8 @@ import { clusterPlan, voter, voterReplicas, type ClusterPlan } from '../discover
 
 const FILE_NAME = 'replica.json'
 const LOG_PREFIX = 'cluster-'
+/** The folder may hold other files, such as `cluster-secret`. */
+const LOG_NAME = /^cluster(-[\da-f]{16}){1,2}$/
 
 interface Content extends SavedReplica {
   /** The log of the cluster exists. Without it this replica has forgotten its votes. */
@@ -98,7 +100,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
       const own = content.plan && logOf(content.plan)
       for (const name of readdirSync(folder)) {
         const path = join(folder, name)
-        if (name.startsWith(LOG_PREFIX) && path !== own) rmSync(path, { recursive: true, force: true })
+        if (LOG_NAME.test(name) && path !== own) rmSync(path, { recursive: true, force: true })
       }
     },
     close: () => lock.release(),
