@@ -50,6 +50,15 @@ export class Authority {
     return { certFile, keyFile, caFile: join(this.#folder, 'ca.pem') }
   }
 
+  /** Makes an authority that this one has signed. */
+  intermediate(folder: string): Authority {
+    const below = new Authority(folder)
+    const own = ['-key', join(folder, 'ca.key'), '-out', join(folder, 'ca.pem'), '-subj', '/CN=intermediate']
+    const signer = ['-CA', join(this.#folder, 'ca.pem'), '-CAkey', join(this.#folder, 'ca.key')]
+    this.#openssl('req', '-x509', '-days', '2', ...own, ...signer)
+    return below
+  }
+
   #openssl(...args: readonly string[]): void {
     execFileSync('openssl', args, { stdio: ['ignore', 'ignore', 'pipe'] })
   }

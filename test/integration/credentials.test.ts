@@ -64,6 +64,14 @@ describe('with certificates', () => {
     )
   })
 
+  it('names the missing root of an intermediate authority', async () => {
+    const peers = await peerTable('a')
+    const intermediate = authority.intermediate(stage.dataDir('intermediate'))
+    await stage.peer(peers, 'a', { tls: intermediate.issue('a') })
+    const { silent } = await stage.backend({ peers, tls: intermediate.issue('web') }).status({})
+    expect(JSON.stringify(silent)).toContain('an intermediate authority without its root')
+  })
+
   it('refuses certificates that are expired, not yet valid, of another authority, of another peer, or missing, with the reason', async () => {
     const peers = await peerTable('a', 'b')
     const peer = await stage.peer(peers, 'a', { tls: authority.issue('a') })

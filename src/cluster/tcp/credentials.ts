@@ -2,21 +2,19 @@
  * Proves the identity of the two ends of a connection: by certificates, or by keys that are derived from one shared
  * secret. Changed files are read again, and apply to new connections.
  */
-import { hkdfSync } from 'node:crypto'
-import { existsSync, readFileSync, statSync, type Stats } from 'node:fs'
+import { hkdfSync, X509Certificate } from 'node:crypto'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
-import { MandateError } from '../../errors.ts'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
-import { decodeText } from '../../system/text-file.ts'
 import { addressIn } from './address.ts'
+import { fresh, NO_ROOT, SECRET_LENGTH_MIN, unusable, type ReportUnusable } from './credential-files.ts'
 
 /** Paths of PEM files. */
 export interface TlsFiles {
   /** The certificate of this process, with the chain up to the authority. */
   readonly certFile: string
   readonly keyFile: string
-  /** The authority that signs the certificates of all processes of the cluster. */
+  /** The authority that signs the certificates of all processes of the cluster, with the chain up to its root. */
   readonly caFile: string
 }
 
@@ -25,9 +23,6 @@ export interface CredentialOptions {
   /** Path of a file with a secret of at least 32 characters, or with a key that `limitedKey` made of it. */
   readonly secretFile?: string | undefined
 }
-
-/** Called when changed files cannot be used, once for each state of the files, and for a misspelt role. */
-export type ReportUnusable = (failure: { readonly during: string; readonly error: MandateError }) => void
 
 /** The credentials of a process, and its checks of other processes. */
 export interface Credentials {
@@ -39,9 +34,6 @@ export interface Credentials {
 }
 
 const PROTOCOL = { minVersion: 'TLSv1.3', ecdhCurve: 'X25519:P-256' } as const
-const SECRET_LENGTH_MIN = 32
-/** The first byte of a binary certificate. A length of several bytes follows, which is no text. */
-const DER_SEQUENCE = 0x30
 
 /** Undefined: connections are neither encrypted nor authenticated. @throws INVALID_OPTIONS for a file that cannot be used */
 export function credentialsOf(
@@ -55,7 +47,7 @@ export function credentialsOf(
 
 function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnusable): Credentials {
   const parse = ([cert, key, ca]: readonly string[]) => {
-    if (!/^-----BEGIN [\w ]*CERTIFICATE-----\s/m.test(ca ?? '') || ca?.includes('----------') === true)
+    if (!isListOfCertificates(ca ?? ''))
       throw unusable(
         caFile,
         'is no list of certificates; write those of the authorities as PEM, each from a new line',
@@ -98,10 +90,19 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
   }
 }
 
+function isListOfCertificates(text: string): boolean {
+  try {
+    return new X509Certificate(text).raw.length > 0 && !text.includes('----------')
+  } catch {
+    return false
+  }
+}
+
 function refusalOf(certificate: PeerCertificate, code: string): string {
   const { subject, valid_from: from, valid_to: to } = certificate
   const name = `the certificate of '${String(subject.CN)}'`
   if (code === 'CERT_HAS_EXPIRED') return `${name} expired on ${to}; renew it`
+  if (code === 'UNABLE_TO_GET_ISSUER_CERT') return NO_ROOT
   if (code === 'INVALID_PURPOSE')
     return `${name} is not for clients; leave out its extended key usage, or add clientAuth`
   if (code === 'CERT_NOT_YET_VALID')
@@ -242,56 +243,4 @@ export function limitedKey(secretFile: string, role: Exclude<Role, 'peer'>, name
     throw unusable(secretFile, 'holds a limited key; other keys are made of the secret itself')
   const { psk, identity } = keys.own({ role, name })
   return `mandate-key/${identity}/${psk.toString('base64url')}`
-}
-
-/** Reads changed files again. While they cannot be used, the former content stays in use. */
-function fresh<Content>(
-  files: readonly string[],
-  parse: (texts: readonly string[]) => Content,
-  report: ReportUnusable = () => undefined,
-): () => Content {
-  let read: { readonly stamp: string; readonly content: Content } | undefined
-  let reported: string | undefined
-  return () => {
-    let stamp = 'missing'
-    try {
-      stamp = files.map((file) => stampOf(statSync(file))).join()
-      if (read?.stamp !== stamp) read = { stamp, content: parse(files.map(textIn)) }
-      reported = undefined
-    } catch (error) {
-      const problem = error instanceof MandateError ? error : unreadable(files, error)
-      if (read === undefined) throw problem
-      const during = 'reading changed credentials, while the former ones stay in use'
-      if (reported !== stamp) report({ during, error: problem })
-      reported = stamp
-    }
-    return read.content
-  }
-}
-
-function textIn(file: string): string {
-  const bytes = readFileSync(file)
-  if (bytes[0] === DER_SEQUENCE && (bytes[1] ?? 0) >= 0x80)
-    throw unusable(file, 'is DER or PKCS #12; convert it to PEM with `openssl x509`, `pkey` or `pkcs12`')
-  try {
-    return decodeText(bytes)
-  } catch (error) {
-    throw unusable(file, (error as Error).message)
-  }
-}
-
-const stampOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
-
-/** A long path whose first part does not exist may be the secret or the key itself, so it is not shown. */
-function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
-  const mayBeSecret = (file: string): boolean =>
-    file.length >= SECRET_LENGTH_MIN && !existsSync(/^\/*[^/]*/.exec(file)?.[0] ?? '')
-  if (!files.some(mayBeSecret)) return unusable(files.join(', '), String(error))
-  const shown = files.map((file) => (mayBeSecret(file) ? '…' : file)).join(', ')
-  return unusable(shown, 'no such file; `secretFile` and `tls` take paths of files, and never their content')
-}
-
-function unusable(file: string, problem: string): MandateError<'INVALID_OPTIONS'> {
-  const details = { option: 'credentials', value: file, expected: 'files that can be read' }
-  return new MandateError('INVALID_OPTIONS', `${file}: ${problem}`, details)
 }

@@ -7,6 +7,7 @@ import type { Socket } from 'node:net'
 import { isMandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Frame, Identity } from '../../seams/connector.ts'
+import { NO_ROOT } from './credential-files.ts'
 import { encodeFrame, FrameReader, maxClientBytes, maxHandshakeBytes } from './frame.ts'
 
 /** The time limit for sending the rest when a connection is closed. */
@@ -224,5 +225,6 @@ const tlsReasons: readonly (readonly [RegExp, string])[] = [
   ],
   [/CERT_HAS_EXPIRED/, 'the certificate there has expired; renew it'],
   [/CERT_NOT_YET_VALID/, 'the certificate there is not valid yet; compare the clocks of both machines'],
+  [/UNABLE_TO_GET_ISSUER_CERT$/, NO_ROOT],
   [/CERT|ISSUER|VERIFY/, 'the certificate there is not signed by the authority in caFile'],
 ]

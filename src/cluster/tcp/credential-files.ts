@@ -1,0 +1,65 @@
+/** Reads the files with a secret, a key or certificates. */
+import { existsSync, readFileSync, statSync, type Stats } from 'node:fs'
+import { MandateError } from '../../errors.ts'
+import { decodeText } from '../../system/text-file.ts'
+
+/** Called when changed files cannot be used, once for each state of the files, and for a misspelt role. */
+export type ReportUnusable = (failure: { readonly during: string; readonly error: MandateError }) => void
+
+/** OpenSSL trusts only a chain that ends at a root. */
+export const NO_ROOT = 'caFile has an intermediate authority without its root; add the root'
+export const SECRET_LENGTH_MIN = 32
+/** The first byte of a binary certificate. A length of several bytes follows, which is no text. */
+const DER_SEQUENCE = 0x30
+
+/** Reads changed files again. While they cannot be used, the former content stays in use. */
+export function fresh<Content>(
+  files: readonly string[],
+  parse: (texts: readonly string[]) => Content,
+  report: ReportUnusable = () => undefined,
+): () => Content {
+  let read: { readonly stamp: string; readonly content: Content } | undefined
+  let reported: string | undefined
+  return () => {
+    let stamp = 'missing'
+    try {
+      stamp = files.map((file) => stampOf(statSync(file))).join()
+      if (read?.stamp !== stamp) read = { stamp, content: parse(files.map(textIn)) }
+      reported = undefined
+    } catch (error) {
+      const problem = error instanceof MandateError ? error : unreadable(files, error)
+      if (read === undefined) throw problem
+      const during = 'reading changed credentials, while the former ones stay in use'
+      if (reported !== stamp) report({ during, error: problem })
+      reported = stamp
+    }
+    return read.content
+  }
+}
+
+function textIn(file: string): string {
+  const bytes = readFileSync(file)
+  if (bytes[0] === DER_SEQUENCE && (bytes[1] ?? 0) >= 0x80)
+    throw unusable(file, 'is DER or PKCS #12; convert it to PEM with `openssl x509`, `pkey` or `pkcs12`')
+  try {
+    return decodeText(bytes)
+  } catch (error) {
+    throw unusable(file, (error as Error).message)
+  }
+}
+
+const stampOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
+
+/** A long path whose first part does not exist may be the secret or the key itself, so it is not shown. */
+function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
+  const mayBeSecret = (file: string): boolean =>
+    file.length >= SECRET_LENGTH_MIN && !existsSync(/^\/*[^/]*/.exec(file)?.[0] ?? '')
+  if (!files.some(mayBeSecret)) return unusable(files.join(', '), String(error))
+  const shown = files.map((file) => (mayBeSecret(file) ? '…' : file)).join(', ')
+  return unusable(shown, 'no such file; `secretFile` and `tls` take paths of files, and never their content')
+}
+
+export function unusable(file: string, problem: string): MandateError<'INVALID_OPTIONS'> {
+  const details = { option: 'credentials', value: file, expected: 'files that can be read' }
+  return new MandateError('INVALID_OPTIONS', `${file}: ${problem}`, details)
+}
