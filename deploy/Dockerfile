@@ -5,9 +5,8 @@ FROM node:24-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts
-COPY tsconfig.base.json tsconfig.build.json ./
-COPY scripts/bundle.mjs scripts/
-COPY src src
+# Only what Dockerfile.dockerignore lets in. `npm run matrix` builds from that list.
+COPY . .
 RUN npm run build && npm prune --omit=dev
 
 FROM node:24-bookworm-slim

@@ -2,7 +2,16 @@
 // do: package managers, TypeScript's module settings, Jest, bundlers and versions of Node.js. Needs the npm registry.
 // `-- install nodenext yarn` runs only the steps with one of these words in their names.
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +20,7 @@ import { freePorts } from '../dist/src/cli/free-ports.js'
 const root = resolve(fileURLToPath(import.meta.url), '../..')
 const folder = mkdtempSync(join(tmpdir(), 'mandate-matrix-'))
 const TOOLS = [
-  ...['typescript@5.9', '@types/node@20', 'jest@30', 'pnpm@12', 'yarn@1'],
+  ...['typescript@5.9', '@types/node@20', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
   ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1'],
 ]
 const NODE_VERSIONS = [22, 24, 26]
@@ -150,6 +159,38 @@ const MANAGERS = {
     node(path, tool('yarn/bin/yarn.js'), 'add', source, '--cache-folder', join(path, 'cache')),
 }
 
+/** Yarn 2 and later keep packages in zip files, which only their loader reads. */
+async function withPlugAndPlay() {
+  const path = project('plug and play')
+  writeFileSync(join(path, 'yarn.lock'), '')
+  const registry = run(root, 'npm', ['config', 'get', 'registry'])
+  const env = {
+    ...{ YARN_NPM_REGISTRY_SERVER: registry, YARN_UNSAFE_HTTP_WHITELIST: new URL(registry).hostname },
+    ...{
+      YARN_GLOBAL_FOLDER: join(path, 'global'),
+      YARN_ENABLE_TELEMETRY: '0',
+      YARN_NPM_MINIMAL_AGE_GATE: '0',
+    },
+  }
+  const yarn = (...args) => run(path, process.execPath, [tool('yarn4/bin/yarn.js'), ...args], env)
+  yarn('add', `mandate@file:${tarball}`)
+  yarn('mandate', 'run', 'job', '--backend', `local://${join(folder, 'elections')}`, '--', 'true')
+}
+
+/** The steps of deploy/Dockerfile without Docker: only the files of its context, and of its last stage. */
+function buildImage() {
+  const [context, image] = [join(folder, 'context'), join(folder, 'image')]
+  const copy = (from, to, names) => {
+    for (const name of names)
+      cpSync(join(from, name), join(to, name), { recursive: true, verbatimSymlinks: true })
+  }
+  copy(root, context, readFileSync(join(root, 'deploy/Dockerfile.dockerignore'), 'utf8').match(/(?<=^!).+/gm))
+  run(context, 'sh', ['-c', 'npm ci --ignore-scripts && npm run build && npm prune --omit=dev'])
+  copy(context, image, ['node_modules', 'lib', 'package.json', 'LICENSE', 'bin'])
+  rmSync(context, { recursive: true })
+  run(image, 'bin/mandate.js', ['run', 'job', '--backend', 'memory://', '--', 'true'])
+}
+
 const commit = `git+file://${root}#${run(root, 'git', ['rev-parse', 'HEAD'])}`
 const steps = [
   { name: 'npm install of the tarball and the tools', check: install },
@@ -168,6 +209,8 @@ const steps = [
     { name: `${name}, tarball`, check: () => withManager(name, add, tarball) },
     { name: `${name}, git`, check: () => withManager(name, add, commit) },
   ]),
+  { name: "yarn 4 with Plug'n'Play", check: withPlugAndPlay },
+  { name: 'the steps of the Dockerfile', check: buildImage },
 ]
 
 const words = process.argv.slice(2)

@@ -7,6 +7,8 @@ import type { FromGuard, ToGuard } from './guard-protocol.ts'
 import { killUnreported, ProcessTree, unmarked } from './process-tree.ts'
 import { Watchdog } from './watchdog.ts'
 
+const YARN_LOADER = /--(require|experimental-loader)[ =]("[^"]*\.pnp\.[^"]*"|\S*\.pnp\.\S*)/g
+
 export interface GuardEvents {
   message(message: FromGuard): void
   /** Called after the guard has died, and the command with all that it has started. */
@@ -33,10 +35,11 @@ export class GuardLink {
 
   constructor(env: NodeJS.ProcessEnv) {
     const script = fileURLToPath(new URL('./guard.js', import.meta.url))
-    // NODE_OPTIONS are meant for the command.
-    const { NODE_OPTIONS: _options, ...guardEnv } = unmarked(env)
+    // NODE_OPTIONS are meant for the command. But only the loaders of Yarn's Plug'n'Play find the modules of the guard.
+    const loaders = env['NODE_OPTIONS']?.match(YARN_LOADER) ?? []
+    const guardEnv = { ...unmarked(env), NODE_OPTIONS: loaders.join(' ') }
     this.#process = fork(script, [String(process.pid)], {
-      execArgv: ['--max-semi-space-size=1', '--max-old-space-size=64'],
+      execArgv: ['--max-semi-space-size=1', ...(loaders.length > 0 ? [] : ['--max-old-space-size=64'])],
       stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
       // A session of its own: Ctrl-C reaches the supervisor only, which passes it on.
       detached: true,
