@@ -20,6 +20,7 @@ import {
   invalidOption,
   isServerUrl,
   staleToken,
+  unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
@@ -116,7 +117,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       const call = { timeoutMs: REQUEST_MS, signal }
       for (let tries = 0; tries < TRIES; tries++) {
         const entry = await api.getKey(Key, call)
-        if (entry?.session === undefined) throw staleToken(fence)
+        if (entry?.session === undefined) throw unknownToken(fence, 'prefix')
         const newest = (ownLeaderIn(entry)?.token ?? entry.modifyIndex) + tokenBase
         if (newest !== fence.token) throw staleToken(fence, newest)
         const check: readonly KvOperation[] = [

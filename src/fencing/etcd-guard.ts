@@ -16,6 +16,7 @@ import {
   invalidOption,
   isServerUrl,
   staleToken,
+  unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
@@ -97,7 +98,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
     const scope = tokenScope(reply.header?.cluster_id ?? '', mark && Buffer.from(mark, 'base64').toString())
     if (scope !== fence.scope) throw foreignScope(fence, scope)
     const key = reply.kvs?.[0]?.key
-    if (key === undefined) throw staleToken(fence)
+    if (key === undefined) throw unknownToken(fence, 'prefix')
     const made = { key: Buffer.from(key, 'base64').toString(), createRevision }
     if (known.size >= KNOWN_MAX) known.clear()
     known.set(name, made)

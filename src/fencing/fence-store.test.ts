@@ -35,6 +35,12 @@ describe('the file of tokens', () => {
     await expect(raise(fence(8n, '__proto__'))).resolves.toBeUndefined()
   })
 
+  it('may be a symbolic link, also to a file that does not exist yet', async () => {
+    symlinkSync('shared.json', file)
+    await raise(fence(1n), fence(9n))
+    expect(readFileSync(join(folder, 'shared.json'), 'utf8')).toContain('"token":"9"')
+  })
+
   it('may lack a checksum, and gets one with the next token', async () => {
     writeFileSync(
       file,

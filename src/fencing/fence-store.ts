@@ -1,6 +1,6 @@
 /** Stores the newest token that a resource has accepted, so that it survives a restart. */
 import { existsSync } from 'node:fs'
-import { open, readFile, rename } from 'node:fs/promises'
+import { open, readFile, readlink, realpath, rename } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { MandateError, messageOf } from '../errors.ts'
@@ -149,14 +149,21 @@ function markOf(value: unknown): Mark {
   return { scope, token: BigInt(token) }
 }
 
+/** A rename would replace a symbolic link, and leave the file that others share. That file may not exist yet. */
+async function targetOf(path: string): Promise<string> {
+  const target = await readlink(path).catch(() => undefined)
+  return target === undefined ? path : targetOf(resolve(await realpath(dirname(path)), target))
+}
+
 /** Readers always find a complete file, the old one or the new one. */
-async function write(path: string, marks: ReadonlyMap<string, Mark>): Promise<void> {
+async function write(given: string, marks: ReadonlyMap<string, Mark>): Promise<void> {
   const entries = [...marks].map(([election, { scope, token }]) => [
     election,
     { scope, token: token.toString() },
   ])
   const stored: unknown = Object.fromEntries(entries)
   const text = JSON.stringify({ format: FORMAT, checksum: checksumOf(stored), marks: stored })
+  const path = await targetOf(given)
   const temporary = `${path}.new`
   const file = await open(temporary, 'w', 0o600)
   try {

@@ -142,6 +142,16 @@ export function staleToken(fence: Fence, newest?: bigint): MandateError<'LEADERS
   )
 }
 
+/** As `staleToken`, if the store has no such leader. `option` says where the guard has looked. */
+export function unknownToken(fence: Fence, option: string): MandateError<'LEADERSHIP_LOST'> {
+  const { message, details } = staleToken(fence)
+  return new MandateError(
+    'LEADERSHIP_LOST',
+    `${message}, or the guard's ${option} is not that of the backend`,
+    details,
+  )
+}
+
 /** The error for a token of another scope, which is neither older nor newer. Nothing was written. */
 export function foreignScope(fence: Fence, expected: string): MandateError<'CLUSTER_MISMATCH'> {
   const { scope, election } = fence

@@ -463,3 +463,7 @@ it.each(['deleted', 'replaced'])('confirms no line after its segment was %s', as
       details: { reason: expect.stringContaining(how) },
     })
 })
+
+it.each([true, 'always'])('refuses sync: %s, which would mean never', (sync) => {
+  expect(() => segmentedFile('.', { sync: sync as never })).toThrow("expected 'every-write' or 'never'")
+})

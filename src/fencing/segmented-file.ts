@@ -11,7 +11,7 @@
  * is confirmed or refused.
  */
 import { MandateError } from '../errors.ts'
-import { tokenOf } from './guard.ts'
+import { tokenOf, wrong } from './guard.ts'
 import { damageIn, decodeSegment, encodeLine, encodeSeal } from './segment-format.ts'
 import type { Damage, Segment, SegmentLine } from './segment-format.ts'
 import { segmentFolder } from './segment-folder.ts'
@@ -87,9 +87,10 @@ const WAITING_MAX = 1024
 /** A file name has room for 20 digits. */
 const TOKENS_END = 10n ** 20n
 
-/** The ledger of one election in `folder`, which must exist on a local file system. */
+/** The ledger of one election in `folder`, which must exist on a local file system. @throws INVALID_OPTIONS */
 export function segmentedFile(folder: string, options: SegmentedFileOptions = {}): SegmentedFile {
   const { sync = 'every-write', segments = segmentFolder(folder, sync) } = options
+  if (sync !== 'every-write' && sync !== 'never') throw wrong('sync', sync, "'every-write' or 'never'")
   return {
     open: (token) => openSegment(segments, token),
     read: () => readLedger(segments),
