@@ -26,7 +26,7 @@ export class ConsulHttp implements ConsulTransport {
   readonly #closed = new AbortController()
 
   constructor(settings: ConsulSettings, clock: Clock) {
-    const { secure, host, port, tls } = settings
+    const { secure, host, port } = settings
     this.target = `${secure ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${port}`
     this.datacenter = settings.datacenter
     this.namespace = settings.namespace
@@ -34,10 +34,8 @@ export class ConsulHttp implements ConsulTransport {
     this.#clock = clock
     // Each request adds a listener.
     setMaxListeners(0, this.#closed.signal)
-    const { ca, cert, key, serverName: servername } = tls
-    const secured = { ca: pemOf(ca), cert: pemOf(cert), key: pemOf(key), servername }
     const agent = (maxSockets: number): Agent =>
-      agentWith(secure ? secured : undefined, { maxSockets, maxFreeSockets: maxSockets })
+      agentWith(secure ? {} : undefined, { maxSockets, maxFreeSockets: maxSockets })
     // By default an agent of Consul accepts 200 connections from one host.
     this.#agents = { live: agent(2), work: agent(16), watch: agent(16) }
   }
@@ -79,7 +77,9 @@ export class ConsulHttp implements ConsulTransport {
     signal: AbortSignal,
     onSocket: () => void,
   ): Promise<ConsulReply> {
-    const { host, port, token } = this.#settings
+    const { host, port, token, tls } = this.#settings
+    const { ca, cert, key, serverName: servername } = tls
+    const secured = { ca: pemOf(ca), cert: pemOf(cert), key: pemOf(key), servername }
     const headers = {
       ...(token === undefined ? {} : { 'X-Consul-Token': token }),
       ...(body === undefined ? {} : { 'Content-Type': 'application/json' }),
@@ -87,7 +87,7 @@ export class ConsulHttp implements ConsulTransport {
     }
     const parameters = new URLSearchParams(query).toString()
     const options = { method, host, port, path: `${path}?${parameters}`, headers, signal }
-    const answer = await exchange({ ...options, agent: this.#agents[lane] }, body, onSocket)
+    const answer = await exchange({ ...options, ...secured, agent: this.#agents[lane] }, body, onSocket)
     const index = bigintOf(answer.headers['x-consul-index'])
     return { status: answer.statusCode ?? 0, index, text: await textOf(answer, REPLY_BYTES_MAX) }
   }

@@ -4,6 +4,7 @@ import type { OptionRule, OptionRules, StoreOptions } from '../option-problems.t
 import { pathProblem } from '../../clients/consul/layout.ts'
 import type { ConsulLayout } from '../../clients/consul/layout.ts'
 
+/** PEM texts. They are read for each new connection, so assign renewed ones. */
 export interface ConsulTls {
   /** PEM of the authorities to trust. @default those of the system */
   readonly ca?: string | Uint8Array | undefined

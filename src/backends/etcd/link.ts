@@ -10,7 +10,7 @@ import { connect as connectTls, type ConnectionOptions } from 'node:tls'
 export class Link {
   /** The name in gRPC requests. */
   readonly authority: string
-  readonly #options: ConnectionOptions
+  readonly #options: () => ConnectionOptions
   readonly #nowMs: () => number
   /**
    * Sockets are counted instead of sessions, because Node does not report the end of a session whose TLS handshake was
@@ -22,7 +22,7 @@ export class Link {
   #closed = false
   #heardMs = Number.NEGATIVE_INFINITY
 
-  constructor(authority: string, options: ConnectionOptions, nowMs: () => number) {
+  constructor(authority: string, options: () => ConnectionOptions, nowMs: () => number) {
     this.authority = authority
     this.#options = options
     this.#nowMs = nowMs
@@ -102,13 +102,14 @@ export class Link {
   #dial(): Socket {
     const { protocol, hostname, port } = new URL(this.authority)
     const host = hostname.replace(/^\[|\]$/g, '')
+    const tls = this.#options()
     const socket =
       protocol === 'https:'
         ? connectTls({
-            ...this.#options,
+            ...tls,
             ...{ host, port: Number(port === '' ? 443 : port), ALPNProtocols: ['h2'] },
             // A server chooses its certificate by a host name, never by an IP address.
-            servername: this.#options.servername ?? (isIP(host) === 0 ? host : undefined),
+            servername: tls.servername ?? (isIP(host) === 0 ? host : undefined),
           })
         : connectTcp({ host, port: Number(port === '' ? 80 : port) })
     return socket.setNoDelay(true)

@@ -10,7 +10,7 @@ import {
 } from '../option-problems.ts'
 import type { OptionRules, StoreOptions } from '../option-problems.ts'
 
-/** PEM texts, as Node's `tls.connect` takes them. */
+/** PEM texts, as Node's `tls.connect` takes them. They are read for each new connection, so assign renewed ones. */
 export interface EtcdTls {
   /** The certificate authorities for the servers. @default those that Node trusts */
   readonly ca?: string | Uint8Array | undefined

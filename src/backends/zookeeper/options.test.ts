@@ -88,3 +88,17 @@ describe('a ticket', () => {
     expect(refusal(() => readTicket({ session: 'a~0123' }))).toMatch(/^INVALID_OPTIONS/)
   })
 })
+
+it('a login with a line break at its end is reported', async () => {
+  const told: string[] = []
+  const onBackgroundFailure = ({ error }: { readonly error: unknown }) => void told.push(String(error))
+  const backend = zookeeper({
+    servers: ['127.0.0.1:1'],
+    auth: 'u:hunter2\n',
+    connectMs: 100,
+    onBackgroundFailure,
+  })
+  await backend.start().catch(() => undefined)
+  await backend.close()
+  expect(told[0]).toMatch(/^(?!.*hunter2).*has a line break or a blank at one end/)
+})

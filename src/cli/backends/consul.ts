@@ -3,7 +3,7 @@ import { defaultLockDelayMs } from '../../backends/consul/options.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { ConsulDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { readTls } from './tls-files.ts'
+import { renewedTls } from './tls-files.ts'
 import { serversOf, splitAddress } from './url-grammar.ts'
 
 const TTL_MS = 10_000
@@ -52,7 +52,7 @@ export const consulKind: BackendKind<ConsulDescription> = {
     const { consul } = await import('../../backends/consul.ts')
     return consul({
       ...options,
-      tls: tls === true ? {} : await readTls(tls),
+      tls: tls === true ? {} : await renewedTls(tls),
       tokenBase: bigIntOf(tokenBase),
       onBackgroundFailure,
     })

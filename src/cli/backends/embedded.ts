@@ -89,7 +89,7 @@ function describeEmbedded(type: EmbeddedEngine, fields: Fields): EmbeddedDescrip
       tuning: fields.choice('tuning', ['fixed', 'adaptive']),
       quorum: fields.flag('quorum'),
       tls: certificatesOf(fields),
-      secretFile: fields.path('secretFile'),
+      secretFile: fields.file('secretFile'),
       insecure: fields.flag('insecure'),
       cluster: fields.text('cluster'),
       tokenBase: fields.tokenBase(),

@@ -4,7 +4,7 @@ import { cleanSettings } from '../config/variables.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { EtcdDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { readTls } from './tls-files.ts'
+import { renewedTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
 
 const passwordVariable = 'MANDATE_ETCD_PASSWORD'
@@ -46,7 +46,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       ...options,
       password: options.user === undefined ? undefined : password,
       tokenBase: bigIntOf(tokenBase),
-      tls: await readTls(tls),
+      tls: await renewedTls(tls),
       onBackgroundFailure,
     })
   },

@@ -1,4 +1,5 @@
 /** The settings of a backend, read in the same way from a URL and from a configuration file. */
+import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseDuration, parseDurationRange } from '../config/duration.ts'
 import type { Parsed } from '../config/duration.ts'
@@ -64,7 +65,7 @@ export class Fields {
   value(name: string): unknown {
     const { values, others, spell } = this.#source
     if (Object.hasOwn(others, name)) return others[name]
-    this.#known.push(spell(name))
+    if (!this.#known.includes(spell(name))) this.#known.push(spell(name))
     return values.get(spell(name)) ?? undefined
   }
 
@@ -78,6 +79,16 @@ export class Fields {
   path(name: string): string | undefined {
     const path = this.text(name)
     return path === undefined ? undefined : resolve(this.#source.baseDir, path)
+  }
+
+  /** The path of a file with a secret or a certificate. A problem does not show content that stands in its place. */
+  file(name: string): string | undefined {
+    const value = this.value(name)
+    if (typeof value !== 'string' || !isContent(value, this.#source.baseDir)) return this.path(name)
+    this.problem(
+      `${this.#source.spell(name)} takes the path of a file, and this looks like its content: save it first`,
+    )
+    return undefined
   }
 
   /** In ms. */
@@ -129,9 +140,9 @@ export class Fields {
   tls(): true | TlsFiles | undefined {
     const wanted = this.flag('tls')
     const files = present({
-      caFile: this.path('tls.caFile'),
-      certFile: this.path('tls.certFile'),
-      keyFile: this.path('tls.keyFile'),
+      caFile: this.file('tls.caFile'),
+      certFile: this.file('tls.certFile'),
+      keyFile: this.file('tls.keyFile'),
     })
     if ((files.certFile === undefined) !== (files.keyFile === undefined))
       this.problem('a certificate and its key are given together, or not at all')
@@ -170,6 +181,13 @@ export class Fields {
     this.problem(`${this.#source.spell(name)}: ${parsed.problem}`)
     return undefined
   }
+}
+
+/** PEM, or a long random text whose part before the first slash is no file. */
+function isContent(text: string, baseDir: string): boolean {
+  const isRandom = /^[\w+/= -]{32,}\s*$/.test(text) && /[A-Z].*[A-Z].*[A-Z]|[\da-f]{32}/.test(text)
+  const [first = ''] = /^\/*[^/]*/.exec(text) ?? []
+  return /-----BEGIN|\n\S/.test(text) || (isRandom && !existsSync(resolve(baseDir, first)))
 }
 
 /** A description holds digits, because JSON has no bigint. */

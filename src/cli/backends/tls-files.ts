@@ -1,5 +1,7 @@
 /** The files of a TLS setting, as texts. */
 import { readFile } from 'node:fs/promises'
+import { createSecureContext } from 'node:tls'
+import { isDeepStrictEqual } from 'node:util'
 import { MandateError } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { TlsFiles } from './description.ts'
@@ -8,6 +10,29 @@ interface TlsTexts {
   readonly ca?: string | undefined
   readonly cert?: string | undefined
   readonly key?: string | undefined
+}
+
+const READ_AGAIN_MS = 5000
+
+/**
+ * As `readTls`, for a process that outlives its certificate. The result gets the texts of renewed files, and the clients
+ * of the stores read it for each new connection.
+ */
+export async function renewedTls<Tls extends true | TlsFiles | undefined>(
+  tls: Tls,
+): Promise<TlsTexts | Exclude<Tls, TlsFiles>> {
+  const texts = await readTls(tls)
+  if (typeof tls !== 'object') return texts
+  const renew = async (): Promise<void> => {
+    const next = await readTls<TlsFiles>(tls)
+    if (isDeepStrictEqual(next, texts)) return
+    // Throws while only one of the certificate and its key is replaced.
+    createSecureContext(next)
+    Object.assign(texts as TlsTexts, next)
+  }
+  // The former texts stay in use while the files cannot be used.
+  setInterval(() => void renew().catch(() => undefined), READ_AGAIN_MS).unref()
+  return texts
 }
 
 /** @throws INVALID_OPTIONS naming the file that cannot be used */

@@ -4,7 +4,7 @@ import { MandateError } from '../../errors.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { ZooKeeperDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { readTls } from './tls-files.ts'
+import { renewedTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
 
 const authVariable = 'MANDATE_ZOOKEEPER_AUTH'
@@ -51,7 +51,7 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
       ...options,
       auth,
       tokenBase: bigIntOf(tokenBase),
-      tls: tls === true ? {} : await readTls(tls),
+      tls: tls === true ? {} : await renewedTls(tls),
       onBackgroundFailure,
     })
   },

@@ -5,7 +5,7 @@ import type { ConnectionOptions } from 'node:tls'
 import { FrameReader } from './frame-reader.ts'
 import type { Frame } from './frame-reader.ts'
 
-/** The options for `node:tls`. Give contents, not file names. */
+/** The options for `node:tls`. Give contents, not file names. They are read for each new connection. */
 export interface TlsOptions {
   readonly ca?: string | Buffer | readonly (string | Buffer)[] | undefined
   readonly cert?: string | Buffer | undefined

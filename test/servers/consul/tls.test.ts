@@ -57,6 +57,17 @@ it('the server is checked by its authority, and the client shows its certificate
   })
 })
 
+it('a new connection uses a certificate that was assigned since', async () => {
+  const { ca, ...own } = pemsOf(client!, server!)
+  const tls = { ca }
+  const backend = consul({ address: `127.0.0.1:${servers.first.httpsPort}`, prefix: 'renewed', tls })
+  backends.push(backend)
+  const election = createElection({ name: 'billing', backend })
+  expect((await refusal(() => election.campaign())).code).toBe('BACKEND_UNAVAILABLE')
+  Object.assign(tls, own)
+  expect((await election.campaign()).isValid()).toBe(true)
+})
+
 it('a server with another name is refused, unless serverName has that name', async () => {
   const tls = pemsOf(client!, server!)
   expect(await refusal(() => campaign({ ...tls, serverName: 'consul.example' }))).toMatchObject({

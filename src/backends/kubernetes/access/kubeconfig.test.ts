@@ -40,6 +40,20 @@ users:
 `
 
 describe('a kubeconfig', () => {
+  it('is read again when its token is refused, unless the context names another server then', async () => {
+    const access = await read(file('config', config('{ token: first }')))
+    file('config', config('{ token: second }'))
+    expect(await shown(access)).toMatchObject({ authorization: 'Bearer first' })
+    expect(await shown(access, true)).toMatchObject({ authorization: 'Bearer second' })
+    file('config', config('{ token: third }').replace('10.0.0.1', '10.0.0.2'))
+    expect(await shown(access, true)).toMatchObject({ authorization: 'Bearer second' })
+  })
+
+  it('leaves out a login in the address, which messages would show', async () => {
+    const access = await read(file('config', config('{}').replace('10.0.0.1', 'admin:hunter2@10.0.0.1')))
+    expect(access?.server).toBe('https://10.0.0.1:6443')
+  })
+
   it('gives server, namespace, authorities and token', async () => {
     const access = await read(file('config', config('{ token: secret }')))
     expect(access).toMatchObject({

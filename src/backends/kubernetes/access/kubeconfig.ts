@@ -64,13 +64,29 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   for (const [key, reason] of Object.entries(UNSUPPORTED))
     if ((cluster.fields[key] ?? user.fields[key] ?? undefined) !== undefined)
       throw wrong(merged, `context '${name}' has '${key}': ${reason}`)
+  let known = user
+  let credentials = credentialsOf(user, cluster, o)
+  /** A login may have written a new token into the file. */
+  const readAgain = async (): Promise<void> => {
+    const again = await mergedFiles(merged.files)
+    const { fields } = entryOf(again, 'contexts', name)
+    const newUser = entryOf(again, 'users', textIn(fields, 'user') ?? '')
+    // The credentials of another server must not be sent to this one.
+    if (serverOf(entryOf(again, 'clusters', textIn(fields, 'cluster') ?? ''), newUser) !== server) return
+    if (JSON.stringify(newUser) !== JSON.stringify(known))
+      credentials = credentialsOf((known = newUser), cluster, o)
+  }
   return {
-    server: server.replace(/\/+$/, ''),
+    // No request uses a login in the address, and messages show the address.
+    server: server.replace(/\/+$/, '').replace(/(?<=^\w+:\/\/)[^/]*@/, ''),
     namespace: textIn(context, 'namespace') ?? 'default',
     authorities: textOrFile(cluster, 'certificate-authority', o.nowMs),
     skipVerification: skipsVerification(cluster),
     serverName: textIn(cluster.fields, 'tls-server-name'),
-    credentials: credentialsOf(user, cluster, o),
+    credentials: async (request) => {
+      if (request.renew) await readAgain().catch(() => undefined)
+      return credentials(request)
+    },
   }
 }
 

@@ -1,0 +1,41 @@
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { Authority } from '../../../test/integration/authority.ts'
+import { Fields } from './fields.ts'
+import { renewedTls } from './tls-files.ts'
+
+it('a renewed certificate replaces the former one, together with its key', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
+  vi.useFakeTimers({ toFake: ['setInterval'] })
+  onTestFinished(() => {
+    vi.useRealTimers()
+    rmSync(folder, { recursive: true })
+  })
+  const authority = new Authority(join(folder, 'ca'))
+  const [files, next] = [authority.issue('app'), authority.issue('next')]
+  const texts = await renewedTls(files)
+  const pair = () => [texts.cert, texts.key]
+  const former = pair()
+  const passTime = () => vi.advanceTimersByTimeAsync(5000)
+  copyFileSync(next.certFile, files.certFile)
+  for (let look = 0; look < 20; look++) await passTime()
+  expect(pair()).toEqual(former)
+  copyFileSync(next.keyFile, files.keyFile)
+  const renewed = [next.certFile, next.keyFile].map((file) => readFileSync(file, 'utf8'))
+  await expect.poll(() => passTime().then(pair), { timeout: 30_000 }).toEqual(renewed)
+})
+
+it.each([
+  ['iw716FWkq0Zr/3pXbT8uHc2mLd9sYe4vNa1gJo58Fs=', true],
+  ['0123456789abcdef'.repeat(4), true],
+  ['-----BEGIN PRIVATE KEY-----\nMIGH\n-----END PRIVATE KEY-----\n', true],
+  ['secrets/of-the-billing-cluster/mandate-secret', false],
+  ['/tmp/SECRETS/OF_THE_BILLING_CLUSTER/SECRET', false],
+])('%j in place of a file is refused without being shown: %s', (secretFile, isRefused) => {
+  const problems: string[] = []
+  const path = Fields.ofObject({ secretFile }, tmpdir(), problems).file('secretFile')
+  expect(path === undefined).toBe(isRefused)
+  expect(problems).toEqual(isRefused ? [expect.stringMatching(/^secretFile takes the path of a file/)] : [])
+})
