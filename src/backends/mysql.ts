@@ -39,7 +39,7 @@ const RULES = {
   database: databaseRule(
     /^mysql:\/\//,
     ['promise', 'getConnection', 'threadId'],
-    'a URL, or a pool or a connection of mysql2',
+    'a mysql:// URL, or a pool or a connection of mysql2',
   ),
   prefix: SQL_PREFIX,
 }

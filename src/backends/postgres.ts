@@ -44,7 +44,7 @@ const RULES = {
   database: databaseRule(
     /^postgres(ql)?:\/\//,
     ['unsafe', 'totalCount', 'processID'],
-    'a URL, a Pool or a Client of pg, or the function of postgres',
+    'a postgres:// URL, a Pool or a Client of pg, or the function of postgres',
   ),
   prefix: SQL_PREFIX,
 }

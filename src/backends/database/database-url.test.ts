@@ -31,3 +31,21 @@ it('reports the keys of the commands, unless the options say the same', async ()
   expect(ignoredKeys({ database, prefix: 'shop', leaseMs: 5000 })).toEqual([])
   expect(ignoredKeys({ database: 'redis://h?prefix=mandate' })).toEqual([])
 })
+
+it.each([
+  ['', 'is empty'],
+  ['"postgres://app:hunter2@h/shop"', 'begins with a quote or a blank'],
+  [' postgres://app:hunter2@h/shop', 'begins with a quote or a blank'],
+  ['jdbc:postgresql://h/shop', 'begins with jdbc:postgresql://'],
+  ['app:hunter2@h/shop', 'has no scheme'],
+])('the error for the URL %j names the cause', (database, cause) => {
+  expect(() => postgres({ database })).toThrow(
+    new RegExp(`^(?!.*hunter2).*postgres:// URL.*this text ${cause}`),
+  )
+})
+
+it('reports a path of a Redis URL that is no number', () => {
+  expect(String(ignoredKeys({ database: 'redis://h/shop' }))).toContain('number of a database')
+  for (const database of ['redis://h', 'redis://h/', 'rediss://:a@h:1/2?family=0', 'redis://h?path=/a'])
+    expect(ignoredKeys({ database })).toEqual([])
+})

@@ -13,6 +13,15 @@ export function isDatabaseUrl(text: string): boolean {
   return protocol.startsWith('postgres') || !/%(?![\da-f]{2})/i.test(password)
 }
 
+/** Why a text was refused as the URL of a database. Errors do not show the text. */
+export function mistakeIn(text: string): string {
+  if (text.trim() === '') return 'this text is empty'
+  if (/^[\s"']/.test(text)) return 'this text begins with a quote or a blank: leave it out'
+  const [scheme] = /^[a-z][\w+:]{0,30}:\/\//i.exec(text) ?? []
+  if (scheme === undefined) return 'this text has no scheme'
+  return isDatabaseUrl(text) ? `this text begins with ${scheme}` : PASSWORD_HINT
+}
+
 /**
  * An error for each key that the commands read in the URL, and the library does not. If it did, a program that is upgraded
  * would move to other tables, and lead beside its earlier version.
@@ -26,10 +35,13 @@ export function ignoredKeys({
   readonly prefix?: string | undefined
   readonly leaseMs?: number | undefined
 }): readonly MandateError[] {
-  const keys = new URLSearchParams(typeof database === 'string' ? database.split('?')[1] : '')
+  const url = typeof database === 'string' ? database : ''
+  const keys = new URLSearchParams(url.split('?')[1])
   const problems = [
     (keys.get('prefix') ?? prefix) !== prefix &&
       `prefix=${keys.get('prefix')} counts only for the commands, so they and this program elect a leader each: give the option \`prefix\`, too`,
+    /^rediss?:\/\/[^/?]*\/(?!\d*\/?(\?|$))/.test(url) &&
+      'the path of a Redis URL is the number of a database, and this one is ignored: to keep applications apart, give each a `prefix`',
     keys.has('lease') &&
       leaseMs === undefined &&
       'lease= counts only for the commands: give the option `leaseMs`, too',

@@ -5,7 +5,7 @@ import type { Backend, BackendEnv, BackendCapabilities } from '../backend.ts'
 import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
 import type { CommonOptions, OptionRule, OptionRules } from '../option-problems.ts'
 import { defineStore } from '../session/define-store.ts'
-import { ignoredKeys, isDatabaseUrl, PASSWORD_HINT } from './database-url.ts'
+import { ignoredKeys, isDatabaseUrl, mistakeIn } from './database-url.ts'
 import { DatabaseDriver } from './driver.ts'
 import type { ElectionTable } from './election-table.ts'
 import { Notices } from './notices.ts'
@@ -51,7 +51,7 @@ export const databaseRule = (
     typeof value === 'string'
       ? scheme.test(value) && isDatabaseUrl(value)
       : members.some((all) => [all].flat().every((member) => member in Object(value))),
-  `${expected}; ${PASSWORD_HINT}`,
+  expected,
   'secret',
 ]
 
@@ -66,8 +66,15 @@ export function checkDatabase(
   options: DatabaseOptions & { readonly database: unknown; readonly prefix?: string | undefined },
   rules: { readonly database: OptionRule; readonly prefix: OptionRule },
 ): void {
-  checkOptions(options, { ...RULES, ...rules }, (add) => {
-    if (options.database === undefined) add('database', undefined, rules.database[1])
+  const [isRight, expected] = rules.database
+  const text: unknown = options?.database
+  const database: OptionRule = [
+    isRight,
+    typeof text === 'string' ? `${expected}; ${mistakeIn(text)}` : expected,
+    'secret',
+  ]
+  checkOptions(options, { ...RULES, ...rules, database }, (add) => {
+    if (options.database === undefined) add('database', undefined, expected)
   })
 }
 

@@ -78,8 +78,8 @@ export interface SqlTableOptions<Open extends SqlConnection, Statements extends 
 const EMPTIED =
   'the table that ends in _store is empty: leave the tables of the elections alone, and start this process again'
 
-/** `true` in PostgreSQL is `1` in MySQL. */
-const isTrue = (value: unknown): boolean => Number(value) === 1
+/** `true` in PostgreSQL is `1` in MySQL, and `t` in a pool that parses nothing. */
+export const isTrue = (value: unknown): boolean => Number(value) === 1 || value === 't'
 
 export abstract class SqlTable<
   Open extends SqlConnection,

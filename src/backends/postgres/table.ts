@@ -3,7 +3,7 @@ import { MandateError } from '../../errors.ts'
 import type { BackendEnv } from '../backend.ts'
 import type { Call, Claimed, SeenElection, SessionIdentity } from '../database/election-table.ts'
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
-import { SqlTable } from '../database/sql-table.ts'
+import { isTrue, SqlTable } from '../database/sql-table.ts'
 import type { Row, SqlConnection, SqlTableOptions } from '../database/sql-table.ts'
 import type { PostgresLink } from './link.ts'
 import type { Statements } from './statements.ts'
@@ -69,8 +69,8 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
   }
 
   protected override watch(leader: Claimed, row: Row): Partial<SeenElection> {
-    if (row['is_by_token'] !== true) return {}
-    if (row['is_unwatched'] === true) this.options.lockWait?.covers(leader)
+    if (!isTrue(row['is_by_token'])) return {}
+    if (isTrue(row['is_unwatched'])) this.options.lockWait?.covers(leader)
     // The process that waits for the leader's lock may die. Then another one has to wait for it.
     const freeInMs = Math.min(Number(row['free_in_ms']), LOCK_WAIT_S * 500)
     return { exclusivity: 'token', freeInMs }

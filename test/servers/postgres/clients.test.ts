@@ -142,6 +142,15 @@ describe('postgres()', () => {
     },
   )
 
+  it('reads its columns through a pool that parses nothing', async () => {
+    const database = new Pool({ connectionString: server.url, types: { getTypeParser: () => String } })
+    const election = candidate({ database, prefix: 'raw' })
+    const { token } = await election.campaign()
+    expect(await election.current()).toMatchObject({ type: 'led', leader: { token } })
+    await election.close()
+    await database.end()
+  })
+
   it('reports tables of the same name that another search_path finds', async () => {
     await server.run(`CREATE SCHEMA blue; ${postgresSchema('blue.twice')}`)
     const toldBy = async (prefix: string): Promise<readonly string[]> => {
