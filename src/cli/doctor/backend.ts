@@ -1,5 +1,5 @@
 /** Checks of what arbitrates: a store, or the peers of a cluster. */
-import type { Backend, Guarantee } from '../../backends/backend.ts'
+import type { Backend, BackgroundFailure, Guarantee } from '../../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
 import { isMandateError } from '../../errors.ts'
 import { createElection } from '../../election/election.ts'
@@ -24,6 +24,7 @@ export async function elects(
   backend: Backend<Guarantee>,
   name: string | undefined,
   servers: string,
+  lastFailure: () => BackgroundFailure | undefined,
 ): Promise<Check> {
   const election = createElection({ name: name ?? TEST_ELECTION, backend, logger: false })
   const signal = AbortSignal.timeout(answerLimitMs)
@@ -37,6 +38,11 @@ export async function elects(
     const done = isOnlyRead ? `'${election.name}' can be read` : 'a test election was won and released'
     return good('backend', `${done} in ${tookMs} ms`)
   } catch (error) {
+    // A campaign outlasts failures, such as a full disk. So only its time limit ends it.
+    const { error: cause } = lastFailure() ?? {}
+    const isOutlasted = isMandateError(error, 'CANCELLED') && !hasStatus(backend)
+    if (isOutlasted && cause !== undefined && !isMandateError(cause, 'INVALID_OPTIONS'))
+      return failed('backend', cause)
     if (name !== undefined || !isMandateError(error, 'FORBIDDEN') || !error.message.includes(TEST_ELECTION))
       return failed('backend', reasonOf(error, servers))
     const fix = 'with rights for some elections only, name one: mandate doctor NAME'

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
+import { decodeText } from '../../system/text-file.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { bad, failed, good } from './check.ts'
 import type { Check } from './check.ts'
@@ -18,7 +19,7 @@ export async function certificates(description: BackendDescription): Promise<rea
 async function checkFile(file: string): Promise<Check> {
   const name = 'certificate'
   try {
-    const text = await readFile(file, 'utf8')
+    const text = decodeText(await readFile(file))
     const all = text.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g) ?? []
     if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
     const parsed = all.map((pem) => new X509Certificate(pem))
@@ -33,6 +34,6 @@ async function checkFile(file: string): Promise<Check> {
       ? bad(name, found, 'replace the file before that day')
       : good(name, found)
   } catch (error) {
-    return failed(name, error, `let this user read ${file}`)
+    return failed(name, error, `let this user read ${file}, which must be PEM`)
   }
 }

@@ -1,4 +1,5 @@
 /** `mandate doctor [NAME]`: what is wrong with this machine and its backend, and what to do. */
+import type { BackgroundFailure } from '../../backends/backend.ts'
 import { timingPresets } from '../../lease/timing.ts'
 import { printable } from '../../system/control-characters.ts'
 import { version } from '../../version.ts'
@@ -54,13 +55,15 @@ async function backendChecks(
 ): Promise<readonly Check[]> {
   try {
     const client = asClient(description)
-    const backend = await backendFrom(client, { onBackgroundFailure: tellMistake, warn: tell })
+    let last: BackgroundFailure | undefined
+    const onBackgroundFailure = (failure: BackgroundFailure): void => tellMistake((last = failure))
+    const backend = await backendFrom(client, { onBackgroundFailure, warn: tell })
     try {
       const { heartbeatMs } = { ...timingPresets.default, ...backend.timing }
       // Before the test election, whose end closes the connections.
       const ofCluster =
         isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : []
-      const checks = [await elects(backend, name, await askedServers(context)), ...ofCluster]
+      const checks = [await elects(backend, name, await askedServers(context), () => last), ...ofCluster]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks
       const disk = [await diskSpace(dataDir), await fsyncTime(dataDir, heartbeatMs), await storedLog(dataDir)]

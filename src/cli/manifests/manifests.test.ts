@@ -137,6 +137,10 @@ describe('deploy/Dockerfile', () => {
 
 it.each([
   ['node migrate.js && node main.js', true],
+  ['node migrate.js; node main.js', true],
+  ['node main.js --port=$PORT', true],
+  ['node main.js --port=$(PORT)', false],
+  ['["node", "main.js"]', true],
   ['node main.js --port $PORT', true],
   ['DEBUG=1 node main.js', true],
   ['node main.js 2>log', true],

@@ -25,7 +25,9 @@ export async function manifests(context: CommandContext): Promise<number> {
   if (plan.shape === 'sidecar' && context.flags['command'] !== undefined)
     printError('mandate: --command has no effect with --sidecar: the image starts its own command')
   else if (isForShell(plan.command))
-    printError(`mandate: --command is started without a shell: if it is a line for one, write "sh -c '…'"`)
+    printError(
+      `mandate: --command is split at blanks, and started without a shell: if it is a line for one, write "sh -c '…'"`,
+    )
   const objects = objectsFor(plan)
   const out = context.flags['out']
   if (out !== undefined) {
@@ -86,8 +88,14 @@ function commandOf(text: string): readonly string[] {
   )
 }
 
-export const isForShell = (words: readonly string[]): boolean =>
-  /^\w+=/.test(words[0] ?? '') || words.some((word) => /^(&&?|\|\|?|;|\d?[<>].*|\$\{?\w+\}?)$/.test(word))
+/** Also true for a list in JSON, as a Dockerfile has it. A word with blanks was quoted, and may be a script. */
+export function isForShell(words: readonly string[]): boolean {
+  const unquoted = words.filter((word, index) => !word.includes(' ') && words[index - 1] !== '-c')
+  return (
+    /^(\w+=|\[)/.test(words[0] ?? '') ||
+    unquoted.some((word) => /^([&|]$|\d?[<>])|&&|\|\||;$|\$\{?\w/.test(word))
+  )
+}
 
 function replicasOf(text: string): number {
   const count = /^\d{1,4}$/.test(text) ? Number(text) : 0

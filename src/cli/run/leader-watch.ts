@@ -61,6 +61,7 @@ export async function whyNotElected(
   const limit = AbortSignal.timeout(ANSWER_LIMIT_MS)
   try {
     const state = await election.current({ signal: AbortSignal.any([stop, limit]) })
+    if (state.type === 'vacant') return 'nobody leads'
     return state.type === 'led' ? `'${state.leader.id}' leads` : ''
   } catch (error) {
     if (isMandateError(error, 'BACKEND_UNAVAILABLE')) return readable(error.cause ?? error)

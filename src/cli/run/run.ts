@@ -33,6 +33,8 @@ const FLUSH_MS = 5000
 const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
+const shortWaitWarning =
+  'wait is not longer than the lease, so this process cannot replace a dead leader: it must watch a Lease for that long'
 const firstProcessWarning =
   'this is the first process of its container, and before Node 22.15 it cannot collect orphans: ' +
   'they stay as zombies until it ends. Put an init before it, such as docker run --init or tini'
@@ -97,6 +99,8 @@ async function start(
   }
   announce(plan, log)
   for (const text of pitfallsOf(description)) log.warn('settings', text)
+  if (description.type === 'kubernetes' && (plan.wait ?? Infinity) <= times.leaseMs)
+    log.warn('settings', shortWaitWarning)
   for (const text of changedTexts(command)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
   if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
