@@ -30,6 +30,8 @@ const LOOK_MS = 1000
 const TRIES = 5
 /** The clock of an earlier leader may have been ahead. */
 const CLOCKS_DIFFER_MS = 600_000
+/** A tick of a job that was removed stays interrupted for ever. */
+const AWAITED_MAX_MS = 86_400_000
 
 export class Decisions {
   readonly #options: DecisionOptions
@@ -61,6 +63,25 @@ export class Decisions {
   /** Undefined while this process does not lead. */
   get leadership(): Leadership | undefined {
     return this.#leadership?.isValid() === true ? this.#leadership : undefined
+  }
+
+  get hasWaiting(): boolean {
+    return this.#waiting.size > 0
+  }
+
+  /** The recent ticks that an earlier leadership began and did not end, each with its job. */
+  async interrupted({ token }: Leadership): Promise<readonly string[]> {
+    const now = { wallMs: this.#options.env.clock.wallMs(), token: token.toString(), repeats: true }
+    const ticks = readTicks(await this.#read())
+    return Object.entries(ticks)
+      .filter(
+        ([job, { tick }]) =>
+          job !== '' &&
+          now.wallMs - tick < AWAITED_MAX_MS &&
+          tickState(ticks, job, tick, now) === 'interruptible',
+      )
+      .map(([job, { tick }]) => `${job}:${tick}`)
+      .toSorted()
   }
 
   lead(leadership: Leadership): void {

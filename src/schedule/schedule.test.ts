@@ -199,6 +199,40 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await cluster.run(b.schedule.close())
   })
 
+  it('repeats a tick although the next leader has not reached it', async () => {
+    const { cluster, runs, start, leads } = replicasOf(memory, { onInterrupted: 'repeat' }, 2 * MINUTE_MS)
+    const a = start('a')
+    await cluster.until(() => leads(a))
+    const late = start('late')
+    await cluster.advance(100)
+    const b = start('b')
+    await cluster.advance(100)
+    const tick = a.process.clock.wallMs()
+    void a.fire(tick)
+    const repeated = b.fire(tick)
+    await cluster.advance(MINUTE_MS)
+    a.process.crash()
+    await cluster.until(() => leads(late))
+    await cluster.run(repeated, 5 * MINUTE_MS)
+    expect(runs.map(({ id }) => id)).toEqual(['a', 'b'])
+    await cluster.run(Promise.all([b.schedule.close(), late.schedule.close()]))
+  })
+
+  it('keeps its leader in the end if nobody waits for an interrupted tick', async () => {
+    const { cluster, runs, start, leads } = replicasOf(memory, { onInterrupted: 'repeat' }, 2 * MINUTE_MS)
+    const a = start('a')
+    await cluster.until(() => leads(a))
+    const late = start('late')
+    void a.fire(a.process.clock.wallMs())
+    await cluster.until(() => runs.length > 0)
+    a.process.crash()
+    await cluster.advance(MINUTE_MS)
+    const { leadership } = late.schedule
+    await cluster.advance(MINUTE_MS)
+    expect(leadership?.isValid()).toBe(true)
+    await cluster.run(late.schedule.close())
+  })
+
   it('repeats an interrupted tick on the same replica if that one leads again', async () => {
     const { cluster, start, end, leads } = replicasOf(memory, { onInterrupted: 'repeat' })
     const a = start('a')

@@ -10,6 +10,7 @@ import type { Clock } from '../seams/clock.ts'
 import { machineDrain } from '../system/drain-folder.ts'
 import { CarriedMemo } from './carried-memo.ts'
 import { Decisions } from './decisions.ts'
+import { GiveWay } from './give-way.ts'
 
 export interface ScheduleOptions extends ElectionOptions {
   /**
@@ -89,6 +90,8 @@ class ElectedSchedule implements Schedule {
   readonly remembers: Schedule['remembers']
   readonly #election: Election
   readonly #decisions: Decisions
+  /** Undefined if no tick is repeated. */
+  readonly #giveWay: GiveWay | undefined
   readonly #leading: Promise<void>
   /** How long `close()` lets jobs run before it aborts their signal. */
   readonly #patience: { readonly clock: Clock; readonly ms: number }
@@ -134,6 +137,9 @@ class ElectedSchedule implements Schedule {
       catchUpMs: catchUpMs ?? Math.max(CATCH_UP_MS, leaseMs * CATCH_UP_LEASES),
       repeats: onInterrupted === 'repeat',
     })
+    const isWorking = (): boolean => this.#running.size > 0
+    this.#giveWay =
+      onInterrupted === 'repeat' ? new GiveWay(this.#decisions, backend.env, isWorking) : undefined
     this.#patience = { clock: backend.env.clock, ms: leaseMs }
     this.#leading = this.#lead(own, carried)
   }
@@ -195,6 +201,7 @@ class ElectedSchedule implements Schedule {
       )
       await carried?.inherit(leadership)
       this.#decisions.lead(leadership)
+      void this.#giveWay?.watch(leadership)
       await lost
       // The next leader begins when these have ended.
       await this.#jobsEnded()

@@ -1,0 +1,42 @@
+/**
+ * Only a replica that waits for an interrupted tick can repeat it. A process that was started after a crash knows nothing
+ * of that tick. If it wins the election, it resigns, so that such a replica can lead.
+ */
+import type { BackendEnv } from '../backends/backend.ts'
+import { pause } from '../backends/settled.ts'
+import type { Leadership } from '../election/leadership.ts'
+import type { Decisions } from './decisions.ts'
+
+/** A leader first gets this long to reach the tick itself. */
+const AFTER_MS = 2000
+/** For each tick, because this process may win again, and there may be no other. */
+const TIMES_MAX = 3
+
+export class GiveWay {
+  readonly #decisions: Decisions
+  readonly #env: BackendEnv
+  readonly #isWorking: () => boolean
+  /** The interrupted ticks for which this process resigned last, and how often. */
+  #last = { ticks: '', times: 0 }
+
+  constructor(decisions: Decisions, env: BackendEnv, isWorking: () => boolean) {
+    this.#decisions = decisions
+    this.#env = env
+    this.#isWorking = isWorking
+  }
+
+  /** Never resigns while a job runs or waits here. Never rejects. */
+  async watch(leadership: Leadership): Promise<void> {
+    const { signal } = leadership
+    while (!signal.aborted) {
+      await pause(this.#env.clock, AFTER_MS, signal).catch(() => undefined)
+      if (signal.aborted) return
+      const ticks = await this.#decisions.interrupted(leadership).then(String, () => undefined)
+      const times = ticks === this.#last.ticks ? this.#last.times : 0
+      if (ticks === '' || times === TIMES_MAX) return
+      if (ticks === undefined || this.#isWorking() || this.#decisions.hasWaiting) continue
+      this.#last = { ticks, times: times + 1 }
+      await leadership.resign().catch(() => undefined)
+    }
+  }
+}
