@@ -8,6 +8,9 @@ it.each([
   'postgres://app:a#b@h/shop',
   'redis://:aB?c@h:6379',
   'redis://:a%c@h',
+  'postgres://app:P@ss#@h/shop',
+  'postgres://app:P@ss/word@h/shop',
+  'postgres://app:2024?Winter@h/shop',
 ])('%s is refused at once, because no client can read it', (database) => {
   const create = database.startsWith('redis') ? redis : postgres
   expect(() => create({ database })).toThrow(/in its password, write \/ as %2F/)
@@ -16,6 +19,7 @@ it.each([
 it.each([
   ...['postgres://app:a%zz@h/shop', 'postgres://app@/shop?host=/tmp', 'postgres:///shop', 'redis://h'],
   ...['postgres://%2Fvar%2Frun/shop', 'mysql://app:a%2Fb@h/shop', 'postgres://app:a b@h/shop'],
+  ...['postgres://app:P@ss@h/shop', 'postgres://h/shop@eu', 'postgres://h/shop?user=a@b'],
 ])('%s is accepted', (url) => expect(isDatabaseUrl(url)).toBe(true))
 
 it('reports the keys of the commands, unless the options say the same', async () => {

@@ -8,7 +8,10 @@ export const PASSWORD_HINT =
 export function isDatabaseUrl(text: string): boolean {
   // Without a host, `pg` takes the one of the query.
   if (!URL.canParse(text.replace('@/', '@host/'))) return false
-  const { protocol, password } = new URL(text.replace('@/', '@host/'))
+  const { protocol, password, host, pathname, search, hash } = new URL(text.replace('@/', '@host/'))
+  // A /, ? or # in the password has ended the address early, and a part of the password would be the host.
+  const isCut = hash.includes('@') || /^[^=]*@/.test(search) || /@[^/]*[/:]/.test(pathname)
+  if (host !== '' && protocol !== 'local:' && isCut) return false
   // `pg` takes a % as it is.
   return protocol.startsWith('postgres') || !/%(?![\da-f]{2})/i.test(password)
 }

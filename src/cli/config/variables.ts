@@ -69,7 +69,7 @@ export const isQuoted = (value: string): boolean => /^(["']).*\1$/s.test(value)
 /** A warning for each setting whose value has quotes, because they become part of an id or a path. */
 export function quotedVariables(env: Environment, settings: readonly string[]): readonly string[] {
   // A shell reads this variable, and removes its quotes.
-  return settings
+  return [...settings, ...secretVariables]
     .filter((name) => name !== 'MANDATE_HEALTH' && isQuoted(env[name]?.trim() ?? ''))
     .map((name) => `the quotes around the value of ${name} belong to it: leave them out`)
 }

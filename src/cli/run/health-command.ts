@@ -5,6 +5,7 @@ import type { HealthCheck } from '../../election/health.ts'
 import { signalGroup } from './process-group.ts'
 
 /** How much of the end of its stderr is repeated in the log. */
+const NOT_FOUND = 127
 const tailBytes = 400
 
 /** After a check, its whole process group is killed, so that no processes pile up. */
@@ -38,7 +39,10 @@ export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCh
         stderr?.destroy()
         if (code === 0) return resolve()
         const how = killedBy === null ? `exited with ${code}` : `was ended by ${killedBy}`
-        const said = tail.trim().split('\n').at(-1) ?? ''
+        const isOneWord = code === NOT_FOUND && /^("[^"]*"|'[^']*')$/.test(command)
+        const said = isOneWord
+          ? 'its quotes make it one word, and there is no such program'
+          : (tail.trim().split('\n').at(-1) ?? '')
         // The command is not repeated, because it may hold a password.
         reject(new Error(`the health command ${how}${said === '' ? '' : `: ${said}`}`))
       })
