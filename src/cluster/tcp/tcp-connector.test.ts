@@ -17,3 +17,14 @@ it.each(['nonsense', '', '127.0.0.1:99999'])(
     expect(failures).toEqual([`unreachable: '${address}' is no address`])
   },
 )
+
+it('resolves a name again although the attempt at its old address ends without an error', () => {
+  let lookups = 0
+  const connector = tcpConnector({
+    ...{ clock: manualClock(), known: ['db:1'] },
+    lookup: (_host, done) => done(null, `127.0.0.${++lookups}`),
+  })
+  const outcome = { connecting: () => undefined, connected: () => undefined, failed: () => undefined }
+  for (const address of ['db:1', 'db:1', '127.0.0.1:1']) connector.dial(address, 1024, outcome).cancel()
+  expect(lookups).toBe(3)
+})

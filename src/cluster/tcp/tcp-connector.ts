@@ -4,13 +4,15 @@ import { connect as connectTls, createServer as createTlsServer, TLSSocket } fro
 import { MandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../seams/connector.ts'
-import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
+import { addressIn, cachedNames, isLoopback, parseAddress, type Lookup } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import { reasonOf, TcpConnection } from './tcp-connection.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024
 /** The time limit for a handshake, however often the other side sends a byte. */
 const HANDSHAKE_MS = 2000
+/** Debian and Ubuntu give it to the name of the machine, in /etc/hosts. */
+const OWN_NAME_IP = '127.0.1.1'
 
 export interface TcpConnectorOptions {
   readonly clock: Clock
@@ -20,12 +22,14 @@ export interface TcpConnectorOptions {
   readonly credentials?: Credentials | undefined
   /** Addresses whose names are resolved at once, so that no connection waits for that. */
   readonly known?: readonly string[]
+  /** Replaces the resolver in tests. */
+  readonly lookup?: Lookup
 }
 
 /** @throws INVALID_OPTIONS for a known address that is not valid */
 export function tcpConnector(options: TcpConnectorOptions): Connector {
   const { clock, insecure = false, credentials, known = [] } = options
-  const names = cachedNames()
+  const names = cachedNames(options.lookup)
   for (const address of known) names.refresh(parseAddress(address).host)
   return {
     dial(address, maxQueuedBytes, { connecting, connected, failed }) {
@@ -42,8 +46,6 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           : connect({ host: ip, port, noDelay: true })
         cancel = () => void socket.destroy()
         const onError = (error: NodeJS.ErrnoException): void => {
-          // The name may have moved to another machine. The next attempt uses the new address.
-          names.refresh(host)
           const kind = kindOf(error)
           const hint =
             credentials && kind === 'broken' ? '; perhaps only this side has `tls` or a secret' : ''
@@ -58,8 +60,11 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
         })
       }
       const ip = names.ip(host)
-      if (ip !== undefined) connectTo(ip)
-      else {
+      if (ip !== undefined) {
+        // The name may have moved, and its old address may be silent or another peer's. The next attempt uses the new one.
+        if (ip !== host) names.refresh(host)
+        connectTo(ip)
+      } else {
         names.refresh(host, (problem) => {
           const resolved = names.ip(host)
           if (cancelled) return
@@ -102,6 +107,8 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
         })
       })
       const { address, family, port: used } = server.address() as AddressInfo
+      const isAlone = known.every((each) => parseAddress(each).host === host)
+      if (address === OWN_NAME_IP && host !== address && !isAlone) failed(onlyLocal(host, port))
       return {
         address: family === 'IPv6' ? `[${address}]:${used}` : `${address}:${used}`,
         close: () => new Promise<void>((resolve) => void server.close(() => resolve())),
@@ -153,6 +160,11 @@ function kindOf({ code }: NodeJS.ErrnoException): ConnectFailure {
   return code === 'ECONNRESET' || code === 'EPIPE' ? 'broken' : 'unreachable'
 }
 
+function onlyLocal(host: string, port: number): MandateError<'INVALID_OPTIONS'> {
+  const message = `${host} is ${OWN_NAME_IP} on this machine, which other machines cannot reach; set \`listen\` to 0.0.0.0:${port}`
+  return new MandateError('INVALID_OPTIONS', message, { option: 'listen', value: host })
+}
+
 function listenError(listen: string, error: NodeJS.ErrnoException): MandateError {
   switch (error.code) {
     case 'EADDRINUSE':
@@ -169,6 +181,13 @@ function listenError(listen: string, error: NodeJS.ErrnoException): MandateError
         'INVALID_OPTIONS',
         `cannot listen on '${listen}' (${error.code}); use an address of this machine and a port above 1023`,
         { option: 'listen', value: listen },
+        { cause: error },
+      )
+    case 'EAI_AGAIN':
+      return new MandateError(
+        'BACKEND_UNAVAILABLE',
+        `cannot listen on '${listen}', because no name server answers; start again when one does, or set \`listen\` to an IP address`,
+        {},
         { cause: error },
       )
     default:
