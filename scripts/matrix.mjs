@@ -23,7 +23,8 @@ const TOOLS = [
   ...['typescript@5.9', '@types/node@20', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
   ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1'],
 ]
-const NODE_VERSIONS = [22, 24, 26]
+/** Also early releases, whose libuv differs. */
+const NODE_VERSIONS = ['20.19', '22.3', '22.14', '22', '24.0', '24', '26']
 
 function run(cwd, file, args, env = {}) {
   const options = { cwd, encoding: 'utf8', timeout: 900_000, env: { ...process.env, ...env } }
@@ -178,7 +179,7 @@ async function withPlugAndPlay() {
 }
 
 /** The steps of deploy/Dockerfile without Docker: only the files of its context, and of its last stage. */
-function buildImage() {
+async function buildImage() {
   const [context, image] = [join(folder, 'context'), join(folder, 'image')]
   const copy = (from, to, names) => {
     for (const name of names)

@@ -103,10 +103,15 @@ function socketsAt(place: string): readonly string[] {
 async function lockName(folder: string, isOnlyLock: boolean): Promise<Server | undefined> {
   const { dev, ino } = statSync(folder, { bigint: true })
   // Node 20 fills the name with zero bytes and Node 24 does not. Filled here, both use the same name.
-  const name = `\0mandate-data-${dev}-${ino}`.padEnd(ABSTRACT_NAME_BYTES, '\0')
+  const short = `\0mandate-data-${dev}-${ino}`
+  let name = short.padEnd(ABSTRACT_NAME_BYTES, '\0')
   // Twice, because a process that is dying cannot be found, but releases the name at that moment.
   for (let tries = 1; tries <= 2; tries++) {
-    const server = await bind(name)
+    const server = await bind(name).catch((error: NodeJS.ErrnoException) => {
+      // Early releases of Node 22 and 24 refuse zero bytes within a name.
+      if (error.code === 'EINVAL') return bind((name = short))
+      throw error
+    })
     if (server !== undefined) return server
     if (isOnlyLock || isBoundByUserOf(folder, name)) throw inUse(folder)
   }

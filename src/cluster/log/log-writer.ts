@@ -121,7 +121,17 @@ function threadError(dataDir: string, cause: unknown): MandateError<'INTERNAL'> 
 }
 
 /** Errors of a folder that the user should not have chosen. */
-const wrongFolder = ['EACCES', 'EEXIST', 'ELOOP', 'ENAMETOOLONG', 'ENOENT', 'ENOTDIR', 'EPERM', 'EROFS']
+const wrongFolder = [
+  'EACCES',
+  'EEXIST',
+  'EISDIR',
+  'ELOOP',
+  'ENAMETOOLONG',
+  'ENOENT',
+  'ENOTDIR',
+  'EPERM',
+  'EROFS',
+]
 
 /** Explains errors of the file system to the user. Our own errors stay as they are. */
 export function diskError(dataDir: string, error: unknown): unknown {
