@@ -37,27 +37,27 @@ describe('cachedNames', () => {
     const asked: Parameters<Lookup>[] = []
     const names = cachedNames((...question) => asked.push(question))
     const told: (string | undefined)[] = []
-    const answer = (error: Error | null, ip: string) => asked.shift()?.[1](error, ip)
+    const answer = (error: Error | null, ip: string) => asked.shift()?.[1](error, [ip])
 
     names.refresh('db', (problem) => told.push(problem))
     names.refresh('db', (problem) => told.push(problem))
     expect(asked).toHaveLength(1)
     answer(new Error('name server is down'), '')
     expect(told).toEqual(Array(2).fill('cannot resolve db: name server is down'))
-    expect(names.ip('db')).toBeUndefined()
+    expect(names.ips('db')).toEqual([])
 
     names.refresh('db')
     answer(null, '10.0.0.1')
     names.refresh('db', (problem) => told.push(problem))
     answer(new Error('name server is down'), '')
-    expect([told[2], names.ip('db')]).toEqual([undefined, '10.0.0.1'])
+    expect([told[2], names.ips('db')]).toEqual([undefined, ['10.0.0.1']])
 
     names.refresh('db')
     answer(null, '10.0.0.2')
-    expect(names.ip('db')).toBe('10.0.0.2')
+    expect(names.ips('db')).toEqual(['10.0.0.2'])
   })
 
   it('needs no look-up for an IP', () => {
-    expect(cachedNames(() => {}).ip('127.0.0.1')).toBe('127.0.0.1')
+    expect(cachedNames(() => {}).ips('127.0.0.1')).toEqual(['127.0.0.1'])
   })
 })

@@ -36,19 +36,32 @@ export function isLoopback(host: string): boolean {
 }
 
 export interface Names {
-  /** The last known IP address of `host`; undefined if it was never resolved. */
-  ip(host: string): string | undefined
+  /** The last known IP addresses of `host`, one of each family, the preferred one first. None if it was never resolved. */
+  ips(host: string): readonly string[]
+  /** This address has accepted a connection. */
+  prefer(host: string, ip: string): void
   /** Resolves `host` in the background. `done` gets the reason if that fails. Only one look-up runs at a time. */
   refresh(host: string, done?: (problem?: string) => void): void
 }
 
-export type Lookup = (host: string, done: (error: Error | null, ip: string) => void) => void
+export type Lookup = (host: string, done: (error: Error | null, ips: readonly string[]) => void) => void
 
-export function cachedNames(resolve: Lookup = (host, done) => lookup(host, done)): Names {
-  const known = new Map<string, string>()
+const systemLookup: Lookup = (host, done) =>
+  lookup(host, { all: true }, (error, all) =>
+    done(error, error === null ? all.map(({ address }) => address) : []),
+  )
+
+export function cachedNames(resolve: Lookup = systemLookup): Names {
+  const known = new Map<string, readonly string[]>()
+  const preferred = new Map<string, string>()
   const waiting = new Map<string, ((problem?: string) => void)[]>()
   return {
-    ip: (host) => (isIP(host) === 0 ? known.get(host) : host),
+    ips(host): readonly string[] {
+      const all = isIP(host) === 0 ? (known.get(host) ?? []) : [host]
+      const first = all.find((ip) => ip === preferred.get(host)) ?? all[0]
+      return [first, all.find((ip) => isIP(ip) !== isIP(first ?? ''))].filter((ip) => ip !== undefined)
+    },
+    prefer: (host, ip) => void (known.has(host) && preferred.set(host, ip)),
     refresh(host, done): void {
       const others = waiting.get(host)
       if (others !== undefined) {
@@ -56,8 +69,8 @@ export function cachedNames(resolve: Lookup = (host, done) => lookup(host, done)
         return
       }
       waiting.set(host, done === undefined ? [] : [done])
-      resolve(host, (error, ip) => {
-        if (error === null) known.set(host, ip)
+      resolve(host, (error, ips) => {
+        if (error === null) known.set(host, ips)
         const all = waiting.get(host) ?? []
         waiting.delete(host)
         // A name that was resolved once can be used while the name server is down.

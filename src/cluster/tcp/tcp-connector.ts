@@ -39,13 +39,19 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       const { host, port } = parsed
       let cancelled = false
       let cancel = (): void => undefined
-      const connectTo = (ip: string): void => {
-        connecting()
+      /** `first`: why the preferred address failed. */
+      const connectTo = ([ip = '', ...others]: readonly string[], first?: NodeJS.ErrnoException): void => {
+        if (first === undefined) connecting()
         const socket = credentials
           ? connectTls({ host: ip, port, ...credentials.client() })
           : connect({ host: ip, port, noDelay: true })
         cancel = () => void socket.destroy()
-        const onError = (error: NodeJS.ErrnoException): void => {
+        const onError = (last: NodeJS.ErrnoException): void => {
+          const isUnanswered = last.syscall === 'connect'
+          // The peer may listen on only one of IPv4 and IPv6.
+          if (isUnanswered && others.length > 0 && !cancelled) return connectTo(others, last)
+          // A refusal is evidence of death only at the address that was in use.
+          const error = isUnanswered ? (first ?? last) : last
           const kind = kindOf(error)
           const hint =
             credentials && kind === 'broken' ? '; perhaps only this side has `tls` or a secret' : ''
@@ -54,21 +60,22 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
         socket.on('error', onError)
         socket.once(credentials ? 'secureConnect' : 'connect', () => {
           socket.off('error', onError)
+          names.prefer(host, ip)
           const identity =
             socket instanceof TLSSocket ? credentials?.identityOf(socket, 'was dialled') : undefined
           connected(new TcpConnection(socket, clock, maxQueuedBytes, identity))
         })
       }
-      const ip = names.ip(host)
-      if (ip !== undefined) {
+      const ips = names.ips(host)
+      if (ips.length > 0) {
         // The name may have moved, and its old address may be silent or another peer's. The next attempt uses the new one.
-        if (ip !== host) names.refresh(host)
-        connectTo(ip)
+        if (ips[0] !== host) names.refresh(host)
+        connectTo(ips)
       } else {
         names.refresh(host, (problem) => {
-          const resolved = names.ip(host)
+          const resolved = names.ips(host)
           if (cancelled) return
-          if (resolved === undefined) failed(problem ?? `cannot resolve ${host}`, 'unreachable')
+          if (resolved.length === 0) failed(problem ?? `cannot resolve ${host}`, 'unreachable')
           else connectTo(resolved)
         })
       }
