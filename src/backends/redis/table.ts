@@ -1,4 +1,5 @@
 /** Elections in Redis: a hash for each election, one for all sessions, and one for the data that they share. */
+import { createHash } from 'node:crypto'
 import type { BackendEnv, MemoChange, Metadata } from '../backend.ts'
 import type {
   Bid,
@@ -37,8 +38,10 @@ export class RedisTable implements ElectionTable {
   }
 
   async prepare(o: Call): Promise<string> {
-    const { env, channel, leaseMs } = this.#options
-    const values = [leaseMs, `redis:${env.random.id()}`, channel]
+    const { env, channel, leaseMs, prefix } = this.#options
+    // Not random, because tokens come from the clock: they go on after a start without data.
+    const fresh = `redis:${createHash('sha256').update(prefix).digest('hex').slice(0, 16)}`
+    const values = [leaseMs, fresh, channel]
     const [scope = '', policy = ''] = (await this.#run('prepare', '', values, o)) as string[]
     if (policy.startsWith('allkeys'))
       env.report({
