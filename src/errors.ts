@@ -106,7 +106,10 @@ export function isError(value: unknown): value is Error {
 }
 
 export function messageOf(thrown: unknown): string {
-  return isError(thrown) ? thrown.message : String(thrown)
+  if (!isError(thrown)) return String(thrown)
+  // A connection that failed at several addresses has a list of errors, and no message.
+  const { message, errors } = thrown as Partial<AggregateError>
+  return message || (Array.isArray(errors) ? errors.map(messageOf).join('; ') : '')
 }
 
 /** A wrong value in a message. Text has quotes, because '5000' from a variable is no number. */

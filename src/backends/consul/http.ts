@@ -7,7 +7,7 @@ import type { Agent } from 'node:http'
 import type { ConsulReply, ConsulRequest, ConsulTransport } from '../../clients/consul/requests.ts'
 import { bigintOf } from '../../clients/consul/exact-json.ts'
 import { agentWith, destroyAgents, exchange, pemOf, textOf } from '../../clients/http.ts'
-import { MandateError } from '../../errors.ts'
+import { MandateError, messageOf } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { requestWithin } from '../request-within.ts'
 import { cancelled, pause } from '../settled.ts'
@@ -50,11 +50,11 @@ export class ConsulHttp implements ConsulTransport {
         if (this.#closed.signal.aborted)
           throw new MandateError('CLOSED', 'the Consul backend is closed', { what: 'backend' })
         if (signal?.aborted === true) throw cancelled(signal)
-        const { code, message } = error as NodeJS.ErrnoException
+        const { code } = error as NodeJS.ErrnoException
         // The server may have closed an idle connection just before this request used it.
         if (isIdempotent && !isRepeated && (code === 'ECONNRESET' || code === 'EPIPE')) continue
         const { target } = this
-        const reason = `${message} (${method} ${path})`
+        const reason = `${messageOf(error)} (${method} ${path})`
         const details = { tried: [{ target, reason }] }
         const text = `Consul at ${target} does not answer: ${reason}`
         throw new MandateError('BACKEND_UNAVAILABLE', text, details, { cause: error })

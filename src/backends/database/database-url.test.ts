@@ -53,3 +53,10 @@ it('reports a path of a Redis URL that is no number', () => {
   for (const database of ['redis://h', 'redis://h/', 'rediss://:a@h:1/2?family=0', 'redis://h?path=/a'])
     expect(ignoredKeys({ database })).toEqual([])
 })
+
+it("reports Prisma's schema, unless the prefix names one", () => {
+  const database = 'postgres://h/shop?schema=staging'
+  expect(String(ignoredKeys({ database }))).toContain("'staging.mandate'")
+  expect(ignoredKeys({ database, prefix: 'staging.mandate' })).toEqual([])
+  expect(ignoredKeys({ database: 'postgres://h/shop?schema=public' })).toEqual([])
+})

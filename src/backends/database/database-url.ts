@@ -45,6 +45,10 @@ export function ignoredKeys({
       `prefix=${keys.get('prefix')} counts only for the commands, so they and this program elect a leader each: give the option \`prefix\`, too`,
     /^rediss?:\/\/[^/?]*\/(?!\d*\/?(\?|$))/.test(url) &&
       'the path of a Redis URL is the number of a database, and this one is ignored: to keep applications apart, give each a `prefix`',
+    url.startsWith('postgres') &&
+      (keys.get('schema') ?? 'public') !== 'public' &&
+      !prefix.includes('.') &&
+      `schema= has no effect on the election, so all schemas share its leader: to keep them apart, give the prefix '${keys.get('schema')}.${prefix}' to all processes at once`,
     keys.has('lease') &&
       leaseMs === undefined &&
       'lease= counts only for the commands: give the option `leaseMs`, too',

@@ -9,3 +9,10 @@ it('a missing certificate file is not blamed on the server', async () => {
     /a file that the URL names cannot be read.+missing\.pem/,
   )
 })
+
+it('names each address of a connection that failed at several', () => {
+  const error = new AggregateError([new Error('refused at ::1'), new Error('refused at 127.0.0.1')])
+  expect(String(sqlFailure(error, MYSQL, []))).toContain(
+    'does not answer: refused at ::1; refused at 127.0.0.1',
+  )
+})

@@ -1,5 +1,5 @@
 /** Translates the errors of PostgreSQL and MySQL. */
-import { isError, MandateError } from '../../errors.ts'
+import { isError, MandateError, messageOf } from '../../errors.ts'
 import type { MandateErrorCode, MandateErrorDetails } from '../../errors.ts'
 
 type Problem = 'login' | 'rights' | 'missing' | 'database' | 'locked' | 'readOnly'
@@ -25,7 +25,7 @@ export function sqlFailure(
   schema: readonly string[],
 ): unknown {
   if (error instanceof MandateError || !isError(error)) return error
-  const reason = hints?.[codeOf(error)] ?? error.message
+  const reason = hints?.[codeOf(error)] ?? messageOf(error)
   const is = (problem: Problem): boolean => codes[problem].test(codeOf(error))
   const failure = <Code extends MandateErrorCode>(
     code: Code,

@@ -1,10 +1,10 @@
 /** Translates the errors of Redis. */
-import { isError, MandateError } from '../../errors.ts'
+import { isError, MandateError, messageOf } from '../../errors.ts'
 
 /** Looks for a word in the message, because errors of a script have their code in the middle. */
 export function failureOf(error: unknown, prefix: string): unknown {
   if (error instanceof MandateError || !isError(error)) return error
-  const { message } = error
+  const message = messageOf(error)
   // `ioredis` 5 names the command, whose arguments may hold the password.
   Reflect.deleteProperty(error, 'command')
   const cause = { cause: error }
