@@ -93,6 +93,12 @@ export class RunLog {
     this.event({ event: 'campaigning', level: 'warn', reason, msg })
   }
 
+  /** Logs the warnings of Node and of libraries, which would be lines of text within NDJSON. */
+  takeWarnings(): void {
+    if (this.#options.format !== 'json' || process.listenerCount('warning') === 0) return
+    process.removeAllListeners('warning').on('warning', ({ message }) => this.warn('background', message))
+  }
+
   /** The last line names the process whose exit code it is. */
   end({ code, whose, why, details }: Ending): void {
     const level = whose === 'command' || code === 0 ? 'info' : 'error'

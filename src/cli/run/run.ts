@@ -17,6 +17,7 @@ import { explain } from '../explain.ts'
 import { clientHint, pitfallsOf } from '../pitfalls.ts'
 import { watchQuorum } from '../quorum-watch.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
+import { standsLate } from '../stands-late.ts'
 import { GuardLink } from './guard-link.ts'
 import type { CommandLine } from './guard-protocol.ts'
 import { healthWatch } from './health-watch.ts'
@@ -45,6 +46,7 @@ export async function run(context: CommandContext): Promise<number> {
   const resolved = await resolveConfig(context)
   const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
   const log = new RunLog({ election: name, id, format, level, env: process.env })
+  log.takeWarnings()
   for (const text of context.warnings ?? []) log.warn('settings', text)
   const ending = await start(context, name, resolved, log).catch((error: unknown): Ending => ({
     ...{ code: exitCodeOf(error), whose: 'mandate', why: 'see the error' },
@@ -85,7 +87,9 @@ async function start(
       report(failure)
     },
     warn: (text) => log.warn('backend', text),
-    leaseMs: resolved.lease.value,
+    ...(standsLate(resolved)
+      ? { leaseMs: times.leaseMs, onlyVotes: true }
+      : { leaseMs: resolved.lease.value }),
   })
   const id = resolved.id.value ?? backend.defaultCandidateId ?? ''
   log.identify(id)

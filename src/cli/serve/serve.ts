@@ -12,6 +12,7 @@ import { httpAccess } from '../http/access.ts'
 import type { HttpAccess } from '../http/access.ts'
 import { clientHint, pitfallsOf } from '../pitfalls.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
+import { standsLate } from '../stands-late.ts'
 import { RunLog } from '../run/run-log.ts'
 import { untilStopped } from '../until-stopped.ts'
 import { translateOldFlags } from './old-flags.ts'
@@ -25,6 +26,7 @@ export async function serve(given: CommandContext): Promise<number> {
   const resolved = await resolveConfig(context)
   const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
   const log = new RunLog({ election, id, format, level, env: process.env })
+  log.takeWarnings()
   const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
   for (const text of context.warnings ?? []) log.warn('settings', text)
   try {
@@ -61,6 +63,7 @@ async function startService(
     },
     warn: (text) => log.warn('backend', text),
     leaseMs: resolved.lease.value,
+    onlyVotes: standsLate(resolved),
   })
   if (!hasTokens(backend)) {
     const message =
