@@ -77,7 +77,9 @@ function addressesOf(peers: readonly string[]): Readonly<Record<string, string>>
     peers.map((peer) => {
       const [, id, address] = /^([^=]+)=(.+)$/.exec(peer) ?? []
       if (id !== undefined && address !== undefined) return [id, address]
-      throw new UsageError(`'${peer}' has no address: write id=host:port, such as ${peer}=10.0.0.4:7401`)
+      throw new UsageError(
+        `'${peer}' has no address: write id=host:port, such as ${peer.split('@')[0]}=10.0.0.4:7401`,
+      )
     }),
   )
 }

@@ -15,6 +15,8 @@ export function pitfallsOf(backend: BackendDescription): readonly string[] {
     )
   if (dataDir?.includes('/~/') === true)
     found.push(`the data folder is ${dataDir}, because only a shell replaces ~: write the whole path`)
+  if (dataDir?.includes('/$') === true)
+    found.push(`the data folder is ${dataDir}, because only a shell replaces variables: write the whole path`)
   const hint = clientHint(backend)
   if (discover !== undefined && hint !== undefined && (self ?? listen) !== undefined)
     found.push(`self and listen have no effect: ${hint}`)

@@ -78,7 +78,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       }
       const view = await statusOf(backend, { timeoutMs: ANSWER_MS })
       if (view.answers.some(({ quorum }) => quorum)) return end(true, founded, exitCode.done)
-      const next = `The others found a cluster once a majority of the first peers runs: see \`mandate status\``
+      const next = `The others will start a new cluster once a majority of the first peers runs: see \`mandate status\``
       if (isLast) return end(true, `${loss}. ${next}`, exitCode.done)
       // Peers without data waited for a member until now. Those of a new cluster must not leave it.
       if (description.type === 'raft')

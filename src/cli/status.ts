@@ -203,7 +203,7 @@ function printReport({ cluster, elections, backend }: StatusReport): void {
   if (cluster === null)
     print(
       printable(
-        `backend: ${backend.tokenSource}, ${backend.reachable ? 'answers' : `does not answer: ${backend.problem}`}`,
+        `backend: ${backend.type}, ${backend.reachable ? 'answers' : `does not answer: ${backend.problem}`}`,
       ),
     )
   else {

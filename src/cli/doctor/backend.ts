@@ -98,8 +98,8 @@ export async function clusterChecks(
   }
   const report = reportOf(backend, view, undefined, Date.now())
   const { peers = [] } = report.cluster ?? {}
-  // Otherwise the time-out of a silent peer was measured.
-  const isTimed = peers.every(({ reachable }) => reachable)
+  // Otherwise the time-out of a silent peer, or of one that asks for a quorum, was measured.
+  const isTimed = peers.every(({ reachable }) => reachable) && view.answers.every(({ quorum }) => quorum)
   const isSilent = !peers.some(({ reachable }) => reachable)
   return [
     peersCheck(withMembers(view, peers)),

@@ -68,7 +68,7 @@ ${readiness}
             limits: { memory: 192Mi }
 ${hardening}
       containers:
-        - name: ${yamlName(name)}
+        - name: ${name === 'mandate' ? 'program' : yamlName(name)}
           # Asks http://127.0.0.1:4040/leader, with the token, before it does what only the leader does.
           # Its root file system is read-only but for /tmp: mount an emptyDir where else it writes.
           image: ${yamlName(image)}
