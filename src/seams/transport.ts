@@ -28,6 +28,8 @@ export interface Transport<PeerMessage, FromClient, ToClient> {
   sendToClient(client: ClientId, message: ToClient): void
   /** Why a peer is not connected, for `status` and the no-quorum line; undefined while it is. */
   problem(peer: string): string | undefined
+  /** Whether the peer has a connection on which it sends to this one. @default true */
+  receivesFrom?(peer: string): boolean
   /** Other peers are the members: connects to the new ones, and refuses those that are gone. */
   followPeers?(): void
   /** The handshake of this peer has changed, so it connects to every peer again. */

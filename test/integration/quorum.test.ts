@@ -3,6 +3,7 @@
  */
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createElection } from '../../src/index.ts'
+import { paxos } from '../../src/backends/paxos.ts'
 import type { RaftBackend } from '../../src/backends/raft.ts'
 import { eventually, Loopback, peerTable, refusal } from './loopback.ts'
 
@@ -86,4 +87,27 @@ test('a leader that loses its majority ends at its deadline, waits, and leads ag
   const again = election.campaign()
   await stage.peer(peers, 'b')
   expect((await again).token).toBeGreaterThan(first.token)
+})
+
+test('on Paxos a peer that cannot connect back does not count for the quorum', async () => {
+  const { a = '', b = '', c = '', nowhere = '' } = await peerTable('a', 'b', 'c', 'nowhere')
+  const start = async (self: string, peers: Record<string, string>) => {
+    const options = { self, peers, cluster: 'x', dataDir: stage.dataDir(self), timing: 'fast' } as const
+    const backend = paxos({ ...options, onBackgroundFailure: () => undefined })
+    stage.atEnd(() => backend.close())
+    await backend.start()
+    return backend
+  }
+  const [first, second] = [await start('a', { a, b, c }), await start('b', { a, b, c })]
+  const own = async () => (await first.status({ timeoutMs: 2000 })).answers.find(({ peer }) => peer === 'a')
+  await eventually('a quorum', async () => (await own())?.quorum || undefined)
+  await second.close()
+  await start('b', { a: nowhere, b, c })
+  const status = await eventually('the problem', async () => {
+    const answer = await own()
+    return answer?.peers.some(({ problem }) => problem?.includes('does not connect back'))
+      ? answer
+      : undefined
+  })
+  expect(status.quorum).toBe(false)
 })

@@ -168,7 +168,7 @@ export class InboundPeers<ToPeer> {
     const objection = this.#options.membership?.met(peer, shown, { ...this.#known(peer), letsIn })
     if (objection !== undefined) return objection
     const now = this.#options.clock.monotonicMs()
-    const admission = this.#identities.admit(peer, shown, now, this.#isConnected(peer))
+    const admission = this.#identities.admit(peer, shown, now, this.isConnected(peer))
     if (admission.is === 'refused') return admission.message
     this.#identities.heard(peer, now)
     // Otherwise messages of the earlier process would be taken for those of the new one.
@@ -180,11 +180,11 @@ export class InboundPeers<ToPeer> {
     const now = this.#options.clock.monotonicMs()
     return {
       known: this.#identities.storageOf(peer),
-      isLive: this.#identities.isLive(peer, now, this.#isConnected(peer)),
+      isLive: this.#identities.isLive(peer, now, this.isConnected(peer)),
     }
   }
 
-  #isConnected(peer: string): boolean {
+  isConnected(peer: string): boolean {
     return (this.#connections.get(peer)?.size ?? 0) > 0
   }
 

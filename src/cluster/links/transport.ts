@@ -147,6 +147,10 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
     return this.#links.get(peer)?.problem
   }
 
+  receivesFrom(peer: string): boolean {
+    return this.#peers.isConnected(peer)
+  }
+
   followPeers(): void {
     const { self, peers } = this.#options
     this.#peers.areListed = false

@@ -264,7 +264,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     const needed = this.#core.quorumSize?.(length) ?? majoritySize(length)
     return {
       ...status,
-      quorum: status.peers.filter(({ reachable }) => reachable).length >= needed,
+      quorum: status.peers.filter(({ reachable, problem }) => reachable && problem === null).length >= needed,
       elections: this.#core.elections(election, this.#options.clock.monotonicMs()),
     }
   }
