@@ -14,7 +14,7 @@ test('a clone without its build tools explains how to install it from its folder
     spawnSync(process.execPath, [join(folder, 'can-build.mjs')], { encoding: 'utf8' })
   expect(run(join(clone, 'scripts'))).toMatchObject({
     status: 1,
-    stderr: expect.stringContaining(`run \`npm ci\` in ${clone}`) as string,
+    stderr: expect.stringContaining(`run \`npm ci --include=dev\` in ${clone}`) as string,
   })
   expect(run(scripts)).toMatchObject({ status: 0, stderr: '' })
 })

@@ -21,7 +21,8 @@ export const MYSQL: SqlServer = {
   },
   hints: {
     PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
-      "it takes this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool",
+      "it takes this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
+      'If the server made its own certificate, also name its ca.pem in NODE_EXTRA_CA_CERTS',
   },
 }
 

@@ -37,5 +37,5 @@ test('a replica that gives up reports the leader', async () => {
     return asking
   }
   expect(await ask('job')).toBe("'b' leads")
-  expect(await ask('another')).toBe('')
+  expect(await ask('another')).toBe('nobody leads')
 })
