@@ -41,7 +41,8 @@ const unauthorized: Meaning = (said) => {
 
 const forbidden: Meaning = (said, { what, rule }) => {
   const reason = `Consul denies ${what} (${said}): the ACL token lacks ${rule}`
-  return new MandateError('FORBIDDEN', reason, { reason })
+  const none = 'if you gave no token, set CONSUL_HTTP_TOKEN, because CONSUL_HTTP_TOKEN_FILE is not read'
+  return new MandateError('FORBIDDEN', `${reason}; ${none}`, { reason })
 }
 
 /** The agent refuses the request before it checks the ACL token. */
