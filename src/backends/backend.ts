@@ -246,6 +246,8 @@ export interface BackendDriver<G extends Guarantee = 'linearizable'> extends Has
   start?(o: Cancellable): Promise<void>
   /** @throws DUPLICATE_ID, BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, CANCELLED, … */
   open(request: SessionRequest, o: Cancellable): Promise<Session>
+  /** A session with this lease will open later. Present where this process may be a peer. */
+  expectSession?(leaseMs: number): void
   /** Present where the arbiter can keep one. */
   readonly memo?: Memo
   /** For observers without a candidate. */
@@ -294,6 +296,11 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   /** Closes every session, and stops the backend. Idempotent. */
   close(): Promise<void>
   share(request: SessionRequest, o: ShareOptions): Promise<SessionShare>
+  /**
+   * For a candidate that may not campaign yet: runs the peer of this process until `leave()`, so that it votes.
+   * `leaseMs` is that of the candidate. Absent where no peer can be in this process.
+   */
+  standBy?(leaseMs: number, o: Cancellable): Promise<{ leave(): Promise<void> }>
   shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }>
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
   /** Absent where the arbiter cannot keep one. @throws BACKEND_UNAVAILABLE, FORBIDDEN, CLOSED, … */

@@ -83,6 +83,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   readonly requestHandover?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
   readonly ask?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
   readonly memo?: Memo
+  readonly standBy?: NonNullable<Backend['standBy']>
   readonly #driver: SharedResource<BackendDriver<G>>
   readonly #observer: SharedResource<OpenObserver<G>>
   /** By candidate id and lease. Two leases of one id need two sessions. */
@@ -103,6 +104,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
       this.releaseSession = (ticket, o) => this.#releaseSession(ticket, o)
     if (this.capabilities.operatorRequests === true && handoverOf(next) !== undefined)
       this.ask = this.requestHandover = (request, o) => this.#requestHandover(request, o)
+    if (next.expectSession !== undefined) this.standBy = (leaseMs, o) => this.#standBy(leaseMs, o)
     if (next.memo !== undefined)
       this.memo = {
         read: (election, o) => this.#onMemo(o, (memo, limited) => memo.read(election, limited)),
@@ -178,6 +180,12 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
         return reference.release()
       },
     }
+  }
+
+  async #standBy(leaseMs: number, o: Cancellable): Promise<{ leave(): Promise<void> }> {
+    const driver = await this.#whileOpen(() => this.#driver.acquire(o))
+    driver.value.expectSession?.(leaseMs)
+    return { leave: () => driver.release() }
   }
 
   close(): Promise<void> {

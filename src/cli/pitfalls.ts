@@ -34,6 +34,9 @@ export function isOtherCluster(reason: string): boolean {
   return reason.includes('belongs to cluster') || reason.includes('another list of peers')
 }
 
+export const isVoterOfSeveral = (backend: EmbeddedDescription): boolean =>
+  isPeer(backend) && backend.quorum !== false && (backend.expect ?? Object.keys(backend.peers).length) > 1
+
 const isPeer = ({ discover, expect, self }: EmbeddedDescription): boolean =>
   (discover === undefined ? self : expect) !== undefined
 

@@ -48,20 +48,30 @@ export async function campaign(
   signal: AbortSignal,
   onHandoverRequest?: CampaignOptions['onHandoverRequest'],
 ): Promise<HeldLeadershipBase> {
-  const { env } = context.settings.backend
+  const { settings, health, drain } = context
+  const { env } = settings.backend
   let hadSession = false
-  for (let attempt = 1; ; attempt++) {
-    // A session can have only one candidacy in an election.
-    await orAborted(context.entry?.release() ?? Promise.resolve(), signal)
-    await context.health?.untilHealthy(signal)
-    await context.drain?.untilUndrained(signal)
-    const share = await openSession(context, signal, hadSession)
-    if (share !== undefined) {
-      hadSession = true
-      const won = await campaignOnce(context, share, { signal, onHandoverRequest })
-      if (won !== undefined) return won
+  let standBy: { leave(): Promise<void> } | undefined
+  try {
+    for (let attempt = 1; ; attempt++) {
+      // A session can have only one candidacy in an election.
+      await orAborted(context.entry?.release() ?? Promise.resolve(), signal)
+      // The peer of this process votes although its candidate waits.
+      if (!signal.aborted && (health?.isHealthy === false || drain?.isDrained() === true))
+        standBy ??= await settings.backend.standBy?.(settings.leaseMs, { signal })
+      await health?.untilHealthy(signal)
+      await drain?.untilUndrained(signal)
+      const share = await openSession(context, signal, hadSession)
+      if (share !== undefined) {
+        hadSession = true
+        const won = await campaignOnce(context, share, { signal, onHandoverRequest })
+        if (won !== undefined) return won
+      }
+      await pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
     }
-    await pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
+  } finally {
+    // An open session keeps the peer running.
+    if (standBy !== undefined) await standBy.leave()
   }
 }
 

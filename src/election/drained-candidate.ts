@@ -19,10 +19,15 @@ export class DrainedCandidate {
   }
 
   /** Also resolves when `signal` aborts. */
-  async untilUndrained(signal: AbortSignal): Promise<void> {
+  /** Begins to watch the machine. */
+  isDrained(): boolean {
     this.#unwatch ??= this.#drain.watch(() => this.#look())
     this.#reportProblem()
-    if (!this.#drain.isDrained || signal.aborted) return
+    return this.#drain.isDrained
+  }
+
+  async untilUndrained(signal: AbortSignal): Promise<void> {
+    if (!this.isDrained() || signal.aborted) return
     this.#report(new Error('this machine is drained, so this candidate waits for `mandate undrain`'))
     await orAborted(new Promise<void>((resolve) => (this.#undrained = resolve)), signal)
   }

@@ -111,3 +111,19 @@ test('on Paxos a peer that cannot connect back does not count for the quorum', a
   })
   expect(status.quorum).toBe(false)
 })
+
+test('peers vote although their candidates are unhealthy from the start, and stop with their elections', async () => {
+  const peers = await peerTable('a', 'b', 'c')
+  const candidate = (self: string, isHealthy: boolean) => {
+    const backend = stage.backend({ peers, self, dataDir: stage.dataDir(self) })
+    const health = () => (isHealthy ? undefined : Promise.reject(new Error('starting')))
+    return createElection({ name: 'billing', backend, candidate: { health } })
+  }
+  const [a, b] = [candidate('a', true), candidate('b', false)]
+  const waiting = b.lead(() => 'led')
+  expect((await a.campaign()).isValid()).toBe(true)
+  await Promise.all([b.close(), a.close()])
+  expect(await waiting).toBeUndefined()
+  // The port and the folder are free again.
+  await stage.peer(peers, 'b')
+})

@@ -68,7 +68,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   }
 
   /** `leaseMs`: of the session that connects. @throws CLOSED when the peer of this process does not run */
-  connect(role: Role = 'observer', leaseMs?: number): ConnectGateway<FromHolder | AskStatus, ToHolder> {
+  connect(role: Role = 'observer', leaseMs = 0): ConnectGateway<FromHolder | AskStatus, ToHolder> {
     const peer = this.#peer
     if (peer === null) {
       if (this.#options.self !== undefined)
@@ -76,7 +76,14 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
       return this.#connectTo(this.#options.peers, role)
     }
     if (peer.failure !== undefined) throw stoppedError(peer.failure)
-    return (events) => peer.connect(events, leaseMs)
+    return (events) => {
+      peer.expectLease(leaseMs)
+      return peer.connect(events)
+    }
+  }
+
+  expectLease(leaseMs: number): void {
+    this.#peer?.expectLease(leaseMs)
   }
 
   /** To this very peer, which may be in this process. */

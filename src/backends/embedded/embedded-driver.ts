@@ -96,6 +96,10 @@ export abstract class EmbeddedDriver<
     return this.#access.close()
   }
 
+  expectSession(leaseMs: number): void {
+    this.#access.expectLease(leaseMs)
+  }
+
   open(request: SessionRequest, o: Cancellable): Promise<ManagedSession> {
     const { timing } = this.#options
     const store: Pick<StoreDriver, 'open' | 'observe'> = {

@@ -111,6 +111,9 @@ export class DiscoveringDriver implements BackendDriver {
     await this.#lives.process?.close()
   }
 
+  /** Replicas grant no longer lease than they wait for, so they need not know it. */
+  expectSession(): void {}
+
   async open(request: SessionRequest, o: Cancellable): Promise<ManagedSession> {
     const { leaseMaxMs, timing } = this.#options
     const { leaseMs = timing.leaseMs } = request

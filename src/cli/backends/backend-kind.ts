@@ -10,7 +10,7 @@ export interface BackendContext {
   readonly warn: (message: string) => void
   /** The lease of this process, if the user chose it. */
   readonly leaseMs?: number | undefined
-  /** This process may have no session from which its peer could learn `leaseMs`. */
+  /** This process has no session from which its peer could learn `leaseMs`. */
   readonly onlyVotes?: boolean
 }
 

@@ -14,10 +14,9 @@ import { checkElectionName } from '../election-name.ts'
 import { exitCode, exitCodeOf, UsageError } from '../exit-codes.ts'
 import { httpAccessIfAsked } from '../http/access.ts'
 import { explain } from '../explain.ts'
-import { clientHint, pitfallsOf } from '../pitfalls.ts'
+import { clientHint, isVoterOfSeveral, pitfallsOf } from '../pitfalls.ts'
 import { watchQuorum } from '../quorum-watch.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
-import { standsLate } from '../stands-late.ts'
 import { GuardLink } from './guard-link.ts'
 import type { CommandLine } from './guard-protocol.ts'
 import { healthWatch } from './health-watch.ts'
@@ -36,6 +35,9 @@ const advisoryWarning =
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
 const shortWaitWarning =
   'wait is not longer than the lease, so this process cannot replace a dead leader: it must watch a Lease for that long'
+const leavingVoterWarning =
+  'with wait this peer ends if it is not elected, and the leader stops its command when too few peers are left: ' +
+  'for a job of cron, let `mandate peer` vote, and run this as a client'
 const firstProcessWarning =
   'this is the first process of its container, and before Node 22.15 it cannot collect orphans: ' +
   'they stay as zombies until it ends. Put an init before it, such as docker run --init or tini'
@@ -87,9 +89,7 @@ async function start(
       report(failure)
     },
     warn: (text) => log.warn('backend', text),
-    ...(standsLate(resolved)
-      ? { leaseMs: times.leaseMs, onlyVotes: true }
-      : { leaseMs: resolved.lease.value }),
+    leaseMs: resolved.lease.value,
   })
   const id = resolved.id.value ?? backend.defaultCandidateId ?? ''
   log.identify(id)
@@ -105,6 +105,8 @@ async function start(
   for (const text of pitfallsOf(description)) log.warn('settings', text)
   if (description.type === 'kubernetes' && (plan.wait ?? Infinity) <= times.leaseMs)
     log.warn('settings', shortWaitWarning)
+  if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))
+    log.warn('settings', leavingVoterWarning)
   for (const text of changedTexts(command)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
   if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
@@ -112,6 +114,8 @@ async function start(
   const quorum = watchQuorum(backend, (text) => log.warn('no-quorum', text), clientHint(description))
   try {
     const health = healthWatch(plan, backend, log)
+    // Until `backend.close()`. A peer without data must know the lease before the first check has passed.
+    if (health !== null) await backend.standBy?.(times.leaseMs, {})
     const election = createElection({
       ...{ name, backend, leaseMs: times.leaseMs, logger: false },
       ...(plan.exclusivity === 'none' ? {} : { exclusivity: plan.exclusivity }),

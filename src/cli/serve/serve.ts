@@ -12,7 +12,6 @@ import { httpAccess } from '../http/access.ts'
 import type { HttpAccess } from '../http/access.ts'
 import { clientHint, pitfallsOf } from '../pitfalls.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
-import { standsLate } from '../stands-late.ts'
 import { RunLog } from '../run/run-log.ts'
 import { untilStopped } from '../until-stopped.ts'
 import { translateOldFlags } from './old-flags.ts'
@@ -63,7 +62,7 @@ async function startService(
     },
     warn: (text) => log.warn('backend', text),
     leaseMs: resolved.lease.value,
-    onlyVotes: standsLate(resolved),
+    onlyVotes: resolved.observe.value,
   })
   if (!hasTokens(backend)) {
     const message =
