@@ -1,6 +1,6 @@
 /** Stores the newest token that a resource has accepted, so that it survives a restart. */
-import { existsSync } from 'node:fs'
-import { open, readFile, readlink, realpath, rename } from 'node:fs/promises'
+import { existsSync, readlinkSync, realpathSync } from 'node:fs'
+import { open, readFile, rename } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { MandateError, messageOf } from '../errors.ts'
@@ -41,7 +41,7 @@ const tokenFiles = new Map<string, TokenFile>()
  * written only for a new token, and survives a power failure. Its folder must exist.
  */
 export function fileFenceStore(relativePath: string): FenceStore {
-  const path = resolve(relativePath)
+  const path = targetOf(resolve(relativePath))
   const shared: TokenFile = tokenFiles.get(path) ?? { marks: undefined, writing: Promise.resolve() }
   tokenFiles.set(path, shared)
   // Each new store reads the file again, because a user may have edited it.
@@ -150,20 +150,24 @@ function markOf(value: unknown): Mark {
 }
 
 /** A rename would replace a symbolic link, and leave the file that others share. That file may not exist yet. */
-async function targetOf(path: string): Promise<string> {
-  const target = await readlink(path).catch(() => undefined)
-  return target === undefined ? path : targetOf(resolve(await realpath(dirname(path)), target))
+function targetOf(path: string, linksLeft = 40): string {
+  try {
+    const target = resolve(realpathSync(dirname(path)), readlinkSync(path))
+    return linksLeft === 0 ? path : targetOf(target, linksLeft - 1)
+  } catch {
+    // It is no link.
+    return path
+  }
 }
 
 /** Readers always find a complete file, the old one or the new one. */
-async function write(given: string, marks: ReadonlyMap<string, Mark>): Promise<void> {
+async function write(path: string, marks: ReadonlyMap<string, Mark>): Promise<void> {
   const entries = [...marks].map(([election, { scope, token }]) => [
     election,
     { scope, token: token.toString() },
   ])
   const stored: unknown = Object.fromEntries(entries)
   const text = JSON.stringify({ format: FORMAT, checksum: checksumOf(stored), marks: stored })
-  const path = await targetOf(given)
   const temporary = `${path}.new`
   const file = await open(temporary, 'w', 0o600)
   try {

@@ -10,7 +10,10 @@ export function isDatabaseUrl(text: string): boolean {
   if (!URL.canParse(text.replace('@/', '@host/'))) return false
   const { protocol, password, host, pathname, search, hash } = new URL(text.replace('@/', '@host/'))
   // A /, ? or # in the password has ended the address early, and a part of the password would be the host.
-  const isCut = hash.includes('@') || /^[^=]*@/.test(search) || /@[^/]*[/:]/.test(pathname)
+  const isCut =
+    hash.includes('@') ||
+    /^[^=]*@/.test(search) ||
+    (protocol.startsWith('redis') ? /@/ : /@[^/]*[/:]/).test(pathname)
   if (host !== '' && protocol !== 'local:' && isCut) return false
   // `pg` takes a % as it is.
   return protocol.startsWith('postgres') || !/%(?![\da-f]{2})/i.test(password)

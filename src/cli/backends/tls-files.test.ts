@@ -8,7 +8,7 @@ import { renewedTls } from './tls-files.ts'
 
 it('a renewed certificate replaces the former one, together with its key', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
-  vi.useFakeTimers({ toFake: ['setInterval'] })
+  vi.useFakeTimers({ toFake: ['setTimeout'] })
   onTestFinished(() => {
     vi.useRealTimers()
     rmSync(folder, { recursive: true })
@@ -24,7 +24,8 @@ it('a renewed certificate replaces the former one, together with its key', async
   expect(pair()).toEqual(former)
   copyFileSync(next.keyFile, files.keyFile)
   const renewed = [next.certFile, next.keyFile].map((file) => readFileSync(file, 'utf8'))
-  await expect.poll(() => passTime().then(pair), { timeout: 30_000 }).toEqual(renewed)
+  while (texts.cert === former[0]) await passTime()
+  expect(pair()).toEqual(renewed)
 })
 
 it.each([
@@ -32,7 +33,7 @@ it.each([
   ['0123456789abcdef'.repeat(4), true],
   ['-----BEGIN PRIVATE KEY-----\nMIGH\n-----END PRIVATE KEY-----\n', true],
   ['secrets/of-the-billing-cluster/mandate-secret', false],
-  ['/tmp/SECRETS/OF_THE_BILLING_CLUSTER/SECRET', false],
+  ['/secrets/MANDATE_CLUSTER_SECRET_PROD_2026', false],
 ])('%j in place of a file is refused without being shown: %s', (secretFile, isRefused) => {
   const problems: string[] = []
   const path = Fields.ofObject({ secretFile }, tmpdir(), problems).file('secretFile')

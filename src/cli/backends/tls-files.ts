@@ -1,5 +1,5 @@
 /** The files of a TLS setting, as texts. */
-import { readFile } from 'node:fs/promises'
+import { readFile, stat } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
 import { MandateError } from '../../errors.ts'
@@ -24,6 +24,9 @@ export async function renewedTls<Tls extends true | TlsFiles | undefined>(
   const texts = await readTls(tls)
   if (typeof tls !== 'object') return texts
   const renew = async (): Promise<void> => {
+    // A pipe can be read once, and the second read would block a thread for ever.
+    for (const file of [tls.caFile, tls.certFile, tls.keyFile])
+      if (file !== undefined && !(await stat(file)).isFile()) return
     const next = await readTls<TlsFiles>(tls)
     if (isDeepStrictEqual(next, texts)) return
     // Throws while only one of the certificate and its key is replaced.
@@ -31,7 +34,8 @@ export async function renewedTls<Tls extends true | TlsFiles | undefined>(
     Object.assign(texts as TlsTexts, next)
   }
   // The former texts stay in use while the files cannot be used.
-  setInterval(() => void renew().catch(() => undefined), READ_AGAIN_MS).unref()
+  const later = (): void => void setTimeout(() => void renew().then(later, later), READ_AGAIN_MS).unref()
+  later()
   return texts
 }
 

@@ -1,6 +1,6 @@
 /** Checks of this machine. */
 import { existsSync } from 'node:fs'
-import { access, constants, mkdtemp, open, readFile, rm, statfs } from 'node:fs/promises'
+import { access, constants, mkdtemp, open, readdir, readFile, rm, statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { readLog } from '../../cluster/log/log-recovery.ts'
@@ -74,7 +74,12 @@ export async function diskSpace(dataDir: string): Promise<Check> {
 
 /** Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. */
 export async function storedLog(dataDir: string): Promise<Check | undefined> {
-  const path = join(dataDir, 'log')
+  // A replica with `discover` has a folder for the log of its cluster.
+  const names = await readdir(dataDir).catch(() => [])
+  const logs = ['', ...names.filter((name) => name.startsWith('cluster-'))].map((name) =>
+    join(dataDir, name, 'log'),
+  )
+  const path = logs.find((each) => existsSync(each)) ?? ''
   const file = await open(path).catch(() => undefined)
   if (file === undefined) return undefined
   try {

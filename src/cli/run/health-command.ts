@@ -5,8 +5,8 @@ import type { HealthCheck } from '../../election/health.ts'
 import { signalGroup } from './process-group.ts'
 
 /** How much of the end of its stderr is repeated in the log. */
-const NOT_FOUND = 127
 const tailBytes = 400
+const NOT_FOUND = 127
 
 /** After a check, its whole process group is killed, so that no processes pile up. */
 export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCheck {

@@ -95,8 +95,11 @@ export class RunLog {
 
   /** Logs the warnings of Node and of libraries, which would be lines of text within NDJSON. */
   takeWarnings(): void {
-    if (this.#options.format !== 'json' || process.listenerCount('warning') === 0) return
-    process.removeAllListeners('warning').on('warning', ({ message }) => this.warn('background', message))
+    const { format, env } = this.#options
+    const printer = process.listeners('warning').find(({ name }) => name === 'onWarning')
+    const isConfigured = /-warning/.test(`${env['NODE_OPTIONS']} ${process.execArgv.join(' ')}`)
+    if (format !== 'json' || printer === undefined || isConfigured) return
+    process.off('warning', printer).on('warning', ({ message }) => this.warn('background', message))
   }
 
   /** The last line names the process whose exit code it is. */

@@ -38,7 +38,7 @@ export function isLoopback(host: string): boolean {
 export interface Names {
   /** The last known IP addresses of `host`, one of each family, the preferred one first. None if it was never resolved. */
   ips(host: string): readonly string[]
-  /** This address has accepted a connection. */
+  /** This address has accepted a connection, so its family comes first. */
   prefer(host: string, ip: string): void
   /** Resolves `host` in the background. `done` gets the reason if that fails. Only one look-up runs at a time. */
   refresh(host: string, done?: (problem?: string) => void): void
@@ -53,15 +53,15 @@ const systemLookup: Lookup = (host, done) =>
 
 export function cachedNames(resolve: Lookup = systemLookup): Names {
   const known = new Map<string, readonly string[]>()
-  const preferred = new Map<string, string>()
+  const families = new Map<string, number>()
   const waiting = new Map<string, ((problem?: string) => void)[]>()
   return {
     ips(host): readonly string[] {
       const all = isIP(host) === 0 ? (known.get(host) ?? []) : [host]
-      const first = all.find((ip) => ip === preferred.get(host)) ?? all[0]
+      const first = all.find((ip) => isIP(ip) === families.get(host)) ?? all[0]
       return [first, all.find((ip) => isIP(ip) !== isIP(first ?? ''))].filter((ip) => ip !== undefined)
     },
-    prefer: (host, ip) => void (known.has(host) && preferred.set(host, ip)),
+    prefer: (host, ip) => void (known.has(host) && families.set(host, isIP(ip))),
     refresh(host, done): void {
       const others = waiting.get(host)
       if (others !== undefined) {

@@ -23,7 +23,10 @@ it('resolves a name again although the attempt at its old address ends without a
   let lookups = 0
   const connector = tcpConnector({
     ...{ clock: manualClock(), known: ['db:1'] },
-    lookup: (_host, done) => done(null, [`127.0.0.${++lookups}`]),
+    lookup: (_host, done) => {
+      lookups++
+      done(null, ['127.0.0.1'])
+    },
   })
   const outcome = { connecting: () => undefined, connected: () => undefined, failed: () => undefined }
   for (const address of ['db:1', 'db:1', '127.0.0.1:1']) connector.dial(address, 1024, outcome).cancel()
