@@ -60,3 +60,9 @@ it("reports Prisma's schema, unless the prefix names one", () => {
   expect(ignoredKeys({ database, prefix: 'staging.mandate' })).toEqual([])
   expect(ignoredKeys({ database: 'postgres://h/shop?schema=public' })).toEqual([])
 })
+
+it('reports a Redis URL that asks for TLS in a way that has no effect', () => {
+  expect(String(ignoredKeys({ database: 'redis://h?ssl=True' }))).toContain('write rediss://')
+  for (const database of ['rediss://h?ssl=true', 'redis://h?ssl=false'])
+    expect(ignoredKeys({ database })).toEqual([])
+})

@@ -143,7 +143,20 @@ async function overIoRedis(
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
   const { Redis } = await loadIoRedis()
-  return new Redis(url, options)
+  const { address, typed } = typedKeys(url)
+  return new Redis(address, { ...typed, ...options })
+}
+
+/** `ioredis` leaves the values of a query as text. It throws at a time as text, and takes 'false' for true. */
+export function typedKeys(url: string): { readonly address: string; readonly typed: object } {
+  const [start = '', query = ''] = url.split(/\?(.*)/s)
+  const typed: Record<string, number> = {}
+  const rest = query.split('&').filter((pair) => {
+    const [, key, ms] = /^(\w+Timeout|keepAlive)=(\d+)$/.exec(pair) ?? []
+    if (key !== undefined) typed[key] = Number(ms)
+    return key === undefined && !/^(tls=(false|0))?$/.test(pair)
+  })
+  return { address: rest.length === 0 ? start : `${start}?${rest.join('&')}`, typed }
 }
 
 async function loadIoRedis() {
