@@ -11,8 +11,10 @@ export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
   // Every election of the process may listen.
   setMaxListeners(0, controller.signal)
-  // npm and `mandate run` pass a signal on. Without them, a program may raise it again to end itself.
-  const isRepeated = ['npm_lifecycle_event', 'MANDATE_ELECTION'].some((name) => name in process.env)
+  // npm, `node --watch` and `mandate run` pass a signal on. Without them, a program may raise it again to end itself.
+  const isRepeated = ['npm_lifecycle_event', 'WATCH_REPORT_DEPENDENCIES', 'MANDATE_ELECTION'].some(
+    (name) => name in process.env,
+  )
   onFirstSignal(SIGNALS, (signal) => controller.abort(new Error(`received ${signal}`)), { isRepeated })
   return controller.signal
 }
