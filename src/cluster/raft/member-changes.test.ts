@@ -89,3 +89,16 @@ it('a list that is new to the log brings no peer back that an operator has remov
   changes.adoptList()
   expect(wanted()).toBe('acd')
 })
+
+it('a new list counts although the leader was started with the former one', () => {
+  const { changes, wanted } = leader('abc')
+  changes.startedWith('b', recordOf('bc'))
+  changes.adoptList()
+  changes.startedWith('c', { ...recordOf('bc'), b: 'elsewhere:1' })
+  changes.startedWith('b', { ...recordOf('bc'), b: 'elsewhere:1' })
+  changes.adoptList()
+  expect(wanted()).toBeUndefined()
+  for (const peer of ['b', 'c']) changes.startedWith(peer, recordOf('bc'))
+  changes.adoptList()
+  expect(wanted()).toBe('bc')
+})

@@ -2,7 +2,7 @@
  * Changes the members while this peer leads: as operators want it, as most voters were started, and in place of dead voters. What
  * is wanted is in the log, so the next leader goes on with it.
  */
-import { MandateError } from '../../errors.ts'
+import { isMandateError, MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import { changeObstacle, hasCaughtUp } from '../../protocols/raft/members.ts'
@@ -121,23 +121,33 @@ export class MemberChanges {
     else this.#lists.set(peer, peers)
   }
 
-  /** Once most voters were started with the new list, it counts. Until then they are being restarted. */
+  /** Once most voters were started with a new list, it counts, also if this peer was not. */
   adoptList(): void {
-    const newList = this.#newList
+    const { raft } = this.#raft
+    const { voters } = membersOf(raft)
+    const others = voters.filter((peer) => peer !== raft.self).map((peer) => this.#lists.get(peer))
+    // The addresses of this peer's own list come first.
+    const lists = [voters.includes(raft.self) ? this.#newList : undefined, ...others].filter(
+      (list) => list !== undefined,
+    )
+    const agreeing = (list: object): number =>
+      lists.filter((other) => isSame(Object.keys(other), Object.keys(list))).length
+    const newList = lists.find((list) => agreeing(list) >= majoritySize(voters.length))
     if (newList === undefined) return
     const ids = Object.keys(newList)
-    const { voters } = membersOf(this.#raft.raft)
-    const agree = voters.filter(
-      (peer) => peer === this.#raft.raft.self || isSame(Object.keys(this.#lists.get(peer) ?? {}), ids),
-    )
-    if (agree.length < majoritySize(voters.length)) return
+    if (isSame(ids, this.#list)) return
     // Only what is new in the list counts. An operator may have removed some of the others since.
     const [wanted, before] = [this.#wanted, this.#list]
     const add = Object.entries(newList).filter(
       ([peer]) => wanted[peer] !== undefined || !before.includes(peer),
     )
     const remove = before.filter((peer) => newList[peer] === undefined)
-    this.request({ add: Object.fromEntries(add), remove }, ids.toSorted())
+    try {
+      this.request({ add: Object.fromEntries(add), remove }, ids.toSorted())
+    } catch (error) {
+      // The list of other peers may name other addresses. It counts when this peer was started with it, too.
+      if (!isMandateError(error, 'INVALID_OPTIONS')) throw error
+    }
   }
 
   // ---- voters -----------------------------------------------------------------------------------------------------
