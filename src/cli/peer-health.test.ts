@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import type { PeerStatus } from '../cluster/messages.ts'
+import { prometheusText } from '../observability/prometheus-text.ts'
 import { PeerHealth } from './peer-health.ts'
 
 let health: PeerHealth
@@ -18,4 +19,14 @@ it.each<[string, readonly PeerStatus[], boolean]>([
   health = new PeerHealth('a', 3)
   health.update({ answers, silent: [] })
   expect(health.notReady() === undefined).toBe(isReady)
+})
+
+it('a spare replica shows the quorum of its cluster, so that it raises no alert', () => {
+  health = new PeerHealth('spare', 3)
+  const shown = (quorum: boolean): string => {
+    health.update({ answers: [answer('a', quorum, 1)], silent: [] })
+    return prometheusText(health.peerMetrics())
+  }
+  expect(shown(true)).toContain('mandate_peer_quorum 1')
+  expect(shown(false)).toContain('mandate_peer_quorum 0')
 })

@@ -69,8 +69,11 @@ export class PeerHealth {
   /** For a process that counts its failures itself. */
   peerMetrics(): readonly MetricFamily[] {
     const own = this.#own
+    // A spare replica is a client of its cluster.
+    const isSpare = this.#expect > 0 && own === undefined
+    const follows = isSpare ? this.#view?.answers.some(({ quorum }) => quorum) : own?.quorum
     return [
-      gauge('mandate_peer_quorum', 'Whether this peer follows a quorum.', own?.quorum === true ? 1 : 0),
+      gauge('mandate_peer_quorum', 'Whether this peer follows a quorum.', follows === true ? 1 : 0),
       ...(own === undefined ? [] : metricsOf(own)),
       this.#writes.family(
         'mandate_disk_write_seconds',

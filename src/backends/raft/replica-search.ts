@@ -10,14 +10,16 @@ import {
 } from '../../cluster/discovery/shown-replica.ts'
 import type { News } from '../../cluster/links/handshake.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
+import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Connector } from '../../seams/connector.ts'
-import { settledOrAborted } from '../settled.ts'
+import { answerWithin, cancelled, settledOrAborted } from '../settled.ts'
 
 /** A replica that was named for so long without an answer is not just about to start. */
 const START_MS = 60_000
 /** While all voters answer, a member looks for other replicas as often. */
 const OTHERS_LOOK_MS = 10_000
+const LOOK_UP_MS = 30_000
 
 export interface SearchOptions {
   readonly lookUp: LookUp
@@ -68,13 +70,23 @@ export class ReplicaSearch {
         ? [...addresses, ...(replica.shown.voters ?? []).map(({ address }) => address)]
         : replicas.map(({ address }) => address)
     }
-    const named = new Set(await settledOrAborted(this.#options.lookUp(), this.#options.signal))
+    const named = new Set(await this.#lookUp())
     this.#lookedUpAt = this.#options.clock.monotonicMs()
     this.view = await this.#ask([...named, ...known], proposal)
     this.named = named
     for (const address of this.#namedSince.keys()) if (!named.has(address)) this.#namedSince.delete(address)
     for (const address of named)
       if (!this.#namedSince.has(address)) this.#namedSince.set(address, this.#lookedUpAt)
+  }
+
+  /** The function of a user may never settle. */
+  async #lookUp(): Promise<readonly string[]> {
+    const { lookUp, clock, signal } = this.#options
+    const found = await answerWithin(lookUp(), undefined, { clock, ms: LOOK_UP_MS, signal })
+    if (signal.aborted) throw cancelled(signal)
+    if (found !== undefined) return found
+    const message = `\`discover\` gave no answer within ${LOOK_UP_MS / 1000} s, and is called again`
+    throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
   /** Replicas without a vote that run, and those that may be about to start. */

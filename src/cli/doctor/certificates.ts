@@ -12,19 +12,24 @@ const SOON_MS = 14 * DAY_MS
 /** One check for each file that the backend names. */
 export async function certificates(description: BackendDescription): Promise<readonly Check[]> {
   const tls = 'tls' in description && typeof description.tls === 'object' ? description.tls : {}
-  const files = [tls.certFile, tls.caFile].filter((file) => file !== undefined)
-  return Promise.all(files.map((file) => checkFile(file)))
+  const { certFile, caFile } = tls
+  return Promise.all([
+    ...(certFile ? [checkFile(certFile, 'chain')] : []),
+    ...(caFile ? [checkFile(caFile, 'bundle')] : []),
+  ])
 }
 
-async function checkFile(file: string): Promise<Check> {
+/** A chain needs all its certificates. A bundle may hold authorities that are not in use. */
+async function checkFile(file: string, kind: 'chain' | 'bundle'): Promise<Check> {
   const name = 'certificate'
   try {
     const text = decodeText(await readFile(file))
     const all = text.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g) ?? []
     if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
     const parsed = all.map((pem) => new X509Certificate(pem))
-    const fromMs = Math.max(...parsed.map(({ validFrom }) => Date.parse(validFrom)))
-    const untilMs = Math.min(...parsed.map(({ validTo }) => Date.parse(validTo)))
+    const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]
+    const fromMs = begin(...parsed.map(({ validFrom }) => Date.parse(validFrom)))
+    const untilMs = end(...parsed.map(({ validTo }) => Date.parse(validTo)))
     const day = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
     if (fromMs > Date.now())
       return bad(name, `${file} is valid only from ${day(fromMs)}`, 'check the clock, or replace the file')

@@ -27,6 +27,8 @@ export interface RunAnswersOptions {
   readonly stop: AbortSignal
   /** The id of the embedded peer in this process. */
   readonly self: string | undefined
+  /** The number of voters, where replicas find each other. */
+  readonly expect: number | undefined
   /** How often the command was started, and whether it runs now. */
   readonly command: () => CommandCounts
 }
@@ -51,7 +53,7 @@ export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswe
   }
   const election = options.election as unknown as Election
   const labels = { election: election.name }
-  const peer = self === undefined ? undefined : new PeerHealth(self)
+  const peer = self === undefined ? undefined : new PeerHealth(self, options.expect)
   let report: StatusReport | null = null
   const watch = watchQuorum(
     backend,

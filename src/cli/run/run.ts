@@ -1,6 +1,7 @@
 /** `mandate run NAME -- command`: reads settings, starts the guard and the backend, and then the supervisor. */
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import type { Backend, Guarantee } from '../../backends/backend.ts'
 import { MandateError } from '../../errors.ts'
 import { createElection } from '../../index.ts'
 import { isEmbedded } from '../backends/description.ts'
@@ -128,7 +129,7 @@ async function start(
       answers = await startAnswers({
         ...{ access, backend, election, log, leaseMs: times.leaseMs, stop: supervisor.stopping },
         settings: valuesOf(resolved),
-        self: isEmbedded(description) ? description.self : undefined,
+        ...peerOf(description, backend),
         command: () => supervisor.command,
       })
     }
@@ -142,6 +143,12 @@ async function start(
     const closed = Promise.all([backend.close(), answers?.close()])
     await Promise.race([closed, limit, inbox.hurried])
   }
+}
+
+/** A replica that finds the others is a peer without `self`, too. */
+function peerOf(description: BackendDescription, { defaultCandidateId }: Backend<Guarantee>) {
+  const { self, expect } = isEmbedded(description) ? description : {}
+  return { self: expect === undefined ? self : defaultCandidateId, expect }
 }
 
 /** A replica without a data folder may have to wait until another one has taken over a vote. */

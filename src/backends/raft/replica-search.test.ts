@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import type { Connector } from '../../seams/connector.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
+import { ReplicaSearch } from './replica-search.ts'
+
+it('a look ends although the function of the user never settles', async () => {
+  const clock = manualClock()
+  const search = new ReplicaSearch({
+    ...{ clock, connector: {} as Connector, signal: new AbortController().signal },
+    lookUp: () => new Promise(() => undefined),
+  })
+  const looking = search.look(null, undefined)
+  clock.advance(30_000)
+  await expect(looking).rejects.toThrow('`discover` gave no answer within 30 s')
+})
