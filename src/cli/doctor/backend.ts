@@ -14,8 +14,8 @@ import { bad, failed, good } from './check.ts'
 import type { Check } from './check.ts'
 import { peersCheck } from './peers.ts'
 import { storeFacts } from './store-facts.ts'
+import { TEST_ELECTION } from './test-election.ts'
 
-const TEST_ELECTION = 'mandate-doctor'
 /** The share of the log's limit at which it is reported. */
 const LOG_SHARE = 0.8
 

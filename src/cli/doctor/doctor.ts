@@ -5,7 +5,7 @@ import { printable } from '../../system/control-characters.ts'
 import { version } from '../../version.ts'
 import type { CommandContext } from '../command.ts'
 import { backendFrom } from '../backends/index.ts'
-import { asClient, isEmbedded } from '../backends/description.ts'
+import { isEmbedded } from '../backends/description.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
 import { checkElectionName } from '../election-name.ts'
@@ -19,6 +19,7 @@ import { certificates } from './certificates.ts'
 import { failed } from './check.ts'
 import type { Check } from './check.ts'
 import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
+import { electionToRead, forDoctor } from './test-election.ts'
 
 export async function doctor(context: CommandContext): Promise<number> {
   const [name] = context.operands
@@ -54,7 +55,7 @@ async function backendChecks(
   name: string | undefined,
 ): Promise<readonly Check[]> {
   try {
-    const client = asClient(description)
+    const client = forDoctor(description)
     let last: BackgroundFailure | undefined
     const onBackgroundFailure = (failure: BackgroundFailure): void => tellMistake((last = failure))
     const backend = await backendFrom(client, { onBackgroundFailure, warn: tell })
@@ -63,7 +64,10 @@ async function backendChecks(
       // Before the test election, whose end closes the connections.
       const ofCluster =
         isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : []
-      const checks = [await elects(backend, name, await askedServers(context), () => last), ...ofCluster]
+      const checks = [
+        await elects(backend, name ?? electionToRead(description), await askedServers(context), () => last),
+        ...ofCluster,
+      ]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks
       const disk = [await diskSpace(dataDir), await fsyncTime(dataDir, heartbeatMs), await storedLog(dataDir)]

@@ -1,0 +1,24 @@
+import { tmpdir } from 'node:os'
+import { expect, it } from 'vitest'
+import { electionToRead, forDoctor } from './test-election.ts'
+
+it("leaves the label of the leader's pod alone", () => {
+  const given = {
+    type: 'kubernetes',
+    namespace: 'jobs',
+    leaderLabel: 'leader=billing',
+    events: true,
+  } as const
+  expect(forDoctor(given)).toEqual({ type: 'kubernetes', namespace: 'jobs' })
+})
+
+it('only reads a Lease that the job uses, and as root a folder that is missing', () => {
+  expect(electionToRead({ type: 'kubernetes', lease: 'billing' })).toBe('billing')
+  expect(electionToRead({ type: 'kubernetes' })).toBeUndefined()
+  const missing = { type: 'local', url: `local://${tmpdir()}/mandate-missing` } as const
+  expect([electionToRead(missing, true), electionToRead(missing, false)]).toEqual([
+    'mandate-doctor',
+    undefined,
+  ])
+  expect(electionToRead({ type: 'local', url: `local://${tmpdir()}` }, true)).toBeUndefined()
+})

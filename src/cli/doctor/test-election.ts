@@ -1,0 +1,24 @@
+import { existsSync } from 'node:fs'
+import { asClient } from '../backends/description.ts'
+import type { BackendDescription } from '../backends/description.ts'
+
+export const TEST_ELECTION = 'mandate-doctor'
+
+/** The backend without what a test election must not touch, such as the label of the leader's pod. */
+export function forDoctor(description: BackendDescription): BackendDescription {
+  if (description.type !== 'kubernetes') return asClient(description)
+  const { leaderLabel: _label, pod: _pod, events: _events, ...quiet } = description
+  return quiet
+}
+
+/** The election to read, where winning one would disturb the job. */
+export function electionToRead(
+  description: BackendDescription,
+  isRoot = process.geteuid?.() === 0,
+): string | undefined {
+  // All elections share this Lease.
+  if (description.type === 'kubernetes') return description.lease
+  if (description.type !== 'local' || !isRoot) return undefined
+  // A folder that root creates would lock the job's user out.
+  return existsSync(decodeURIComponent(new URL(description.url).pathname)) ? undefined : TEST_ELECTION
+}
