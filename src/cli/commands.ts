@@ -80,7 +80,7 @@ export const commands: readonly CommandSpec[] = [
     extra: [backend, self, data, ...httpFlags, config],
     examples: [
       'mandate run billing --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403 --self a --data ./data/a -- node job.js',
-      "mandate run backup --wait 30s -- sh -c 'pg_dump -f /backup/db.sql db && sleep 90'",
+      "mandate run backup --wait 30s --on-loss exit -- sh -c 'pg_dump -f /backup/db.sql db && sleep 90'",
       "mandate run report --shell -- 'make report | mail ops'",
     ],
     load: async () => (await import('./run/run.ts')).run,

@@ -11,7 +11,7 @@ export function strangerProblem(
   if (identity === undefined) return undefined
   if (typeof identity === 'string') return identity
   if (identity.role === 'peer' && identity.isPeer(id, address)) return undefined
-  return `the credentials of '${identity.name}' are not those of peer '${id}'; use a certificate that names '${id}' or its host`
+  return `the credentials of '${identity.name}' are not those of peer '${id}'; use a certificate that names '${id}' or its host, and has no role as its OU`
 }
 
 export function mayActAs(identity: Connection['identity'], role: Role): boolean {
