@@ -23,7 +23,7 @@ const TOOLS = [
   ...['typescript@5.9', '@types/node@20', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
   ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1'],
 ]
-/** Also early releases, whose libuv differs. */
+/** The list includes early releases, because their libuv behaves differently. */
 const NODE_VERSIONS = ['20.19', '22.3', '22.14', '22', '24.0', '24', '26']
 
 function run(cwd, file, args, env = {}) {

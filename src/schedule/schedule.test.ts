@@ -218,7 +218,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await cluster.run(Promise.all([b.schedule.close(), late.schedule.close()]))
   })
 
-  it('keeps its leader in the end if nobody waits for an interrupted tick', async () => {
+  it('stops resigning if no replica waits for the interrupted tick', async () => {
     const { cluster, runs, start, leads } = replicasOf(memory, { onInterrupted: 'repeat' }, 2 * MINUTE_MS)
     const a = start('a')
     await cluster.until(() => leads(a))

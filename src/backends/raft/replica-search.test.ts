@@ -3,7 +3,7 @@ import type { Connector } from '../../seams/connector.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { ReplicaSearch } from './replica-search.ts'
 
-it('a look ends although the function of the user never settles', async () => {
+it('the search times out if the `discover` function never settles', async () => {
   const clock = manualClock()
   const search = new ReplicaSearch({
     ...{ clock, connector: {} as Connector, signal: new AbortController().signal },

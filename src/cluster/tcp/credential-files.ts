@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync, type Stats } from 'node:fs'
 import { MandateError } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
 
-/** Called when changed files cannot be used, once for each state of the files, and for a misspelt role. */
+/** Reports a misspelt role, or changed files that cannot be used. Each change is reported once. */
 export type ReportUnusable = (failure: { readonly during: string; readonly error: MandateError }) => void
 
 /** OpenSSL trusts only a chain that ends at a root. */

@@ -19,7 +19,7 @@ it.each(['nonsense', '', '127.0.0.1:99999'])(
   },
 )
 
-it('resolves a name again although the attempt at its old address ends without an error', () => {
+it('resolves a host name again with each attempt to connect', () => {
   let lookups = 0
   const connector = tcpConnector({
     ...{ clock: manualClock(), known: ['db:1'] },
