@@ -298,9 +298,9 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   share(request: SessionRequest, o: ShareOptions): Promise<SessionShare>
   /**
    * For a candidate that may not campaign yet: runs the peer of this process until `leave()`, so that it votes.
-   * `leaseMs` is that of the candidate. Absent where no peer can be in this process.
+   * Starts nothing where no peer can be in this process. `leaseMs` is that of the candidate.
    */
-  standBy?(leaseMs: number, o: Cancellable): Promise<{ leave(): Promise<void> }>
+  standBy?(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }>
   shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }>
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
   /** Absent where the arbiter cannot keep one. @throws BACKEND_UNAVAILABLE, FORBIDDEN, CLOSED, … */

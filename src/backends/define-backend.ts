@@ -83,7 +83,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   readonly requestHandover?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
   readonly ask?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
   readonly memo?: Memo
-  readonly standBy?: NonNullable<Backend['standBy']>
+  readonly #mayHavePeer: boolean
   readonly #driver: SharedResource<BackendDriver<G>>
   readonly #observer: SharedResource<OpenObserver<G>>
   /** By candidate id and lease. Two leases of one id need two sessions. */
@@ -104,7 +104,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
       this.releaseSession = (ticket, o) => this.#releaseSession(ticket, o)
     if (this.capabilities.operatorRequests === true && handoverOf(next) !== undefined)
       this.ask = this.requestHandover = (request, o) => this.#requestHandover(request, o)
-    if (next.expectSession !== undefined) this.standBy = (leaseMs, o) => this.#standBy(leaseMs, o)
+    this.#mayHavePeer = next.expectSession !== undefined
     if (next.memo !== undefined)
       this.memo = {
         read: (election, o) => this.#onMemo(o, (memo, limited) => memo.read(election, limited)),
@@ -182,10 +182,17 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     }
   }
 
-  async #standBy(leaseMs: number, o: Cancellable): Promise<{ leave(): Promise<void> }> {
-    const driver = await this.#whileOpen(() => this.#driver.acquire(o))
-    driver.value.expectSession?.(leaseMs)
-    return { leave: () => driver.release() }
+  async standBy(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }> {
+    const driver = this.#mayHavePeer ? await this.#whileOpen(() => this.#driver.acquire(o)) : undefined
+    if (driver === undefined && this.#closing !== undefined) throw closed()
+    driver?.value.expectSession?.(leaseMs)
+    const forget = this.#callBeforeClose(o)
+    return {
+      leave: async () => {
+        forget()
+        await driver?.release()
+      },
+    }
   }
 
   close(): Promise<void> {

@@ -34,6 +34,8 @@ export interface CampaignContext {
   readonly drain: DrainedCandidate | null
   /** Gives the open session, or opens one. */
   session(signal: AbortSignal): Promise<SessionShare>
+  /** Ends the campaign and the leadership for good. */
+  readonly close: () => Promise<void>
   /** The newest candidacy. */
   entry: Entry | undefined
 }
@@ -58,7 +60,7 @@ export async function campaign(
       await orAborted(context.entry?.release() ?? Promise.resolve(), signal)
       // The peer of this process votes although its candidate waits.
       if (!signal.aborted && (health?.isHealthy === false || drain?.isDrained() === true))
-        standBy ??= await settings.backend.standBy?.(settings.leaseMs, { signal })
+        standBy ??= await settings.backend.standBy?.(settings.leaseMs, { signal, beforeClose: context.close })
       await health?.untilHealthy(signal)
       await drain?.untilUndrained(signal)
       const share = await openSession(context, signal, hadSession)

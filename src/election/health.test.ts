@@ -398,6 +398,17 @@ describe('an unhealthy leader', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
+  it('backend.close() ends a lead() that was never healthy', async () => {
+    const cluster = testCluster()
+    const { backend, clock } = cluster.process('a')
+    const health = () => Promise.reject(new Error('the queue is full'))
+    const leading = createElection({ name: 'billing', backend, candidate: { health } }).lead(() => 'led')
+    await cluster.advance(200)
+    await cluster.run(backend.close())
+    expect(await cluster.run(leading)).toBeUndefined()
+    expect(clock.pendingTimers()).toBe(0)
+  })
+
   it('hands over to the next candidate, and waits behind it', async () => {
     const cluster = testCluster()
     const process = cluster.process('a')
