@@ -61,3 +61,13 @@ describe('cachedNames', () => {
     expect(cachedNames(() => {}).ips('127.0.0.1')).toEqual(['127.0.0.1'])
   })
 })
+
+it('tries the other family after silence, until an address has answered', () => {
+  const names = cachedNames((_host, done) => done(null, ['::1', '127.0.0.1']))
+  names.refresh('db')
+  names.passOver('db', '::1')
+  expect(names.ips('db')).toEqual(['127.0.0.1', '::1'])
+  names.prefer('db', '127.0.0.1')
+  names.passOver('db', '127.0.0.1')
+  expect(names.ips('db')).toEqual(['127.0.0.1', '::1'])
+})

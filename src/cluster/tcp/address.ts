@@ -40,6 +40,8 @@ export interface Names {
   ips(host: string): readonly string[]
   /** This address has accepted a connection, so its family comes first. */
   prefer(host: string, ip: string): void
+  /** This address was silent. The other family comes first, unless `host` has accepted a connection before. */
+  passOver(host: string, ip: string): void
   /** Resolves `host` in the background. `done` gets the reason if that fails. Only one look-up runs at a time. */
   refresh(host: string, done?: (problem?: string) => void): void
 }
@@ -54,14 +56,17 @@ const systemLookup: Lookup = (host, done) =>
 export function cachedNames(resolve: Lookup = systemLookup): Names {
   const known = new Map<string, readonly string[]>()
   const families = new Map<string, number>()
+  /** The family to try first for a name that was never reached. */
+  const guesses = new Map<string, number>()
   const waiting = new Map<string, ((problem?: string) => void)[]>()
   return {
     ips(host): readonly string[] {
       const all = isIP(host) === 0 ? (known.get(host) ?? []) : [host]
-      const first = all.find((ip) => isIP(ip) === families.get(host)) ?? all[0]
+      const first = all.find((ip) => isIP(ip) === (families.get(host) ?? guesses.get(host))) ?? all[0]
       return [first, all.find((ip) => isIP(ip) !== isIP(first ?? ''))].filter((ip) => ip !== undefined)
     },
     prefer: (host, ip) => void (known.has(host) && families.set(host, isIP(ip))),
+    passOver: (host, ip) => void (known.has(host) && guesses.set(host, isIP(ip) === 4 ? 6 : 4)),
     refresh(host, done): void {
       const others = waiting.get(host)
       if (others !== undefined) {

@@ -45,7 +45,10 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
         const socket = credentials
           ? connectTls({ host: ip, port, ...credentials.client() })
           : connect({ host: ip, port, noDelay: true })
-        cancel = () => void socket.destroy()
+        cancel = () => {
+          if (socket.connecting) names.passOver(host, ip)
+          socket.destroy()
+        }
         const onError = (last: NodeJS.ErrnoException): void => {
           const isUnanswered = last.syscall === 'connect'
           // The peer may listen on only one of IPv4 and IPv6.
