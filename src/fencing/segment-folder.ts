@@ -4,7 +4,7 @@
  */
 import { open, readdir, stat, type FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
-import { MandateError } from '../errors.ts'
+import { isMandateError, MandateError, messageOf } from '../errors.ts'
 import { durableBytes, SizeFile } from './segment-size.ts'
 
 /** The operations of the ledger on its folder. The process may be killed between any two effects. */
@@ -146,4 +146,11 @@ async function syncFolder(folder: string): Promise<void> {
   } finally {
     await handle.close()
   }
+}
+
+/** The error of each write after one that failed. It keeps the `code`, although the disk may have room again. */
+export function afterFailedWrite(cause: unknown): unknown {
+  if (isMandateError(cause)) return cause
+  const message = `an earlier write failed (${messageOf(cause)}), so this writer takes no more lines: resign, and open the ledger with the next token`
+  return Object.assign(new Error(message, { cause }), { code: Reflect.get(Object(cause), 'code') as unknown })
 }

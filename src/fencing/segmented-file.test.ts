@@ -258,7 +258,9 @@ describe('a ledger of segments', () => {
     segments.failWrites = true
     await expect(result.writer.append('one')).rejects.toThrow('no space')
     segments.failWrites = false
-    await expect(result.writer.append('other')).rejects.toThrow('no space')
+    await expect(result.writer.append('other')).rejects.toThrow(
+      /an earlier write failed \(.*no space.+resign/,
+    )
   })
 
   it.each([

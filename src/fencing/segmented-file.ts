@@ -14,7 +14,7 @@ import { MandateError } from '../errors.ts'
 import { tokenOf, wrong } from './guard.ts'
 import { damageIn, decodeSegment, encodeLine, encodeSeal } from './segment-format.ts'
 import type { Damage, Segment, SegmentLine } from './segment-format.ts'
-import { segmentFolder } from './segment-folder.ts'
+import { afterFailedWrite, segmentFolder } from './segment-folder.ts'
 import type { SegmentFolder, SegmentHandle } from './segment-folder.ts'
 
 export interface SegmentedFileOptions {
@@ -56,7 +56,7 @@ export interface SegmentWriter {
   /**
    * Adds one line. Calls are handled in order. After the first result other than `appended` nothing more is written.
    * @throws INVALID_OPTIONS for a text with a line break or above 64 KiB; LIMIT_EXCEEDED above 1024 waiting calls;
-   * CLOSED; DATA_CORRUPT for a replaced file and errors of the file system, which are repeated for every later call
+   * CLOSED; DATA_CORRUPT for a replaced file and errors of the file system, after which every later call fails, too
    */
   append(text: string): Promise<AppendResult>
   /** Closes the file. Idempotent. */
@@ -188,7 +188,7 @@ class Writer implements SegmentWriter {
       await this.#handle.write(bytes, this.#position)
     } catch (error) {
       // A part of the line may be in the file, and may be sealed. No other text may be written over it.
-      this.#failure = { error }
+      this.#failure = { error: afterFailedWrite(error) }
       throw error
     }
     this.#position += bytes.length
