@@ -21,7 +21,7 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
   TIMEOUT: 'check that a majority of the peers runs: mandate status',
   UNAUTHORIZED: 'check the credentials this backend reads from its variables or files',
   FORBIDDEN: 'give these credentials the rights that this backend needs',
-  PROTOCOL_ERROR: 'check that the address is that of a peer of the same version',
+  PROTOCOL_ERROR: 'check that the address is that of the backend, and that peers have the same version',
   INTERNAL:
     'if the lines above name a problem of this machine, solve it; otherwise this is a defect of Mandate: please report it with them',
 }

@@ -58,7 +58,7 @@ export const databaseRule = (
 export const SQL_PREFIX: OptionRule = [
   (value: unknown) =>
     typeof value === 'string' && /^([a-z_][a-z0-9_]{0,62}\.)?[a-z_][a-z0-9_]{0,50}$/.test(value),
-  'a lower-case name of at most 51 characters, perhaps with a schema or database before it',
+  'at most 51 lower-case letters, digits and _, perhaps with a schema or database before it',
 ]
 
 /** @throws INVALID_OPTIONS */

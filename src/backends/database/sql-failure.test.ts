@@ -16,3 +16,11 @@ it('names each address of a connection that failed at several', () => {
     'does not answer: refused at ::1; refused at 127.0.0.1',
   )
 })
+
+it('a refusal by the server is not called an outage', () => {
+  const error = Object.assign(new Error('The table is full'), {
+    code: 'ER_RECORD_FILE_FULL',
+    sqlState: 'HY000',
+  })
+  expect(String(sqlFailure(error, MYSQL, []))).toContain('refuses it: The table is full')
+})

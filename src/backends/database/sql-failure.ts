@@ -50,12 +50,13 @@ export function sqlFailure(
       expected,
     })
   }
-  const problem = is('locked')
-    ? 'an open transaction holds the row of the election'
-    : is('readOnly')
-      ? 'this server only reads, as a replica does'
-      : (error as NodeJS.ErrnoException).syscall === 'open'
-        ? 'a file that the URL names cannot be read'
-        : `${name} does not answer`
-  return failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
+  const unavailable = (problem: string): unknown =>
+    failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
+  if (is('locked')) return unavailable('an open transaction holds the row of the election')
+  if (is('readOnly')) return unavailable('this server only reads, as a replica does')
+  if (Reflect.get(error, 'syscall') === 'open') return unavailable('a file that the URL names cannot be read')
+  // Only an answer of the server has one of these members.
+  return unavailable(
+    'severity' in error || 'sqlState' in error ? `${name} refuses it` : `${name} does not answer`,
+  )
 }

@@ -106,7 +106,7 @@ function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: b
     )
   }
   return (
-    `the data of peer '${peer}' is at start ${shown.incarnation} and does not go on from start ${known.incarnation}, ` +
-    `at which it was seen: its folder was restored or copied, and may have forgotten votes. ${WAY_OUT}`
+    `the data of peer '${peer}' does not go on from start ${known.incarnation}, at which it was seen: ` +
+    `its folder was restored or copied, and may have forgotten votes. ${WAY_OUT}`
   )
 }
