@@ -1,7 +1,6 @@
 /**
  * The interface between elections and the systems that decide them. `BackendDriver` with its `Session` is what every
- * backend provides. `LeaseStore`, a record with conditional writes, is enough for stores: `lease/` makes elections of
- * it.
+ * backend provides.
  *
  * Drivers report facts. `defineBackend` and `election/` handle deadlines, the order of callbacks, aborts, shared
  * sessions, and starting and closing once.
@@ -13,7 +12,6 @@ import type { Random } from '../seams/random.ts'
 import type {
   BackendCapabilities,
   CandidacyRequest,
-  Exclusivity,
   Guarantee,
   HasCapabilities,
   LeaseTiming,
@@ -313,59 +311,4 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   requestHandover?(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer>
   /** @deprecated Use `requestHandover`. */
   ask?(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer>
-}
-
-/** One record with conditional writes, as in Kubernetes or SQL. The state machine in `lease/` makes elections of it. */
-export interface LeaseRecord {
-  /** The candidate id of the leader; empty: released. */
-  readonly holder: string
-  /** Distinguishes two processes that use one id. */
-  readonly incarnation: string
-  readonly leaseMs: number
-  /** How often the record was acquired so far. */
-  readonly transitions: number
-  readonly exclusivity: Exclusivity
-  readonly metadata: Metadata
-  /**
-   * In a released record: the candidate id that the last leader chose as its successor (`transfer: 'hint'`). A store
-   * that cannot keep it drops it and has `transfer: 'none'`.
-   */
-  readonly preferred?: string
-}
-
-export type LeaseWrite<Version> =
-  | { readonly is: 'applied'; readonly version: Version; readonly token: bigint }
-  | { readonly is: 'conflict' }
-  | { readonly is: 'rejected'; readonly error: unknown }
-  /** The reply was lost. The write may have taken effect, or may still do so. */
-  | { readonly is: 'unknown'; readonly error?: unknown }
-
-/** One version of a record. `token` belongs to the write that raised `transitions` last; 0n: there is no record. */
-export interface LeaseSeen<Version> {
-  readonly record: LeaseRecord | null
-  readonly version: Version
-  readonly token: bigint
-}
-
-export interface LeaseStore<Version> {
-  readonly scope: string
-  /** Linearizable. */
-  read(name: string, o: { readonly signal: AbortSignal }): Promise<LeaseSeen<Version>>
-  /** The `token` of a write that took effect is greater than that of every earlier one. */
-  write(
-    name: string,
-    next: LeaseRecord,
-    expect: Version,
-    o: { readonly signal: AbortSignal },
-  ): Promise<LeaseWrite<Version>>
-  /**
-   * Calling `changed` suggests to read again. With `seen`, which must be newer than every answer so far, no read is
-   * needed. Rejects when the watch ends, and soon after `o.signal` aborts, because `close` waits for it.
-   */
-  watch?(
-    name: string,
-    from: Version,
-    changed: (seen?: LeaseSeen<Version>) => void,
-    o: { readonly signal: AbortSignal },
-  ): Promise<never>
 }

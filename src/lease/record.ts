@@ -26,6 +26,7 @@ export type LeaseWrite<Version> =
   | { readonly is: 'applied'; readonly version: Version; readonly token: bigint }
   | { readonly is: 'conflict' }
   | { readonly is: 'rejected'; readonly error: unknown }
+  /** The reply was lost. The write may have taken effect, or may still do so. */
   | { readonly is: 'unknown'; readonly error?: unknown }
 
 /** The identity of this process in the record. */

@@ -1,4 +1,4 @@
-import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../backends/backend.ts'
+import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../backends/record-store/lease-store.ts'
 import type { Timer } from '../seams/clock.ts'
 import type { ManualClock } from './manual-clock.ts'
 

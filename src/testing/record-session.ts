@@ -1,5 +1,6 @@
 /** A session on a record store, as a backend opens it. */
-import type { BackendEnv, LeaseStore, Session, SessionRequest } from '../backends/backend.ts'
+import type { BackendEnv, Session, SessionRequest } from '../backends/backend.ts'
+import type { LeaseStore } from '../backends/record-store/lease-store.ts'
 import { RecordSessions } from '../backends/record-store/record-sessions.ts'
 import type { RecordSessionOptions } from '../backends/record-store/record-sessions.ts'
 import { sessionOver } from './session-over.ts'

@@ -1,4 +1,4 @@
-import type { LeaseSeen, LeaseStore } from '../backends/backend.ts'
+import type { LeaseSeen, LeaseStore } from '../backends/record-store/lease-store.ts'
 import type { FakeLeaseServer } from './fake-lease-store.ts'
 import type { ManualClock } from './manual-clock.ts'
 

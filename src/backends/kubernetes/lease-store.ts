@@ -3,7 +3,8 @@
  * of a record is the `resourceVersion` of its object. Events of a watch are passed on unchecked, because a write is
  * conditional on its version anyway. An outdated watch can delay a takeover, but never cause two leaders.
  */
-import type { BackendEnv, LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../backend.ts'
+import type { BackendEnv } from '../backend.ts'
+import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../record-store/lease-store.ts'
 import { MandateError } from '../../errors.ts'
 import { isOwn, type Identity } from '../../lease/record.ts'
 import { ApiFailure } from './api-failure.ts'

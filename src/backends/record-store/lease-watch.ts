@@ -1,4 +1,5 @@
-import type { BackendEnv, LeaseSeen, LeaseStore } from '../backend.ts'
+import type { BackendEnv } from '../backend.ts'
+import type { LeaseSeen, LeaseStore } from './lease-store.ts'
 import { pause } from '../settled.ts'
 
 /** The record changed. `seen`: the new version, if the watch included it. It is newer than every answer so far. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import type { LeaseRecord } from '../backend.ts'
+import type { LeaseRecord } from './lease-store.ts'
 import { StoredRecords } from './stored-records.ts'
 import type { RecordStore } from './stored-records.ts'
 

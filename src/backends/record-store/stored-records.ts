@@ -1,6 +1,7 @@
 import { fieldsOf, isFields, jsonIn } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
-import type { BackendEnv, LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../backend.ts'
+import type { BackendEnv } from '../backend.ts'
+import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from './lease-store.ts'
 import { settledOrAborted } from '../settled.ts'
 
 interface Call {
