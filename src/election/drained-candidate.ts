@@ -18,7 +18,6 @@ export class DrainedCandidate {
     this.#settings = settings
   }
 
-  /** Also resolves when `signal` aborts. */
   /** Begins to watch the machine. */
   isDrained(): boolean {
     this.#unwatch ??= this.#drain.watch(() => this.#look())
@@ -26,6 +25,7 @@ export class DrainedCandidate {
     return this.#drain.isDrained
   }
 
+  /** Also resolves when `signal` aborts. */
   async untilUndrained(signal: AbortSignal): Promise<void> {
     if (!this.isDrained() || signal.aborted) return
     this.#report(new Error('this machine is drained, so this candidate waits for `mandate undrain`'))

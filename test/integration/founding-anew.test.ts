@@ -1,8 +1,11 @@
-/** A Raft cluster that has grown from three peers to five loses all folders. */
+/** Raft clusters that lose most of their folders. */
 import { rmSync } from 'node:fs'
 import { afterEach, expect, it } from 'vitest'
 import type { RaftBackend } from '../../src/backends/raft.ts'
+import { askReplica } from '../../src/cluster/discovery/ask-replica.ts'
+import { tcpConnector } from '../../src/cluster/tcp/tcp-connector.ts'
 import { createElection } from '../../src/index.ts'
+import { systemClock } from '../../src/system/clock.ts'
 import { eventually, Loopback, peerTable } from './loopback.ts'
 
 let stage: Loopback
@@ -28,7 +31,7 @@ async function nextToken(backend: RaftBackend): Promise<bigint> {
   return token
 }
 
-it('it starts over by itself when all peers run again, and its tokens rise', async () => {
+it('a grown cluster starts over by itself when all peers run again, and its tokens rise', async () => {
   stage = new Loopback()
   const all = await peerTable('a', 'b', 'c', 'd', 'e')
   const { d: _d, e: _e, ...first } = all
@@ -44,4 +47,32 @@ it('it starts over by itself when all peers run again, and its tokens rise', asy
   await start(...Object.keys(all))
   await eventuallyVote(client, 'abcde')
   expect(await nextToken(client)).toBeGreaterThan(token)
+})
+
+it('a peer that starts over still waits for the lease of its unhealthy candidate', async () => {
+  const LEASE_MS = 12_000
+  stage = new Loopback()
+  const peers = await peerTable('a', 'b', 'c')
+  const [a, b, c] = await Promise.all([
+    stage.peer(peers, 'a'),
+    stage.peer(peers, 'b'),
+    stage.peer(peers, 'c'),
+  ])
+  await eventuallyVote(c, 'abc')
+  await c.standBy?.(LEASE_MS, {})
+
+  // Peer a might still lead behind a partition.
+  const lostAt = performance.now()
+  await Promise.all([a.close(), b.close()])
+  rmSync(stage.dataDir('b'), { recursive: true })
+  await stage.peer(peers, 'b')
+  const clock = systemClock()
+  const question = { proposal: null, bootstrap: false, recover: true }
+  await eventually('a new cluster', async () => {
+    for (const id of ['b', 'c'])
+      await askReplica(peers[id]!, { connector: tcpConnector({ clock }), clock, question })
+    return c.failures.some(({ error }) => String(error).includes('starts over')) || undefined
+  })
+  await nextToken(c)
+  expect(performance.now() - lostAt).toBeGreaterThan(LEASE_MS)
 })
