@@ -41,6 +41,21 @@ describe('the file of tokens', () => {
     expect(readFileSync(join(folder, 'shared.json'), 'utf8')).toContain('"token":"9"')
   })
 
+  it('may become a link after the store was made', async () => {
+    const store = fileFenceStore(file)
+    symlinkSync('shared.json', file)
+    await store.raise(fence(9n))
+    expect(readFileSync(join(folder, 'shared.json'), 'utf8')).toContain('"token":"9"')
+  })
+
+  it('is one file, also if it is reached through a linked folder', async () => {
+    symlinkSync('.', join(folder, 'current'))
+    const [first, second] = [fileFenceStore(file), fileFenceStore(join(folder, 'current', 'tokens.json'))]
+    await second.raise(fence(5n))
+    await first.raise(fence(9n))
+    await expect(second.raise(fence(6n))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+  })
+
   it('may lack a checksum, and gets one with the next token', async () => {
     writeFileSync(
       file,

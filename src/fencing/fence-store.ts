@@ -1,7 +1,7 @@
 /** Stores the newest token that a resource has accepted, so that it survives a restart. */
 import { existsSync, readlinkSync, realpathSync } from 'node:fs'
 import { open, readFile, rename } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
+import { basename, dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { MandateError, messageOf } from '../errors.ts'
 import { foreignScope, staleToken } from './guard.ts'
@@ -41,9 +41,10 @@ const tokenFiles = new Map<string, TokenFile>()
  * written only for a new token, and survives a power failure. Its folder must exist.
  */
 export function fileFenceStore(relativePath: string): FenceStore {
-  const path = targetOf(resolve(relativePath))
-  const shared: TokenFile = tokenFiles.get(path) ?? { marks: undefined, writing: Promise.resolve() }
-  tokenFiles.set(path, shared)
+  const path = resolve(relativePath)
+  const target = targetOf(path)
+  const shared: TokenFile = tokenFiles.get(target) ?? { marks: undefined, writing: Promise.resolve() }
+  tokenFiles.set(target, shared)
   // Each new store reads the file again, because a user may have edited it.
   shared.marks = undefined
   const load = (): Promise<Map<string, Mark>> => {
@@ -63,7 +64,7 @@ export function fileFenceStore(relativePath: string): FenceStore {
         max: ELECTIONS_MAX,
       })
     const next = new Map(present).set(election, { scope, token })
-    await write(path, next).catch((error: unknown) => {
+    await write(targetOf(path), next).catch((error: unknown) => {
       throw unusable(path, error)
     })
     shared.marks = Promise.resolve(next)
@@ -92,7 +93,7 @@ async function read(path: string): Promise<Map<string, Mark>> {
     text = await readFile(path, 'utf8')
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT'
-    if (isMissing && existsSync(dirname(path))) return new Map()
+    if (isMissing && existsSync(dirname(targetOf(path)))) return new Map()
     throw unusable(path, error)
   }
   try {
@@ -151,12 +152,13 @@ function markOf(value: unknown): Mark {
 
 /** A rename would replace a symbolic link, and leave the file that others share. That file may not exist yet. */
 function targetOf(path: string, linksLeft = 40): string {
+  let real = path
   try {
-    const target = resolve(realpathSync(dirname(path)), readlinkSync(path))
-    return linksLeft === 0 ? path : targetOf(target, linksLeft - 1)
+    real = resolve(realpathSync(dirname(path)), basename(path))
+    return linksLeft === 0 ? real : targetOf(resolve(dirname(real), readlinkSync(real)), linksLeft - 1)
   } catch {
-    // It is no link.
-    return path
+    // It is no link, or its folder is missing.
+    return real
   }
 }
 
