@@ -185,10 +185,10 @@ export class Fields {
 
 /** PEM, or a long random text whose part before the first slash is no file. */
 function isContent(text: string, baseDir: string): boolean {
-  const isRandom =
-    /^([\da-f]{32,}|[A-Za-z\d+/]{64}|[\w+/-]{30,}==?|(?=.*[a-z])(?=.*[A-Z])(?=.*\d)[A-Za-z\d+]{32,})$/.test(
-      text.trim(),
-    )
+  // Hex, a UUID, padded base64, or letters that change their case within words.
+  const isRandom = /^([\da-fA-F-]{32,}|[\w+/-]{30,}==?|(?=.*[a-z\d][A-Z])(?=.*[a-z])[\w+/-]{30,})$/.test(
+    text.trim(),
+  )
   const [first = ''] = /^\/*[^/]*/.exec(text) ?? []
   return /-----BEGIN|\n\S/.test(text) || (isRandom && !existsSync(resolve(baseDir, first)))
 }
