@@ -119,6 +119,11 @@ describe('a stored record', () => {
       'each write needs a new',
     )
   })
+
+  it('false is a failed condition, and no version', async () => {
+    const records = store(() => ({ write: () => Promise.resolve(false as never) })).process()
+    expect(await put(records, won)).toEqual({ is: 'conflict' })
+  })
 })
 
 it('a watch ends when its signal aborts, even if the client ignores the signal', async () => {

@@ -89,7 +89,8 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
     const stored: StoredRecord = { ...next, token: token.toString(), write: this.#env.random.id() }
     const expected = version as Version | null
     const written = (await this.#store.write(name, JSON.stringify(stored), expected, o)) ?? null
-    if (written === null) return this.#refused(name, stored, o)
+    // A store in plain JavaScript may answer with false.
+    if (written === null || (written as unknown) === false) return this.#refused(name, stored, o)
     if (written === version) throw unchanged(name)
     return { is: 'applied', ...this.#seen(name, next, token, written) }
   }
