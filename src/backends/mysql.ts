@@ -35,12 +35,22 @@ export interface MysqlOptions extends DatabaseOptions {
 
 export const mysqlCapabilities: BackendCapabilities = databaseCapabilities
 
+const [isClient, EXPECTED] = databaseRule(
+  /^mysql:\/\//,
+  ['promise', 'getConnection', 'threadId'],
+  'a mysql:// URL, or a pool or a connection of mysql2',
+)
+
+/** The clients of the packages `mariadb` and `mysql` look alike, and answer in another form. */
+const isOtherClient = (client: object): boolean =>
+  !('promise' in client) && ['importFile', '_allConnections', '_protocol'].some((member) => member in client)
+
 const RULES = {
-  database: databaseRule(
-    /^mysql:\/\//,
-    ['promise', 'getConnection', 'threadId'],
-    'a mysql:// URL, or a pool or a connection of mysql2',
-  ),
+  database: [
+    (value: unknown) => isClient(value as never) && !isOtherClient(Object(value)),
+    EXPECTED,
+    'secret',
+  ] as const,
   prefix: SQL_PREFIX,
 }
 

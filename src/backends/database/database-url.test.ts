@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { mysql } from '../mysql.ts'
 import { postgres } from '../postgres.ts'
 import { redis } from '../redis.ts'
 import { ignoredKeys, isDatabaseUrl } from './database-url.ts'
@@ -65,4 +66,11 @@ it('reports a Redis URL that asks for TLS in a way that has no effect', () => {
   expect(String(ignoredKeys({ database: 'redis://h?ssl=True' }))).toContain('write rediss://')
   for (const database of ['rediss://h?ssl=true', 'redis://h?ssl=false'])
     expect(ignoredKeys({ database })).toEqual([])
+})
+
+it.each([
+  ['mariadb', { getConnection: true, importFile: true }],
+  ['mysql', { getConnection: true, _allConnections: [] }],
+])('a pool of the package %s is refused at once', (_, database) => {
+  expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
 })

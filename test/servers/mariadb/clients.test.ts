@@ -141,7 +141,8 @@ describe('the guard in the documentation', () => {
   const holds = async (connection: Connection, { electionName, token }: Leadership): Promise<boolean> => {
     await connection.beginTransaction()
     const [held] = await connection.query(
-      'SELECT 1 FROM guarded_election WHERE name = ? AND token = ? LOCK IN SHARE MODE',
+      `SELECT 1 FROM guarded_election e WHERE name = ? AND token = ?
+         AND (SELECT expires_at FROM guarded_session WHERE id = e.session) > utc_timestamp(6) LOCK IN SHARE MODE`,
       [electionName, token],
     )
     return (held as unknown[]).length > 0
@@ -164,6 +165,23 @@ describe('the guard in the documentation', () => {
     await operator.rollback()
     await Promise.all([first.close(), second.close()])
   })
+
+  it.each(['REPEATABLE READ', 'READ COMMITTED'])(
+    'leaves the session to its renewals, and refuses a leader whose lease is over: %s',
+    async (isolation) => {
+      const election = candidate(url, 'guarded', 2000)
+      const leadership = await election.campaign()
+      const worker = await server.client()
+      await worker.query(`SET SESSION TRANSACTION ISOLATION LEVEL ${isolation}`)
+      expect(await holds(worker, leadership)).toBe(true)
+      await operator.query(`SET SESSION innodb_lock_wait_timeout = 5`)
+      await operator.query(`UPDATE guarded_session SET expires_at = '2000-01-01'`)
+      await worker.rollback()
+      expect(await holds(worker, leadership)).toBe(false)
+      await worker.rollback()
+      await election.close()
+    },
+  )
 })
 
 it('reports its version and its clock to `mandate doctor`', async () => {
