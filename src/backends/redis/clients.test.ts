@@ -6,5 +6,5 @@ it('gives the times of a URL as numbers, and leaves out tls=false', () => {
     address: 'redis://h/2?family=0',
     typed: { connectTimeout: 10_000 },
   })
-  expect(typedKeys('rediss://:a@h')).toEqual({ address: 'rediss://:a@h', typed: {} })
+  expect(typedKeys('rediss://:a@h?commandTimeout=0')).toEqual({ address: 'rediss://:a@h', typed: {} })
 })

@@ -52,7 +52,8 @@ interface IoRedisClient extends Client {
 interface NodeRedisClient extends Client {
   readonly masters?: readonly object[]
   nodeClient?(node: object): Promise<NodeRedisClient>
-  duplicate(): NodeRedisClient
+  readonly options?: { readonly legacyMode?: boolean }
+  duplicate(overrides?: object): NodeRedisClient
   withTypeMapping?(mapping: object): NodeRedisClient
   eval(
     script: string,
@@ -153,7 +154,8 @@ export function typedKeys(url: string): { readonly address: string; readonly typ
   const typed: Record<string, number> = {}
   const rest = query.split('&').filter((pair) => {
     const [, key, ms] = /^(\w+Timeout|keepAlive)=(\d+)$/.exec(pair) ?? []
-    if (key !== undefined) typed[key] = Number(ms)
+    // People write 0 for no limit, and `ioredis` would give up at once.
+    if (key !== undefined && !/^(command|socket)Timeout=0$/.test(pair)) typed[key] = Number(ms)
     return key === undefined && !/^(tls=(false|0))?$/.test(pair)
   })
   return { address: rest.length === 0 ? start : `${start}?${rest.join('&')}`, typed }
@@ -172,7 +174,9 @@ async function overNodeRedis(
   open: Open,
   { channel, heard }: ConnectOptions,
 ): Promise<Connection['run']> {
-  const commands = await open((database as unknown as NodeRedisClient).duplicate())
+  const given = database as unknown as NodeRedisClient
+  // In the legacy mode of version 4, commands take callbacks.
+  const commands = await open(given.duplicate(given.options?.legacyMode ? { legacyMode: false } : undefined))
   const [master] = commands.masters ?? []
   const node = master === undefined ? commands : await commands.nodeClient?.(master)
   const ears = await open((node ?? commands).duplicate())
