@@ -7,9 +7,10 @@ for (let count = 0; count < 3; count++) cluster.fork()
 
 const replace = () => cluster.fork()
 cluster.on('exit', replace)
-// The terminal sends SIGINT to the workers itself. They resign only if this process outlives them.
-process.once('SIGINT', () => cluster.off('exit', replace))
-process.once('SIGTERM', () => {
-  cluster.off('exit', replace)
-  for (const worker of Object.values(cluster.workers)) worker.process.kill('SIGTERM')
-})
+// The workers resign only if this process outlives them.
+for (const signal of ['SIGINT', 'SIGTERM']) {
+  process.once(signal, () => {
+    cluster.off('exit', replace)
+    for (const worker of Object.values(cluster.workers)) worker.process.kill(signal)
+  })
+}
