@@ -37,6 +37,9 @@ export function isOtherCluster(reason: string): boolean {
 export const isVoterOfSeveral = (backend: EmbeddedDescription): boolean =>
   isPeer(backend) && backend.quorum !== false && (backend.expect ?? Object.keys(backend.peers).length) > 1
 
+export const isOnlyPeer = (backend: BackendDescription): boolean =>
+  isEmbedded(backend) && isPeer(backend) && (backend.expect ?? Object.keys(backend.peers).length) === 1
+
 const isPeer = ({ discover, expect, self }: EmbeddedDescription): boolean =>
   (discover === undefined ? self : expect) !== undefined
 

@@ -36,15 +36,22 @@ async function fill(stage: Stage, url: string, peer: Mandate): Promise<number | 
 }
 
 describe('a disk that fills', { concurrent: true, timeout: 120_000 }, () => {
-  test.for([['peer'], ['serve', 'job', '--http', '127.0.0.1:0']])(
-    'ends `mandate %s` with 69',
-    async (own, { stage }) => {
-      const { url, asPeer } = await alone()
-      const peer = stage.start([...own, ...asPeer, '--backend', url], {}, onSmallDisk)
-      expect(await fill(stage, url, peer)).toBe(69)
-      expect(peer.stderr).toContain('no room for the log in')
-    },
-  )
+  test.for([
+    ['peer'],
+    ['serve', 'job', '--http', '127.0.0.1:0'],
+    ['serve', 'job', '--http', '127.0.0.1:0', '--observe'],
+  ])('ends `mandate %s` with 69', async (own, { stage }) => {
+    const { url, asPeer } = await alone()
+    const peer = stage.start([...own, ...asPeer, '--backend', url], {}, onSmallDisk)
+    expect(await fill(stage, url, peer)).toBe(69)
+    expect(peer.stderr).toContain('no room for the log in')
+  })
+
+  test('ends a `mandate run` that is unhealthy with 69', async ({ stage }) => {
+    const { url, asPeer } = await alone()
+    const args = ['run', 'job', '--backend', url, ...asPeer, '--health', 'false', '--', 'true']
+    expect(await fill(stage, url, stage.start(args, {}, onSmallDisk))).toBe(69)
+  })
 
   test.for([
     ['leads', false],

@@ -5,7 +5,7 @@ import { readable } from '../readable.ts'
 import { healthCommand } from './health-command.ts'
 import { unmarked } from './process-tree.ts'
 import type { RunLog } from './run-log.ts'
-import type { RunPlan } from './supervisor.ts'
+import type { RunPlan } from './run-plan.ts'
 
 /** Null without `--health`. */
 export function healthWatch(plan: RunPlan, backend: Backend<Guarantee>, log: RunLog): HealthWatch | null {

@@ -15,7 +15,7 @@ import { checkElectionName } from '../election-name.ts'
 import { exitCode, exitCodeOf, UsageError } from '../exit-codes.ts'
 import { httpAccessIfAsked } from '../http/access.ts'
 import { explain } from '../explain.ts'
-import { clientHint, isVoterOfSeveral, pitfallsOf } from '../pitfalls.ts'
+import { clientHint, isOnlyPeer, isVoterOfSeveral, pitfallsOf } from '../pitfalls.ts'
 import { watchQuorum } from '../quorum-watch.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
 import { GuardLink } from './guard-link.ts'
@@ -25,9 +25,9 @@ import { isFirstProcess } from './init-script.ts'
 import type { RunAnswers } from './run-answers.ts'
 import { RunLog } from './run-log.ts'
 import type { Ending } from './run-log.ts'
+import type { RunPlan } from './run-plan.ts'
 import { SignalInbox } from './signals.ts'
 import { Supervisor } from './supervisor.ts'
-import type { RunPlan } from './supervisor.ts'
 
 const LEASE_MS = 3000
 const FLUSH_MS = 5000
@@ -35,7 +35,7 @@ const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
 const shortWaitWarning =
-  'wait is not longer than the lease, so this process cannot replace a dead leader: it must watch a Lease for that long'
+  'wait is not longer than the lease, so this process cannot replace a dead leader: it must see nothing renewed for that long'
 const leavingVoterWarning =
   'with wait this peer ends if it is not elected, and the leader stops its command when too few peers are left: ' +
   'for a job of cron, let `mandate peer` vote, and run this as a client'
@@ -84,9 +84,11 @@ async function start(
   const isBack = isEmbedded(description) ? undefined : () => storeAnswers(backend, name)
   const report = reportSparingly((text) => log.warn('background', text), isBack)
   let answers: RunAnswers | undefined
+  const peerFailure = new AbortController()
   const backend = await backendFrom(description, {
     onBackgroundFailure: (failure) => {
       answers?.backendFailed()
+      if (failure.stopped === true) peerFailure.abort(failure.error)
       report(failure)
     },
     warn: (text) => log.warn('backend', text),
@@ -104,8 +106,8 @@ async function start(
   }
   announce(plan, log)
   for (const text of pitfallsOf(description)) log.warn('settings', text)
-  if (description.type === 'kubernetes' && (plan.wait ?? Infinity) <= times.leaseMs)
-    log.warn('settings', shortWaitWarning)
+  const startsWatchAnew = description.type === 'kubernetes' || isOnlyPeer(description)
+  if (startsWatchAnew && (plan.wait ?? Infinity) <= times.leaseMs) log.warn('settings', shortWaitWarning)
   if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))
     log.warn('settings', leavingVoterWarning)
   for (const text of changedTexts(command)) log.warn('settings', text)
@@ -123,7 +125,7 @@ async function start(
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
     })
     const parts = { backend, election, guard, inbox, log, env: process.env, quorum, health }
-    const supervisor = new Supervisor(plan, parts)
+    const supervisor = new Supervisor(plan, { ...parts, peerFailed: peerFailure.signal })
     if (access !== undefined) {
       const { startAnswers } = await import('./run-answers.ts')
       answers = await startAnswers({

@@ -6,34 +6,20 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee, HandoverRequest, LossReason } from '../../backends/backend.ts'
 import type { HealthWatch } from '../../election/health.ts'
 import type { Election } from '../../index.ts'
-import type { BackendDescription } from '../backends/description.ts'
 import { formatDuration } from '../config/duration.ts'
-import type { SettingValues } from '../config/settings.ts'
 import { exitCode, exitCodeOfSignal } from '../exit-codes.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
 import { pauseUnless, untilElected } from './candidacy.ts'
 import { withLeadership } from './command-environment.ts'
 import { CommandRun } from './command-run.ts'
-import type { CommandEnd, HeldLeadership, RunExclusivity } from './command-run.ts'
+import type { CommandEnd, HeldLeadership } from './command-run.ts'
 import { GuardLink } from './guard-link.ts'
-import type { CommandLine } from './guard-protocol.ts'
 import { whyNotElected } from './leader-watch.ts'
 import { RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
 import type { CommandCounts } from './run-answers.ts'
 import type { Ending, RunLog } from './run-log.ts'
+import type { RunPlan } from './run-plan.ts'
 import type { SignalInbox } from './signals.ts'
-
-/** The settings, and what follows from them. */
-export interface RunPlan extends Omit<SettingValues, 'exclusivity'> {
-  readonly election: string
-  readonly id: string
-  readonly exclusivity: RunExclusivity
-  readonly leaseMs: number
-  readonly graceMs: number
-  readonly marginMs: number
-  readonly command: CommandLine
-  readonly backend: BackendDescription
-}
 
 export interface RunParts {
   readonly backend: Backend<Guarantee>
@@ -50,6 +36,8 @@ export interface RunParts {
    * candidate is always healthy.
    */
   readonly health: HealthWatch | null
+  /** Aborts with the error that has stopped the peer of this process. */
+  readonly peerFailed: AbortSignal
 }
 
 /** A guard that dies more often has a cause that starting it again does not remove, such as a limit of memory. */
@@ -67,6 +55,7 @@ export class Supervisor {
   readonly #stop = new AbortController()
   /** Aborts when `run` begins to stop. */
   readonly stopping: AbortSignal = this.#stop.signal
+  readonly #stopOrFailure: AbortSignal
   #stopSignal: NodeJS.Signals = 'SIGTERM'
   readonly #short = new ShortLeaderships()
   #guard: GuardLink
@@ -84,6 +73,7 @@ export class Supervisor {
     this.#plan = plan
     this.#parts = parts
     this.#guard = parts.guard
+    this.#stopOrFailure = AbortSignal.any([this.stopping, parts.peerFailed])
   }
 
   /** For metrics. */
@@ -132,6 +122,7 @@ export class Supervisor {
     this.#handover = new AbortController()
     log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
     const leadership = await this.#campaign()
+    if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
     if (leadership === 'stopped') return this.#stoppedEnding()
     if (leadership === 'not-elected') {
       const reason = await whyNotElected({ backend, election }, this.#stop.signal)
@@ -166,7 +157,7 @@ export class Supervisor {
   #campaign(): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
     const { wait: waitMs, election, id, backend: description } = this.#plan
     return untilElected({
-      ...{ ...this.#parts, election, id, waitMs, stop: this.#stop.signal },
+      ...{ ...this.#parts, election, id, waitMs, stop: this.#stopOrFailure },
       // A module of the user's own throws BACKEND_UNAVAILABLE if waiting does not help.
       waitsForStore: description.type !== 'module',
       campaign: (signal) =>

@@ -57,7 +57,7 @@ async function startService(
   let service: Service | undefined
   const backend = await backendFrom(description, {
     onBackgroundFailure: (failure) => {
-      service?.backendFailed()
+      service?.backendFailed(failure)
       report(failure)
     },
     warn: (text) => log.warn('backend', text),

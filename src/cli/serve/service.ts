@@ -1,5 +1,6 @@
 /** One `serve`: its candidate, its answers, and the order in which they begin and end. */
-import type { Backend } from '../../backends/backend.ts'
+import type { Backend, BackgroundFailure } from '../../backends/backend.ts'
+import { deferred } from '../../backends/settled.ts'
 import { within } from '../../election/waiting.ts'
 import type { Leadership } from '../../election/leadership.ts'
 import { createElection } from '../../index.ts'
@@ -47,6 +48,8 @@ export class Service {
   /** Says why the leader is unknown. It asks every peer, so it runs only then. */
   readonly #quorum: QuorumWatch
   readonly #peers: PeerWatch
+  /** Without its peer this process has no vote, so it ends, and its supervisor can start it again. */
+  readonly #peerFailure = deferred<BackgroundFailure>()
   #isLeaderUnknown = false
 
   constructor(plan: ServePlan, backend: Backend, log: RunLog) {
@@ -69,13 +72,14 @@ export class Service {
     })
   }
 
-  backendFailed(): void {
+  backendFailed(failure: BackgroundFailure): void {
     this.#answers.backendFailed()
+    if (failure.stopped === true) this.#peerFailure.resolve(failure)
   }
 
   /**
    * Resolves with the signal that stopped it, after everything was released.
-   * @throws ADDRESS_IN_USE, INVALID_OPTIONS, and what refuses the candidate
+   * @throws ADDRESS_IN_USE, INVALID_OPTIONS, what refuses the candidate, and what stops the peer
    */
   async run(stopped: Promise<NodeJS.Signals>): Promise<NodeJS.Signals> {
     const { election: name, id, priority, metadata, exclusivity, leaseMs, validFor, observe } = this.#plan
@@ -90,13 +94,17 @@ export class Service {
       const observing = this.#answers.observe(election)
       const drainMs = validFor + DRAIN_SLACK_MS
       const leading = observe ? stopped : election.lead(this.#work, { signal: this.#stop.signal, drainMs })
-      const signal = await Promise.race([stopped, leading.then(() => stopped)])
+      const end = await Promise.race([stopped, leading.then(() => stopped), this.#peerFailure.promise])
       this.#stopAnswering()
       this.#answers.publish()
-      const resigned = leading.catch(() => undefined)
-      await this.#within(drainMs + RELEASE_MAX_MS, resigned)
+      if (!observe)
+        await this.#within(
+          drainMs + RELEASE_MAX_MS,
+          leading.catch(() => undefined),
+        )
       await observing
-      return signal
+      if (typeof end !== 'string') throw end.error
+      return end
     } finally {
       await this.#close(election)
     }
