@@ -212,6 +212,25 @@ describe.runIf(process.platform === 'linux').each(['time', 'token'])(
       expect(order.slice(-4)).toEqual(['stopping', 'guard', 'resigned', 'exited'])
     })
 
+    test('is also asked to stop when run was asked, and its command has ended', async ({ stage }) => {
+      const flags = ['--backend', 'memory://', '--exclusivity', mode, '--lease', '60s', '--grace', '30s']
+      const daemon = `trap 'echo flushed; exit' TERM; echo ready; while :; do sleep 0.1; done`
+      const mandate = stage.start([
+        'run',
+        'job',
+        ...flags,
+        '--',
+        'sh',
+        '-c',
+        'setsid sh -c "$0" & wait',
+        daemon,
+      ])
+      await until(() => mandate.stdout.includes('ready'), 'the daemon')
+      mandate.kill('SIGTERM')
+      await mandate.ended
+      expect(mandate.stdout).toContain('flushed')
+    })
+
     test('lives on, unseen, without MANDATE_TOKEN in its environment', async ({ stage }) => {
       const { mandate, family } = await startFamily(stage, mode, [], 'escapes', 'leaves')
       const escaped = mandate.told('start').find((line) => line['MANDATE_TOKEN'] === undefined)

@@ -171,14 +171,16 @@ export class CommandRun {
   }
 
   #exited({ code, signal, leftover }: Extract<FromGuard, { type: 'exited' }>): void {
-    const { log, leadership, killSignal, graceMs } = this.#options
+    const { log, leadership, guard, killSignal, graceMs } = this.#options
     const value = signal === null ? (code ?? exitCode.internal) : exitCodeOfSignal(signal)
     const why = signal === null ? `the command exited with ${value}` : `the command was ended by ${signal}`
     this.#exit = { is: 'ended', exitCode: value, why, byItself: this.#stopping === undefined }
     const reason = signal ?? undefined
     log.event({ event: 'exited', token: leadership.token, reason, exitCode: value, msg: why })
     // Processes that the command has started must not outlive the leadership either.
-    if (leftover) this.#askToStop('leftover', killSignal, graceMs)
+    if (!leftover) return
+    if (this.#stopping !== undefined) guard.send({ type: 'signal-strays', signal: this.#stopping.signal })
+    this.#askToStop('leftover', killSignal, graceMs)
   }
 
   #lost(reason: LossReason): void {

@@ -31,6 +31,8 @@ export type ToGuard =
   /** Replaces the deadline before. It is earlier than that if the command was asked to stop. */
   | { readonly type: 'deadline'; readonly deadline: Deadline }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals }
+  /** For the processes outside of the command's group, which has had this signal. */
+  | { readonly type: 'signal-strays'; readonly signal: NodeJS.Signals }
   | { readonly type: 'plan'; readonly plan: ReleasePlan }
   /** Ends the guard, which kills and releases nothing. */
   | { readonly type: 'end' }

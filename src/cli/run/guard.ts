@@ -57,6 +57,9 @@ function receive(message: ToGuard): void {
       if (command?.isRunning === true) command.tree.signalGroup(message.signal)
       else command?.tree.signalAll(message.signal)
       break
+    case 'signal-strays':
+      command?.tree.signalStrays(message.signal)
+      break
     case 'plan':
       release = preparedRelease(message.plan)
       break

@@ -37,7 +37,7 @@ function hasOnlyZombies(pgid: number): boolean {
 }
 
 /** The file holds `pid (comm) state ppid pgrp …`, where comm may hold anything, also parentheses: proc(5). */
-function isLiveMember(pid: string, pgid: number): boolean {
+export function isLiveMember(pid: string | number, pgid: number): boolean {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
     const [state, , group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ')

@@ -6,7 +6,7 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { leadershipVariables } from '../config/variables.ts'
-import { groupGone, groupRuns, signalGroup } from './process-group.ts'
+import { groupGone, groupRuns, isLiveMember, signalGroup } from './process-group.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -43,7 +43,13 @@ export class ProcessTree {
 
   signalAll(signal: NodeJS.Signals): void {
     signalGroup(this.pgid, signal)
-    signalEach(this.#all(), signal)
+    this.signalStrays(signal)
+  }
+
+  /** Leaves out the group, because many programs take a second signal for an order to end at once. */
+  signalStrays(signal: NodeJS.Signals): void {
+    const strays = this.#all().filter((pid) => !isLiveMember(pid, this.pgid))
+    signalEach(strays, signal)
   }
 
   /** Kills the group at once, and the others when the group has ended, or a moment later if that takes long. */
