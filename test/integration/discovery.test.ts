@@ -169,3 +169,18 @@ it('clients find voters that have all moved: one that was there before, and a ne
   await startAt(fourth, another, last)
   await Promise.all([lead(client()), lead(old)])
 })
+
+it('two voters without disks that stop together are replaced one after the other', async () => {
+  addresses = Object.values(await peerTable('a', 'b', 'c', 'd', 'e'))
+  const startAt = (index: number) => start(`r${index}`, addresses[index] ?? '')
+  const [staying, ...leaving] = await Promise.all([startAt(0), startAt(1), startAt(2)])
+  await clusterOf(staying)
+  await Promise.all([startAt(3), startAt(4)])
+  const election = createElection({ name: 'job', backend: staying })
+  stage.atEnd(() => election.close())
+  const before = await election.campaign()
+  await before.resign()
+  await Promise.all(leaving.map((each) => each.close()))
+  // The tokens of a new cluster would begin at the clock, a second or more later.
+  expect((await election.campaign()).token - before.token).toBeLessThan(1_000_000n)
+})

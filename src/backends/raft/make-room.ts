@@ -14,6 +14,8 @@ import type { ReplicaSearch } from './replica-search.ts'
 /** Docker kills a process that needs longer than 10 s. */
 const LONGEST_MS = 8000
 const PAUSE_MS = 250
+/** A voter that is still stopping after this time waits for the others. */
+const STALEMATE_MS = 1000
 /** For the status of a voter. */
 const ANSWER_MS = 500
 
@@ -35,24 +37,27 @@ export async function makeRoom({ replica, search, clock, look }: Leaving): Promi
   const { storageId, hasDisk } = replica.shown
   replica.isStopping = true
   if (!replica.isMember || hasDisk) return
-  for (const end = clock.monotonicMs() + LONGEST_MS; clock.monotonicMs() < end;) {
+  for (const start = clock.monotonicMs(); clock.monotonicMs() < start + LONGEST_MS;) {
     const cluster = await look()
-    if (cluster === undefined || !replica.isMember || (await canSpare(cluster, search, replica.voter))) break
+    if (cluster === undefined || !replica.isMember) break
+    if (await canSpare(cluster, search, replica.voter, clock.monotonicMs() >= start + STALEMATE_MS)) break
     await pause(clock, PAUSE_MS)
   }
   await search.tell({ storageId, isStopping: true })
 }
 
-/** `own`: the voter that this process is. */
+/** `own`: the voter that this process is. In a stalemate, the voters with higher ids stay until the lower ones are replaced. */
 async function canSpare(
   { driver, plan, peers }: LeftCluster,
   search: ReplicaSearch,
   own: PeerId | null,
+  isStalemate: boolean,
 ): Promise<boolean> {
   const replicas = replicasIn(search.view)
   const stopping = replicas.flatMap(({ replica }) => (replica.isStopping === true ? voterOf(replica).id : []))
   const { answers } = await driver.status({ timeoutMs: ANSWER_MS })
-  const staying = answers.filter(({ peer, quorum }) => quorum && peer !== own && !stopping.includes(peer))
+  const stays = (peer: PeerId): boolean => !stopping.includes(peer) || (isStalemate && peer > (own ?? peer))
+  const staying = answers.filter(({ peer, quorum }) => quorum && peer !== own && stays(peer))
   if (staying.length >= majoritySize(plan.members.length)) return true
   // Where no other replica may start, nobody takes over.
   const voters = Object.values(peers)
