@@ -123,4 +123,15 @@ describe('a leader', () => {
     expect(await standby.releaseSession?.(ticket, {})).toBe('gone')
     await expect.poll(() => next.leadership?.isValid(), { timeout: 20_000 }).toBe(true)
   })
+
+  it('that died with its guard more than a lease ago is gone at the first look', async () => {
+    await leads()
+    await leader.ticket()
+    leader.kill('SIGKILL')
+    await leader.ended
+    await pause(1.5 * leaseMs)
+    expect(await createElection({ name: 'billing', backend: standby }).current()).toMatchObject({
+      type: 'vacant',
+    })
+  })
 })
