@@ -9,7 +9,6 @@ import {
   databaseCapabilities,
   databaseRule,
   defineDatabase,
-  poolSizeOf,
   SQL_PREFIX,
 } from './database/define-database.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
@@ -71,9 +70,7 @@ export function mysql(options: MysqlOptions): Backend {
       await query(statements.hear, [election, seen, LOCK_WAIT_S])
       return []
     }
-    // The application needs a connection of its pool, too.
-    const lockWait =
-      source.isPool && poolSizeOf(database) > 2 ? new LockWait({ ...o, open, wait, leaders: 1 }) : undefined
+    const lockWait = source.isPool ? new LockWait({ ...o, database, open, wait, leaders: 1 }) : undefined
     return new MysqlTable({ link, lockWait, statements, leaseMs: o.leaseMs })
   })
 }

@@ -9,7 +9,6 @@ import {
   databaseCapabilities,
   databaseRule,
   defineDatabase,
-  poolSizeOf,
   SQL_PREFIX,
 } from './database/define-database.ts'
 import type { DatabaseOptions, TableEnv } from './database/define-database.ts'
@@ -66,10 +65,9 @@ export function postgres(options: PostgresOptions): Backend {
       const [row] = await query(statements.succeed(session))
       return (row?.['answer'] as string | null)?.match(/.+/g) ?? []
     }
-    // The application needs a connection of its pool, too.
     const lockWait =
-      connectAside && hasSessions && poolSizeOf(database) > 2
-        ? new LockWait({ ...o, open: connectAside, wait, leaders: Infinity })
+      connectAside && hasSessions
+        ? new LockWait({ ...o, database, open: connectAside, wait, leaders: Infinity })
         : undefined
     return new PostgresTable({ link, lockWait, statements, prefix, env: o.env, leaseMs: o.leaseMs })
   }

@@ -41,7 +41,7 @@ export function ignoredKeys({
   readonly prefix?: string | undefined
   readonly leaseMs?: number | undefined
 }): readonly MandateError[] {
-  const url = typeof database === 'string' ? database : ''
+  const url = typeof database === 'string' ? database.trimEnd() : ''
   const keys = new URLSearchParams(url.split('?')[1])
   const problems = [
     (keys.get('prefix') ?? prefix) !== prefix &&

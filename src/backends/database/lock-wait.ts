@@ -3,7 +3,7 @@
  * or is dead. The readers of its elections are then woken. Each wait needs a connection of its own.
  */
 import { requestWithin } from '../request-within.ts'
-import type { TableEnv } from './define-database.ts'
+import { poolSizeOf, type TableEnv } from './define-database.ts'
 import type { Claimed } from './election-table.ts'
 import { Link } from './link.ts'
 import type { LinkOptions } from './link.ts'
@@ -14,7 +14,11 @@ const ANSWER_S = 5
 /** The pause after a failure. The server may have no connection left. */
 const AGAIN_MS = 5000
 
+/** The number of waits by the pool that lends their connections, over all backends of this process. */
+const waitsByPool = new WeakMap<object, { count: number }>()
+
 export interface LockWaitOptions<Open> extends TableEnv {
+  readonly database: string | object
   readonly open: LinkOptions<Open>['open']
   /**
    * Waits for the lock of this leader for LOCK_WAIT_S at most. `seen` is the token that was read. Resolves with the
@@ -30,19 +34,26 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   /** The elections whose readers are woken, by the session of their leader. */
   readonly #elections = new Map<string, Set<string>>()
   readonly #links = new Set<Link<Open>>()
+  readonly #waits: { count: number }
   #notBefore = -Infinity
 
   constructor(options: LockWaitOptions<Open>) {
     this.#options = options
+    const pool = Object(options.database) as object
+    this.#waits = waitsByPool.get(pool) ?? { count: 0 }
+    waitsByPool.set(pool, this.#waits)
   }
 
   /** True if the readers of this election will be woken. */
   covers(leader: Claimed): boolean {
     const { session, election } = leader
-    const { env, leaders } = this.#options
+    const { env, leaders, database } = this.#options
     let elections = this.#elections.get(session)
     if (elections === undefined) {
       if (this.#elections.size >= leaders || env.clock.monotonicMs() < this.#notBefore) return false
+      // The application needs its pool, too, so the waits take less than half of it.
+      if (this.#waits.count + 1 >= poolSizeOf(database) / 2) return false
+      this.#waits.count++
       elections = new Set()
       this.#elections.set(session, elections)
       void this.#wait(leader, elections)
@@ -70,6 +81,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
       this.#notBefore = Math.max(this.#notBefore, env.clock.monotonicMs() + AGAIN_MS)
     }
     this.#elections.delete(leader.session)
+    this.#waits.count--
     const changed = [...elections].map((election) => `- ${leader.session} ${election}`)
     for (const notice of freed.length > 0 ? freed : changed) notices.received(notice)
     await link.close()

@@ -8,6 +8,8 @@ export interface SqlServer {
   readonly name: string
   /** The database's error codes, by their meaning. `missing`: a table does not exist. */
   readonly codes: Readonly<Record<Problem, RegExp>>
+  /** The rights that a user needs besides those on the tables. */
+  readonly otherRights?: string
   /** Texts in place of the database's own, by its error code. */
   readonly hints?: Readonly<Record<string, string>>
 }
@@ -21,7 +23,7 @@ export const codeOf = (error: unknown): string =>
 /** `schema`: the statements that create the tables. */
 export function sqlFailure(
   error: unknown,
-  { name, codes, hints }: SqlServer,
+  { name, codes, hints, otherRights = '' }: SqlServer,
   schema: readonly string[],
 ): unknown {
   if (error instanceof MandateError || !isError(error)) return error
@@ -39,7 +41,7 @@ export function sqlFailure(
       reason,
     })
   if (is('rights') || is('missing')) {
-    const rights = 'grant SELECT, INSERT, UPDATE and DELETE on the tables to the user of this process'
+    const rights = `grant SELECT, INSERT, UPDATE and DELETE on the tables${otherRights} to the user of this process`
     const message = `${reason}: let a user with the right to CREATE run this once, and ${rights}:\n${schema.join(';\n')};`
     return failure('FORBIDDEN', message, { reason })
   }
@@ -53,7 +55,8 @@ export function sqlFailure(
   const unavailable = (problem: string): unknown =>
     failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
   if (is('locked')) return unavailable('an open transaction holds the row of the election')
-  if (is('readOnly')) return unavailable('this server only reads, as a replica does')
+  if (is('readOnly') && !reason.includes('accepting connections'))
+    return unavailable('this server only reads, as a replica does')
   if (Reflect.get(error, 'syscall') === 'open') return unavailable('a file that the URL names cannot be read')
   // Only an answer of the server has one of these members.
   return unavailable(

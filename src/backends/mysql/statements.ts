@@ -12,10 +12,11 @@
  * taken, or it finds that its session has ended. `take` also names the token that was read, and each win and release
  * raises it.
  *
- * `sysdate` is the present moment, in UTC by the settings of the connection. The other clocks stand still during a
- * statement. A statement that waited for a row would then shorten a lease that was renewed meanwhile.
+ * `sysdate` is the present moment. The other clocks stand still during a statement. A statement that waited for a row
+ * would then shorten a lease that was renewed meanwhile. The connection is set to UTC, but a hook of the application's
+ * pool may change that later.
  */
-const NOW = 'sysdate(6)'
+const NOW = `convert_tz(sysdate(6), @@session.time_zone, '+00:00')`
 const LONG_AGO = `'1970-01-01'`
 const NOW_US = `timestampdiff(MICROSECOND, ${LONG_AGO}, ${NOW})`
 const inMs = (parameter: string): string => `${NOW} + INTERVAL ceil(${parameter} * 1000) MICROSECOND`

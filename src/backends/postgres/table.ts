@@ -18,7 +18,8 @@ const SERVER = {
     locked: /^55P03$/,
     readOnly: /^(25006|55000)$/,
   },
-  hints: { '3F000': 'the schema for the tables does not exist, so begin with CREATE SCHEMA' },
+  otherRights: ', USAGE on their schema and CONNECT on the database',
+  hints: { '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA' },
 }
 
 interface PostgresTableOptions extends SqlTableOptions<SqlConnection, Statements> {

@@ -90,6 +90,21 @@ describe('mysql()', () => {
     await Promise.all([standby.close(), leader.close()])
   }, 25_000)
 
+  it('waits for a living leader, although the application has changed the time zone', async () => {
+    const connection = await server.client()
+    const [leader, standby] = [candidate(url, 'zoned'), candidate(connection, 'zoned')]
+    await leader.campaign()
+    for await (const seen of standby.observe()) {
+      if (seen.type !== 'led') continue
+      await connection.query(`SET time_zone = '+09:00'`)
+      await expect(standby.campaign({ signal: AbortSignal.timeout(1000) })).rejects.toMatchObject({
+        code: 'CANCELLED',
+      })
+      break
+    }
+    await Promise.all([standby.close(), leader.close()])
+  })
+
   it('does not take a URL that its client refuses for an outage', async () => {
     const election = candidate(`${url}?ssl=true`, 'refused')
     await expect(election.lead(() => 'led')).rejects.toThrow(/mysql2 refuses the URL: SSL profile/)
