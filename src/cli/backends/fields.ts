@@ -1,10 +1,10 @@
 /** The settings of a backend, read in the same way from a URL and from a configuration file. */
-import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseDuration, parseDurationRange } from '../config/duration.ts'
 import type { Parsed } from '../config/duration.ts'
 import { describe, isRecord, notText } from '../config/file-values.ts'
 import { parseBoolean } from '../config/setting.ts'
+import { isContent, NOT_A_PATH } from '../config/file-content.ts'
 import type { TlsFiles } from './description.ts'
 import { joinAddress, splitAddress } from './url-grammar.ts'
 import type { BackendUrl } from './url-grammar.ts'
@@ -85,9 +85,7 @@ export class Fields {
   file(name: string): string | undefined {
     const value = this.value(name)
     if (typeof value !== 'string' || !isContent(value, this.#source.baseDir)) return this.path(name)
-    this.problem(
-      `${this.#source.spell(name)} takes the path of a file, and this looks like its content: save it first`,
-    )
+    this.problem(`${this.#source.spell(name)} ${NOT_A_PATH}`)
     return undefined
   }
 
@@ -181,16 +179,6 @@ export class Fields {
     this.problem(`${this.#source.spell(name)}: ${parsed.problem}`)
     return undefined
   }
-}
-
-/** PEM, or a long random text whose part before the first slash is no file. */
-function isContent(text: string, baseDir: string): boolean {
-  // Hex, a UUID, padded base64, or letters that change their case within words.
-  const isRandom = /^([\da-fA-F-]{32,}|[\w+/-]{30,}==?|(?=.*[a-z\d][A-Z])(?=.*[a-z])[\w+/-]{30,})$/.test(
-    text.trim(),
-  )
-  const [first = ''] = /^\/*[^/]*/.exec(text) ?? []
-  return /-----BEGIN|\n\S/.test(text) || (isRandom && !existsSync(resolve(baseDir, first)))
 }
 
 /** A description holds digits, because JSON has no bigint. */

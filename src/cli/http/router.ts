@@ -135,6 +135,9 @@ function refusal(
   }
   if (isChange && operator?.(request.headers.authorization) !== true)
     return problem(command, 403, 'this token may only read: send that of --http-operator-token-file')
+  const { 'content-type': type = '', 'content-length': length = '0' } = request.headers
+  if (isChange && type.includes('x-www-form-urlencoded') && Number(length) > '{}'.length)
+    return problem(command, 400, 'a form is not read: put its fields into the address')
   const foreign = isChange ? crossSiteProblem(request.headers) : undefined
   return foreign === undefined ? undefined : problem(command, 403, foreign)
 }

@@ -37,8 +37,13 @@ async function setUp({ hasToken = true } = {}) {
     await server.close()
     await backend.close()
   })
-  const post = async (path: string, headers: Record<string, string> = asked, method = 'POST') => {
-    const answer = await fetch(`${server.url}${path}`, { method, headers })
+  const post = async (
+    path: string,
+    headers: Record<string, string> = asked,
+    method = 'POST',
+    body?: URLSearchParams,
+  ) => {
+    const answer = await fetch(`${server.url}${path}`, { method, headers, ...(body && { body }) })
     return { status: answer.status, body: (await answer.json()) as Record<string, unknown> }
   }
   return { leadership, next, post }
@@ -83,6 +88,7 @@ test.each([
   ['/v1/resign', 400, 'say which election'],
   ['/v1/transfer?election=billing', 400, 'say who shall lead'],
   ['/v1/resign?election=billing&if-token=first', 400, "'first'"],
+  ['/v1/resign?election=billing&if-token=', 400, 'if-token'],
   ['/v1/resign?election=other', 404, "answers for 'billing'"],
   ['/v1/transfer?election=billing&to=nobody', 409, 'nobody'],
   ['/v1/resign?election=billing&if-token=1234567', 409, '1234567'],
@@ -91,5 +97,12 @@ test.each([
   const answer = await post(path)
   expect(answer.status).toBe(status)
   expect(JSON.stringify(answer.body)).toContain(reason)
+  expect(leadership.isValid()).toBe(true)
+})
+
+test('a condition in a form is refused, and not dropped', async () => {
+  const { leadership, post } = await setUp()
+  const answer = await post('/v1/resign?election=billing', asked, 'POST', new URLSearchParams('if-token=7'))
+  expect(answer.status).toBe(400)
   expect(leadership.isValid()).toBe(true)
 })

@@ -85,7 +85,7 @@ function commandOf(name: OperatorCommand['command'], query: URLSearchParams): Op
   const [election, wanted, token] = ['election', 'to', 'if-token'].map((key) => query.get(key) ?? '')
   if (!election) return `say which election, such as POST ${example}`
   if (name === 'transfer' && !wanted) return `say who shall lead, such as POST ${example}`
-  const ifToken = token ? readToken(token) : null
+  const ifToken = query.has('if-token') ? readToken(token ?? '') : null
   if (typeof ifToken === 'string') return `if-token: ${ifToken}`
   return {
     ...{ command: name, election, waitMs: defaultWaitMs, ifToken: ifToken?.token ?? null },

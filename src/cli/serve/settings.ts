@@ -1,4 +1,6 @@
 /** The settings that only `serve` has. */
+import type { Parsed } from '../config/duration.ts'
+import { isContent, NOT_A_PATH } from '../config/file-content.ts'
 import type { Setting } from '../config/setting.ts'
 import { boolean, duration, oneOf } from '../config/setting.ts'
 import { parseListenAddress, showListenAddress } from '../http/listen-address.ts'
@@ -31,14 +33,14 @@ export const serveSettings: { readonly [Key in keyof ServeSettingValues]: Settin
       flag: '--http-token-file <file>',
       help: 'holds the bearer token that requests must bring (or MANDATE_HTTP_TOKEN holds it)',
       path: 'serve.httpTokenFile',
-      parse: (text) => ({ ok: true, value: text }),
+      parse: parseTokenFile,
       show: (file) => file,
     },
     httpOperatorTokenFile: {
       flag: '--http-operator-token-file <file>',
       help: 'holds another bearer token, which may also ask leaders to resign',
       path: 'serve.httpOperatorTokenFile',
-      parse: (text) => ({ ok: true, value: text }),
+      parse: parseTokenFile,
       show: (file) => file,
     },
     httpInsecure: {
@@ -76,3 +78,9 @@ export const serveSettings: { readonly [Key in keyof ServeSettingValues]: Settin
       ...boolean,
     },
   }
+
+function parseTokenFile(text: string): Parsed<string> {
+  // A relative path may count from a configuration file, whose folder is unknown here.
+  const isToken = isContent(text, '.') && (!text.includes('/') || text.endsWith('='))
+  return isToken ? { ok: false, problem: `it ${NOT_A_PATH}` } : { ok: true, value: text }
+}

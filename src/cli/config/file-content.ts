@@ -1,0 +1,15 @@
+/** Recognizes a secret that was given in place of its file, so that no message shows it. */
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+
+export const NOT_A_PATH = 'takes the path of a file, and this looks like its content: save it first'
+
+/** PEM, or a long random text whose part before the first slash is no file. */
+export function isContent(text: string, baseDir: string): boolean {
+  // Hex, a UUID, padded base64, or letters that change their case within words.
+  const isRandom = /^([\da-fA-F-]{32,}|[\w+/-]{30,}==?|(?=.*[a-z\d][A-Z])(?=.*[a-z])[\w+/-]{30,})$/.test(
+    text.trim(),
+  )
+  const [first = ''] = /^\/*[^/]*/.exec(text) ?? []
+  return /-----BEGIN|\n\S/.test(text) || (isRandom && !existsSync(resolve(baseDir, first)))
+}
