@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Leadership } from '../election/leadership.ts'
 import { testCluster, type ForcedLoss } from './test-cluster.ts'
 
@@ -116,4 +116,15 @@ describe('testCluster', () => {
 
 it('refuses a condition that gives a promise', async () => {
   await expect(testCluster().until((async () => false) as never)).rejects.toThrow('always true')
+})
+
+it('prints an error of the work, which may be a failed assertion', async () => {
+  const warned = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => warned.mockRestore())
+  const cluster = testCluster()
+  const a = cluster.process('a')
+  const leading = a.election('billing').lead(() => Promise.reject(new Error('1 is not 2')))
+  await cluster.until(() => a.failures.length > 0)
+  expect(warned).toHaveBeenCalledWith(expect.stringContaining('1 is not 2'), expect.anything())
+  await cluster.run(Promise.all([a.backend.close(), leading]))
 })

@@ -1,6 +1,7 @@
 import type { Backend, BackgroundFailure, LossReason } from '../backends/backend.ts'
 import { memory, memorySpace } from '../backends/memory.ts'
 import type { MemorySpace } from '../backends/memory.ts'
+import { warn } from '../backends/warn.ts'
 import { createElection } from '../election/election.ts'
 import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'
@@ -43,7 +44,7 @@ export interface TestProcess {
   readonly clock: ManualClock
   /** For code that creates its elections itself. Pass these to `history.watch()`. */
   readonly backend: Backend
-  /** Background failures of this process, oldest first. */
+  /** Background failures of this process, oldest first. Errors of your work are also printed as warnings. */
   readonly failures: readonly BackgroundFailure[]
   /** An election with this process as candidate. The history watches it. */
   election(name: string, options?: ProcessElectionOptions): Election
@@ -137,6 +138,8 @@ class MemoryCluster implements TestCluster {
   }
 
   async flap(election: string, { times, everyMs }: { times: number; everyMs: number }): Promise<void> {
+    if (times === undefined || everyMs === undefined)
+      throw new MandateError('INVALID_OPTIONS', 'flap needs times and everyMs', { option: 'times' })
     // A process that crashed or is disconnected may still hold an old leadership. The newest valid one is the arbiter's.
     const leader = (): Leadership | undefined =>
       this.history.leading(election).findLast((leadership) => leadership.isValid())
@@ -169,7 +172,11 @@ class MemoryProcess implements TestProcess {
       random,
       timing: { leaseMs },
       candidateId: id,
-      onBackgroundFailure: (failure) => void this.failures.push(failure),
+      onBackgroundFailure: (failure) => {
+        this.failures.push(failure)
+        // It may be a failed assertion.
+        if (failure.fromCallback === true) warn(failure)
+      },
     })
   }
 
