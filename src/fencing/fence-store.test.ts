@@ -56,6 +56,15 @@ describe('the file of tokens', () => {
     await expect(second.raise(fence(6n))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
   })
 
+  it('is one file, also for two copies of this module', async () => {
+    const copy = (await import(`./fence-store.ts${'?copy'}`)) as { fileFenceStore: typeof fileFenceStore }
+    expect(copy.fileFenceStore).not.toBe(fileFenceStore)
+    const [first, second] = [fileFenceStore(file), copy.fileFenceStore(file)]
+    await second.raise(fence(1n))
+    await first.raise(fence(2n))
+    await expect(second.raise(fence(1n))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+  })
+
   it('may lack a checksum, and gets one with the next token', async () => {
     writeFileSync(
       file,

@@ -34,7 +34,12 @@ interface TokenFile {
   writing: Promise<void>
 }
 
-const tokenFiles = new Map<string, TokenFile>()
+/** A bundler may load this module several times in one process. */
+const TOKEN_FILES = Symbol.for('mandate.token-files.1')
+const tokenFiles = ((globalThis as { [TOKEN_FILES]?: Map<string, TokenFile> })[TOKEN_FILES] ??= new Map<
+  string,
+  TokenFile
+>())
 
 /**
  * Keeps tokens in a file that only one process may use, because another process would not see its changes. The file is
