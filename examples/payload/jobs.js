@@ -2,12 +2,15 @@ import { once } from 'node:events'
 import { createElection } from 'mandate'
 import { backend } from '../backend.js'
 
-const election = createElection({ name: 'payload', backend })
-election.lead(({ signal }) => once(signal, 'abort')).catch(console.error)
+// Next.js loads this file several times in one process, and also while it builds.
+if (globalThis.payloadElection === undefined && process.env.NEXT_PHASE !== 'phase-production-build') {
+  globalThis.payloadElection = createElection({ name: 'payload', backend })
+  globalThis.payloadElection.lead(({ signal }) => once(signal, 'abort')).catch(console.error)
+}
 
 /** In your configuration: `buildConfig({ jobs: { ...jobs, tasks: [ … ] } })`. */
 export const jobs = {
   autoRun: [{ cron: '* * * * *', queue: 'default' }],
   // Payload asks each time before it runs what is in the queue.
-  shouldAutoRun: () => election.isLeader,
+  shouldAutoRun: () => globalThis.payloadElection?.isLeader === true,
 }
