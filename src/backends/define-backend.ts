@@ -346,12 +346,9 @@ function environment(options: BackendOptions): BackendEnv {
     clock,
     random: options.random ?? systemRandom(),
     report: (failure) => {
-      try {
-        report(failure)
-      } catch (error) {
-        // The listener belongs to the user. An error in it must not end a renewal.
-        warn({ during: 'onBackgroundFailure', error, fromCallback: true })
-      }
+      // The listener belongs to the user. An error in it must not end a renewal, nor the process.
+      const told = (async () => report(failure))()
+      told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
     },
   }
 }
