@@ -46,7 +46,8 @@ export function advance(bully: Bully, election: Election): void {
     giveUp(bully, election)
   if (local === null || election.leading !== null) return
   const { round } = election
-  if (!local.isAnnounced) ask(bully, election, local)
+  if (isLedInOtherMode(bully, election, local)) refuse(bully, election, local)
+  else if (!local.isAnnounced) ask(bully, election, local)
   else if (round === null) begin(bully, election, local)
   else goOn(bully, election, { round, local, isDue: round.dueAt <= bully.wokenAt })
 }
@@ -164,7 +165,6 @@ function decide(bully: Bully, election: Election, round: Round, local: LocalCand
   const answers = [...round.answers.values()]
   const blockers = blockersOf(bully, election, answers, local)
   const { exclusivity, of } = local.candidate
-  if (blockers.some(({ stand }) => stand.exclusivity !== exclusivity)) return refuse(bully, election, local)
   if (!local.isWaiting) tell(bully, of.session, { type: 'waiting', election: election.name })
   local.isWaiting = true
   // No majority would withdraw from this session, so no voter is asked until it falls silent here.
@@ -172,7 +172,9 @@ function decide(bully: Bully, election: Election, round: Round, local: LocalCand
     return waitForHolder(bully, election, local, blockers)
   if (election.vacancy.deferrals < DEFERRALS_MAX && majorityNamesBetter(election, round, answers))
     return defer(bully, election, local)
-  const alive = blockers.filter((ballot) => !isReplaceable(bully, answers, ballot))
+  const alive = blockers.filter(
+    (ballot) => ballot.stand.exclusivity !== exclusivity || !isReplaceable(bully, answers, ballot),
+  )
   if (alive.length > 0) return clear(bully, round, alive)
   round.phase = 'voting'
   round.epoch = election.highest + 1
@@ -265,6 +267,12 @@ function waitForHolder(
   for (const { stand } of blockers) learn(bully, stand.of)
   if (situationOf(bully, election) === 'led') election.round = null
   else wait(bully, election, local, contestedMs(bully))
+}
+
+/** A ballot alone does not count, because it stays on the disk after its leader has gone. */
+function isLedInOtherMode(bully: Bully, election: Election, { candidate }: LocalCandidate): boolean {
+  const { exclusivity } = election.leader?.stand ?? candidate
+  return exclusivity !== candidate.exclusivity && situationOf(bully, election) === 'led'
 }
 
 /** All candidates of an election must have the same exclusivity. */
