@@ -54,7 +54,8 @@ export function sqlFailure(
   }
   const unavailable = (problem: string): unknown =>
     failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
-  if (is('locked')) return unavailable('an open transaction holds the row of the election')
+  if (is('locked'))
+    return unavailable('an open transaction holds the row of the election, or a backup its table')
   if (is('readOnly') && !reason.includes('accepting connections'))
     return unavailable('this server only reads, as a replica does')
   if (Reflect.get(error, 'syscall') === 'open') return unavailable('a file that the URL names cannot be read')

@@ -56,11 +56,12 @@ export interface ConnectionSource {
 
 /**
  * Limits the wait for a row, because a transaction that hangs with a lock would block all later statements of this
- * connection. `read_only` does not bind users such as root, who would elect on a replica. MySQL executes the comments with
- * a number, MariaDB those with M.
+ * connection. Limits that for a table, because MySQL keeps the statement of a client that has left. `read_only` does
+ * not bind users such as root, who would elect on a replica. MySQL executes the comments with a number, MariaDB those
+ * with M.
  */
-const SETTINGS = `SET SESSION innodb_lock_wait_timeout = 1, autocommit = 1, time_zone = '+00:00',
-  sql_safe_updates = 0, /*!80000 transaction_isolation */ /*M! tx_isolation */ = 'REPEATABLE-READ',
+const SETTINGS = `SET SESSION innodb_lock_wait_timeout = 1, lock_wait_timeout = 3, autocommit = 1,
+  time_zone = '+00:00', sql_safe_updates = 0, /*!80000 transaction_isolation */ /*M! tx_isolation */ = 'REPEATABLE-READ',
   /*!80000 transaction_read_only = @@global.transaction_read_only */ /*M! tx_read_only = @@global.tx_read_only */
     OR concat(@@global.read_only) NOT IN ('0', 'OFF')`
 

@@ -105,6 +105,24 @@ describe('mysql()', () => {
     await Promise.all([standby.close(), leader.close()])
   })
 
+  it('leaves no statement behind on the server while its tables are locked', async () => {
+    const election = candidate(url, 'locked', 2000)
+    await (await election.campaign()).resign()
+    const backup = await server.client()
+    await backup.query('LOCK TABLES locked_store READ, locked_session READ, locked_election READ')
+    election.campaign().catch(() => undefined)
+    const waiting = async (): Promise<number> => {
+      const [rows] = await operator.query(
+        `SELECT 1 FROM information_schema.processlist WHERE state LIKE '%metadata lock'`,
+      )
+      return (rows as unknown[]).length
+    }
+    await expect.poll(waiting, { timeout: 30_000 }).toBeGreaterThan(0)
+    await election.close()
+    await expect.poll(waiting, { timeout: 30_000 }).toBe(0)
+    await backup.query('UNLOCK TABLES')
+  })
+
   it('does not take a URL that its client refuses for an outage', async () => {
     const election = candidate(`${url}?ssl=true`, 'refused')
     await expect(election.lead(() => 'led')).rejects.toThrow(/mysql2 refuses the URL: SSL profile/)
