@@ -128,3 +128,10 @@ it('prints an error of the work, which may be a failed assertion', async () => {
   expect(warned).toHaveBeenCalledWith(expect.stringContaining('1 is not 2'), expect.anything())
   await cluster.run(Promise.all([a.backend.close(), leading]))
 })
+
+it('a process that starts later has the same date as the others', async () => {
+  const cluster = testCluster()
+  const first = cluster.process('a')
+  await cluster.advance(3_600_000)
+  expect(cluster.process('b').clock.wallMs()).toBe(first.clock.wallMs())
+})

@@ -165,7 +165,7 @@ class MemoryProcess implements TestProcess {
   constructor(id: string, cluster: TestCluster, leaseMs: number, random: Random) {
     this.id = id
     this.#cluster = cluster
-    this.clock = cluster.clock.sibling()
+    this.clock = cluster.clock.sibling({ wallMs: cluster.clock.wallMs() })
     this.backend = memory({
       space: cluster.space,
       clock: this.clock,
