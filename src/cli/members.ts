@@ -162,7 +162,7 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
     )
   }
   if (canChange(backend) && backend.clusterId.includes('~') && !isJson)
-    print(`\nto start a process with another list of peers, add ?cluster=${backend.clusterId} to its URL`)
+    print(`\nto start a process with another list of peers, add cluster=${backend.clusterId} to its URL`)
   if (quorum) return exitCode.done
   tell(missingQuorum(view, backend.engine === 'raft') ?? 'no peer answers')
   return best === undefined ? exitCode.unreachable : exitCode.negative

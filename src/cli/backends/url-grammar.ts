@@ -151,7 +151,8 @@ function splitQuery(query: string, problems: string[]): ReadonlyMap<string, stri
       continue
     }
     const key = part.slice(0, equals)
-    if (keys.has(key)) problems.push(`'${key}' is given twice`)
+    if (/\?[\w-]+=/.test(part)) problems.push(`the value of '${key}' has a second '?': join keys with &`)
+    else if (keys.has(key)) problems.push(`'${key}' is given twice`)
     else keys.set(key, decode(part.slice(equals + 1), `the value of '${key}'`, problems))
   }
   return keys

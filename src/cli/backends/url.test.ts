@@ -78,6 +78,10 @@ describe('raft URLs', () => {
     expect(message).toContain("'insecure' is given twice")
   })
 
+  test('a key behind a second question mark is not swallowed by the value before it', () => {
+    expect(problemsOf('raft://a@h:1?cluster=x?secret-file=s')).toContain('join keys with &')
+  })
+
   test('self must be one of the peers, not a property that every object has', () => {
     expect(problemsOf('raft://a@h:1?self=b')).toContain("self is 'b', which is none of the peers. Known: a")
     expect(problemsOf('raft://a@h:1?self=constructor')).toContain('none of the peers')
