@@ -11,6 +11,8 @@ cluster.on('exit', replace)
 for (const signal of ['SIGINT', 'SIGTERM']) {
   process.once(signal, () => {
     cluster.off('exit', replace)
+    // A terminal sends SIGINT to the workers itself.
+    if (signal === 'SIGINT' && process.stdin.isTTY) return
     for (const worker of Object.values(cluster.workers)) worker.process.kill(signal)
   })
 }

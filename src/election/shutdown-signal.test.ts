@@ -33,11 +33,7 @@ describe('shutdownSignal()', () => {
   it('catches no second signal outside of npm', () => {
     alone()
     vi.stubEnv('npm_lifecycle_event', undefined)
-    // The test runner has a channel to this process.
-    const send = Reflect.get(process, 'send')
-    Reflect.set(process, 'send', undefined)
     shutdownSignal()
-    Reflect.set(process, 'send', send)
     process.emit('SIGTERM', 'SIGTERM')
     expect(process.listenerCount('SIGTERM')).toBe(0)
   })

@@ -2,8 +2,6 @@ import { setMaxListeners } from 'node:events'
 import { onFirstSignal } from './first-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
-/** Of npm, `node --watch` and `mandate run`. A worker of `node:cluster` has a channel to its parent instead. */
-const PARENT_VARIABLES = ['npm_lifecycle_event', 'WATCH_REPORT_DEPENDENCIES', 'MANDATE_ELECTION']
 
 /**
  * An `AbortSignal` that aborts on the first SIGINT or SIGTERM. A second one ends the process. Call it once, and only if no
@@ -13,8 +11,10 @@ export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
   // Every election of the process may listen.
   setMaxListeners(0, controller.signal)
-  // Without a parent that passes signals on, a program may raise one again to end itself.
-  const isRepeated = process.send !== undefined || PARENT_VARIABLES.some((name) => name in process.env)
+  // npm, `node --watch` and `mandate run` pass a signal on. Without them, a program may raise it again to end itself.
+  const isRepeated = ['npm_lifecycle_event', 'WATCH_REPORT_DEPENDENCIES', 'MANDATE_ELECTION'].some(
+    (name) => name in process.env,
+  )
   onFirstSignal(SIGNALS, (signal) => controller.abort(new Error(`received ${signal}`)), { isRepeated })
   return controller.signal
 }
