@@ -64,6 +64,7 @@ export class CommandRun {
   #hasGrace = true
   #exit: Extract<CommandEnd, { is: 'ended' }> | undefined
   #renewal: NodeJS.Timeout | undefined
+  #strays: NodeJS.Timeout | undefined
   #resolve: (end: CommandEnd) => void = () => undefined
 
   constructor(options: CommandRunOptions) {
@@ -87,6 +88,7 @@ export class CommandRun {
     }
     const end = await ended
     clearTimeout(this.#renewal)
+    clearTimeout(this.#strays)
     guard.detach()
     return end
   }
@@ -171,7 +173,7 @@ export class CommandRun {
   }
 
   #exited({ code, signal, leftover }: Extract<FromGuard, { type: 'exited' }>): void {
-    const { log, leadership, guard, killSignal, graceMs } = this.#options
+    const { log, leadership, killSignal, graceMs } = this.#options
     const value = signal === null ? (code ?? exitCode.internal) : exitCodeOfSignal(signal)
     const why = signal === null ? `the command exited with ${value}` : `the command was ended by ${signal}`
     this.#exit = { is: 'ended', exitCode: value, why, byItself: this.#stopping === undefined }
@@ -179,8 +181,14 @@ export class CommandRun {
     log.event({ event: 'exited', token: leadership.token, reason, exitCode: value, msg: why })
     // Processes that the command has started must not outlive the leadership either.
     if (!leftover) return
-    if (this.#stopping !== undefined) guard.send({ type: 'signal-strays', signal: this.#stopping.signal })
+    if (this.#stopping !== undefined) this.#askStraysLate(this.#stopping.signal)
     this.#askToStop('leftover', killSignal, graceMs)
+  }
+
+  /** The command may have asked them already, and many programs end at once at a second signal. */
+  #askStraysLate(signal: NodeJS.Signals): void {
+    const ask = (): void => this.#options.guard.send({ type: 'signal-strays', signal })
+    this.#strays = setTimeout(ask, Math.max(0, remainingUntil(this.#kill.at(readClocks())) / 2))
   }
 
   #lost(reason: LossReason): void {
