@@ -165,6 +165,8 @@ function decide(bully: Bully, election: Election, round: Round, local: LocalCand
   const answers = [...round.answers.values()]
   const blockers = blockersOf(bully, election, answers, local)
   const { exclusivity, of } = local.candidate
+  if (blockers.some(({ stand }) => stand.exclusivity !== exclusivity && isWanted(bully, election, stand)))
+    return refuse(bully, election, local)
   if (!local.isWaiting) tell(bully, of.session, { type: 'waiting', election: election.name })
   local.isWaiting = true
   // No majority would withdraw from this session, so no voter is asked until it falls silent here.
@@ -273,6 +275,13 @@ function waitForHolder(
 function isLedInOtherMode(bully: Bully, election: Election, { candidate }: LocalCandidate): boolean {
   const { exclusivity } = election.leader?.stand ?? candidate
   return exclusivity !== candidate.exclusivity && situationOf(bully, election) === 'led'
+}
+
+/** True if a candidate that lives waits in the same mode. */
+function isWanted(bully: Bully, { candidates }: Election, { exclusivity }: Ballot['stand']): boolean {
+  return [...candidates.values()].some(
+    (each) => each.exclusivity === exclusivity && !isSilent(bully, each.of.session),
+  )
 }
 
 /** All candidates of an election must have the same exclusivity. */
