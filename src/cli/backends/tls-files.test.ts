@@ -35,6 +35,7 @@ it.each([
   ['kJ3x-Qm9_Zr7TpL2vW8yNcB4dFhG6sAeU1oIiK5lM0w', true],
   ['kJ3x/Qm9Zr7TpL2vW8yNcB4dFhG6sAeU', true],
   ['A1B2C3D4-E5F6-47A8-99B0-C1D2E3F4A5B6', true],
+  ['/vault/secrets/mandateClusterSecret', false],
   ['secrets/of-the-billing-cluster/mandate-secret', false],
   ['/secrets/MANDATE_CLUSTER_SECRET_PROD_2026', false],
 ])('%j in place of a file is refused without being shown: %s', (secretFile, isRefused) => {

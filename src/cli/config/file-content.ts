@@ -6,10 +6,11 @@ export const NOT_A_PATH = 'takes the path of a file, and this looks like its con
 
 /** PEM, or a long random text whose part before the first slash is no file. */
 export function isContent(text: string, baseDir: string): boolean {
-  // Hex, a UUID, padded base64, or letters that change their case within words.
-  const isRandom = /^([\da-fA-F-]{32,}|[\w+/-]{30,}==?|(?=.*[a-z\d][A-Z])(?=.*[a-z])[\w+/-]{30,})$/.test(
-    text.trim(),
-  )
+  // Hex, a UUID, padded base64, or letters that change their case often and name no folder.
+  const isRandom =
+    /^([\da-fA-F-]{32,}|[\w+/-]{30,}==?|(?=(.*[a-z\d][A-Z]){2})(?=.*[a-z])(?!(.*\/)?[a-z]{3,}\/)[\w+/-]{30,})$/.test(
+      text.trim(),
+    )
   const [first = ''] = /^\/*[^/]*/.exec(text) ?? []
   return /-----BEGIN|\n\S/.test(text) || (isRandom && !existsSync(resolve(baseDir, first)))
 }
