@@ -47,6 +47,8 @@ export class Lives {
   readonly #clock: Clock
   readonly #changed: () => void
   readonly #known = new Map<string, Promise<Life>>()
+  /** Sessions that answered this process, until they are dead. */
+  readonly #answered = new Set<string>()
   readonly #sockets = new Set<Socket>()
   readonly #closed = new AbortController()
 
@@ -80,10 +82,14 @@ export class Lives {
     // live.
     socket.once('data', () => socket.once('end', () => (isDead = true)))
     return new Promise((resolve) => {
-      socket.once('connect', () => resolve('alive'))
+      socket.once('connect', () => {
+        this.#answered.add(session)
+        resolve('alive')
+      })
       socket.once('close', () => {
         this.#sockets.delete(socket)
         const guardMs = isDead ? this.#guardMsOf(session) : 0
+        if (isDead) this.#answered.delete(session)
         const life = guardMs > 0 ? 'ending' : isDead ? 'gone' : 'alive'
         resolve(life)
         this.#known.set(session, Promise.resolve(life))
@@ -105,6 +111,7 @@ export class Lives {
   #guardMsOf(session: string): number {
     try {
       const leaseMs = Number(readFileSync(this.#folder.at('sessions', session, 'guard'), 'utf8'))
+      if (this.#answered.has(session)) return leaseMs
       // Each renewal dates the socket. Without this, a process that waits less than a lease would never win.
       const renewed = statSync(this.#folder.at('sessions', session, 'socket'), { throwIfNoEntry: false })
       return this.#clock.wallMs() - (renewed?.mtimeMs ?? Infinity) > leaseMs ? 0 : leaseMs
