@@ -46,10 +46,9 @@ const tokenFiles = ((globalThis as { [TOKEN_FILES]?: Map<string, TokenFile> })[T
  * written only for a new token, and survives a power failure. Its folder must exist.
  */
 export function fileFenceStore(relativePath: string): FenceStore {
-  const path = resolve(relativePath)
-  const target = targetOf(path)
-  const shared: TokenFile = tokenFiles.get(target) ?? { marks: undefined, writing: Promise.resolve() }
-  tokenFiles.set(target, shared)
+  const path = targetOf(resolve(relativePath))
+  const shared: TokenFile = tokenFiles.get(path) ?? { marks: undefined, writing: Promise.resolve() }
+  tokenFiles.set(path, shared)
   // Each new store reads the file again, because a user may have edited it.
   shared.marks = undefined
   const load = (): Promise<Map<string, Mark>> => {
