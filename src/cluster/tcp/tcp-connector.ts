@@ -53,8 +53,9 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           const isUnanswered = last.syscall === 'connect'
           // The peer may listen on only one of IPv4 and IPv6.
           if (isUnanswered && others.length > 0 && !cancelled) return connectTo(others, last)
-          // A refusal is evidence of death only at the address that was in use.
-          const error = isUnanswered ? (first ?? last) : last
+          // A refusal is evidence of death only at the address that was in use, or at all addresses.
+          const isFirstTelling = first?.code !== 'ECONNREFUSED' || names.hasAnswered(host)
+          const error = isUnanswered && isFirstTelling ? (first ?? last) : last
           const kind = kindOf(error)
           const hint =
             credentials && kind === 'broken' ? '; perhaps only this side has `tls` or a secret' : ''
