@@ -70,7 +70,13 @@ async function backendChecks(
       ]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks
-      const disk = [await diskSpace(dataDir), await fsyncTime(dataDir, heartbeatMs), await storedLog(dataDir)]
+      const self =
+        isEmbedded(description) && description.discover === undefined ? description.self : undefined
+      const disk = [
+        await diskSpace(dataDir),
+        await fsyncTime(dataDir, heartbeatMs),
+        await storedLog(dataDir, self),
+      ]
       return [...checks, ...disk.filter((check) => check !== undefined)]
     } finally {
       await backend.close()

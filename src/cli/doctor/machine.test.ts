@@ -1,7 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { logStorage } from '../../cluster/log/log-storage.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
+import { seededRandom } from '../../testing/seeded-random.ts'
 import { clockOffsetMs, drained, storedLog } from './machine.ts'
 
 it('a pause while the clocks are read does not count as a step', () => {
@@ -27,4 +30,25 @@ it('a damaged log is a problem, and a folder without a log has none', async () =
   expect(await storedLog(folder)).toBeUndefined()
   writeFileSync(join(folder, 'log'), 'x'.repeat(100))
   expect(await storedLog(folder)).toMatchObject({ ok: false, found: expect.stringContaining('is damaged') })
+})
+
+it('a log is a problem if it belongs to another peer, was cut back, or was deleted', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
+  onTestFinished(() => rmSync(dataDir, { recursive: true }))
+  const own = { dataDir, cluster: 'billing', peer: 'a' }
+  const storage = logStorage({
+    ...own,
+    random: seededRandom(1),
+    clock: manualClock(),
+    report: () => undefined,
+  })
+  await storage.open()
+  await storage.close()
+  expect(await storedLog(dataDir, 'a')).toMatchObject({ ok: true })
+  expect((await storedLog(dataDir, 'b'))?.found).toContain("belongs to peer 'a'")
+  const log = join(dataDir, 'log')
+  truncateSync(log, statSync(log).size - 5)
+  expect((await storedLog(dataDir, 'a'))?.found).toContain('was cut back')
+  rmSync(log)
+  expect((await storedLog(dataDir, 'a'))?.found).toContain('was deleted')
 })

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { access, constants, mkdtemp, open, readdir, readFile, rm, statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { missingBytes, readMark } from '../../cluster/log/durable-mark.ts'
 import { readLog } from '../../cluster/log/log-recovery.ts'
 import { isMandateError } from '../../errors.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
@@ -73,17 +74,31 @@ export async function diskSpace(dataDir: string): Promise<Check> {
 }
 
 /** Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. */
-export async function storedLog(dataDir: string): Promise<Check | undefined> {
+export async function storedLog(dataDir: string, self?: string): Promise<Check | undefined> {
   // A replica with `discover` has a folder for the log of its cluster.
   const names = await readdir(dataDir).catch(() => [])
   const logs = ['', ...names.filter((name) => name.startsWith('cluster-'))].map((name) =>
     join(dataDir, name, 'log'),
   )
-  const path = logs.find((each) => existsSync(each)) ?? ''
+  const path = logs.find((each) => existsSync(each) || readMark(each) !== undefined) ?? ''
+  const mark = readMark(path)
+  const lostDisk = 'check the disk; see "A lost disk" in docs/raft.md'
+  if (mark !== undefined && !existsSync(path)) return bad('data', `${path} was deleted`, lostDisk)
   const file = await open(path).catch(() => undefined)
   if (file === undefined) return undefined
   try {
-    await readLog(file.fd, path)
+    const contents = await readLog(file.fd, path)
+    // A peer that runs may have compacted its log since the mark was read.
+    const missing = Math.min(missingBytes(mark, contents), missingBytes(readMark(path), contents))
+    if (missing > 0) return bad('data', `${path} was cut back: its last ${missing} bytes are lost`, lostDisk)
+    const [first] = contents.records
+    if (first?.type !== 'identity') return bad('data', `${path} is not the log of a peer`, lostDisk)
+    if (first.peer !== (self ?? first.peer))
+      return bad(
+        'data',
+        `${path} belongs to peer '${first.peer}'`,
+        `give '${self}' its own folder with --data`,
+      )
     return good('data', `${path} is intact`)
   } catch (error) {
     return failed('data', error)
