@@ -511,3 +511,14 @@ describe('logStorage under kill -9', () => {
     }
   })
 })
+
+it('starts over in a new folder if its own was removed meanwhile', async () => {
+  const dataDir = freshFolder()
+  const { storage } = storageIn(dataDir)
+  const { storageId } = await storage.open()
+  rmSync(dataDir, { recursive: true })
+  const renewed = await storage.renew?.()
+  expect(renewed).toMatchObject({ blank: true })
+  expect(renewed?.storageId).not.toBe(storageId)
+  await expect(storageIn(dataDir).storage.open()).rejects.toMatchObject({ code: 'DATA_DIR_IN_USE' })
+})

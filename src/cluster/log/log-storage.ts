@@ -134,6 +134,11 @@ class LogStorage implements Storage<LogRecord> {
   async #renew(): Promise<Recovered<LogRecord>> {
     await this.#closeLog()
     const path = join(this.#dataDir, FILE_NAME)
+    if (!existsSync(path)) {
+      // The folder may have been removed under the running peer, together with its lock.
+      await this.#lock?.release()
+      return this.#open()
+    }
     try {
       renameSync(path, `${path}.old`)
     } catch (error) {
