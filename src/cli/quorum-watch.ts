@@ -15,6 +15,8 @@ const answerLimitMs = 1500
 /** A new cluster needs a lease and an election to begin. */
 const firstLookAfterMs = 1500
 const pauseMs = 1000
+/** While a vote moves to another replica, the peers have different addresses for it. */
+const WRONG_ADDRESS_LOOKS = 5
 /** Before the same line is repeated in the log. */
 const repeatAfterMs = 10_000
 
@@ -27,7 +29,8 @@ export function watchQuorum(
 ): QuorumWatch {
   let timer: NodeJS.Timeout | undefined
   let told: { readonly line: string; readonly atMs: number } | undefined
-  const toldAddresses = new Set<string>()
+  /** How often each wrong address was seen. */
+  const wrongAddresses = new Map<string, number>()
   if (!hasStatus(backend)) return { start: () => undefined, stop: () => undefined }
   const look = async (mine: AbortController): Promise<void> => {
     const asking = statusOf(backend, { timeoutMs: answerLimitMs, signal: mine.signal })
@@ -37,9 +40,10 @@ export function watchQuorum(
       seen?.(view)
       for (const { peer } of view.answers) {
         const wrong = wrongAddress(peer, view)
-        if (wrong === undefined || toldAddresses.has(wrong)) continue
-        toldAddresses.add(wrong)
-        say(`${peer} has ${wrong}`)
+        if (wrong === undefined) continue
+        const looks = (wrongAddresses.get(wrong) ?? 0) + 1
+        wrongAddresses.set(wrong, looks)
+        if (looks === WRONG_ADDRESS_LOOKS) say(`${peer} has ${wrong}`)
       }
     }
     const line = view === undefined ? undefined : missingQuorum(view, backend.engine === 'raft')

@@ -18,6 +18,7 @@ import { explain } from '../explain.ts'
 import { clientHint, isOnlyPeer, isVoterOfSeveral, pitfallsOf } from '../pitfalls.ts'
 import { watchQuorum } from '../quorum-watch.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
+import { commandWarnings } from './command-warnings.ts'
 import { GuardLink } from './guard-link.ts'
 import type { CommandLine } from './guard-protocol.ts'
 import { healthWatch } from './health-watch.ts'
@@ -110,7 +111,7 @@ async function start(
   if (startsWatchAnew && (plan.wait ?? Infinity) <= times.leaseMs) log.warn('settings', shortWaitWarning)
   if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))
     log.warn('settings', leavingVoterWarning)
-  for (const text of changedTexts(command)) log.warn('settings', text)
+  for (const text of commandWarnings(command)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
   if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
   const inbox = context.inbox ?? new SignalInbox()
@@ -208,18 +209,6 @@ function announce({ leaseMs, graceMs, marginMs, exclusivity, backend }: RunPlan,
 function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
   const [file = '', ...args] = shell ? ['/bin/sh', '-c', wrapped.join(' ')] : wrapped
   return { file, args, env: process.env as Record<string, string> }
-}
-
-/** Node reads arguments and variables as UTF-8, and puts U+FFFD in place of other bytes. */
-function changedTexts({ args, env }: CommandLine): readonly string[] {
-  const isChanged = (text: string): boolean => text.includes('\ufffd')
-  return [
-    ...(args.some(isChanged) ? ['an argument'] : []),
-    ...Object.entries(env).flatMap(([name, value]) => (isChanged(value) ? [`the variable ${name}`] : [])),
-  ].map(
-    (what) =>
-      `${what} is not UTF-8, so the command gets other bytes: put the value into a script, and run that`,
-  )
 }
 
 /** Checked first, because each replica would win the election in turn with a command that cannot run. */
