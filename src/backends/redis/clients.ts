@@ -143,7 +143,9 @@ async function overIoRedis(
 }
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
-  const { Redis } = await loadIoRedis()
+  const loaded = await loadIoRedis()
+  // Before version 5.2.5 there is only the default export.
+  const { Redis = loaded.default as never } = loaded
   const { address, typed } = typedKeys(url)
   return new Redis(address, { ...typed, ...options })
 }
