@@ -115,8 +115,8 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
   const known = new WeakSet<PostgresClient>()
   return async (client, given) => {
     const { election, token, scope } = checkFence(given)
-    // Asking the server costs a round trip. It is needed once for each client, and when the client knows of no transaction.
-    const mayBeOutside = !known.has(client) || client.getTransactionStatus?.() === 'I'
+    // Asking the server costs a round trip. It is needed once for each client, and unless the client knows of a transaction.
+    const mayBeOutside = !known.has(client) || (client.getTransactionStatus?.() ?? 'I') === 'I'
     if (mayBeOutside) await assertInside(client, `${prefix}_election`)
     known.add(client)
     try {
