@@ -91,11 +91,11 @@ describe('logStorage', () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
-    rmSync(dataDir, { recursive: true })
+    mkdirSync(join(dataDir, 'log.old'))
     await expect(storage.renew?.()).rejects.toMatchObject({
       code: 'INVALID_OPTIONS',
       message: expect.stringMatching(
-        /^the data folder .*data cannot be used \(ENOENT.*\); give a folder that this user may make and write$/,
+        /^the data folder .*data cannot be used \(EISDIR.*\); give a folder that this user may make and write$/,
       ),
     })
   })
@@ -514,11 +514,11 @@ describe('logStorage under kill -9', () => {
 
 it('starts over in a new folder if its own was removed meanwhile', async () => {
   const dataDir = freshFolder()
-  const { storage } = storageIn(dataDir)
+  const storage = storageIn(dataDir)
   const { storageId } = await storage.open()
   rmSync(dataDir, { recursive: true })
   const renewed = await storage.renew?.()
   expect(renewed).toMatchObject({ blank: true })
   expect(renewed?.storageId).not.toBe(storageId)
-  await expect(storageIn(dataDir).storage.open()).rejects.toMatchObject({ code: 'DATA_DIR_IN_USE' })
+  await expect(storageIn(dataDir).open()).rejects.toMatchObject({ code: 'DATA_DIR_IN_USE' })
 })
