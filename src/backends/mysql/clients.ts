@@ -2,6 +2,7 @@
 import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
+import { namedExports } from '../../system/named-exports.ts'
 import { POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
@@ -93,7 +94,7 @@ interface Address {
 }
 
 async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Connection> {
-  const { createConnection } = await import('mysql2/promise').catch((cause: unknown) => {
+  const { createConnection } = await import('mysql2/promise').then(namedExports, (cause: unknown) => {
     throw loadFailure('mysql2', cause)
   })
   let socket: Socket | undefined

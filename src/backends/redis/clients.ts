@@ -143,9 +143,7 @@ async function overIoRedis(
 }
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
-  const loaded = await loadIoRedis()
-  // Before version 5.2.5 there is only the default export.
-  const { Redis = loaded.default as never } = loaded
+  const Redis = await loadIoRedis()
   const { address, typed } = typedKeys(url)
   return new Redis(address, { ...typed, ...options })
 }
@@ -163,9 +161,11 @@ export function typedKeys(url: string): { readonly address: string; readonly typ
   return { address: rest.length === 0 ? start : `${start}?${rest.join('&')}`, typed }
 }
 
-async function loadIoRedis() {
+export async function loadIoRedis() {
   try {
-    return await import('ioredis')
+    const loaded = await import('ioredis')
+    // Before version 5.2.5, and in some bundles, there is only the default export.
+    return 'Redis' in (loaded as object) ? loaded.Redis : (loaded.default as never)
   } catch (cause) {
     throw loadFailure('ioredis', cause)
   }

@@ -1,4 +1,5 @@
 /** The version and the clock of a store, if it reports them to a client with these rights. */
+import { loadIoRedis } from '../../backends/redis/clients.ts'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import type { BackendDescription, KubernetesDescription, TlsFiles } from '../backends/description.ts'
@@ -149,7 +150,7 @@ async function ofMysql(uri: string): Promise<StoreFacts> {
 }
 
 async function ofRedis(url: string): Promise<StoreFacts> {
-  const { Redis } = await import('ioredis')
+  const Redis = await loadIoRedis()
   const client = new Redis(url, { lazyConnect: true, retryStrategy: () => null })
   client.on('error', () => undefined)
   try {

@@ -4,6 +4,7 @@ import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreign-data.ts'
 import { MandateError } from '../../../errors.ts'
+import { namedExports } from '../../../system/named-exports.ts'
 import { decodeLines, yamlProblem } from '../../../system/text-file.ts'
 import type { ClusterAccess } from './access.ts'
 import { execCredentials, type ExecEntry } from './exec-credential.ts'
@@ -148,7 +149,7 @@ async function parsedFile(path: string): Promise<Fields | undefined> {
     throw unreadable(path, (error as Error).message)
   }
   try {
-    const { parseDocument, visit } = await import('yaml')
+    const { parseDocument, visit } = namedExports(await import('yaml'))
     const document = parseDocument(source)
     const [error] = document.errors
     if (error !== undefined) throw error
