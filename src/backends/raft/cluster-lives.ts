@@ -158,12 +158,20 @@ export class ClusterLives {
     const life: Life = { plan, isMember, driver, peers, observer, voters, replicas: new Map() }
     this.current = life
     this.#reported = undefined
+    this.#reportOtherSize(plan)
     // The plan has the addresses of the founding.
     this.noteVoters()
     for (const observed of this.#observed)
       observed.inLife = life.observer.observe(observed.election, observed.on)
     this.#begins.resolve(life)
     await this.#followVote(life)
+  }
+
+  #reportOtherSize({ members: { length } }: ClusterPlan): void {
+    const { expect = length } = this.process?.replica.shown ?? {}
+    if (expect === length) return
+    const message = `this cluster was founded with ${length} of them, and expect=${expect} counts only for a new one: to change it, stop all replicas, and move their data folders away`
+    this.report('counting the voters', new MandateError('INVALID_OPTIONS', message, { option: 'expect' }))
   }
 
   /** Undefined: the data of this voter is lost, so the process goes on as a new replica. */
