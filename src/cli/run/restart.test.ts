@@ -29,3 +29,9 @@ test('three short leaderships in a row are reported once', () => {
   short.ended('revoked', 0, 3000)
   expect(short.isLasting).toBe(false)
 })
+
+test('the seventh pause in a row is marked once', () => {
+  const pause = new RestartPause()
+  const marks = Array.from({ length: 12 }, () => pause.after(0) > 0 && pause.hasJustPeaked)
+  expect([marks.indexOf(true), marks.lastIndexOf(true)]).toEqual([6, 6])
+})

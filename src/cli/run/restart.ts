@@ -6,6 +6,9 @@ const longestPauseMs = 10_000
 /** After a run of this length, the next pause is the first one again. */
 const soundAfterMs = 10_000
 
+export const KEEPS_FAILING =
+  'for the seventh time in a row: it keeps the leadership, so no other replica tries. Leave out --restart to let them'
+
 export function startsAgain(policy: RestartPolicy, commandExitCode: number): boolean {
   switch (policy) {
     case 'always':
@@ -22,12 +25,15 @@ export function startsAgain(policy: RestartPolicy, commandExitCode: number): boo
 /** Doubles from 100 ms to 10 s, so that a command that cannot work does not take all CPU time. */
 export class RestartPause {
   #nextMs = firstPauseMs
+  /** True after the last pause that is shorter than the longest. */
+  hasJustPeaked = false
 
   /** `ranMs`: how long the command ran. */
   after(ranMs: number): number {
     if (ranMs >= soundAfterMs) this.#nextMs = firstPauseMs
     const pauseMs = this.#nextMs
     this.#nextMs = Math.min(longestPauseMs, pauseMs * 2)
+    this.hasJustPeaked = pauseMs < longestPauseMs && this.#nextMs === longestPauseMs
     return pauseMs
   }
 }

@@ -15,7 +15,7 @@ import { CommandRun } from './command-run.ts'
 import type { CommandEnd, HeldLeadership } from './command-run.ts'
 import { GuardLink } from './guard-link.ts'
 import { whyNotElected } from './leader-watch.ts'
-import { RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
+import { KEEPS_FAILING, RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
 import type { CommandCounts } from './run-answers.ts'
 import type { Ending, RunLog } from './run-log.ts'
 import type { RunPlan } from './run-plan.ts'
@@ -180,6 +180,8 @@ export class Supervisor {
       if (!startsAgain(this.#plan.restart, end.exitCode)) return end
       const pauseMs = pause.after(performance.now() - startedAtMs)
       this.#parts.log.note(`starting the command again in ${formatDuration(pauseMs)}`)
+      if (pause.hasJustPeaked && end.exitCode !== 0)
+        this.#parts.log.warn('restart', `${end.why}, ${KEEPS_FAILING}`)
       const interrupted = AbortSignal.any([this.#stop.signal, this.#handover.signal])
       const reason = await Promise.race([leadership.lost, pauseUnless(interrupted, pauseMs)])
       if (this.#stop.signal.aborted) return { is: 'stopped' }

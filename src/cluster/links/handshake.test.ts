@@ -114,9 +114,9 @@ describe('the hello of a peer', () => {
       return greeting.is === 'refused' ? greeting.error : expect.fail('it was let in')
     }
     expect(isOtherCluster(answerOf(true))).toBe(true)
-    expect(answerOf(true).message).toContain('or cluster=billing~1f0c93ab in its URL')
+    expect(answerOf(true).message).toContain('or ?cluster=billing~1f0c93ab in its URL')
     expect(isOtherCluster(answerOf(false))).toBe(false)
-    expect(answerOf(false).message).not.toContain('cluster=')
+    expect(answerOf(false).message).not.toContain('?cluster=')
   })
 
   it('of an unknown id is read by a peer without data if it shows a member, because the list may be old', () => {
