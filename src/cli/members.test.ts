@@ -34,3 +34,9 @@ it.each([
 ])('says what %j has done', (change, lines) => {
   expect(outcomeOf(change, { a: 'h1:7401', b: 'h2:7401', c: 'h3:7401' })).toEqual(lines)
 })
+
+it('a voter that is being replaced still counts as a member', () => {
+  const wanted = { a: 'h1:7401', b: 'h2:7401', d: 'wrong:7401' }
+  const [line] = outcomeOf({ add: { d: 'h4:7401' }, remove: ['c'] }, wanted, { c: 'h3:7401' })
+  expect(line).toContain('d takes the place of c')
+})

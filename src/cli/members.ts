@@ -42,7 +42,10 @@ export async function members(context: CommandContext): Promise<number> {
       return exitCode.notElected
     }
     report(backend, await statusOf(backend, {}), wantsJson(context))
-    for (const line of outcomeOf(change, bestView(before)?.members?.wanted ?? backend.peers)) tell(line)
+    const { members, peers = [] } = bestView(before) ?? {}
+    const voters = peers.flatMap(({ id, address }) => (members?.voters.includes(id) ? [[id, address]] : []))
+    for (const line of outcomeOf(change, members?.wanted ?? backend.peers, Object.fromEntries(voters)))
+      tell(line)
     // The change is decided, even if the Raft leader has just handed over.
     return exitCode.done
   } finally {
@@ -109,16 +112,18 @@ async function isDone(
   }
 }
 
-/** `before`: the voters that were wanted until the change. */
+/** `before`: the voters that were wanted until the change. `voters` also has those that are being replaced. */
 export function outcomeOf(
   { add = {}, remove = [] }: MembersChange,
   before: Readonly<Record<string, string>>,
+  voters = before,
 ): readonly string[] {
   const [next] = Object.keys(add)
   const lines = remove.map((id) => {
-    if (before[id] === undefined) return `${id} is not a member: nothing has changed for it`
+    const address = before[id] ?? voters[id]
+    if (address === undefined) return `${id} is not a member: nothing has changed for it`
     if (next === undefined || next === id) return `${id} is not a member any more`
-    return `${next} takes the place of ${id} as soon as it runs. To take this back: mandate members replace ${next} ${id}=${before[id]}`
+    return `${next} takes the place of ${id} as soon as it runs. To take this back: mandate members replace ${next} ${id}=${address}`
   })
   const wanted = Object.keys({ ...before, ...add }).filter((id) => !remove.includes(id))
   return wanted.length === 2 ? [...lines, TWO_PEERS] : lines
@@ -162,7 +167,9 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
     )
   }
   if (canChange(backend) && backend.clusterId.includes('~') && !isJson)
-    print(`\nto start a process with another list of peers, add cluster=${backend.clusterId} to its URL`)
+    print(
+      `\nto start a process with another list of peers, add ?cluster=${backend.clusterId} to its URL (with & after other keys)`,
+    )
   if (quorum) return exitCode.done
   tell(missingQuorum(view, backend.engine === 'raft') ?? 'no peer answers')
   return best === undefined ? exitCode.unreachable : exitCode.negative
