@@ -76,6 +76,7 @@ export interface TestCluster {
   /** The arbiter. */
   readonly space: MemorySpace
   readonly history: LeaderHistory
+  /** Starts another process at each call, also for an id that is in use. Keep the result. */
   process(id: string): TestProcess
   /** Lets `ms` pass for all processes. */
   advance(ms: number): Promise<void>
