@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -54,6 +54,20 @@ describe('the file of tokens', () => {
     await second.raise(fence(5n))
     await first.raise(fence(9n))
     await expect(second.raise(fence(6n))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+  })
+
+  it('follows a link that a deploy turns, and outlives the folder of its own link', async () => {
+    for (const release of ['r1', 'r2']) mkdirSync(join(folder, release))
+    symlinkSync('r1', join(folder, 'current'))
+    const store = fileFenceStore(join(folder, 'current', 'tokens.json'))
+    await store.raise(fence(1n))
+    unlinkSync(join(folder, 'current'))
+    symlinkSync('r2', join(folder, 'current'))
+    await store.raise(fence(5n))
+    expect(readFileSync(join(folder, 'r2', 'tokens.json'), 'utf8')).toContain('"token":"5"')
+    unlinkSync(join(folder, 'current'))
+    await store.raise(fence(6n))
+    expect(readFileSync(join(folder, 'r2', 'tokens.json'), 'utf8')).toContain('"token":"6"')
   })
 
   it('is one file, also for two copies of this module', async () => {

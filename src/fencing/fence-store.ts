@@ -46,13 +46,17 @@ const tokenFiles = ((globalThis as { [TOKEN_FILES]?: Map<string, TokenFile> })[T
  * written only for a new token, and survives a power failure. Its folder must exist.
  */
 export function fileFenceStore(relativePath: string): FenceStore {
-  const path = targetOf(resolve(relativePath))
-  const shared: TokenFile = tokenFiles.get(path) ?? { marks: undefined, writing: Promise.resolve() }
-  tokenFiles.set(path, shared)
+  const given = resolve(relativePath)
+  let path = targetOf(given)
+  /** A deploy may turn a link, or remove the folder in which it was. */
+  const follow = (): string => (existsSync(dirname(given)) ? (path = targetOf(given)) : path)
+  const shared: TokenFile = tokenFiles.get(given) ??
+    tokenFiles.get(path) ?? { marks: undefined, writing: Promise.resolve() }
+  tokenFiles.set(given, shared).set(path, shared)
   // Each new store reads the file again, because a user may have edited it.
   shared.marks = undefined
   const load = (): Promise<Map<string, Mark>> => {
-    const marks = (shared.marks ??= read(path))
+    const marks = (shared.marks ??= read(follow()))
     marks.catch(() => (shared.marks = undefined))
     return marks
   }
@@ -68,7 +72,7 @@ export function fileFenceStore(relativePath: string): FenceStore {
         max: ELECTIONS_MAX,
       })
     const next = new Map(present).set(election, { scope, token })
-    await write(targetOf(path), next).catch((error: unknown) => {
+    await write(follow(), next).catch((error: unknown) => {
       throw unusable(path, error)
     })
     shared.marks = Promise.resolve(next)
@@ -97,7 +101,7 @@ async function read(path: string): Promise<Map<string, Mark>> {
     text = await readFile(path, 'utf8')
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT'
-    if (isMissing && existsSync(dirname(targetOf(path)))) return new Map()
+    if (isMissing && existsSync(dirname(path))) return new Map()
     throw unusable(path, error)
   }
   try {
