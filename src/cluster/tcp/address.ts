@@ -40,7 +40,8 @@ export interface Names {
   ips(host: string): readonly string[]
   /** This address has accepted a connection, so its family comes first. */
   prefer(host: string, ip: string): void
-  hasAnswered(host: string): boolean
+  /** True if the order of the families follows from silence alone. */
+  isGuessed(host: string): boolean
   /** This address was silent. The other family comes first, unless `host` has accepted a connection before. */
   passOver(host: string, ip: string): void
   /** Resolves `host` in the background. `done` gets the reason if that fails. Only one look-up runs at a time. */
@@ -67,7 +68,7 @@ export function cachedNames(resolve: Lookup = systemLookup): Names {
       return [first, all.find((ip) => isIP(ip) !== isIP(first ?? ''))].filter((ip) => ip !== undefined)
     },
     prefer: (host, ip) => void (known.has(host) && families.set(host, isIP(ip))),
-    hasAnswered: (host) => families.has(host),
+    isGuessed: (host) => guesses.has(host) && !families.has(host),
     passOver: (host, ip) => void (known.has(host) && guesses.set(host, isIP(ip) === 4 ? 6 : 4)),
     refresh(host, done): void {
       const others = waiting.get(host)

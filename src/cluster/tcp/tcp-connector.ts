@@ -53,8 +53,8 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           const isUnanswered = last.syscall === 'connect'
           // The peer may listen on only one of IPv4 and IPv6.
           if (isUnanswered && others.length > 0 && !cancelled) return connectTo(others, last)
-          // A refusal is evidence of death only at the address that was in use, or at all addresses.
-          const isFirstTelling = first?.code !== 'ECONNREFUSED' || names.hasAnswered(host)
+          // A refusal is evidence of death only at the address that was in use, and not at one that was guessed.
+          const isFirstTelling = first?.code !== 'ECONNREFUSED' || !names.isGuessed(host)
           const error = isUnanswered && isFirstTelling ? (first ?? last) : last
           const kind = kindOf(error)
           const hint =
