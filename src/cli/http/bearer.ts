@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
+import { isContent, NOT_A_PATH } from '../config/file-content.ts'
 
 export const tokenVariable = 'MANDATE_HTTP_TOKEN'
 
@@ -38,6 +39,7 @@ export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): Beare
     const wanted = digestOf(checked(fromEnv.trim(), tokenVariable))
     return (authorization) => brings(authorization, wanted)
   }
+  if (isContent(file, cwd)) throw invalid(`the setting for the token file ${NOT_A_PATH}`, '…')
   const path = resolve(cwd, file)
   let wanted = digestOf(tokenIn(path))
   let readAtMs = nowMs()

@@ -4,7 +4,7 @@ import { serveSettings } from './settings.ts'
 it.each([
   ['0123456789abcdef'.repeat(4), false],
   ['kJ3x/Qm9Zr7TpL2vW8yNcB4dFhG6sAeU1oIiK5lM0wA=', false],
-  ['kJ3x/Qm9Zr7TpL2vW8yNcB4dFhG6sAeU', false],
+  ['k8s/billingService/operatorToken', true],
   ['secretFiles/ofTheBillingService/httpToken', true],
 ])('%s is the path of a token file: %s', (text, ok) => {
   const parsed = serveSettings.httpOperatorTokenFile.parse(text)

@@ -81,6 +81,6 @@ export const serveSettings: { readonly [Key in keyof ServeSettingValues]: Settin
 
 function parseTokenFile(text: string): Parsed<string> {
   // A relative path may count from a configuration file, whose folder is unknown here.
-  const isToken = isContent(text, '.') && (!text.includes('/') || /[\d=]/.test(text))
+  const isToken = isContent(text, '.') && (!text.includes('/') || text.endsWith('='))
   return isToken ? { ok: false, problem: `it ${NOT_A_PATH}` } : { ok: true, value: text }
 }
