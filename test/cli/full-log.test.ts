@@ -31,17 +31,25 @@ test('status names the limit and exits with 1, and refused candidates add nothin
     }
     const election = createElection({ name: 'job', backend: peer })
     await expect(election.campaign()).rejects.toMatchObject({ code: 'LIMIT_EXCEEDED' })
-    const { size } = statSync(join(dataDir, 'log'))
-    // The session stays open as long as the process leads an election.
-    for (let attempt = 0; attempt < 3; attempt += 1)
-      await expect(election.campaign()).rejects.toMatchObject({ code: 'LIMIT_EXCEEDED' })
-    expect(statSync(join(dataDir, 'log')).size).toBe(size)
-
-    for (let start = 0; start < 2; start += 1) {
-      const run = await stage.finish(['run', 'job', ...backend, '--', process.execPath, '--version'])
-      expect(run).toMatchObject({ code: 69, stderr: expect.stringContaining('no new campaign is accepted') })
+    const logBytes = (): number => statSync(join(dataDir, 'log')).size
+    const growthByRefusals = async (): Promise<number> => {
+      const before = logBytes()
+      // The session stays open as long as the process leads an election.
+      for (let attempt = 0; attempt < 3; attempt += 1)
+        await expect(election.campaign()).rejects.toMatchObject({ code: 'LIMIT_EXCEEDED' })
+      for (let start = 0; start < 2; start += 1) {
+        const run = await stage.finish(['run', 'job', ...backend, '--', process.execPath, '--version'])
+        expect(run).toMatchObject({
+          code: 69,
+          stderr: expect.stringContaining('no new campaign is accepted'),
+        })
+      }
+      return logBytes() - before
     }
-    expect(statSync(join(dataDir, 'log')).size).toBe(size)
+    // A refusal does not wait for the disk, so an earlier write may arrive during the first round.
+    await growthByRefusals()
+    expect(await growthByRefusals()).toBe(0)
+    const size = logBytes()
 
     const status = await stage.finish(['status', '--json', ...backend])
     expect(status).toMatchObject({
