@@ -1,4 +1,4 @@
-/** Some bundlers give a CommonJS module that is loaded by `import()` only a default export. */
+/** In some bundles, `import()` of a CommonJS module has only a default export. This copies the names out of it. */
 export function namedExports<Module extends object>(loaded: Module): Module {
   return { ...(Reflect.get(loaded, 'default') as object | undefined), ...loaded }
 }

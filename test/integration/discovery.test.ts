@@ -181,6 +181,6 @@ it('two voters without disks that stop together are replaced one after the other
   const before = await election.campaign()
   await before.resign()
   await Promise.all(leaving.map((each) => each.close()))
-  // The tokens of a new cluster would begin at the clock, a second or more later.
+  // A new cluster takes its first token from the clock, in microseconds. So the token would jump.
   expect((await election.campaign()).token - before.token).toBeLessThan(1_000_000n)
 })

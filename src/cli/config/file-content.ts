@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 
 export const NOT_A_PATH = 'takes the path of a file, and this looks like its content: save it first'
 
-/** PEM, or a long random text whose part before the first slash is no file. */
+/** True for PEM, and for a long random text. A text that begins with an existing file or folder is a path. */
 export function isContent(text: string, baseDir: string): boolean {
   // Hex, a UUID, padded base64, or letters that change their case often and name no folder.
   const isRandom =
