@@ -55,7 +55,7 @@ export function sqlFailure(
   const unavailable = (problem: string): unknown =>
     failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
   if (is('locked'))
-    return unavailable('an open transaction holds the row of the election, or a backup its table')
+    return unavailable('an open transaction holds the row of the election, or its table is locked')
   if (is('readOnly') && !reason.includes('accepting connections'))
     return unavailable('this server only reads, as a replica does')
   if (Reflect.get(error, 'syscall') === 'open') return unavailable('a file that the URL names cannot be read')

@@ -57,7 +57,7 @@ export interface ConnectionSource {
 
 /**
  * Limits the wait for a row, because a transaction that hangs with a lock would block all later statements of this
- * connection. Limits that for a table, because MySQL keeps the statement of a client that has left. `read_only` does
+ * connection. Also limits the wait for a table: MySQL keeps the statement of a client that has left. `read_only` does
  * not bind users such as root, who would elect on a replica. MySQL executes the comments with a number, MariaDB those
  * with M.
  */

@@ -170,7 +170,7 @@ export class ClusterLives {
   #reportOtherSize({ members: { length } }: ClusterPlan): void {
     const { expect = length } = this.process?.replica.shown ?? {}
     if (expect === length) return
-    const message = `this cluster was founded with ${length} of them, and expect=${expect} counts only for a new one: to change it, stop all replicas, and move their data folders away`
+    const message = `this cluster was founded with expect=${length}, and expect=${expect} counts only for a new one: to change it, stop all replicas, and move their data folders away`
     this.report('counting the voters', new MandateError('INVALID_OPTIONS', message, { option: 'expect' }))
   }
 

@@ -185,7 +185,7 @@ export class CommandRun {
     this.#askToStop('leftover', killSignal, graceMs)
   }
 
-  /** Signals processes outside of the group late: the command may have signalled them, and a second signal kills many. */
+  /** Waits, because the command may have signalled them already. Many programs end at once at a second signal. */
   #askStraysLate(signal: NodeJS.Signals): void {
     const ask = (): void => this.#options.guard.send({ type: 'signal-strays', signal })
     this.#strays = setTimeout(ask, Math.max(0, remainingUntil(this.#kill.at(readClocks())) / 2))

@@ -7,7 +7,7 @@ const longestPauseMs = 10_000
 const soundAfterMs = 10_000
 
 export const KEEPS_FAILING =
-  'for the seventh time in a row: it keeps the leadership, so no other replica tries. Leave out --restart to let them'
+  'and its last seven runs were short. This replica keeps the leadership: without --restart, the next one would try'
 
 export function startsAgain(policy: RestartPolicy, commandExitCode: number): boolean {
   switch (policy) {
