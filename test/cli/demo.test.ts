@@ -173,7 +173,8 @@ describe('all processes of the demo end with it', () => {
     run.kill('SIGKILL')
     await run.ended
     await nothingStays(temporary)
-    expect(isRunning(pid)).toBe(false)
+    // A process that is being torn down has no environment any more, and is not a zombie yet.
+    await until(() => !isRunning(pid), 'the end of the stopped peer')
   })
 
   it.each([
