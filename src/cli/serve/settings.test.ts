@@ -11,3 +11,10 @@ it.each([
   expect(parsed.ok).toBe(ok)
   expect(JSON.stringify(parsed).includes(text)).toBe(ok)
 })
+
+it('does not print a token with a slash that stands in place of its file', () => {
+  const shown = ['kJ3x/Qm9Zr7TpL2vW8yNcB4dFhG6sAeU', '/run/secrets/token'].map((file) =>
+    serveSettings.httpTokenFile.show(file),
+  )
+  expect(shown).toEqual(['***', '/run/secrets/token'])
+})

@@ -5,6 +5,7 @@ import type { Setting } from '../config/setting.ts'
 import { boolean, duration, oneOf } from '../config/setting.ts'
 import { parseListenAddress, showListenAddress } from '../http/listen-address.ts'
 import type { ListenAddress } from '../http/listen-address.ts'
+import { hidden } from '../secrets.ts'
 
 export type Compat = 'leader-elector'
 
@@ -34,14 +35,14 @@ export const serveSettings: { readonly [Key in keyof ServeSettingValues]: Settin
       help: 'holds the bearer token that requests must bring (or MANDATE_HTTP_TOKEN holds it)',
       path: 'serve.httpTokenFile',
       parse: parseTokenFile,
-      show: (file) => file,
+      show: showTokenFile,
     },
     httpOperatorTokenFile: {
       flag: '--http-operator-token-file <file>',
       help: 'holds another bearer token, which may also ask leaders to resign',
       path: 'serve.httpOperatorTokenFile',
       parse: parseTokenFile,
-      show: (file) => file,
+      show: showTokenFile,
     },
     httpInsecure: {
       flag: '--http-insecure',
@@ -83,4 +84,8 @@ function parseTokenFile(text: string): Parsed<string> {
   // A relative path may count from a configuration file, whose folder is unknown here.
   const isToken = isContent(text, '.') && (!text.includes('/') || text.endsWith('='))
   return isToken ? { ok: false, problem: `it ${NOT_A_PATH}` } : { ok: true, value: text }
+}
+
+function showTokenFile(file: string): string {
+  return isContent(file, '.') ? hidden : file
 }
