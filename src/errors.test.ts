@@ -9,3 +9,8 @@ it('knows an error of another context', () => {
   expect([foreign, { message: 'no' }, 'no', null].map(isError)).toEqual([true, false, false, false])
   expect([foreign, 'no'].map(messageOf)).toEqual(['connect ECONNREFUSED', 'no'])
 })
+
+it('finds the text of a thrown object, and of an error without a message', () => {
+  const thrown = [{ message: 'no' }, { code: 'EPIPE' }, new AggregateError([foreign]), new RangeError(), null]
+  expect(thrown.map(messageOf)).toEqual(['no', 'EPIPE', 'connect ECONNREFUSED', 'RangeError', 'null'])
+})

@@ -105,11 +105,18 @@ export function isError(value: unknown): value is Error {
   )
 }
 
-export function messageOf(thrown: unknown): string {
-  if (!isError(thrown)) return String(thrown)
+/** The text of an error, also of a thrown object. Undefined if it has none. */
+export function textOfError(thrown: unknown): string | undefined {
+  const { message, errors, code } = Object(thrown) as Readonly<Record<string, unknown>>
+  if (typeof message === 'string' && message !== '') return message
   // A connection that failed at several addresses has a list of errors, and no message.
-  const { message, errors } = thrown as Partial<AggregateError>
-  return message || (Array.isArray(errors) ? errors.map(messageOf).join('; ') : '')
+  if (Array.isArray(errors) && errors.length > 0) return errors.map(messageOf).join('; ')
+  if (typeof code === 'string') return code
+  return isError(thrown) ? thrown.name : undefined
+}
+
+export function messageOf(thrown: unknown): string {
+  return textOfError(thrown) ?? String(thrown)
 }
 
 /** A wrong value in a message. Text has quotes, because '5000' from a variable is no number. */
