@@ -184,3 +184,15 @@ it('two voters without disks that stop together are replaced one after the other
   // A new cluster takes its first token from the clock, in microseconds. So the token would jump.
   expect((await election.campaign()).token - before.token).toBeLessThan(1_000_000n)
 })
+
+it('a replica reports an expect that its cluster was not founded with', async () => {
+  const [first = '', second = ''] = addresses
+  addresses = [first]
+  await clusterOf(await start('a', first, { expect: 1 }))
+  const reported: unknown[] = []
+  await start('b', second, { expect: 3, onBackgroundFailure: ({ error }) => reported.push(error) })
+  const report = await eventually('the report', () =>
+    reported.map(String).find((text) => text.includes('expect=3')),
+  )
+  expect(report).toContain('was founded with expect=1')
+})

@@ -4,6 +4,8 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { consul } from '../../../src/backends/consul.ts'
+import { createElection } from '../../../src/election/election.ts'
 import { CandidateProcess } from '../../chaos/candidate-process.ts'
 import { judge } from '../../chaos/oracle.ts'
 import { eventually } from '../../integration/loopback.ts'
@@ -354,4 +356,29 @@ describe('without a check', () => {
     await stage.takenOver(a, at, 40_000)
     expect(stage.judge()).toMatchObject(clean)
   })
+})
+
+it('a session that a cancelled campaign left behind does not count as another process', async () => {
+  const proxy = await FaultProxy.to(servers.first.address)
+  // The session outlasts the test, so a candidate that waits for its end fails.
+  const backend = consul({ address: proxy.address, prefix: 'cancelled', ttlMs: 600_000 })
+  const candidate = { id: 'cancelled' }
+  try {
+    proxy.loseReply((request) => request.includes('PUT /v1/session/create'), 60_000)
+    const first = createElection({ name: 'job', backend, candidate })
+    const cancel = new AbortController()
+    const campaign = first.campaign({ signal: cancel.signal })
+    await eventually('the session', async () => {
+      const sessions = (await servers.first.get('/v1/session/list')) as { Name: string }[]
+      return sessions.find(({ Name }) => Name.includes('"cancelled"'))
+    })
+    cancel.abort()
+    await expect(campaign).rejects.toMatchObject({ code: 'CANCELLED' })
+    await first.close()
+    const leadership = await createElection({ name: 'job', backend, candidate }).campaign()
+    expect(leadership.isValid()).toBe(true)
+  } finally {
+    await backend.close()
+    await proxy.close()
+  }
 })
