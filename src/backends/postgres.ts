@@ -76,5 +76,5 @@ export function postgres(options: PostgresOptions): Backend {
 
 /** The statements that create the tables, for use in a migration. `prefix` as in the options. */
 export function postgresSchema(prefix = 'mandate'): string {
-  return `${statementsFor(prefix, prefix).schema.join()};`
+  return `${statementsFor(prefix, prefix).schema.join(';\n')};`
 }

@@ -40,6 +40,11 @@ export function sqlFailure(
     return failure('UNAUTHORIZED', `${name} wants a password: give it in the URL, or in PGPASSWORD`, {
       reason,
     })
+  if (is('rights') && reason.includes('row-level security')) {
+    const fix =
+      'turn it off for the tables of the elections, or give this user a policy for all of their rows'
+    return failure('FORBIDDEN', `${reason}: ${fix}`, { reason })
+  }
   if (is('rights') || is('missing')) {
     const rights = `grant SELECT, INSERT, UPDATE and DELETE on the tables${otherRights} to the user of this process`
     const message = `${reason}: let a user with the right to CREATE run this once, and ${rights}:\n${schema.join(';\n')};`

@@ -48,8 +48,8 @@ CREATE TABLE IF NOT EXISTS ${session} (
   candidate text PRIMARY KEY, id text NOT NULL UNIQUE, expires_at timestamptz NOT NULL, lease interval NOT NULL)
   WITH (fillfactor = 50);
 CREATE TABLE IF NOT EXISTS ${election} (
-  name text PRIMARY KEY, token bigint NOT NULL, seen bigint, session text, holder text, metadata text);
-INSERT INTO ${store} VALUES (true, gen_random_uuid(), ${TIMELINE}, 'epoch') ON CONFLICT DO NOTHING`,
+  name text PRIMARY KEY, token bigint NOT NULL, seen bigint, session text, holder text, metadata text)`,
+      `INSERT INTO ${store} VALUES (true, gen_random_uuid(), ${TIMELINE}, 'epoch') ON CONFLICT DO NOTHING`,
     ],
     scope: `SELECT 'postgres:' || scope AS answer FROM ${store}`,
     /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */

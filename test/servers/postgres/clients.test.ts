@@ -181,4 +181,16 @@ describe('postgres()', () => {
     expect(leadership.isValid()).toBe(true)
     await election.close()
   })
+
+  it('fills empty tables without the right to create any, and names row-level security', async () => {
+    await server.run(`CREATE SCHEMA dumped; ${postgresSchema('dumped.m')} DELETE FROM dumped.m_store;
+      CREATE ROLE restored LOGIN; GRANT USAGE ON SCHEMA dumped TO restored;
+      GRANT ALL ON ALL TABLES IN SCHEMA dumped TO restored`)
+    const options = { database: server.url.replace('mandate@', 'restored@'), prefix: 'dumped.m' }
+    const election = candidate(options)
+    expect((await election.campaign()).isValid()).toBe(true)
+    await election.close()
+    await server.run('ALTER TABLE dumped.m_store ENABLE ROW LEVEL SECURITY')
+    await expect(candidate(options).campaign()).rejects.toThrow(/row-level security.+turn it off/)
+  })
 })
