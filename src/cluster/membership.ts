@@ -199,7 +199,11 @@ export class Membership {
     }
     this.#noteLost(peer, known)
     this.#considerLost(peer, seen.founding === null)
-    return `${startOverReason(`peer '${peer}'`, seen.founding === null)}. To let it in, all peers start over within a minute, which ends every leadership for a moment`
+    const next =
+      seen.founding === null
+        ? 'To let it in, all peers start over within a minute, which ends every leadership for a moment'
+        : 'Peers whose founding has no majority start over'
+    return `${startOverReason(`peer '${peer}'`, seen.founding === null)}. ${next}`
   }
 
   #isStuck({ at, waitsSince }: Seen): boolean {
