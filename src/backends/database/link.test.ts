@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
+import { pause } from '../settled.ts'
 import { Link, POOL_HINT } from './link.ts'
+import { askWithin } from './request-queue.ts'
 
 it('says that no connection came, not that the caller gave up, which would end lead()', async () => {
   const clock = manualClock()
@@ -20,4 +22,27 @@ it('names a full pool as a possible cause', async () => {
   const refused = expect(answer).rejects.toThrow('perhaps all connections of the pool are in use')
   await clock.advanceAsync(2000)
   await refused
+})
+
+it.each([
+  ['keeps a connection whose opening took most of the time of a request', 700, 150, 1],
+  ['replaces a connection that opened at once and does not answer', 10, 5000, 2],
+])('%s', async (_, openingMs, answerMs, connections) => {
+  const clock = manualClock()
+  let opened = 0
+  const open = async () => {
+    opened++
+    await pause(clock, openingMs)
+    return { close: () => Promise.resolve() }
+  }
+  const link = new Link({ clock, connectMs: 2000, open })
+  const ask = async (ms: number): Promise<unknown> => {
+    const answer = askWithin(clock, { timeoutMs: 800 }, (signal) => link.run(signal, () => pause(clock, ms)))
+    const outcome = answer.catch((error: unknown) => error)
+    await clock.advanceAsync(800)
+    return outcome
+  }
+  expect(await ask(answerMs)).toMatchObject({ code: 'TIMEOUT' })
+  expect(await ask(150)).toBeUndefined()
+  expect(opened).toBe(connections)
 })

@@ -1,5 +1,6 @@
 /** One connection to a database. It is opened when it is first needed, and again after it was lost. */
 import type { Clock } from '../../seams/clock.ts'
+import { NoAnswer } from '../request-within.ts'
 import { answerWithin, settledOrAborted } from '../settled.ts'
 import type { Notices } from './notices.ts'
 
@@ -32,15 +33,22 @@ export class Link<Open extends { close(): Promise<void> }> {
 
   /** Abandons the connection if `signal` aborts before there is an answer, or if `send` calls `abandon`. */
   async run<T>(signal: AbortSignal, send: (open: Open, abandon: () => void) => Promise<T>): Promise<T> {
+    const { clock } = this.#options
+    const askedMs = clock.monotonicMs()
     const connection = (this.#connection ??= this.#connect())
     const open = await connection
     signal.throwIfAborted()
-    const giveUp = (): void => this.#drop(connection)
-    signal.addEventListener('abort', giveUp, { once: true })
+    const sentMs = clock.monotonicMs()
+    const aborted = (): void => {
+      // If the opening took most of the time, the next connection would time out in the same way.
+      const wasOpening = signal.reason instanceof NoAnswer && sentMs - askedMs > clock.monotonicMs() - sentMs
+      if (!wasOpening) this.#drop(connection)
+    }
+    signal.addEventListener('abort', aborted, { once: true })
     try {
-      return await send(open, giveUp)
+      return await send(open, () => this.#drop(connection))
     } finally {
-      signal.removeEventListener('abort', giveUp)
+      signal.removeEventListener('abort', aborted)
     }
   }
 
