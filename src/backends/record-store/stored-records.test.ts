@@ -120,9 +120,17 @@ describe('a stored record', () => {
     )
   })
 
-  it('false is a failed condition, and no version', async () => {
-    const records = store(() => ({ write: () => Promise.resolve(false as never) })).process()
+  it.each([false, undefined, 0, ''])('%j is a failed condition, and no version', async (answer) => {
+    const records = store(() => ({ write: () => Promise.resolve(answer as never) })).process()
     expect(await put(records, won)).toEqual({ is: 'conflict' })
+  })
+
+  it('0 is a version if the store has the text under it', async () => {
+    const records = store((right) => ({
+      write: (...call) => right.write(...call).then(() => 0 as never),
+      read: (...call) => right.read(...call).then((found) => found && { ...found, version: 0 as never }),
+    })).process()
+    expect(await put(records, won)).toMatchObject({ is: 'applied' })
   })
 })
 

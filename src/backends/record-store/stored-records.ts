@@ -88,9 +88,10 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
     const token = next.transitions === transitions ? BigInt(last) : this.#newToken(name)
     const stored: StoredRecord = { ...next, token: token.toString(), write: this.#env.random.id() }
     const expected = version as Version | null
-    const written = (await this.#store.write(name, JSON.stringify(stored), expected, o)) ?? null
-    // A store in plain JavaScript may answer with false.
-    if (written === null || (written as unknown) === false) return this.#refused(name, stored, o)
+    const written = await this.#store.write(name, JSON.stringify(stored), expected, o)
+    // `rowCount && text` gives 0 for a failed condition, but 0 may also be a version.
+    const isVersion = written === 0 ? await this.#hasVersion0(name, stored, o) : Boolean(written)
+    if (written === null || !isVersion) return this.#refused(name, stored, o)
     if (written === version) throw unchanged(name)
     return { is: 'applied', ...this.#seen(name, next, token, written) }
   }
@@ -103,6 +104,11 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
     const found = await this.#store.read(name, o)
     const isOurs = found && parsed(name, found.text).write === write
     return isOurs ? { is: 'unknown', error: new Error('the write was repeated') } : { is: 'conflict' }
+  }
+
+  async #hasVersion0(name: string, { write }: StoredRecord, o: Call): Promise<boolean> {
+    const found = await this.#store.read(name, o)
+    return found?.version === 0 && parsed(name, found.text).write === write
   }
 
   #seen(name: string, record: LeaseRecord, token: bigint, version: Version) {
