@@ -157,7 +157,7 @@ function missingPeers(
   })
   return [
     ...silent.filter(isPeer).map(({ peer, reason }) => `${peer} does not answer (${reason})`),
-    ...incomplete,
+    ...new Set(incomplete),
   ]
 }
 

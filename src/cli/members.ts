@@ -11,7 +11,7 @@ import type { CommandContext } from './command.ts'
 import { invalidConfiguration, resolveConfig, wantsJson } from './config/config.ts'
 import { formatDuration } from './config/duration.ts'
 import { exitCode, UsageError } from './exit-codes.ts'
-import { statusOf } from './peer-lists.ts'
+import { OTHER_LIST, statusOf } from './peer-lists.ts'
 import { hasStatus } from './quorum-watch.ts'
 import { backendType, openReader } from './reader.ts'
 import { print, printJson, tell } from './streams.ts'
@@ -132,7 +132,10 @@ export function outcomeOf(
 /** What to do when a change takes too long. */
 function nextStep(view: ClusterView): string {
   const problem = missingQuorum(view, true)
-  if (problem !== undefined) return `${problem}. Start the other peers, and repeat the command`
+  if (problem !== undefined)
+    return problem.includes(OTHER_LIST)
+      ? `${problem}. Repeat the command with the list that the peers have`
+      : `${problem}. Start the other peers, and repeat the command`
   const { voters = [], wanted = {} } = bestView(view)?.members ?? {}
   const awaited = Object.keys(wanted).filter((id) => !voters.includes(id))
   const down = view.silent.flatMap(({ peer }) => (wanted[peer] === undefined ? [] : peer))
@@ -149,7 +152,8 @@ function canChange(backend: Backend<Guarantee>): backend is RaftBackend {
 function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: boolean): number {
   const best = bestView(view)
   // Engines with fixed members, and older peers, do not list them.
-  const known = best?.members ?? { wanted: backend.peers, voters: Object.keys(backend.peers), learners: [] }
+  const listed = view.noCluster === undefined ? Object.keys(backend.peers) : []
+  const known = best?.members ?? { wanted: backend.peers, voters: listed, learners: [] }
   const wanted = Object.keys(known.wanted).length
   const peers = reportsOf(backend, view, known)
   const quorum = best?.quorum === true
@@ -158,7 +162,8 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
     printJson('members', version, { at: Date.now(), cluster, quorum, wanted, members: peers })
   } else {
     const { length } = known.voters
-    print(`${length} ${length === 1 ? 'voter' : 'voters'}, ${wanted} wanted\n`)
+    if (best !== undefined && length > 0)
+      print(`${length} ${length === 1 ? 'voter' : 'voters'}, ${wanted} wanted\n`)
     print(
       table(
         ['PEER', 'ADDRESS', 'ROLE', 'ANSWERS'],
@@ -166,7 +171,8 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
       ),
     )
   }
-  if (canChange(backend) && backend.clusterId.includes('~') && !isJson)
+  // Only an answer shows that the peers have this id.
+  if (best !== undefined && canChange(backend) && backend.clusterId.includes('~') && !isJson)
     print(
       `\nto start a process with another list of peers, add ?cluster=${backend.clusterId} to its URL (with & after other keys)`,
     )

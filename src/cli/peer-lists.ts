@@ -12,6 +12,8 @@ import { isOtherCluster } from './pitfalls.ts'
 
 type Peers = Readonly<Record<string, string>>
 
+export const OTHER_LIST = 'it has another list of peers'
+
 /** A peer without a quorum looks for one before it answers. */
 const answerLimitMs = 3000
 /** No election has this name, because only the list is needed. */
@@ -87,5 +89,5 @@ export function differenceOf(theirs: Peers, ours: Peers): string | undefined {
     return [here === undefined ? `${id} is missing here` : `${id} is ${there} there and ${here} here`]
   })
   if (differences.length === 0) return undefined
-  return `it has another list of peers: ${differences.join(', ')}; give all processes the same`
+  return `${OTHER_LIST}: ${differences.join(', ')}; give all processes the same`
 }

@@ -54,6 +54,8 @@ async function eventually<T>(read: () => Promise<T>, expected: T): Promise<void>
 describe('the members of a cluster', { concurrent: true }, () => {
   test('are replaced by an operator, and are remembered', async ({ stage }) => {
     const { addresses, short, long, peers, start, stop, ask, voters, job } = await runningCluster(stage)
+    const withNewList = await stage.finish(['members'], { MANDATE_BACKEND: long.replace(/~.*/, '') })
+    expect(withNewList.stdout).not.toContain('?cluster=')
     const added = await ask('members', 'add', `d=${addresses.get('d')}`, `e=${addresses.get('e')}`)
     expect(added.code).toBe(0)
     for (const id of ['d', 'e'] as const) start(id, long)
