@@ -11,8 +11,10 @@ export function peersCheck({ answers, silent }: ClusterView): Check {
     return bad('peers', outages(strangers).join('; '), 'give all processes the same `cluster`')
   if (strangers.length > 0) {
     const [, difference = ''] = /(: .+);/.exec(strangers[0]?.reason ?? '') ?? []
-    const found = `another list of peers on ${strangers.map(({ peer }) => peer).join(', ')}${difference}`
-    return bad('peers', found, 'give all processes the same list of peers, letter by letter')
+    const orBase = difference === '' ? ' or token base' : ''
+    const found = `another list of peers${orBase} on ${strangers.map(({ peer }) => peer).join(', ')}${difference}`
+    const fix = `give all processes the same list of peers, letter by letter${orBase && ', and the same token base'}`
+    return bad('peers', found, fix)
   }
   const missing = [...outages(silent), ...lostConnections(answers, silent)]
   const late = answers.filter(({ quorum }) => !quorum).map(({ peer }) => peer)

@@ -44,7 +44,9 @@ export function wrongCluster(
   // With an equal name it may be a new peer of this cluster, whose members have changed.
   const isNewPeer = runs && engine === 'raft' && name !== undefined && theirs.startsWith(name)
   const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : ''
-  const agree = differentNames(ours, theirs) ?? `every process needs the same peers, letter by letter${fix}`
+  const agree =
+    differentNames(ours, theirs) ??
+    `every process needs the same peers, letter by letter, and the same token base if any${fix}`
   const message = `peer '${self}' belongs to cluster '${ours}', not to '${theirs}'; ${agree}`
   return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours, runs } }
 }

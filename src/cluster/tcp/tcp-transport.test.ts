@@ -205,7 +205,7 @@ describe('tcpTransport handshakes', () => {
     await until(() => a.reports.length > 0 && b.reports.length > 0, 'reports')
     await until(() => a.problem('b')?.includes('cluster') === true, 'the problem')
     expect(a.problem('b')).toBe(
-      "peer 'b' belongs to cluster 'other', not to 'test'; every process needs the same peers, letter by letter",
+      "peer 'b' belongs to cluster 'other', not to 'test'; every process needs the same peers, letter by letter, and the same token base if any",
     )
     expect(a.seen).toEqual([])
     expect(b.seen).toEqual([])
