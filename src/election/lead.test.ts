@@ -263,6 +263,20 @@ describe('what lead() reports', () => {
     ])
   })
 
+  it('work that returns a task after a slow start', async () => {
+    const { arbiter, election, clock, win } = scripted()
+    const result = election.lead(async () => {
+      await after(clock, 1000)()
+      return { stop: () => undefined }
+    })
+    await win(1n)
+    await clock.advanceAsync(500)
+    arbiter.candidacy.on.renewed(arbiter.candidacy.renewal())
+    await clock.advanceAsync(500)
+    await result
+    expect(String(arbiter.reports[0]?.error)).toContain('it returned a timer or task after 1000 ms')
+  })
+
   it('work that returns only the empty results of what it has started', async () => {
     const { arbiter, election, win } = scripted()
     const result = election.lead(() => [undefined, undefined])
@@ -296,6 +310,22 @@ describe('what lead() reports', () => {
       await clock.advanceAsync(4000)
     }
     expect(arbiter.reports.map(({ error }) => String(error))).toEqual(['Error: boom'])
+    stop.abort()
+    await clock.advanceAsync(10)
+    await result
+  })
+
+  it('each thrown object with another message', async () => {
+    const { arbiter, election, clock, win } = scripted()
+    const stop = new AbortController()
+    const result = election.lead(({ token }) => Promise.reject({ message: `m${token}` }), {
+      signal: stop.signal,
+    })
+    for (const token of [1n, 2n]) {
+      await win(token)
+      await clock.advanceAsync(4000)
+    }
+    expect(arbiter.reports.map(({ error }) => error)).toEqual([{ message: 'm1' }, { message: 'm2' }])
     stop.abort()
     await clock.advanceAsync(10)
     await result

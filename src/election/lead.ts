@@ -5,7 +5,7 @@ import type { LeadershipOf } from './advisory-leadership.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import { checkCallback } from './options.ts'
 import { backOffMs, isTransient, orAborted, pause, within } from './waiting.ts'
-import { isError, isMandateError, MandateError, shown } from '../errors.ts'
+import { isError, isMandateError, MandateError, messageOf, shown } from '../errors.ts'
 
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
@@ -115,8 +115,8 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
       case 'error':
         failures++
         if ((await verdictOn(result.error, failures, plan)) === 'stop') throw result.error
-        if (plan.onError === undefined && reported !== String(result.error)) {
-          reported = String(result.error)
+        if (plan.onError === undefined && reported !== messageOf(result.error)) {
+          reported = messageOf(result.error)
           env.report({
             during: `work of election '${context.settings.name}', which runs again`,
             error: result.error,
@@ -179,8 +179,7 @@ async function leadOnce<T>(
     // Work that was aborted may return early, so its value is ignored.
     if (result !== undefined && leadership.isValid()) {
       const tookMs = env.clock.monotonicMs() - startedAtMs
-      if (result.is === 'value' && tookMs < SHORT_MS)
-        checkShortWork(leadership.electionName, result.value, tookMs, env)
+      if (result.is === 'value') checkResult(leadership.electionName, result.value, tookMs, env)
       return result
     }
     leadership.expire()
@@ -195,13 +194,13 @@ async function leadOnce<T>(
 }
 
 /**
- * Work that returns nothing, or something that can be stopped, most likely started a timer or a cron job. That goes on in every
- * replica that has led.
+ * Work that returns nothing at once, or something that can be stopped, most likely started a timer or a cron job. That goes on
+ * in every replica that has led.
  */
-function checkShortWork(election: string, value: unknown, tookMs: number, env: BackendEnv): void {
+function checkResult(election: string, value: unknown, tookMs: number, env: BackendEnv): void {
   const values = [value].flat()
   const runs = values.some(isStoppable)
-  const isNothing = values.length > 0 && values.every((each) => each === undefined)
+  const isNothing = tookMs < SHORT_MS && values.length > 0 && values.every((each) => each === undefined)
   if (!isNothing && !runs) return
   const reason =
     `it returned ${runs ? 'a timer or task' : 'nothing'} after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
