@@ -7,7 +7,7 @@ import type { Timer } from '../seams/clock.ts'
  * Resolves if this process can do the leader's work, and rejects if it cannot. `signal` aborts after `timeoutMs`. A check that
  * ignores it counts as failed while it hangs, and the next one starts only after it has settled.
  */
-export type HealthCheck = (signal: AbortSignal) => PromiseLike<void | object> | void
+export type HealthCheck = (signal: AbortSignal) => PromiseLike<void | object | string | null> | void
 
 export interface HealthOptions {
   readonly check: HealthCheck
