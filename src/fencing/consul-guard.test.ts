@@ -22,7 +22,7 @@ function guardWith(options: { readonly datacenter?: string; readonly namespace?:
   const guard = consulGuard({ url: 'http://agent:8500', token: 't', fetch: answer, ...options })
   const write = (token: bigint, scope: string) =>
     guard.write({ token, scope, election: 'billing' }, [{ verb: 'set', key: 'last', value: '1' }])
-  return { sent, operations, write }
+  return { guard, sent, operations, write }
 }
 
 it('sends its requests to the datacentre and the namespace of the election', async () => {
@@ -65,3 +65,13 @@ it.each(['http://agent:65536', 'http://user:secret@agent:8500', 'agent:8500', 'h
     expect(() => consulGuard({ url })).not.toThrow(/secret/)
   },
 )
+
+it.each([
+  { verb: 'delete-tree', key: 'billing/' },
+  { verb: 'delete', key: 'billing/.lock' },
+] as const)('refuses %j, which would free the election', async (write) => {
+  const { guard, sent } = guardWith()
+  const fence = { token: 1n, scope: 'consul:dc1', election: 'billing' }
+  await expect(guard.write(fence, [write])).rejects.toThrow("own key 'billing/.lock'")
+  expect(sent).toEqual([])
+})

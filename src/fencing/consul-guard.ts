@@ -111,9 +111,12 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
         const details = { limit: 'writes', value: writes.length, max: WRITES_MAX }
         throw new MandateError('LIMIT_EXCEEDED', message, details)
       }
+      const Key = keyOf(fence.election, { prefix, layout })
+      // Without its key the election is free, while this leader is still valid.
+      if (writes.some(({ verb, key }) => (verb === 'delete-tree' ? Key.startsWith(key) : key === Key)))
+        throw invalidOption('key', `one that leaves the election's own key '${Key}' alone`)
       const expected = await scopeNow(signal)
       if (fence.scope !== expected) throw foreignScope(fence, expected)
-      const Key = keyOf(fence.election, { prefix, layout })
       const call = { timeoutMs: REQUEST_MS, signal }
       for (let tries = 0; tries < TRIES; tries++) {
         const entry = await api.getKey(Key, call)

@@ -69,3 +69,14 @@ it.each(['http://one:65536', 'http://user:secret@one:2379', 'one:2379', 'http://
     expect(make).not.toThrow(/secret/)
   },
 )
+
+it.each([
+  [[{ put: 'billing/last', value: '1' }], "a key outside of 'billing/'"],
+  [[{ put: 'last', value: 17 }], 'a list such as'],
+  [[{ set: 'last', value: '1' }], 'a list such as'],
+  [{ put: 'last', value: '1' }, 'a list such as'],
+])('refuses %j, and sends nothing', async (writes, message) => {
+  const { guard, sent } = guardWith(broken('ECONNREFUSED'))
+  await expect(guard.write(fence, writes as never)).rejects.toThrow(message)
+  expect(sent).toEqual([])
+})

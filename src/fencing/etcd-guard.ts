@@ -41,7 +41,8 @@ export type EtcdWrite =
 
 export interface EtcdGuard {
   /**
-   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so.
+   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so. A key below
+   * the election is refused.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, LIMIT_EXCEEDED, BACKEND_UNAVAILABLE, UNAUTHORIZED,
    * FORBIDDEN
    */
@@ -108,6 +109,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
   return {
     condition,
     write: async (fence, writes, o = {}) => {
+      const success = operationsOf(writes, electionPrefix(checkFence(fence).election))
       const { key, createRevision } = await condition(fence, o)
       const isHeld = {
         key: base64(key),
@@ -115,7 +117,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
         result: 'EQUAL',
         create_revision: `${createRevision}`,
       }
-      const body = { compare: [isHeld], success: writes.map(operationOf) }
+      const body = { compare: [isHeld], success }
       const reply = await gateway.post('/v3/kv/txn', body, { repeat: 'unless-sent', signal: o.signal })
       if (reply.succeeded !== true) throw staleToken(checkFence(fence))
       return { revision: BigInt(reply.header?.revision ?? 0) }
@@ -123,9 +125,27 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
   }
 }
 
-function operationOf(write: EtcdWrite): unknown {
-  if ('delete' in write) return { request_delete_range: { key: base64(write.delete) } }
-  return { request_put: { key: base64(write.put), value: base64(write.value) } }
+/** `queue` begins the keys of the candidates. @throws INVALID_OPTIONS */
+function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unknown[] {
+  const malformed = (): MandateError =>
+    invalidOption('writes', "a list such as [{ put: 'a', value: 'text' }, { delete: 'b' }]")
+  if (!Array.isArray(writes)) throw malformed()
+  return writes.map((write) => {
+    const { put, value, delete: deleted } = fieldsOf(write)
+    if (isBytes(deleted)) return { request_delete_range: { key: base64(deleted) } }
+    if (!isBytes(put) || !isBytes(value)) throw malformed()
+    const key = Buffer.from(put).toString()
+    if (key.startsWith(queue))
+      throw invalidOption(
+        'put',
+        `a key outside of '${queue}', because '${key}' would count as a candidate that never resigns`,
+      )
+    return { request_put: { key: base64(put), value: base64(value) } }
+  })
+}
+
+function isBytes(value: unknown): value is string | Uint8Array {
+  return typeof value === 'string' || ArrayBuffer.isView(value)
 }
 
 /** The gateway writes numbers of 64 bits as strings. */
