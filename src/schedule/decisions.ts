@@ -22,6 +22,10 @@ interface Waiting {
   readonly tick: number
   readonly untilMs: number
   readonly decision: Deferred<Leadership | undefined>
+  /** This process has begun to write the tick down. */
+  isWritten?: true
+  /** The newest tick that came since. On a slow store no tick would run if each replaced the one that is written. */
+  next?: Waiting
 }
 
 /** How often the memo is read while ticks wait, in ms. */
@@ -40,7 +44,7 @@ export class Decisions {
   /** By job: the newest tick that ran here. A clock that is set back makes it due again. `dueMs` is the time of the monotonic clock. */
   readonly #newest = new Map<string, { readonly tick: number; readonly dueMs: number }>()
   /** By job: the oldest tick that waited here, and that no leader is known to have begun. */
-  readonly #unbegun = new Map<string, Omit<Waiting, 'decision'>>()
+  readonly #unbegun = new Map<string, Pick<Waiting, 'tick' | 'untilMs'>>()
   /** The jobs of which a lost tick was reported, and none has run since. */
   readonly #lost = new Set<string>()
   #leadership: Leadership | undefined
@@ -93,11 +97,16 @@ export class Decisions {
   /** Gives the leadership with which the tick runs here, or undefined if it does not. */
   decide(job: string, tick: number): Promise<Leadership | undefined> {
     // An interrupted tick is decided again, perhaps after the next one.
-    if ((this.#waiting.get(job)?.tick ?? -Infinity) > tick) return Promise.resolve(undefined)
-    this.#settle(job, undefined)
+    const older = this.#waiting.get(job)
+    if (older !== undefined && (older.next ?? older).tick > tick) return Promise.resolve(undefined)
     const untilMs = this.#options.env.clock.monotonicMs() + this.#options.catchUpMs
     const decision = deferred<Leadership | undefined>()
-    this.#waiting.set(job, { tick, untilMs, decision })
+    older?.next?.decision.resolve(undefined)
+    if (older?.isWritten === true && tick > older.tick) older.next = { tick, untilMs, decision }
+    else {
+      older?.decision.resolve(undefined)
+      this.#waiting.set(job, { tick, untilMs, decision })
+    }
     if (!this.#unbegun.has(job)) this.#unbegun.set(job, { tick, untilMs })
     // A process that does not lead first gives the leader time to begin.
     if (this.leadership !== undefined) this.#wake.abort()
@@ -189,18 +198,20 @@ export class Decisions {
     const now = { wallMs: env.clock.wallMs(), token, repeats }
     const nowMs = env.clock.monotonicMs()
     const begun: Record<string, Begun> = {}
-    for (const [job, { tick, untilMs }] of this.#waiting) {
+    for (const [job, waiting] of this.#waiting) {
+      const { tick, untilMs, next } = waiting
       const newest = this.#newest.get(job) ?? { tick: -Infinity, dueMs: nowMs }
       const ranHere = tick === newest.tick || isCovered(tick, newest.tick, now.wallMs)
       const state = ranHere ? 'over' : tickState(ticks, job, tick, now)
       this.#noticeLoss(job, tick, state === 'due' ? ticks[job]?.tick : Infinity)
       if (state === 'own') this.#newest.set(job, { tick, dueMs: nowMs - Math.max(0, now.wallMs - tick) })
       if (state === 'own' || state === 'over') this.#settle(job, state === 'own' ? leadership : undefined)
-      else if (state === 'due' && nowMs >= untilMs) this.#settle(job, undefined)
+      else if (next !== undefined || (state === 'due' && nowMs >= untilMs)) this.#settle(job, undefined)
       // Two leaderships do not overlap, so one that has begun the tick is over.
       else if (token !== undefined) {
         const elapsedMs = ticks[job]?.tick === newest.tick ? nowMs - newest.dueMs : 0
         begun[job] = begin(ticks[job], { tick, token, elapsedMs })
+        waiting.isWritten = true
       }
     }
     // A damaged record is replaced at once. Otherwise each new process would skip its first tick.
@@ -254,9 +265,12 @@ export class Decisions {
     )
   }
 
+  /** A loop over the waiting ticks also reaches the next one. */
   #settle(job: string, leadership: Leadership | undefined): void {
-    this.#waiting.get(job)?.decision.resolve(leadership)
+    const { decision, next } = this.#waiting.get(job) ?? {}
+    decision?.resolve(leadership)
     this.#waiting.delete(job)
+    if (next !== undefined) this.#waiting.set(job, next)
   }
 
   #report(error: unknown): void {

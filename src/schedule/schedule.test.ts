@@ -590,3 +590,32 @@ describe('a tick that no replica begins', () => {
     await end()
   })
 })
+
+it.each(['skip', 'repeat'] as const)(
+  'runs most ticks with %s if the store is slower than the job is due',
+  async (onInterrupted) => {
+    const cluster = testCluster()
+    const { backend, clock } = cluster.process('a')
+    const { memo } = backend
+    const slow =
+      (call: 'read' | 'write') =>
+      async (...asked: unknown[]): Promise<unknown> => {
+        await new Promise<void>((resolve) => clock.setTimer(600, resolve))
+        return Reflect.apply(memo![call], memo, asked)
+      }
+    const slowBackend = changed(backend, { memo: { read: slow('read'), write: slow('write') } })
+    const schedule = createSchedule({ name: 'jobs', backend: slowBackend, onInterrupted })
+    await cluster.until(() => schedule.leadership !== undefined)
+    const ran: number[] = []
+    const runs: Promise<unknown>[] = []
+    for (let count = 0; count < 30; count++) {
+      const tick = clock.wallMs()
+      runs.push(schedule.run('report', tick, () => ran.push(tick)))
+      await cluster.advance(1000)
+    }
+    await cluster.run(Promise.all(runs))
+    expect(ran.length).toBeGreaterThan(15)
+    expect(ran).toEqual([...new Set(ran)].toSorted((a, b) => a - b))
+    await cluster.run(schedule.close())
+  },
+)
