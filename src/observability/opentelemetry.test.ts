@@ -85,3 +85,15 @@ test('an instrumentation that is switched off ends what it has begun', async () 
   await cluster.run(election.close())
   expect(spans.getFinishedSpans()).toHaveLength(1)
 })
+
+test('a candidate that waits reports 0 leaderships', async () => {
+  const cluster = testCluster()
+  await cluster.run(cluster.process('a').election('billing').campaign())
+  const { read } = telemetry()
+  const waiting = cluster.process('b').election('billing')
+  const refused = expect(waiting.campaign()).rejects.toThrow('billing')
+  await cluster.advance(100)
+  expect(await read('mandate.leaderships')).toEqual([[0, undefined]])
+  await cluster.run(waiting.close())
+  await refused
+})

@@ -74,7 +74,7 @@ export class MandateInstrumentation {
   enable(): void {
     if (this.#stops.length > 0) return
     this.#stops = [
-      listen('mandate:campaign', ({ election }) => this.#instruments?.campaigns.add(1, labelsOf(election))),
+      listen('mandate:campaign', ({ election }) => this.#campaigned(election)),
       listen('mandate:elected', (message) => this.#elected(message)),
       listen('mandate:renewed', (message) => this.#renewed(message)),
       listen('mandate:lost', (message) => this.#lost(message)),
@@ -101,6 +101,12 @@ export class MandateInstrumentation {
 
   getConfig(): { enabled: boolean } {
     return { enabled: this.#stops.length > 0 }
+  }
+
+  #campaigned(election: string): void {
+    this.#instruments?.campaigns.add(1, labelsOf(election))
+    // Without a series, an alert on a sum of 0 never fires.
+    this.#instruments?.leaderships.add(0, labelsOf(election))
   }
 
   #elected({ election, candidateId, token }: ChannelMessages['mandate:elected']): void {
