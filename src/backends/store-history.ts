@@ -65,6 +65,6 @@ export function wentBack(what: string, from: bigint, to: bigint): MandateError<'
   const reason = `${what} went back from ${from} to ${to}: the store was rebuilt, or restored from a backup`
   const fix =
     'guards refuse tokens below those they have seen, and observers that ran before know no leader. ' +
-    `Set tokenBase to at least ${from} in every process`
+    `Set tokenBase to at least ${from} in every process, or to the highest number that another one reports`
   return new MandateError('PROTOCOL_ERROR', `${reason}; ${fix}`, { reason })
 }

@@ -54,7 +54,7 @@ export function checkAdded({ add = {}, remove = [] }: MembersChange): void {
     if (!isPeerId(id)) throw invalid(id, 'an id of 1-64 letters, digits, dots, dashes or underscores')
     if (!isAddress(address)) throw invalid(`${id}=${address}`, 'id=host:port')
     if (remove.includes(id)) {
-      const message = `'${id}' cannot replace itself: with an empty folder it takes its place again when it starts`
+      const message = `'${id}' cannot replace itself: with an empty folder it takes its place again when it starts at its old address. At another address, give the new peer another id`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'members', value: id })
     }
   }

@@ -82,7 +82,7 @@ export class MemberChanges {
     }
     const moved = Object.keys(add).find((peer) => (listed[peer] ?? add[peer]) !== add[peer])
     if (moved !== undefined) {
-      const message = `the peers were started with '${moved}' at ${listed[moved]}: restart them with its new address`
+      const message = `the peers were started with '${moved}' at ${listed[moved]}: give the new peer another id, or restart them with its new address and then repeat this change`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'members', value: add[moved] })
     }
     if (raft.role.name !== 'leader') return false
