@@ -77,7 +77,11 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
         continue
       }
       const view = await statusOf(backend, { timeoutMs: ANSWER_MS })
-      if (view.answers.some(({ quorum }) => quorum)) return end(true, founded, exitCode.done)
+      if (view.answers.some(({ quorum }) => quorum)) {
+        const remove = description.type === 'raft' ? `, or run: mandate members remove ${lost.join(' ')}` : ''
+        tell(`the majority still counts ${lost.join(' and ')}. Start each with an empty folder${remove}`)
+        return end(true, founded, exitCode.done)
+      }
       const next = `The others will start a new cluster once a majority of the first peers runs: see \`mandate status\``
       if (isLast) return end(true, `${loss}. ${next}`, exitCode.done)
       // Peers without data waited for a member until now. Those of a new cluster must not leave it.
