@@ -223,6 +223,7 @@ function peerReport(
     version: answer?.version ?? null,
     problem:
       view.silent.find(({ peer }) => peer === id)?.reason ??
+      ownProblem(answer) ??
       heard?.problem ??
       wrongAddress(id, view) ??
       fullLog(answer),
@@ -230,6 +231,11 @@ function peerReport(
     logBytesMax: answer === undefined || isEndless(answer) ? null : answer.logBytesMax,
     lastWriteMs: answer?.lastWriteMs ?? null,
   }
+}
+
+/** What a peer says of itself, such as a disk that hangs. */
+function ownProblem(answer: PeerStatus | undefined): string | null | undefined {
+  return answer?.peers.find(({ id }) => id === answer.peer)?.problem
 }
 
 /** Peers without a limit send this number. */

@@ -11,7 +11,7 @@ it('sends a message whose record is durable, even behind one that waits for a la
     close: () => Promise.resolve(),
   }
   const told: string[] = []
-  const events = { wrote: () => undefined, failed: () => undefined }
+  const events = { wrote: () => undefined, hangs: () => undefined, failed: () => undefined }
   const queue = new DiskQueue<string>(storage, manualClock(), (task) => task(), events)
   for (const sequence of [1, 2]) {
     queue.write('engine', sequence, [`record ${sequence}`])

@@ -10,6 +10,9 @@ type Room = (typeof allRooms)[number]
 
 const allRooms = ['raft', 'support', 'engine'] as const
 
+const HANG_MS = 5000
+const HANGS = `a write to its log has hung for ${HANG_MS / 1000} s or more: check the disk of its data folder`
+
 interface Gate {
   readonly after: number
   readonly release: () => void
@@ -32,6 +35,8 @@ interface RoomState {
 export interface DiskQueueEvents {
   /** Called with the duration of each write. */
   wrote(ms: number): void
+  /** Called once when writes begin to hang. */
+  hangs(problem: string): void
   failed(error: unknown): void
 }
 
@@ -50,8 +55,9 @@ export class DiskQueue<Record> {
   #failed = false
   /** How long the latest append took; undefined before the first. */
   lastWriteMs: number | undefined
-  /** The number of writes that are not durable yet. */
-  #outstanding = 0
+  /** The start of each write that is not durable yet, oldest first. */
+  readonly #outstanding: number[] = []
+  #isHangReported = false
 
   constructor(
     storage: Storage<Record>,
@@ -66,7 +72,13 @@ export class DiskQueue<Record> {
   }
 
   get busy(): boolean {
-    return this.#outstanding > 0
+    return this.#outstanding.length > 0
+  }
+
+  /** Defined while a write hangs. This peer can then confirm nothing. */
+  get problem(): string | undefined {
+    const [since] = this.#outstanding
+    return since !== undefined && this.#clock.monotonicMs() - since >= HANG_MS ? HANGS : undefined
   }
 
   /**
@@ -92,6 +104,9 @@ export class DiskQueue<Record> {
 
   /** Writes everything since the last call. Called at the end of each turn. */
   flush(): void {
+    const hangs = this.problem !== undefined
+    if (hangs && !this.#isHangReported) this.#events.hangs(HANGS)
+    this.#isHangReported = hangs
     if (this.#batch.length === 0 || this.#failed) return
     const batch = this.#batch
     this.#batch = []
@@ -101,8 +116,8 @@ export class DiskQueue<Record> {
       if (pending !== null) writes.push([room, pending])
       this.#rooms[room].pending = null
     }
-    this.#outstanding++
     const since = this.#clock.monotonicMs()
+    this.#outstanding.push(since)
     this.#storage.append(batch, (error) =>
       this.#enqueue(() => {
         this.lastWriteMs = this.#clock.monotonicMs() - since
@@ -113,7 +128,7 @@ export class DiskQueue<Record> {
   }
 
   #done(writes: readonly (readonly [Room, Write])[], error: unknown): void {
-    this.#outstanding--
+    this.#outstanding.shift()
     if (this.#failed) return
     if (error !== undefined) {
       // After a failed fsync, the content of the disk is unknown. So no delayed message is ever sent.

@@ -1,4 +1,5 @@
 /** The state of a peer as long as it has one folder. A peer that starts over begins another life. */
+import { MandateError } from '../errors.ts'
 import type { PeerId } from '../protocols/quorum/types.ts'
 import type { SessionHost } from '../registry/types.ts'
 import type { Clock } from '../seams/clock.ts'
@@ -112,6 +113,14 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
       wrote: (ms) => {
         options.wrote?.(ms)
         engine()?.wrote?.(ms)
+      },
+      hangs: (problem) => {
+        const error = new MandateError(
+          'BACKEND_UNAVAILABLE',
+          `peer '${self}' cannot vote, because ${problem}`,
+          {},
+        )
+        options.report({ during: 'writing the log', error })
       },
       failed: events.diskFailed,
     }),

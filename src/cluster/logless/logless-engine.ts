@@ -262,9 +262,10 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     const status = this.#host.status()
     const { length } = status.peers
     const needed = this.#core.quorumSize?.(length) ?? majoritySize(length)
+    const sound = status.peers.filter(({ reachable, problem }) => reachable && problem === null)
     return {
       ...status,
-      quorum: status.peers.filter(({ reachable, problem }) => reachable && problem === null).length >= needed,
+      quorum: sound.length >= needed && this.#host.disk.problem === undefined,
       elections: this.#core.elections(election, this.#options.clock.monotonicMs()),
     }
   }

@@ -176,7 +176,8 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
       term: raft.term,
       leader: leader(),
       // An operator who restarts the peers one after the other waits until this one is a voter again.
-      quorum: quorum && (isVoter || changes.shown.wanted[self] === undefined),
+      quorum:
+        quorum && host.disk.problem === undefined && (isVoter || changes.shown.wanted[self] === undefined),
       commitIndex: raft.commitIndex,
       appliedIndex,
       logBytesMax: this.#options.logBytesMax,
@@ -233,7 +234,9 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
   everyHeartbeat(reachesLeader: boolean, now: number): void {
     this.gateway.retry()
     if (this.#reads.waiting) this.#reads.retry(this.#parts.leader(), now)
-    this.#leaderContact.heartbeat(reachesLeader, now)
+    // A follower that confirms no entries gets none after a while, so its sessions would not learn of their wins.
+    const isStalled = this.#parts.host.disk.problem !== undefined && this.#parts.arbiter() === null
+    this.#leaderContact.heartbeat(reachesLeader && !isStalled, now)
     const outOfContactMs = this.#leaderContact.outOfContactMs(now)
     if (outOfContactMs === 0) this.#observers.regainedContact()
     else if (outOfContactMs > 1.5 * this.#options.timing.electionTimeoutMs[1])

@@ -32,6 +32,26 @@ describe('three peers', () => {
     ])
   })
 
+  it('take an election from a follower whose disk hangs, and say so', async () => {
+    world = raftWorld()
+    await world.start()
+    const { holder } = await holderOn('leader', 'time')
+    const [sick = '', sound = ''] = ['a', 'b', 'c'].filter((id) => id !== holder.id)
+    const first = campaign(world.session('first', holder.id), 'report')
+    await world.until(led(first), 'the first leads')
+    const stalled = campaign(world.session('stalled', sick), 'report')
+    await world.until(() => stalled.events.includes('waiting'), 'the second waits')
+    const third = campaign(world.session('third', sound), 'report')
+    world.disks.get(sick)!.hold()
+    for (let count = 0; count < 20; count++)
+      await world.until(led(campaign(world.session(`other-${count}`, sound), `other-${count}`)), 'an entry')
+    void first.candidacy.leave({})
+    await world.until(led(third), 'the third leads', 30_000)
+    expect(stalled.token).toBeNull()
+    expect(world.failures.filter(({ error }) => String(error).includes('has hung'))).toHaveLength(1)
+    world.disks.get(sick)!.release()
+  })
+
   it('hand over on resign without waiting for the lease', async () => {
     world = raftWorld()
     await world.start()
