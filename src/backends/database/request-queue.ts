@@ -1,12 +1,14 @@
 /**
  * Sends the requests of one process one after the other, because they share a connection. While renewals wait, they get
- * every second turn. The time-out of a request starts when it is sent.
+ * every second turn. The time-out of a request starts when it is sent. While the database is silent, requests that have
+ * waited for a whole time-out fail with it.
  */
-import { MandateError } from '../../errors.ts'
+import { isMandateError, MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { NoAnswer, requestWithin } from '../request-within.ts'
 import type { RequestLimits } from '../request-within.ts'
-import { cancelled, settledOrAborted } from '../settled.ts'
+import { cancelled, deferred, settledOrAborted } from '../settled.ts'
+import type { Deferred } from '../settled.ts'
 
 export interface RequestOptions {
   /** Ends the wait of the caller. A request that was sent still blocks the next one until its answer arrives. */
@@ -33,7 +35,8 @@ export class RequestQueue {
   readonly #clock: Clock
   readonly #timeoutMs: number
   readonly #closed: AbortSignal
-  readonly #waiting: Readonly<Record<'renewals' | 'others', (() => void)[]>> = { renewals: [], others: [] }
+  readonly #waiting: Readonly<Record<'renewals' | 'others', Deferred<void>[]>> = { renewals: [], others: [] }
+  #hasFailed = false
   #wasRenewal = false
   #isBusy = false
 
@@ -48,8 +51,11 @@ export class RequestQueue {
     request: (signal: AbortSignal) => Promise<T>,
     { signal, isRenewal = false }: RequestOptions,
   ): Promise<T> {
-    if (this.#isBusy)
-      await new Promise<void>((turn) => this.#waiting[isRenewal ? 'renewals' : 'others'].push(turn))
+    if (this.#isBusy) {
+      const turn = deferred<void>()
+      this.#waiting[isRenewal ? 'renewals' : 'others'].push(turn)
+      await turn.promise
+    }
     this.#isBusy = true
     this.#wasRenewal = isRenewal
     if (signal?.aborted === true) {
@@ -58,9 +64,20 @@ export class RequestQueue {
     }
     const limits = { timeoutMs: this.#timeoutMs, signal: this.#closed }
     const answer = askWithin(this.#clock, limits, request)
+    const { others } = this.#waiting
+    const earlier = others.length
     answer.then(
-      () => this.#next(),
-      () => this.#next(),
+      () => {
+        this.#hasFailed = false
+        this.#next()
+      },
+      (error: unknown) => {
+        // One time-out may be a lost connection or a locked row.
+        if (this.#hasFailed && isMandateError(error, 'TIMEOUT'))
+          for (const turn of others.splice(0, earlier)) turn.reject(error)
+        this.#hasFailed = true
+        this.#next()
+      },
     )
     return settledOrAborted(answer, signal)
   }
@@ -72,6 +89,6 @@ export class RequestQueue {
       ? (others.shift() ?? renewals.shift())
       : (renewals.shift() ?? others.shift())
     if (turn === undefined) this.#isBusy = false
-    else turn()
+    else turn.resolve()
   }
 }
