@@ -107,10 +107,11 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
 /** Locks the row of the election until the end of the transaction, so that no other candidate can win it meanwhile. */
 function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'] {
   // Without the row the division fails. That also ends the transaction of a caller who ignores the error.
-  // Without the session, overlapping transactions of a former leader could keep the row locked for ever.
+  // Without the session and the mark of a resignation, overlapping transactions of a former leader could keep the row locked for ever.
   const text = `SELECT 1 / count(*), ${limitIdle} FROM (
   SELECT FROM ${prefix}_election WHERE name = $1 AND token = $2
     AND EXISTS (SELECT FROM ${prefix}_session s WHERE s.id = session AND s.expires_at > now())
+    AND NOT EXISTS (SELECT FROM ${prefix}_election r WHERE r.name = chr(2) || $1 AND r.token = $2)
     AND $3 = (SELECT 'postgres:' || scope FROM ${prefix}_store) FOR SHARE) held`
   const known = new WeakSet<PostgresClient>()
   return async (client, given) => {

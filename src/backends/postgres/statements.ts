@@ -100,6 +100,10 @@ FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON
 ), freed AS (
   UPDATE ${election} e SET session = NULL, token = e.token + 1 FROM mine WHERE e.name = mine.name RETURNING e.token
 ) SELECT ${durably}, is_held AS answer, ${notify('freed.token', '$2::text', 'mine.name')} FROM mine, freed`,
+    /** Makes `postgresGuard` refuse a token whose release waits for its transactions. Same parameters as `free`. */
+    resigned: `INSERT INTO ${election} (name, token)
+SELECT chr(2) || name, token FROM ${election} WHERE name = $1 AND session = $2 AND token = $3::bigint
+ON CONFLICT (name) DO UPDATE SET token = excluded.token`,
     publish: `WITH mine AS (SELECT name FROM ${election} WHERE name = $1 AND session = $2 FOR UPDATE NOWAIT)
 UPDATE ${election} e SET metadata = $3 FROM mine WHERE e.name = mine.name RETURNING ${notify("'-'", '$2::text', 'e.name')}`,
     readMemo: `SELECT metadata FROM ${election} WHERE name = $1`,

@@ -3,6 +3,7 @@ import { MandateError } from '../../errors.ts'
 import type { BackendEnv } from '../backend.ts'
 import type { Call, Claimed, SeenElection, SessionIdentity } from '../database/election-table.ts'
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
+import { codeOf } from '../database/sql-failure.ts'
 import { isTrue, SqlTable } from '../database/sql-table.ts'
 import type { Row, SqlConnection, SqlTableOptions } from '../database/sql-table.ts'
 import type { PostgresLink } from './link.ts'
@@ -61,6 +62,18 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
   override async leave(session: SessionIdentity, o: Call): Promise<void> {
     this.#link.locked.delete(session.id)
     await super.leave(session, o)
+  }
+
+  /** New transactions of the guard pass a waiting release, so they could keep the row locked for ever. */
+  override async free(claimed: Claimed, o: Call): Promise<boolean> {
+    try {
+      return await super.free(claimed, o)
+    } catch (error) {
+      const { election, session, seen } = claimed
+      if (SERVER.codes.locked.test(codeOf((error as Error).cause)))
+        await this.ask(this.options.statements.resigned, [election, session, seen], o)
+      throw error
+    }
   }
 
   async prove(session: string, o: Call): Promise<void> {

@@ -5,6 +5,7 @@ import { postgres } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { fenceOf } from '../../../src/fencing/guard.ts'
 import { postgresGuard } from '../../../src/fencing/postgres-guard.ts'
+import { eventually } from '../../integration/loopback.ts'
 import { PostgresServer } from '../postgres.ts'
 
 const guard = postgresGuard({ elections: 'mandate', idleMs: 300 })
@@ -57,6 +58,28 @@ describe('the guard beside the election', () => {
     await expect(guard.check(client, fence)).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
     await client.query('ROLLBACK')
     await election.close()
+  })
+
+  it('refuses new transactions of a leader whose resignation waits for an open one', async () => {
+    const patient = postgresGuard({ elections: 'mandate', idleMs: 0 })
+    const [first, second] = [candidate('busy'), candidate('busy')]
+    const leadership = await first.campaign()
+    const open = await server.client()
+    await open.query('BEGIN')
+    await patient.check(open, fenceOf(leadership))
+    await leadership.resign()
+    await eventually('a refusal', async () => {
+      await client.query('BEGIN')
+      const refusal = await patient.check(client, fenceOf(leadership)).catch((error: unknown) => error)
+      await client.query('ROLLBACK')
+      return refusal
+    })
+    await open.query('COMMIT')
+    const next = await second.campaign()
+    await client.query('BEGIN')
+    await patient.check(client, fenceOf(next))
+    await client.query('COMMIT')
+    await Promise.all([first.close(), second.close()])
   })
 
   it('frees the election of a leader that is frozen inside of its transaction', async () => {
