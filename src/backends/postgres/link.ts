@@ -74,11 +74,13 @@ export class PostgresLink {
     if (connectAside === undefined) return false
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []
+    let isLent = false
     const received = new Promise<boolean>((resolve) => {
       const payload = `probe ${env.random.id()}`
       this.#probe = { payload, arrived: () => resolve(true) }
       const send = async (): Promise<void> => {
         const aside = await connectAside()
+        isLent = true
         try {
           const [other] = await aside.query(`${askPid}, pg_notify('${channel}', '${payload}')`)
           // Both connections reach the same server process, so a pooler shares it between them.
@@ -92,10 +94,19 @@ export class PostgresLink {
     const isReceived = await answerWithin(received, false, { clock: env.clock, ms: connectMs / 2, signal })
     if (signal.aborted) return undefined
     if (!isReceived) {
+      const [cause, fix] = isLent
+        ? [
+            'notices of other connections do not arrive, as behind PgBouncer in transaction mode',
+            'Give the address of the server itself, or of a pooler in session mode',
+          ]
+        : [
+            'no second connection was free to test notices, as with a busy pool or a pool of one connection',
+            'Give a URL, or a pool with two free connections at the start',
+          ]
       const error = new Error(
-        'notices of other connections do not arrive, as behind PgBouncer in transaction mode or with a pool of one connection: ' +
+        `${cause}: ` +
           'elections are read at short intervals instead, and a dead leader is followed when its lease is over, in token mode too. ' +
-          'Give the address of the server itself, or of a pooler in session mode',
+          fix,
       )
       env.report({ during: 'listening to PostgreSQL', error })
     }
