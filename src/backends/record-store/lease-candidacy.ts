@@ -136,7 +136,7 @@ export class LeaseCandidacy<V extends VersionValue> {
         if (this.#update?.metadata === effect.metadata) this.#update.settle(true)
         return this.#claim.renewed({ sentAt: effect.sentAt, grantedMs: effect.leaseMs })
       case 'failed':
-        return this.#granted.reject(this.#mayPass(effect.error) ? passing(effect.error) : effect.error)
+        return void this.#fail(effect.error)
       case 'lost':
         this.#settle()
         return this.#claim.lost(effect.reason, effect.cause)
@@ -150,8 +150,14 @@ export class LeaseCandidacy<V extends VersionValue> {
   /**
    * A right may be missing for a while when credentials rotate. If it never existed, that is a mistake in the setup.
    */
-  #mayPass(error: unknown): boolean {
-    return isForbidden(error) && this.#host.allowed.has(`${this.#asked} ${this.#claim.election}`)
+  async #fail(error: unknown): Promise<void> {
+    const granted = this.#granted
+    const had = (right: string): boolean => this.#host.allowed.has(`${right} ${this.#claim.election}`)
+    // A standby has never written. If it may not read any more either, its rights were withdrawn.
+    const mayPass =
+      isForbidden(error) &&
+      (had(this.#asked) || (had('read') && (await this.#read().then(() => false, isForbidden))))
+    granted.reject(mayPass ? passing(error) : error)
   }
 
   #look({ request, timeoutMs }: Extract<LeaseEffect<V>, { type: 'read' }>): void {

@@ -432,6 +432,20 @@ describe('a restart and a duplicate', () => {
     expect(again.heard[0]).toMatch(/^won \d+/)
   })
 
+  it('keeps a standby, which has never written, if all rights are missing for a while', async () => {
+    const { server, open, run } = world()
+    open('a').stand()
+    await run(10)
+    const standby = open('b').stand()
+    await run(1_000)
+    const refused = new MandateError('FORBIDDEN', 'rights are gone', { reason: 'rights are gone' })
+    server.fate = () => ({ refused })
+    await run(10_000)
+    server.fate = () => ({})
+    await run(10_000)
+    expect(standby.heard.at(-1)).toMatch(/^won \d+/)
+  })
+
   it('is refused in an election with the other exclusivity', async () => {
     const { open, run } = world()
     open('a').stand()
