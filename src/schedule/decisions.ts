@@ -136,6 +136,16 @@ export class Decisions {
     }
   }
 
+  /** No tick runs here any more, except those that this leader has written down. Gives their decisions. */
+  finish(): readonly Promise<unknown>[] {
+    for (const [job, waiting] of this.#waiting) {
+      waiting.next?.decision.resolve(undefined)
+      delete waiting.next
+      if (waiting.isWritten !== true || this.leadership === undefined) this.#settle(job, undefined)
+    }
+    return [...this.#waiting.values()].map(({ decision }) => decision.promise)
+  }
+
   /** No tick that waits runs here. */
   stop(): void {
     for (const job of this.#waiting.keys()) this.#settle(job, undefined)

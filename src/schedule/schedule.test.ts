@@ -591,9 +591,8 @@ describe('a tick that no replica begins', () => {
   })
 })
 
-it.each(['skip', 'repeat'] as const)(
-  'runs most ticks with %s if the store is slower than the job is due',
-  async (onInterrupted) => {
+describe('a store that takes 600 ms for each request', () => {
+  async function slowLeader(options: Partial<ScheduleOptions> = {}) {
     const cluster = testCluster()
     const { backend, clock } = cluster.process('a')
     const { memo } = backend
@@ -604,8 +603,13 @@ it.each(['skip', 'repeat'] as const)(
         return Reflect.apply(memo![call], memo, asked)
       }
     const slowBackend = changed(backend, { memo: { read: slow('read'), write: slow('write') } })
-    const schedule = createSchedule({ name: 'jobs', backend: slowBackend, onInterrupted })
+    const schedule = createSchedule({ name: 'jobs', backend: slowBackend, ...options })
     await cluster.until(() => schedule.leadership !== undefined)
+    return { cluster, clock, schedule }
+  }
+
+  it.each(['skip', 'repeat'] as const)('runs most ticks of each second, with %s', async (onInterrupted) => {
+    const { cluster, clock, schedule } = await slowLeader({ onInterrupted })
     const ran: number[] = []
     const runs: Promise<unknown>[] = []
     for (let count = 0; count < 30; count++) {
@@ -617,5 +621,16 @@ it.each(['skip', 'repeat'] as const)(
     expect(ran.length).toBeGreaterThan(15)
     expect(ran).toEqual([...new Set(ran)].toSorted((a, b) => a - b))
     await cluster.run(schedule.close())
-  },
-)
+  })
+
+  it.each([
+    [300, undefined],
+    [900, 'ran'],
+  ])('close() %d ms after a tick runs it only if it is written down', async (afterMs, outcome) => {
+    const { cluster, clock, schedule } = await slowLeader()
+    const run = schedule.run('report', clock.wallMs(), () => 'ran')
+    await cluster.advance(afterMs)
+    await cluster.run(schedule.close())
+    expect(await run).toBe(outcome)
+  })
+})

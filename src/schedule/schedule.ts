@@ -183,10 +183,16 @@ class ElectedSchedule implements Schedule {
   }
 
   readonly close = async (): Promise<void> => {
-    this.#stop(
-      new MandateError('CLOSED', `schedule '${this.#election.name}' is closed`, { what: 'schedule' }),
-    )
-    if (this.#running.size > 0) await answerWithin(this.#jobsEnded(), 'late', this.#patience)
+    this.#end ??= new MandateError('CLOSED', `schedule '${this.#election.name}' is closed`, {
+      what: 'schedule',
+    })
+    // No other replica would begin a tick that is written down.
+    const written = this.#decisions.finish()
+    if (written.length + this.#running.size > 0) {
+      const ended = Promise.all(written).then(() => this.#jobsEnded())
+      await answerWithin(ended, 'late', this.#patience)
+    }
+    this.#decisions.stop()
     await Promise.all([this.#election.close(), this.#leading])
   };
 
@@ -210,7 +216,8 @@ class ElectedSchedule implements Schedule {
       await this.#election.lead(work)
     } catch (error) {
       this.#failure = error as Error
-      this.#stop(this.#failure)
+      this.#end ??= this.#failure
+      this.#decisions.stop()
       backend.env.report({ during: `schedule '${name}', which runs nothing any more`, error })
     }
     this.#decisions.close()
@@ -219,11 +226,6 @@ class ElectedSchedule implements Schedule {
 
   #jobsEnded(): Promise<unknown> {
     return Promise.all([...this.#running.values()].map(({ ended }) => ended))
-  }
-
-  #stop(reason: Error): void {
-    this.#end ??= reason
-    this.#decisions.stop()
   }
 
   async #begin(job: string, tick: number): Promise<Leadership | undefined> {
