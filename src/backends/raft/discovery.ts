@@ -4,6 +4,7 @@ import { peerTransport } from '../../cluster/links/transport.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import type { PeerIdentity, PeerTap, TuningMode } from '../../cluster/peer-options.ts'
 import { raftWire } from '../../cluster/wire.ts'
+import { messageOf } from '../../errors.ts'
 import type { Timing } from '../../lease/timing.ts'
 import type { Connector } from '../../seams/connector.ts'
 import type { BackendEnv } from '../backend.ts'
@@ -33,6 +34,9 @@ export interface DiscoveryEdges {
   readonly tap?: PeerTap | undefined
 }
 
+/** Links refuse each other like this while a vote moves to another replica. The search finds real duplicates. */
+const MOVED_VOTE = /answers there, not|with another folder/
+
 export function discoveringDriver(
   settings: DiscoverySettings,
   { lookUp, connector, replica, tap }: DiscoveryEdges,
@@ -55,7 +59,9 @@ export function discoveringDriver(
     const self = own.replica.voter ?? own.replica.shown.id
     const options = { self, cluster: name, peers, heartbeatMs: timing.heartbeatMs, clock, random }
     const { listener, asked } = own
-    const report = env.report.bind(env)
+    const report: BackendEnv['report'] = (failure) => {
+      if (!MOVED_VOTE.test(messageOf(failure.error))) env.report(failure)
+    }
     return (identity: PeerIdentity) =>
       peerTransport(raftWire, {
         ...{ ...identity, ...options, report, asked },

@@ -22,7 +22,9 @@ export function foreignFolder(
     `${dataDir} holds the data of ${actual}, not of ${expected}; give each peer of each cluster a folder of its own.` +
       (isBlank
         ? ' This one never took part in a cluster: if it is of this peer, delete it, and start again'
-        : changeOf(found.cluster, wanted.cluster)),
+        : found.cluster === wanted.cluster
+          ? ` If the folder is its own and its host name has changed, set self to '${found.peer}'`
+          : changeOf(found.cluster, wanted.cluster)),
     { expected, actual },
   )
 }
@@ -31,7 +33,6 @@ const nameOf = ({ cluster, peer }: FolderOwner): string => `peer '${peer}' of cl
 
 /** The id of a cluster is a hash of the settings that all its processes share, or its name followed by such a hash. */
 function changeOf(found: string, wanted: string): string {
-  if (found === wanted) return ''
   const [name, hash] = partsOf(found)
   const [wantedName, wantedHash] = partsOf(wanted)
   if (name !== wantedName || hash === undefined || wantedHash === undefined) return ''
