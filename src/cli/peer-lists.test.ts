@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { PeerStatus } from '../cluster/messages.ts'
-import { wrongAddress } from './peer-lists.ts'
+import { closedPort, wrongAddress } from './peer-lists.ts'
 
 it('a peer that has a wrong address for another one is told the right one', () => {
   const answer = (peer: string, b: string, reachable: boolean): PeerStatus => {
@@ -14,4 +14,15 @@ it('a peer that has a wrong address for another one is told the right one', () =
   expect(wrongAddress('c', { answers: [answer('a', 'h:7402', false), answer('c', 'h:7402', false)] })).toBe(
     undefined,
   )
+})
+
+it('a peer that runs, and that no peer of the quorum reaches, is told of its port', () => {
+  const answer = (peer: string, reachable: boolean, quorum = true): PeerStatus =>
+    ({ peer, quorum, peers: [{ id: 'c', address: 'h:7403', reachable }] }) as unknown as PeerStatus
+  const own = answer('c', true, false)
+  expect(closedPort('c', { answers: [answer('a', false), answer('b', false), own] })).toMatch(
+    /dial h:7403: open/,
+  )
+  expect(closedPort('c', { answers: [answer('a', true), answer('b', false), own] })).toBeUndefined()
+  expect(closedPort('c', { answers: [own] })).toBeUndefined()
 })

@@ -79,6 +79,16 @@ export function wrongAddress(peer: string, { answers }: Pick<ClusterView, 'answe
   return undefined
 }
 
+/** For a peer that runs, and to which no peer of the quorum can connect. */
+export function closedPort(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
+  const seen = answers.flatMap((other) =>
+    other.peer === peer || !other.quorum ? [] : other.peers.filter(({ id }) => id === peer),
+  )
+  const [first] = seen
+  if (first === undefined || seen.some(({ reachable }) => reachable)) return undefined
+  return `no connection from the other peers, which dial ${first.address}: open that port in the firewall, or set \`listen\``
+}
+
 /** Undefined if the lists are the same. */
 export function differenceOf(theirs: Peers, ours: Peers): string | undefined {
   const ids = [...new Set([...Object.keys(ours), ...Object.keys(theirs)])].toSorted()

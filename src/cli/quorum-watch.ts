@@ -2,7 +2,7 @@
 import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
 import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
-import { statusOf, wrongAddress } from './peer-lists.ts'
+import { closedPort, statusOf, wrongAddress } from './peer-lists.ts'
 
 export interface QuorumWatch {
   /** `afterMs`: before the first question. @default the time in which a new cluster begins */
@@ -16,7 +16,7 @@ const answerLimitMs = 1500
 const firstLookAfterMs = 1500
 const pauseMs = 1000
 /** While a vote moves to another replica, the peers have different addresses for it. */
-const WRONG_ADDRESS_LOOKS = 5
+const PROBLEM_LOOKS = 5
 /** Before the same line is repeated in the log. */
 const repeatAfterMs = 10_000
 
@@ -29,8 +29,8 @@ export function watchQuorum(
 ): QuorumWatch {
   let timer: NodeJS.Timeout | undefined
   let told: { readonly line: string; readonly atMs: number } | undefined
-  /** How often each wrong address was seen. */
-  const wrongAddresses = new Map<string, number>()
+  /** How often in a row each problem of a connection was seen. */
+  let problems = new Map<string, number>()
   if (!hasStatus(backend)) return { start: () => undefined, stop: () => undefined }
   const look = async (mine: AbortController): Promise<void> => {
     const asking = statusOf(backend, { timeoutMs: answerLimitMs, signal: mine.signal })
@@ -38,13 +38,8 @@ export function watchQuorum(
     if (mine.signal.aborted) return
     if (view !== undefined) {
       seen?.(view)
-      for (const { peer } of view.answers) {
-        const wrong = wrongAddress(peer, view)
-        if (wrong === undefined) continue
-        const looks = (wrongAddresses.get(wrong) ?? 0) + 1
-        wrongAddresses.set(wrong, looks)
-        if (looks === WRONG_ADDRESS_LOOKS) say(`${peer} has ${wrong}`)
-      }
+      problems = new Map(connectionProblems(view).map((each) => [each, (problems.get(each) ?? 0) + 1]))
+      for (const [problem, looks] of problems) if (looks === PROBLEM_LOOKS) say(problem)
     }
     const line = view === undefined ? undefined : missingQuorum(view, backend.engine === 'raft')
     const nowMs = performance.now()
@@ -72,6 +67,16 @@ export function watchQuorum(
     },
     stop,
   }
+}
+
+function connectionProblems(view: ClusterView): readonly string[] {
+  const found = (problemOf: typeof wrongAddress): readonly string[] =>
+    view.answers.flatMap(({ peer }) => {
+      const problem = problemOf(peer, view)
+      return problem === undefined ? [] : `${peer} has ${problem}`
+    })
+  const wrong = found(wrongAddress)
+  return wrong.length > 0 ? wrong : found(closedPort)
 }
 
 export function hasStatus(backend: Backend<Guarantee>): backend is EmbeddedBackend<Guarantee> {
