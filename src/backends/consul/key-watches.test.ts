@@ -4,6 +4,7 @@ import type { ConsulApi } from '../../clients/consul/api.ts'
 import { MandateError } from '../../errors.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
+import { pause } from '../settled.ts'
 import { KeyWatches } from './key-watches.ts'
 
 const denied = new MandateError('FORBIDDEN', 'lacks policy = "list"', { reason: 'denied' })
@@ -60,5 +61,29 @@ it('without the right to list them, each has a query of its own, and the missing
       watches.follow(`p/${index}`, { state: () => undefined, failed: () => undefined }, { isFresh: false })
   }
   expect(many).toThrow(expect.objectContaining({ code: 'LIMIT_EXCEEDED' }))
+  watches.close()
+})
+
+it('answers followers that come faster than a read takes, each with a read that began after it', async () => {
+  const clock = manualClock()
+  const api = {
+    watchKeys: async ({ after }: { after: bigint }, { signal }: { signal: AbortSignal }) => {
+      await pause(clock, after === 0n ? 80 : 60_000, signal)
+      return { entries: [], index: 1n }
+    },
+  } as unknown as ConsulApi
+  const env = { clock, random: seededRandom(1), report: () => undefined }
+  const watches = new KeyWatches({ api, env, root: 'p/', waitMs: 1000 })
+  const waits = new Map<number, number>()
+  for (let count = 0; count < 40; count++) {
+    const sinceMs = clock.monotonicMs()
+    const state = (): void => void waits.set(count, waits.get(count) ?? clock.monotonicMs() - sinceMs)
+    watches.follow('p/job', { state, failed: () => undefined }, { isFresh: true })
+    await clock.advanceAsync(50)
+  }
+  await clock.advanceAsync(200)
+  expect(waits.size).toBe(40)
+  expect(Math.min(...waits.values())).toBeGreaterThanOrEqual(80)
+  expect(Math.max(...waits.values())).toBeLessThanOrEqual(160)
   watches.close()
 })

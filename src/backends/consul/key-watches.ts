@@ -187,6 +187,10 @@ class Query {
   /** Ends the present request, or the pause before it. */
   #wait = new AbortController()
   #last: Answer | undefined
+  /** The present request waits for no change. If each new follower ended it, many of them would never get an answer. */
+  #isReading = false
+  /** The next request must not wait for a change. */
+  #isAsked = false
 
   /** `key`: '' for everything under the root. */
   constructor(options: KeyWatchesOptions, key: string, host: QueryHost) {
@@ -203,7 +207,8 @@ class Query {
 
   /** Reads now, instead of waiting for a change. */
   askNow(): void {
-    this.#wait.abort()
+    this.#isAsked = true
+    if (!this.#isReading) this.#wait.abort()
   }
 
   end(): void {
@@ -224,6 +229,9 @@ class Query {
       this.#wait = new AbortController()
       const { signal } = this.#wait
       const request = this.#host.next()
+      if (this.#isAsked) after = 0n
+      this.#isAsked = false
+      this.#isReading = after === 0n
       const timeoutMs = after === 0n ? ANSWER_MS : waitMs * WAIT_SPREAD + ANSWER_MS
       let restMs = 0
       try {
@@ -252,6 +260,8 @@ class Query {
         })
         const maxMs = Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** ++failures)
         restMs = between(env.random, maxMs / 2, maxMs)
+      } finally {
+        this.#isReading = false
       }
       if (restMs > 0) await pause(env.clock, restMs, signal).catch(() => (after = 0n))
     }
