@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events'
 import type { Cancellable, Guarantee, Observer, SessionShare } from '../backends/backend.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
 import { campaign } from './campaign.ts'
@@ -84,6 +85,8 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   #closing: Promise<void> | undefined
 
   constructor(settings: ElectionSettings, drain: Drain | undefined) {
+    // Every call of `current()` listens, and a server may make one for each request.
+    setMaxListeners(0, this.#closed.signal)
     this.settings = settings
     this.name = settings.name
     this.candidateId = settings.candidateId
