@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { createElection } from '../../election/election.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
+import { pause } from '../settled.ts'
 import { defineDatabase } from './define-database.ts'
 import type { ElectionTable } from './election-table.ts'
 
@@ -83,4 +84,33 @@ it('waits for many elections of one leader with one read in each lease', async (
   expect(reads - first).toBeLessThanOrEqual(10)
   await backend.close()
   await campaigns
+})
+
+it('answers many calls of current() with one read that is sent after them', async () => {
+  const clock = manualClock()
+  let reads = 0
+  const table: Partial<ElectionTable> = {
+    prepare: () => Promise.resolve('scope'),
+    read: async () => {
+      const token = BigInt(++reads)
+      await pause(clock, 80)
+      return {
+        token,
+        session: 'other',
+        leader: { id: 'b', token, metadata: {} },
+        freeInMs: 8000,
+        isRenewed: false,
+      }
+    },
+    close: () => Promise.resolve(),
+  }
+  const backend = defineDatabase({ clock }, () => table as ElectionTable)
+  const election = createElection({ name: 'job', backend })
+  const first = election.current()
+  await clock.advanceAsync(40)
+  const later = Promise.all(Array.from({ length: 50 }, () => election.current()))
+  await clock.advanceAsync(120)
+  expect(await first).toMatchObject({ leader: { token: 1n } })
+  for (const state of await later) expect(state).toMatchObject({ leader: { token: 2n } })
+  await backend.close()
 })

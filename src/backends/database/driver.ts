@@ -116,7 +116,9 @@ export class DatabaseDriver implements StoreDriver {
     ): Promise<LeaderRecord | null | undefined> => {
       const last = isNoticed ? undefined : seen
       seen = undefined
-      seen = await host.read(election, { signal, last })
+      seen = await (last === undefined
+        ? host.readShared(election, { signal })
+        : host.read(election, { signal, last }))
       // A database that lost its newest writes shows an older leader.
       if (seen.token < newest) return undefined
       newest = seen.token

@@ -1,5 +1,6 @@
 import type { BackendEnv, LeaseTiming } from '../backend.ts'
-import type { Call, ElectionTable, LivingSession, SeenElection } from './election-table.ts'
+import { deferred, settledOrAborted } from '../settled.ts'
+import type { Call, ElectionTable, LivingSession, ReadCall, SeenElection } from './election-table.ts'
 import type { Notices } from './notices.ts'
 import { RequestQueue } from './request-queue.ts'
 import type { RequestOptions } from './request-queue.ts'
@@ -46,6 +47,8 @@ export class DatabaseHost {
   readonly #requests: RequestQueue
   /** By session: the end of its lease as it was read last, in `clock.monotonicMs()`. */
   readonly #leases = new Map<string, number>()
+  /** By election: the shared read that waits for its turn. */
+  readonly #unsent = new Map<string, Promise<SeenElection>>()
   /** The end of the quiet time that was reported last, in `clock.monotonicMs()`. */
   #quietUntil = -Infinity
 
@@ -63,14 +66,34 @@ export class DatabaseHost {
   }
 
   async read(election: string, { standby, last, ...o }: ReadOptions): Promise<SeenElection> {
-    return this.ask(async (call) => {
-      const known = this.#unchanged(last)
-      if (known !== undefined) return known
-      const seen = await this.table.read(election, { ...call, standby: standby?.() })
-      if (seen.token > this.highest) this.highest = seen.token
-      this.#leases.set(seen.session ?? '', this.env.clock.monotonicMs() + seen.freeInMs)
-      return seen
-    }, o)
+    return this.ask(
+      async (call) => this.#unchanged(last) ?? this.#read(election, { ...call, standby: standby?.() }),
+      o,
+    )
+  }
+
+  /** Callers share a read until it is sent. Otherwise frequent ones would fill the queue, and delay a takeover. */
+  readShared(election: string, { signal }: RequestOptions): Promise<SeenElection> {
+    const known = this.#unsent.get(election)
+    if (known !== undefined) return settledOrAborted(known, signal)
+    const { promise, resolve, reject } = deferred<SeenElection>()
+    this.#unsent.set(election, promise)
+    const forget = (): void => {
+      if (this.#unsent.get(election) === promise) this.#unsent.delete(election)
+    }
+    const send = (call: Call): Promise<SeenElection> => {
+      forget()
+      return this.#read(election, call)
+    }
+    this.ask(send).finally(forget).then(resolve, reject)
+    return settledOrAborted(promise, signal)
+  }
+
+  async #read(election: string, call: ReadCall): Promise<SeenElection> {
+    const seen = await this.table.read(election, call)
+    if (seen.token > this.highest) this.highest = seen.token
+    this.#leases.set(seen.session ?? '', this.env.clock.monotonicMs() + seen.freeInMs)
+    return seen
   }
 
   /** For a candidate that waits although nobody leads. Reports it once for all elections. */
