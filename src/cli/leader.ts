@@ -7,7 +7,7 @@ import { wantsJson } from './config/config.ts'
 import { printable } from '../system/control-characters.ts'
 import { checkElectionName } from './election-name.ts'
 import { exitCode } from './exit-codes.ts'
-import { answerLimitMs, askedServers, leaderJson, openReader, silence } from './reader.ts'
+import { answerLimitMs, askedServers, currentState, leaderJson, openReader, silence } from './reader.ts'
 import { print, printJson, tell } from './streams.ts'
 
 export async function leader(context: CommandContext): Promise<number> {
@@ -17,9 +17,9 @@ export async function leader(context: CommandContext): Promise<number> {
   const election = createElection({ name, backend })
   try {
     const servers = await askedServers(context)
-    const state = await election
-      .current({ signal: AbortSignal.timeout(answerLimitMs) })
-      .catch((error: unknown) => ({ type: 'unknown', cause: silence(error, servers) }) as const)
+    const state = await currentState(election, backend, AbortSignal.timeout(answerLimitMs)).catch(
+      (error: unknown) => ({ type: 'unknown', cause: silence(error, servers) }) as const,
+    )
     if (state.type === 'unknown') throw unreachable(name, state.cause)
     const found = state.type === 'led' ? leaderJson(state.leader) : null
     if (wantsJson(context)) printJson('leader', version, { at: Date.now(), election: name, leader: found })

@@ -1,12 +1,14 @@
 /** For commands that only read: a client of the backend, which is not a peer. */
+import { setTimeout as pause } from 'node:timers/promises'
 import type { Backend, BackgroundFailure, Guarantee } from '../backends/backend.ts'
 import type { AdvisoryRank } from '../backends/advisory-rank.ts'
 import { MandateError, isMandateError } from '../errors.ts'
-import type { LeaderOf } from '../index.ts'
+import type { Election, LeaderOf } from '../index.ts'
 import { backendFrom } from './backends/index.ts'
 import type { CommandContext } from './command.ts'
 import { requireBackend, resolveConfig } from './config/config.ts'
 import { asClient } from './backends/description.ts'
+import { hasStatus } from './quorum-watch.ts'
 import { tell } from './streams.ts'
 
 /** `custom` for a module of the user's own. */
@@ -30,6 +32,27 @@ export function tellMistake({ error }: BackgroundFailure): void {
 
 /** Longer than the client of a service tries (5 s), so that its error is known. */
 export const answerLimitMs = 8000
+
+/** The time that an observer gets to connect to the next peer. */
+const CHANGE_OF_PEER_MS = 100
+
+/** As `election.current()`. One peer of an embedded cluster may be cut off while the others have a quorum. */
+export async function currentState<G extends Guarantee>(
+  election: Election<G>,
+  backend: Backend<G>,
+  signal: AbortSignal,
+): ReturnType<Election<G>['current']> {
+  for (;;) {
+    try {
+      return await election.current({ signal })
+    } catch (error) {
+      if (!isMandateError(error, 'BACKEND_UNAVAILABLE') || !hasStatus(backend)) throw error
+      const view = await backend.status({ signal }).catch(() => undefined)
+      if (view?.answers.some(({ quorum }) => quorum) !== true) throw error
+      await pause(CHANGE_OF_PEER_MS)
+    }
+  }
+}
 
 /** For messages. */
 export async function askedServers(context: CommandContext): Promise<string> {

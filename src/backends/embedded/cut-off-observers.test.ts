@@ -51,20 +51,24 @@ async function settled<T>(promise: Promise<T>): Promise<T> {
   return done
 }
 
+function backendOf<G extends Guarantee>(client: Client<G>, seed = 1): Backend<G> {
+  const { timing } = world
+  const options = { peers: { a: 'a', b: 'b', c: 'c' }, cluster: 'memory', timing, tokenBase: 0n }
+  return defineBackend<G>((env) => client.driver(options, env), {
+    ...{ timing, clock: world.clockOf('client'), random: seededRandom(seed), defaultCandidateId: 'x' },
+    onBackgroundFailure: () => undefined,
+  })
+}
+
 /** The states that an observer gets while its client is cut off for longer than any lease, and afterwards. */
 async function told<G extends Guarantee>(
   client: Client<G>,
   observerOf: (backend: Backend<G>) => Promise<Observer>,
 ): Promise<readonly string[]> {
   world = client.world
-  const { timing } = world
   await world.start()
   await world.advance(2_000)
-  const options = { peers: { a: 'a', b: 'b', c: 'c' }, cluster: 'memory', timing, tokenBase: 0n }
-  const backend = defineBackend<G>((env) => client.driver(options, env), {
-    ...{ timing, clock: world.clockOf('client'), random: seededRandom(1), defaultCandidateId: 'x' },
-    onBackgroundFailure: () => undefined,
-  })
+  const backend = backendOf(client)
   const observer = await settled(observerOf(backend))
   const states: string[] = []
   observer.observe('job', {
@@ -104,4 +108,36 @@ describe.each(Object.entries(cases))('an observer in a client of %s', (_, play) 
   it('reports that the state is unknown while the client is cut off, and then the present state', async () => {
     expect(await play()).toEqual(['vacant', 'unknown', 'vacant'])
   })
+})
+
+it.each([
+  ['raft', raftClient],
+  ['paxos', () => loglessClient(paxosEngine)],
+  ['bully', () => loglessClient(bullyEngine)],
+])('an observer of %s leaves a peer that is cut off from the others', async (_, create) => {
+  const client = create()
+  world = client.world
+  await world.start()
+  await world.advance(5_000)
+  for (const peer of ['a', 'b']) {
+    world.network.cut('c', peer)
+    world.network.cut(peer, 'c')
+  }
+  await world.advance(2_000)
+  const seen = new Set<string>()
+  // Each seed gives another order of the peers.
+  for (let seed = 1; seed <= 6; seed++) {
+    const backend = backendOf(client, seed)
+    const states: string[] = []
+    const observer = await settled(byObserver(backend))
+    observer.observe('job', {
+      led: () => undefined,
+      vacant: () => states.push('vacant'),
+      unknown: () => states.push('unknown'),
+    })
+    await world.until(() => states.includes('vacant'), 'a known state')
+    seen.add(states.join(' '))
+    await settled(backend.close())
+  }
+  expect(seen).toEqual(new Set(['vacant', 'unknown vacant']))
 })

@@ -4,6 +4,7 @@
  */
 import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
 import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
+import type { ObservedState } from '../../cluster/messages.ts'
 import type { Timer } from '../../seams/clock.ts'
 import type { ObserveEvents } from '../backend.ts'
 import type { ClusterObserver } from '../embedded/embedded-driver.ts'
@@ -102,7 +103,13 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #execute(effects: readonly ObserverEffect<Request>[]): void {
     for (const effect of effects) {
       if (effect.type === 'ask') this.#requests.add(effect.to, effect.request)
-      else this.#observers.tell(effect.election, effect.state)
+      else this.#tell(effect.election, effect.state)
     }
+  }
+
+  #tell(election: string, state: ObservedState): void {
+    this.#observers.tell(election, state)
+    // This peer may be cut off from a majority that another one reaches.
+    if (state.is === 'unknown') this.#link.change(state.reason)
   }
 }
