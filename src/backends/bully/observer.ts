@@ -56,6 +56,10 @@ export class BullyObserver implements ObserverCore<SessionRequest, BullyReply> {
     this.#peer = null
   }
 
+  forgetAnswers(): void {
+    for (const { states } of this.#observed.values()) states.clear()
+  }
+
   received(from: PeerId, reply: BullyReply, now: number): Effects {
     const observed = reply.type === 'state' ? this.#observed.get(reply.election) : undefined
     if (reply.type !== 'state' || observed === undefined) return []

@@ -110,31 +110,60 @@ describe.each(Object.entries(cases))('an observer in a client of %s', (_, play) 
   })
 })
 
-it.each([
+const engines = [
   ['raft', raftClient],
   ['paxos', () => loglessClient(paxosEngine)],
   ['bully', () => loglessClient(bullyEngine)],
-])('an observer of %s leaves a peer that is cut off from the others', async (_, create) => {
+] as const
+
+function separate(one: string, other: string): void {
+  world.network.cut(one, other)
+  world.network.cut(other, one)
+}
+
+async function observed(backend: Backend): Promise<readonly string[]> {
+  const states: string[] = []
+  const observer = await settled(byObserver(backend))
+  observer.observe('job', {
+    led: () => undefined,
+    vacant: () => states.push('vacant'),
+    unknown: () => states.push('unknown'),
+  })
+  return states
+}
+
+it.each(engines)(
+  'an observer of %s stays at unknown while no peer reaches another one',
+  async (_, create) => {
+    const client = create()
+    world = client.world
+    await world.start()
+    await world.advance(5_000)
+    const backend = backendOf(client)
+    const states = await observed(backend)
+    await world.advance(1_000)
+    separate('a', 'b')
+    separate('a', 'c')
+    separate('b', 'c')
+    await world.advance(10_000)
+    expect(states).toEqual(['vacant', 'unknown'])
+    await settled(backend.close())
+  },
+)
+
+it.each(engines)('an observer of %s leaves a peer that is cut off from the others', async (_, create) => {
   const client = create()
   world = client.world
   await world.start()
   await world.advance(5_000)
-  for (const peer of ['a', 'b']) {
-    world.network.cut('c', peer)
-    world.network.cut(peer, 'c')
-  }
+  separate('c', 'a')
+  separate('c', 'b')
   await world.advance(2_000)
   const seen = new Set<string>()
   // Each seed gives another order of the peers.
   for (let seed = 1; seed <= 6; seed++) {
     const backend = backendOf(client, seed)
-    const states: string[] = []
-    const observer = await settled(byObserver(backend))
-    observer.observe('job', {
-      led: () => undefined,
-      vacant: () => states.push('vacant'),
-      unknown: () => states.push('unknown'),
-    })
+    const states = await observed(backend)
     await world.until(() => states.includes('vacant'), 'a known state')
     seen.add(states.join(' '))
     await settled(backend.close())

@@ -81,6 +81,8 @@ export interface ObserverCore<Request, Reply> {
   beat(now: number): readonly ObserverEffect<Request>[]
   /** The link works again, perhaps to another peer. `beat` follows. */
   up?(): void
+  /** Called before a change of the peer. Answers over two peers that are cut off must not add up to a majority. */
+  forgetAnswers(): void
   received(from: PeerId, reply: Reply, now: number): readonly ObserverEffect<Request>[]
   close(): readonly ObserverEffect<Request>[]
 }

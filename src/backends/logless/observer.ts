@@ -27,6 +27,10 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #wasUp = false
   /** The reason why no peer can be reached, after all were tried. */
   #problem: string | null = null
+  /** The elections whose state is unknown. */
+  readonly #unknown = new Set<string>()
+  /** When the present peer was connected, in `clock.monotonicMs()`. */
+  #triedSince = -Infinity
 
   constructor(
     options: ObserverOptions,
@@ -39,7 +43,10 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
     this.#requests = new RequestBatcher(key, (message) => this.#link.send(message))
     this.#observers = new Observers({
       began: (election) => this.#begin(election),
-      ended: (election) => this.#execute(core.end(election)),
+      ended: (election) => {
+        this.#unknown.delete(election)
+        this.#execute(core.end(election))
+      },
     })
     this.#link = connect({
       up: () => this.#up(),
@@ -69,6 +76,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   }
 
   #up(): void {
+    this.#triedSince = this.#now
     if (this.#wasUp) {
       this.#core.up?.()
       return this.#beat()
@@ -97,6 +105,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
     this.#timer = undefined
     if (this.#observers.elections.length === 0) return
     this.#execute(this.#core.beat(this.#now))
+    this.#changePeerIfLost()
     this.#timer = this.#options.env.clock.setTimer(this.#core.beatMs, () => this.#beat())
   }
 
@@ -108,8 +117,18 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   }
 
   #tell(election: string, state: ObservedState): void {
+    if (state.is === 'unknown') this.#unknown.add(election)
+    else this.#unknown.delete(election)
     this.#observers.tell(election, state)
-    // This peer may be cut off from a majority that another one reaches.
-    if (state.is === 'unknown') this.#link.change(state.reason)
+  }
+
+  /** This peer may be cut off from a majority that another one reaches. */
+  #changePeerIfLost(): void {
+    const { elections } = this.#observers
+    const hadTime = this.#now - this.#triedSince > 1.5 * this.#options.timing.electionTimeoutMs[1]
+    if (!hadTime || elections.length === 0 || !elections.every((each) => this.#unknown.has(each))) return
+    this.#triedSince = this.#now
+    this.#core.forgetAnswers()
+    this.#link.change('no majority of peers answers')
   }
 }

@@ -43,6 +43,10 @@ export class PaxosObserver implements ObserverCore<PaxosRequest, PaxosReply> {
     return this.#effects(beatObserver(this.#observer, now))
   }
 
+  forgetAnswers(): void {
+    for (const view of this.#observer.acceptors.values()) view.heardAt = -Infinity
+  }
+
   received(from: PeerId, reply: PaxosReply, now: number): Effects {
     return this.#effects(heardFrom(this.#observer, from, reply, now))
   }
