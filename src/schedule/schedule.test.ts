@@ -634,3 +634,12 @@ describe('a store that takes 600 ms for each request', () => {
     expect(await run).toBe(outcome)
   })
 })
+
+it('a schedule whose backend was closed refuses further ticks', async () => {
+  const { cluster, start, leads } = replicasOf('store')
+  const a = start('a')
+  await cluster.until(() => leads(a))
+  await cluster.run(a.process.backend.close())
+  await cluster.advance(1)
+  await expect(a.fire(MINUTE_MS)).rejects.toMatchObject({ code: 'CLOSED' })
+})

@@ -183,9 +183,7 @@ class ElectedSchedule implements Schedule {
   }
 
   readonly close = async (): Promise<void> => {
-    this.#end ??= new MandateError('CLOSED', `schedule '${this.#election.name}' is closed`, {
-      what: 'schedule',
-    })
+    this.#end ??= this.#closed()
     // No other replica would begin a tick that is written down.
     const written = this.#decisions.finish()
     if (written.length + this.#running.size > 0) {
@@ -217,11 +215,17 @@ class ElectedSchedule implements Schedule {
     } catch (error) {
       this.#failure = error as Error
       this.#end ??= this.#failure
-      this.#decisions.stop()
       backend.env.report({ during: `schedule '${name}', which runs nothing any more`, error })
     }
+    // The backend may have been closed.
+    this.#end ??= this.#closed()
+    this.#decisions.stop()
     this.#decisions.close()
     await carried?.close()
+  }
+
+  #closed(): Error {
+    return new MandateError('CLOSED', `schedule '${this.#election.name}' is closed`, { what: 'schedule' })
   }
 
   #jobsEnded(): Promise<unknown> {
