@@ -70,6 +70,8 @@ export function checkFence(fence: unknown): Fence {
   refuseAdvisory(fence)
   const { token: given, scope, election } = fence as Record<string, unknown>
   const token = tokenOf(given)
+  if (scope === undefined && 'tokenScope' in fence)
+    throw invalidOption('fence', 'fenceOf(leadership), and not the leadership itself')
   if (typeof scope !== 'string' || scope === '') throw wrong('scope', scope, "the token's scope, a text")
   if (typeof election !== 'string' || election === '')
     throw wrong('election', election, "the election's name, a text")

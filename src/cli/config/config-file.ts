@@ -55,9 +55,17 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
       .filter((place) => place.startsWith(section))
       .map((place) => place.slice(section.length))
     const names = new Set(others.map((place) => place.replace(/\..*/, '')))
-    problems.push(`there is no key '${name}' (known: ${[...names].join(', ')})`)
+    problems.push(`there is no key '${name}' (known: ${[...names].join(', ')})${placeOf(name)}`)
   }
   return flat
+}
+
+/** Names the place of a key that belongs into a section. */
+function placeOf(name: string): string {
+  if (['self', 'data', 'dataDir'].includes(name))
+    return ': add it to the URL of backend, as in ?self=a&data=./data'
+  const place = known.find((each) => each.endsWith(`.${name}`))
+  return place === undefined ? '' : `: it belongs under ${place.replace(/\..*/, '')}`
 }
 
 /** `written`: how the file spells the value. An id that looks like a number must stay as it is. */

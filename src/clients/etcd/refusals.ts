@@ -49,7 +49,8 @@ export function unauthorized(said: string): MandateError<'UNAUTHORIZED'> {
 }
 
 function forbidden(said: string): MandateError<'FORBIDDEN'> {
-  const fix = 'grant the user read and write on these keys, as `etcdctl role grant-permission --prefix`'
+  const fix =
+    'grant the user read and write on PREFIX/NAME/, for a schedule also on PREFIX/.mandate/NAME, and for a guard on the keys that it writes, with `etcdctl role grant-permission --prefix`'
   return new MandateError('FORBIDDEN', `etcd denies it: ${said}; ${fix}`, { reason: said })
 }
 

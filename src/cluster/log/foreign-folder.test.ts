@@ -20,8 +20,11 @@ test('a cluster of the same name whose hash differs may have other peer ids', ()
 for (const [what, found, wanted] of [
   ['another name', 'billing~01234567', 'orders~01234567'],
   ['a name instead of none', one, 'billing~01234567'],
-  ['the same id', one, one],
 ] as const)
   test(`a cluster with ${what} is not said to have changed`, () => {
     expect(message(found, wanted, 'b')).toMatch(/give each peer of each cluster a folder of its own\.$/)
   })
+
+test('a folder of another peer of the same cluster names the id that it needs', () => {
+  expect(message(one, one, 'b')).toMatch(/a folder of its own\. If .+ set self to 'a'$/)
+})
