@@ -50,7 +50,7 @@ export interface Election<G extends Guarantee = 'linearizable'> {
    */
   observe(o?: Cancellable): AsyncIterable<ElectionState<G>>
   /**
-   * Reads the present state: `led` or `vacant`.
+   * Reads the present state: `led` or `vacant`. Beside `observe()`, some backends answer with its newest state.
    * @throws BACKEND_UNAVAILABLE if it is unknown; CANCELLED, CLOSED, UNAUTHORIZED, FORBIDDEN
    */
   current(o?: Cancellable): Promise<ElectionState<G>>
