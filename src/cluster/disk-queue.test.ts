@@ -24,3 +24,34 @@ it('sends a message whose record is durable, even behind one that waits for a la
   written[1]?.()
   expect(told).toEqual(['waits for the first', 'waits for the second'])
 })
+
+it('reports a write that hangs once, but not at the first look after a stall', () => {
+  const written: (() => void)[] = []
+  const storage = {
+    append: (_: readonly string[], done: () => void) => void written.push(done),
+    open: () => Promise.reject(new Error('not opened')),
+    bytes: () => 0,
+    close: () => Promise.resolve(),
+  }
+  const clock = manualClock()
+  const told: string[] = []
+  const events = {
+    wrote: () => undefined,
+    hangs: (problem: string) => void told.push(problem),
+    failed: () => undefined,
+  }
+  const queue = new DiskQueue<string>(storage, clock, (task) => task(), events)
+  const problemAfter = (ms: number): string | undefined => {
+    clock.advance(ms)
+    queue.flush()
+    return queue.problem
+  }
+  queue.note('record')
+  queue.flush()
+  expect(problemAfter(60_000)).toBeUndefined()
+  expect(problemAfter(1000)).toContain('has hung for 5 s')
+  expect(problemAfter(1000)).toContain('has hung for 5 s')
+  written[0]?.()
+  expect(problemAfter(0)).toBeUndefined()
+  expect(told).toHaveLength(1)
+})

@@ -10,8 +10,10 @@ type Room = (typeof allRooms)[number]
 
 const allRooms = ['raft', 'support', 'engine'] as const
 
-const HANG_MS = 5000
-const HANGS = `a write to its log has hung for ${HANG_MS / 1000} s or more: check the disk of its data folder`
+const LATE_MS = 4000
+/** After a stall of this process, the answer of the disk may only be unread. */
+const CONFIRM_MS = 1000
+const HANGS = `a write to its log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data folder`
 
 interface Gate {
   readonly after: number
@@ -57,7 +59,10 @@ export class DiskQueue<Record> {
   lastWriteMs: number | undefined
   /** The start of each write that is not durable yet, oldest first. */
   readonly #outstanding: number[] = []
-  #isHangReported = false
+  /** Defined while a write hangs. This peer can then confirm nothing. */
+  problem: string | undefined
+  /** When the oldest write was first found to be late. */
+  #lateSince: number | undefined
 
   constructor(
     storage: Storage<Record>,
@@ -73,12 +78,6 @@ export class DiskQueue<Record> {
 
   get busy(): boolean {
     return this.#outstanding.length > 0
-  }
-
-  /** Defined while a write hangs. This peer can then confirm nothing. */
-  get problem(): string | undefined {
-    const [since] = this.#outstanding
-    return since !== undefined && this.#clock.monotonicMs() - since >= HANG_MS ? HANGS : undefined
   }
 
   /**
@@ -104,9 +103,7 @@ export class DiskQueue<Record> {
 
   /** Writes everything since the last call. Called at the end of each turn. */
   flush(): void {
-    const hangs = this.problem !== undefined
-    if (hangs && !this.#isHangReported) this.#events.hangs(HANGS)
-    this.#isHangReported = hangs
+    this.#noteHang()
     if (this.#batch.length === 0 || this.#failed) return
     const batch = this.#batch
     this.#batch = []
@@ -125,6 +122,19 @@ export class DiskQueue<Record> {
         this.#done(writes, error)
       }),
     )
+  }
+
+  #noteHang(): void {
+    const [since] = this.#outstanding
+    if (since === undefined || this.#clock.monotonicMs() - since < LATE_MS) {
+      this.#lateSince = this.problem = undefined
+      return
+    }
+    const now = this.#clock.monotonicMs()
+    this.#lateSince ??= now
+    if (this.problem !== undefined || now - this.#lateSince < CONFIRM_MS) return
+    this.problem = HANGS
+    this.#events.hangs(HANGS)
   }
 
   #done(writes: readonly (readonly [Room, Write])[], error: unknown): void {
