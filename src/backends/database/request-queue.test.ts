@@ -28,8 +28,9 @@ it('fails all waiting requests at the second time-out, and still sends later one
 
 it('fails no other request for a single time-out', async () => {
   const { clock, ask, outcomes } = queue()
+  ask(() => Promise.reject(Object.assign(new Error('the row is locked'), { code: '55P03' })))
   ask(silent)
   ask(() => Promise.resolve('read'))
   await clock.advanceAsync(1000)
-  expect(outcomes).toEqual(['TIMEOUT', 'read'])
+  expect(outcomes).toEqual(['55P03', 'TIMEOUT', 'read'])
 })

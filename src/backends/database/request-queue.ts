@@ -1,7 +1,7 @@
 /**
  * Sends the requests of one process one after the other, because they share a connection. While renewals wait, they get
- * every second turn. The time-out of a request starts when it is sent. While the database is silent, requests that have
- * waited for a whole time-out fail with it.
+ * every second turn. The time-out of a request starts when it is sent. After two time-outs without a success between
+ * them, the requests that waited during the second one fail, too. Renewals are always sent.
  */
 import { isMandateError, MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
@@ -36,7 +36,7 @@ export class RequestQueue {
   readonly #timeoutMs: number
   readonly #closed: AbortSignal
   readonly #waiting: Readonly<Record<'renewals' | 'others', Deferred<void>[]>> = { renewals: [], others: [] }
-  #hasFailed = false
+  #hasTimedOut = false
   #wasRenewal = false
   #isBusy = false
 
@@ -68,14 +68,15 @@ export class RequestQueue {
     const earlier = others.length
     answer.then(
       () => {
-        this.#hasFailed = false
+        this.#hasTimedOut = false
         this.#next()
       },
       (error: unknown) => {
-        // One time-out may be a lost connection or a locked row.
-        if (this.#hasFailed && isMandateError(error, 'TIMEOUT'))
-          for (const turn of others.splice(0, earlier)) turn.reject(error)
-        this.#hasFailed = true
+        if (isMandateError(error, 'TIMEOUT')) {
+          // One time-out may be a lost connection or a locked row.
+          if (this.#hasTimedOut) for (const turn of others.splice(0, earlier)) turn.reject(error)
+          this.#hasTimedOut = true
+        }
         this.#next()
       },
     )
