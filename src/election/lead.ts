@@ -199,7 +199,7 @@ async function leadOnce<T>(
  */
 function checkResult(election: string, value: unknown, tookMs: number, env: BackendEnv): void {
   const values = [value].flat()
-  const runs = values.some(isStoppable)
+  const runs = values.some(tookMs < SHORT_MS ? isStoppable : isTask)
   const isNothing = tookMs < SHORT_MS && values.length > 0 && values.every((each) => each === undefined)
   if (!isNothing && !runs) return
   const reason =
@@ -213,10 +213,16 @@ function checkResult(election: string, value: unknown, tookMs: number, env: Back
 
 /** Also true for a function that cleans up, and for a generator, whose body has not run. */
 function isStoppable(value: unknown): boolean {
-  const members = ['unref', 'stop', 'cancel', 'close', 'unsubscribe', 'next'].map((name): unknown =>
-    Reflect.get(Object(value), name),
-  )
-  return [value, ...members].some((each) => typeof each === 'function')
+  return typeof value === 'function' || isTask(value) || hasMethod(value, ['close', 'unsubscribe', 'next'])
+}
+
+/** A timer or a cron job. Long work may well return other handles, such as its client. */
+function isTask(value: unknown): boolean {
+  return hasMethod(value, ['unref', 'stop', 'cancel'])
+}
+
+function hasMethod(value: unknown, names: readonly string[]): boolean {
+  return names.some((name) => typeof Reflect.get(Object(value), name) === 'function')
 }
 
 /** Waits for aborted work to stop, and reports its failure. The lease is still renewed, unless it was lost. */
