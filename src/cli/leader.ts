@@ -7,7 +7,7 @@ import { wantsJson } from './config/config.ts'
 import { printable } from '../system/control-characters.ts'
 import { checkElectionName } from './election-name.ts'
 import { exitCode } from './exit-codes.ts'
-import { answerLimitMs, askedServers, currentState, leaderJson, openReader, silence } from './reader.ts'
+import { answerLimitMs, askedServers, readState, leaderJson, openReader, silence } from './reader.ts'
 import { print, printJson, tell } from './streams.ts'
 
 export async function leader(context: CommandContext): Promise<number> {
@@ -17,7 +17,7 @@ export async function leader(context: CommandContext): Promise<number> {
   const election = createElection({ name, backend })
   try {
     const servers = await askedServers(context)
-    const state = await currentState(election, backend, AbortSignal.timeout(answerLimitMs)).catch(
+    const state = await readState(election, backend, AbortSignal.timeout(answerLimitMs)).catch(
       (error: unknown) => ({ type: 'unknown', cause: silence(error, servers) }) as const,
     )
     if (state.type === 'unknown') throw unreachable(name, state.cause)

@@ -21,7 +21,7 @@ it('a peer that runs, and that no peer of the quorum reaches, is told of its por
     ({ peer, quorum, peers: [{ id: 'c', address: 'h:7403', reachable }] }) as unknown as PeerStatus
   const own = answer('c', true, false)
   expect(closedPort('c', { answers: [answer('a', false), answer('b', false), own] })).toMatch(
-    /dial h:7403: open/,
+    /dial h:7403: check/,
   )
   expect(closedPort('c', { answers: [answer('a', true), answer('b', false), own] })).toBeUndefined()
   expect(closedPort('c', { answers: [own] })).toBeUndefined()

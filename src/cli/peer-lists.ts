@@ -86,7 +86,8 @@ export function closedPort(peer: string, { answers }: Pick<ClusterView, 'answers
   )
   const [first] = seen
   if (first === undefined || seen.some(({ reachable }) => reachable)) return undefined
-  return `no connection from the other peers, which dial ${first.address}: open that port in the firewall, or set \`listen\``
+  const cause = first.problem ? ` (${first.problem})` : ''
+  return `no connection from the other peers, which dial ${first.address}${cause}: check that address, the firewall and \`listen\``
 }
 
 /** Undefined if the lists are the same. */

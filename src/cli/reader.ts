@@ -36,8 +36,8 @@ export const answerLimitMs = 8000
 /** The time that an observer gets to connect to the next peer. */
 const CHANGE_OF_PEER_MS = 100
 
-/** As `election.current()`. One peer of an embedded cluster may be cut off while the others have a quorum. */
-export async function currentState<G extends Guarantee>(
+/** Repeats `election.current()` while an embedded cluster has a quorum, because the peer that was asked may be cut off. */
+export async function readState<G extends Guarantee>(
   election: Election<G>,
   backend: Backend<G>,
   signal: AbortSignal,

@@ -79,7 +79,9 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       const view = await statusOf(backend, { timeoutMs: ANSWER_MS })
       if (view.answers.some(({ quorum }) => quorum)) {
         const remove = description.type === 'raft' ? `, or run: mandate members remove ${lost.join(' ')}` : ''
-        tell(`the majority still counts ${lost.join(' and ')}. Start each with an empty folder${remove}`)
+        tell(
+          `the voters still include ${lost.join(' and ')}: start ${lost.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
+        )
         return end(true, founded, exitCode.done)
       }
       const next = `The others will start a new cluster once a majority of the first peers runs: see \`mandate status\``

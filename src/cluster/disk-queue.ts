@@ -13,7 +13,7 @@ const allRooms = ['raft', 'support', 'engine'] as const
 const LATE_MS = 4000
 /** After a stall of this process, the answer of the disk may only be unread. */
 const CONFIRM_MS = 1000
-const HANGS = `a write to its log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data folder`
+const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data folder`
 
 interface Gate {
   readonly after: number

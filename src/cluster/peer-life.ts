@@ -115,11 +115,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
         engine()?.wrote?.(ms)
       },
       hangs: (problem) => {
-        const error = new MandateError(
-          'BACKEND_UNAVAILABLE',
-          `peer '${self}' cannot vote, because ${problem}`,
-          {},
-        )
+        const error = new MandateError('BACKEND_UNAVAILABLE', `peer '${self}' cannot vote: ${problem}`, {})
         options.report({ during: 'writing the log', error })
       },
       failed: events.diskFailed,

@@ -41,7 +41,7 @@ export type EtcdWrite =
 
 export interface EtcdGuard {
   /**
-   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so. A key below
+   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so. A `put` below
    * the election is refused.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, LIMIT_EXCEEDED, BACKEND_UNAVAILABLE, UNAUTHORIZED,
    * FORBIDDEN

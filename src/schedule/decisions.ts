@@ -23,8 +23,8 @@ interface Waiting {
   readonly untilMs: number
   readonly decision: Deferred<Leadership | undefined>
   /** This process has begun to write the tick down. */
-  isWritten?: true
-  /** The newest tick that came since. On a slow store no tick would run if each replaced the one that is written. */
+  isBeingWritten?: true
+  /** The newest tick that came since. If it replaced this one, a slow store would run no tick. */
   next?: Waiting
 }
 
@@ -102,7 +102,7 @@ export class Decisions {
     const untilMs = this.#options.env.clock.monotonicMs() + this.#options.catchUpMs
     const decision = deferred<Leadership | undefined>()
     older?.next?.decision.resolve(undefined)
-    if (older?.isWritten === true && tick > older.tick) older.next = { tick, untilMs, decision }
+    if (older?.isBeingWritten === true && tick > older.tick) older.next = { tick, untilMs, decision }
     else {
       older?.decision.resolve(undefined)
       this.#waiting.set(job, { tick, untilMs, decision })
@@ -136,12 +136,12 @@ export class Decisions {
     }
   }
 
-  /** No tick runs here any more, except those that this leader has written down. Gives their decisions. */
+  /** No tick runs here any more, except those that this leader is writing down. Gives their decisions. */
   finish(): readonly Promise<unknown>[] {
     for (const [job, waiting] of this.#waiting) {
       waiting.next?.decision.resolve(undefined)
       delete waiting.next
-      if (waiting.isWritten !== true || this.leadership === undefined) this.#settle(job, undefined)
+      if (waiting.isBeingWritten !== true || this.leadership === undefined) this.#settle(job, undefined)
     }
     return [...this.#waiting.values()].map(({ decision }) => decision.promise)
   }
@@ -221,7 +221,7 @@ export class Decisions {
       else if (token !== undefined) {
         const elapsedMs = ticks[job]?.tick === newest.tick ? nowMs - newest.dueMs : 0
         begun[job] = begin(ticks[job], { tick, token, elapsedMs })
-        waiting.isWritten = true
+        waiting.isBeingWritten = true
       }
     }
     // A damaged record is replaced at once. Otherwise each new process would skip its first tick.
@@ -275,7 +275,7 @@ export class Decisions {
     )
   }
 
-  /** A loop over the waiting ticks also reaches the next one. */
+  /** Moves `next` to the end of the map, so that a running loop over the map visits it. */
   #settle(job: string, leadership: Leadership | undefined): void {
     const { decision, next } = this.#waiting.get(job) ?? {}
     decision?.resolve(leadership)

@@ -187,9 +187,9 @@ class Query {
   /** Ends the present request, or the pause before it. */
   #wait = new AbortController()
   #last: Answer | undefined
-  /** The present request waits for no change. If each new follower ended it, many of them would never get an answer. */
+  /** The present request is a plain read. If each new follower cancelled it, none would get an answer. */
   #isReading = false
-  /** The next request must not wait for a change. */
+  /** The next request must be a plain read, and not a blocking query. */
   #isAsked = false
 
   /** `key`: '' for everything under the root. */

@@ -8,7 +8,7 @@ import { MandateError, createElection, isMandateError } from '../../index.ts'
 import type { Election, ElectionState, Leader } from '../../index.ts'
 import { reportOf } from '../cluster-report.ts'
 import { hasStatus } from '../quorum-watch.ts'
-import { answerLimitMs, currentState, leaderJson, silence } from '../reader.ts'
+import { answerLimitMs, readState, leaderJson, silence } from '../reader.ts'
 import type { LeaderJson } from '../reader.ts'
 import type { OperatorCommand } from './request.ts'
 
@@ -60,7 +60,7 @@ export async function handOver(
       .next()
       .catch(() => undefined)
     const signal = AbortSignal.any([limit, AbortSignal.timeout(answerLimitMs)])
-    const first = await currentState(election, backend, signal).catch((error: unknown) => {
+    const first = await readState(election, backend, signal).catch((error: unknown) => {
       throw unknownLeader(name, silence(error))
     })
     if (first.type === 'unknown') throw unknownLeader(name, first.cause)

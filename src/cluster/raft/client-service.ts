@@ -240,6 +240,6 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
     const outOfContactMs = this.#leaderContact.outOfContactMs(now)
     if (outOfContactMs === 0) this.#observers.regainedContact()
     else if (outOfContactMs > 1.5 * this.#options.timing.electionTimeoutMs[1])
-      this.#observers.lostContact('no quorum of peers is reachable')
+      this.#observers.lostContact(this.#parts.host.disk.problem ?? 'no quorum of peers is reachable')
   }
 }
