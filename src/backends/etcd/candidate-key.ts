@@ -138,7 +138,8 @@ export class CandidateKey {
           // lost, and the release removes it.
           if (own?.createRevision !== revision || own.lease !== lease) return lose()
           const [first, next] = keys.values()
-          if (first !== own) return
+          // A restored snapshot may bring back the key of an earlier leader.
+          if (first !== own) return isFirst ? lose() : undefined
           this.#next = next
           isFirst = true
           resolve(own)

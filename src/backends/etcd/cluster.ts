@@ -272,7 +272,7 @@ function withoutUser(error: unknown): never {
 function mixed(expected: bigint, actual: bigint): MandateError<'CLUSTER_MISMATCH'> {
   return new MandateError(
     'CLUSTER_MISMATCH',
-    `an endpoint belongs to the etcd cluster ${actual}, those before to ${expected}: give endpoints of one cluster`,
+    `an endpoint belongs to the etcd cluster ${actual}, those before to ${expected}: give endpoints of one cluster, or start this process again if the cluster was rebuilt or restored`,
     { expected: expected.toString(), actual: actual.toString() },
   )
 }

@@ -1,5 +1,6 @@
 /** The few transactions that an election needs. Each of them is safe to repeat. */
 import type { MessageInitShape } from '@bufbuild/protobuf'
+import { messageOf } from '../../errors.ts'
 import { rangeEnd } from '../../clients/etcd/layout.ts'
 import type { CallContext } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
@@ -64,8 +65,13 @@ export function withdraw(key: string, revision: bigint | undefined, next?: KeyVa
         request: { case: 'put', value: { key: next.key, ignoreValue: true, ignoreLease: true } },
       }
       const isThere = isAt(text(next.key), 'createRevision', next.createRevision)
-      const reply = await kv.txn({ compare: [...compare, isThere], success: [remove, touch] }, context)
-      if (reply.succeeded) return true
+      try {
+        const reply = await kv.txn({ compare: [...compare, isThere], success: [remove, touch] }, context)
+        if (reply.succeeded) return true
+      } catch (error) {
+        // A store that is full still deletes.
+        if (!messageOf(error).includes('space exceeded')) throw error
+      }
     }
     const reply = await kv.txn({ compare, success: [remove] }, context)
     const [removed] = reply.responses

@@ -2,7 +2,7 @@
  * A store that comes back at the same addresses without its data. Its cluster id is the same, and its revisions start
  * again.
  */
-import { rmSync } from 'node:fs'
+import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { etcd } from '../../../src/backends/etcd.ts'
@@ -59,4 +59,28 @@ it('is reported by processes that knew it, and an observer shows no leader with 
   expect(await electionOf('late').current()).toMatchObject({ type: 'led', leader: { token: second.token } })
   await second.resign()
   expect((await electionOf('next').campaign()).tokenScope).toBe(second.tokenScope)
+})
+
+it('a leader loses when a restored store has the key of an earlier one', async () => {
+  const servers = await EtcdEnsemble.start({ folder: 'memory' })
+  onTestFinished(() => servers.close())
+  const backend = etcd({ endpoints: servers.addresses, ttlMs: 120_000, onBackgroundFailure: () => undefined })
+  onTestFinished(() => backend.close())
+  await servers.etcdctl('put', 'job/earlier', 'a')
+  const campaign = createElection({ name: 'job', backend }).campaign()
+  await eventually('the second key', async () => {
+    const keys = await servers.etcdctl('get', 'job/', '--prefix', '--keys-only')
+    return keys.trim().split(/\s+/)[1]
+  })
+  const [data, copy] = [join(servers.folder, servers.first.name, 'data'), join(servers.folder, 'copy')]
+  await servers.first.kill()
+  cpSync(data, copy, { recursive: true })
+  await servers.first.restart()
+  await servers.etcdctl('del', 'job/earlier')
+  const leadership = await campaign
+  await servers.first.kill()
+  rmSync(data, { recursive: true })
+  cpSync(copy, data, { recursive: true })
+  await servers.first.restart()
+  expect(await leadership.lost).toBe('revoked')
 })
