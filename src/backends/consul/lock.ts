@@ -45,6 +45,8 @@ interface Pace {
   isContested: boolean
   jitterMs: number
   delayedMs: number
+  /** The ModifyIndex at which this session was last seen to hold the key without a claim. */
+  ownIndex?: bigint
 }
 
 /** All waiting candidates wake together. One that loses the race waits a random time, which grows with each attempt. */
@@ -53,6 +55,8 @@ const JITTER_MAX_MS = 250
 /** The pause between two attempts during a lock delay. Consul does not report its end. */
 const DELAYED_FIRST_MS = 25
 const DELAYED_MAX_MS = 200
+/** The time for the watch to show the release of an earlier candidacy. */
+const OLD_LOCK_MS = 1000
 
 export class ConsulLock {
   readonly key: string
@@ -98,6 +102,11 @@ export class ConsulLock {
           // A transaction whose answer was lost took the key. An older state may still show an earlier candidacy of
           // this session.
           if (this.#isTakenUnanswered(entry)) return this.#record(entry.modifyIndex)
+          // If the state stays, a restored snapshot has brought back that lock, which would never expire.
+          if (pace.ownIndex === entry.modifyIndex)
+            await this.#transact([supposing(entry.modifyIndex), this.#lock('unlock')], signal)
+          pace.ownIndex = entry.modifyIndex
+          retryMs = OLD_LOCK_MS
         } else if (entry?.session !== undefined) {
           waiting()
           pace.isContested = true
@@ -194,6 +203,9 @@ export class ConsulLock {
   #check(acquired: Acquired, { entry, index, request }: KeyState): void {
     if (request <= acquired.since && index < acquired.index) return
     if (entry?.session === this.#options.session) {
+      // The acquisition stays noted, so that the release unlocks the key.
+      if (entry.modifyIndex < acquired.index)
+        this.#claim.lost(undefined, new Error(`the key ${this.key} was restored from a snapshot`))
       if (entry.modifyIndex > acquired.current) acquired.current = entry.modifyIndex
       return
     }

@@ -5,6 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { consul } from '../../../src/backends/consul.ts'
+import { LOCK_FLAG } from '../../../src/clients/consul/lock-value.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { CandidateProcess } from '../../chaos/candidate-process.ts'
 import { judge } from '../../chaos/oracle.ts'
@@ -380,5 +381,24 @@ it('a session that a cancelled campaign left behind does not count as another pr
   } finally {
     await backend.close()
     await proxy.close()
+  }
+})
+
+it('a standby frees a key that its session holds without a claim, as after a restored snapshot', async () => {
+  const backend = consul({
+    address: servers.first.address,
+    prefix: 'restored',
+    onBackgroundFailure: () => undefined,
+  })
+  try {
+    const election = createElection({ name: 'job', backend })
+    const first = await election.campaign()
+    const [held] = (await servers.first.get('/v1/kv/restored/job/.lock')) as Entry[]
+    await first.resign()
+    const value = Buffer.from(held!.Value, 'base64').toString()
+    await servers.first.put(`/v1/kv/restored/job/.lock?acquire=${held!.Session}&flags=${LOCK_FLAG}`, value)
+    expect((await election.campaign()).token).toBeGreaterThan(first.token)
+  } finally {
+    await backend.close()
   }
 })
