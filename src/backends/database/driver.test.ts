@@ -3,7 +3,7 @@ import { createElection } from '../../election/election.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../settled.ts'
 import { defineDatabase } from './define-database.ts'
-import type { ElectionTable } from './election-table.ts'
+import type { ElectionTable, SeenElection } from './election-table.ts'
 
 it('repeats the opening of a session under the same id, because the first request may have been carried out', async () => {
   let open: string | undefined
@@ -112,5 +112,28 @@ it('answers many calls of current() with one read that is sent after them', asyn
   await clock.advanceAsync(120)
   expect(await first).toMatchObject({ leader: { token: 1n } })
   for (const state of await later) expect(state).toMatchObject({ leader: { token: 2n } })
+  await backend.close()
+})
+
+it('tells an observer of the vacancy after the row of a dead leader was deleted', async () => {
+  const clock = manualClock()
+  let seen: SeenElection = {
+    token: 7n,
+    session: 'other',
+    leader: { id: 'b', token: 7n, metadata: {} },
+    freeInMs: 500,
+    isRenewed: false,
+  }
+  const table: Partial<ElectionTable> = {
+    prepare: () => Promise.resolve('scope'),
+    read: () => Promise.resolve(seen),
+    close: () => Promise.resolve(),
+  }
+  const backend = defineDatabase({ clock }, () => table as ElectionTable)
+  const states = createElection({ name: 'job', backend }).observe()[Symbol.asyncIterator]()
+  expect((await states.next()).value).toMatchObject({ type: 'led' })
+  seen = { token: 0n, session: null, leader: null, freeInMs: 0, isRenewed: false }
+  await clock.advanceAsync(1000)
+  expect((await states.next()).value).toEqual({ type: 'vacant' })
   await backend.close()
 })

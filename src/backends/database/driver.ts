@@ -119,8 +119,8 @@ export class DatabaseDriver implements StoreDriver {
       seen = await (last === undefined
         ? host.readShared(election, { signal })
         : host.read(election, { signal, last }))
-      // A database that lost its newest writes shows an older leader.
-      if (seen.token < newest) return undefined
+      // A database that lost its newest writes shows an older leader, or none while the newest one may still lead.
+      if (seen.token < newest) return seen.leader === null && seen.freeInMs <= 0 ? null : undefined
       newest = seen.token
       return seen.leader
     }
