@@ -32,6 +32,7 @@ it('for another list of peers, the fix is the list', () => {
 })
 
 it.each([
+  ['the certificate there has expired; renew it', /^renew the certificates/],
   ['they have no secret in common', /^give this command the credentials/],
   ["peer 'a' has no data yet, and waits", /A lost disk/],
   ['the other belongs to cluster x, and needs the same `cluster`', /the same `cluster`/],

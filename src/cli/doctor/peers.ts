@@ -23,6 +23,8 @@ export function peersCheck({ answers, silent }: ClusterView): Check {
   if (missing.length === 0) return good('peers', `all ${answers.length} answer and have caught up`)
   const allSay = (words: RegExp): boolean =>
     silent.length > 0 && silent.every(({ reason }) => words.test(reason))
+  if (allSay(/certificate there has expired/))
+    return bad('peers', missing.join('; '), 'renew the certificates of the peers')
   if (allSay(/secret|certificate/))
     return bad('peers', missing.join('; '), 'give this command the credentials of the peers')
   const allRun = allSay(/has no data yet/)

@@ -7,6 +7,7 @@ import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
 import { addressIn } from './address.ts'
+import { expiryCheck } from './certificate-expiry.ts'
 import { fresh, NO_ROOT, SECRET_LENGTH_MIN, unusable, type ReportUnusable } from './credential-files.ts'
 
 /** Paths of PEM files. */
@@ -58,6 +59,7 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
       server: { ...texts, requestCert: true, rejectUnauthorized: false },
       // `identityOf` compares the names, because a peer is known by its id.
       client: { secureContext: createSecureContext(texts), checkServerIdentity: () => undefined },
+      checkExpiry: expiryCheck(certFile, cert ?? '', report),
     }
   }
   const misspelt = new Set<string>()
@@ -73,7 +75,12 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
       error: unusable(`the certificate of '${String(CN)}'`, problem),
     })
   }
-  const read = fresh([certFile, keyFile, caFile], parse, report)
+  const readFiles = fresh([certFile, keyFile, caFile], parse, report)
+  const read = (): ReturnType<typeof parse> => {
+    const content = readFiles()
+    content.checkExpiry()
+    return content
+  }
   read()
   return {
     client: () => read().client,

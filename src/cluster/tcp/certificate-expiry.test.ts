@@ -1,0 +1,14 @@
+import { X509Certificate } from 'node:crypto'
+import { rootCertificates } from 'node:tls'
+import { expect, it } from 'vitest'
+import { expiryCheck } from './certificate-expiry.ts'
+
+it('reports the near end of a certificate once, and its end once', () => {
+  const [pem = ''] = rootCertificates
+  const { validFrom, validTo } = new X509Certificate(pem)
+  const [fromMs, untilMs] = [Date.parse(validFrom), Date.parse(validTo)]
+  const told: string[] = []
+  const check = expiryCheck('a.pem', pem, ({ error }) => told.push(error.message))
+  for (const share of [0, 0.9, 0.96, 0.99, 1.01, 1.02]) check(fromMs + share * (untilMs - fromMs))
+  expect(told).toEqual([`a.pem: expires on ${validTo}; renew it`, `a.pem: expired on ${validTo}; renew it`])
+})
