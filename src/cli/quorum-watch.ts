@@ -46,9 +46,9 @@ export function watchQuorum(
     if (line === undefined) {
       if (told !== undefined) say('the peers have a quorum again')
       told = undefined
-    } else if (told?.line !== line || nowMs - told.atMs >= repeatAfterMs) {
+    } else if (told?.line !== withoutRoles(line) || nowMs - told.atMs >= repeatAfterMs) {
       say(hint === undefined ? line : `${line}. ${hint}`)
-      told = { line, atMs: nowMs }
+      told = { line: withoutRoles(line), atMs: nowMs }
     }
     timer = setTimeout(() => void look(mine), pauseMs)
   }
@@ -68,6 +68,9 @@ export function watchQuorum(
     stop,
   }
 }
+
+/** The roles change with each election that fails. */
+const withoutRoles = (line: string): string => line.replaceAll(/ \((follower|candidate|leader)\)/g, '')
 
 function connectionProblems(view: ClusterView): readonly string[] {
   const found = (problemOf: typeof wrongAddress): readonly string[] =>

@@ -11,7 +11,7 @@ it('sends a message whose record is durable, even behind one that waits for a la
     close: () => Promise.resolve(),
   }
   const told: string[] = []
-  const events = { wrote: () => undefined, hangs: () => undefined, failed: () => undefined }
+  const events = { wrote: () => undefined, late: () => undefined, failed: () => undefined }
   const queue = new DiskQueue<string>(storage, manualClock(), (task) => task(), events)
   for (const sequence of [1, 2]) {
     queue.write('engine', sequence, [`record ${sequence}`])
@@ -37,7 +37,7 @@ it('reports a write that hangs once, but not at the first look after a stall', (
   const told: string[] = []
   const events = {
     wrote: () => undefined,
-    hangs: (problem: string) => void told.push(problem),
+    late: (problem: string) => void told.push(problem),
     failed: () => undefined,
   }
   const queue = new DiskQueue<string>(storage, clock, (task) => task(), events)
@@ -54,4 +54,29 @@ it('reports a write that hangs once, but not at the first look after a stall', (
   written[0]?.()
   expect(problemAfter(0)).toBeUndefined()
   expect(told).toHaveLength(1)
+})
+
+it('reports three slow writes in a row once, and not the writes that one stall delays', () => {
+  const written: (() => void)[] = []
+  const storage = { append: (_: readonly string[], done: () => void) => void written.push(done) } as never
+  const clock = manualClock()
+  const told: string[] = []
+  const events = {
+    wrote: () => undefined,
+    late: (problem: string) => void told.push(problem),
+    failed: () => undefined,
+  }
+  const queue = new DiskQueue<string>(storage, clock, (task) => task(), events)
+  const writeSlowly = (writes: number): void => {
+    for (let count = 0; count < writes; count++) {
+      queue.note('record')
+      queue.flush()
+    }
+    clock.advance(900)
+    for (const done of written.splice(0)) done()
+  }
+  writeSlowly(5)
+  expect(told).toEqual([])
+  for (let count = 0; count < 5; count++) writeSlowly(1)
+  expect(told).toEqual([expect.stringContaining('timing=calm')])
 })

@@ -15,6 +15,11 @@ const LATE_MS = 4000
 const CONFIRM_MS = 1000
 const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data folder`
 
+/** With the default timing, elections fail from about twice this time. */
+const SLOW_MS = 500
+const SLOW_WRITES = 3
+const SLOW = `writes to the peer's log take more than ${SLOW_MS} ms: if nobody is elected, use a faster disk, or timing=calm on all peers`
+
 interface Gate {
   readonly after: number
   readonly release: () => void
@@ -37,8 +42,8 @@ interface RoomState {
 export interface DiskQueueEvents {
   /** Called with the duration of each write. */
   wrote(ms: number): void
-  /** Called once when writes begin to hang. */
-  hangs(problem: string): void
+  /** Called once when writes begin to hang, or to be slow. */
+  late(problem: string): void
   failed(error: unknown): void
 }
 
@@ -63,6 +68,8 @@ export class DiskQueue<Record> {
   problem: string | undefined
   /** When the oldest write was first found to be late. */
   #lateSince: number | undefined
+  /** Slow writes in a row, and the end of the last one. */
+  #slow = { count: 0, endedAt: -Infinity }
 
   constructor(
     storage: Storage<Record>,
@@ -119,9 +126,19 @@ export class DiskQueue<Record> {
       this.#enqueue(() => {
         this.lastWriteMs = this.#clock.monotonicMs() - since
         this.#events.wrote(this.lastWriteMs)
+        this.#noteSlowness(since, this.lastWriteMs)
         this.#done(writes, error)
       }),
     )
+  }
+
+  #noteSlowness(since: number, tookMs: number): void {
+    if (tookMs < SLOW_MS) this.#slow.count = 0
+    // One stall of this process delays all writes that are under way.
+    else if (since >= this.#slow.endedAt) {
+      this.#slow = { count: this.#slow.count + 1, endedAt: since + tookMs }
+      if (this.#slow.count === SLOW_WRITES) this.#events.late(SLOW)
+    }
   }
 
   #noteHang(): void {
@@ -134,7 +151,7 @@ export class DiskQueue<Record> {
     this.#lateSince ??= now
     if (this.problem !== undefined || now - this.#lateSince < CONFIRM_MS) return
     this.problem = HANGS
-    this.#events.hangs(HANGS)
+    this.#events.late(HANGS)
   }
 
   #done(writes: readonly (readonly [Room, Write])[], error: unknown): void {

@@ -114,9 +114,9 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
         options.wrote?.(ms)
         engine()?.wrote?.(ms)
       },
-      hangs: (problem) => {
-        const error = new MandateError('BACKEND_UNAVAILABLE', `peer '${self}' cannot vote: ${problem}`, {})
-        options.report({ during: 'writing the log', error })
+      late: (problem) => {
+        const error = new MandateError('BACKEND_UNAVAILABLE', problem, {})
+        options.report({ during: `writing the log of peer '${self}'`, error })
       },
       failed: events.diskFailed,
     }),

@@ -25,7 +25,7 @@ function scene({ withdrawals = [] }: { withdrawals?: { session: string; epoch: n
   const enqueue = (task: () => void): void => task()
   const disk: DiskQueue<LogRecord> = new DiskQueue(storage, clock, enqueue, {
     wrote: () => undefined,
-    hangs: () => undefined,
+    late: () => undefined,
     failed: () => undefined,
   })
   const bounds = { maxClockDrift: 0.001, tickMs: 1 }
