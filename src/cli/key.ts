@@ -4,6 +4,7 @@ import { limitedKey } from '../cluster/tcp/credentials.ts'
 import { MandateError } from '../errors.ts'
 import { roles } from '../seams/connector.ts'
 import type { CommandContext } from './command.ts'
+import { isContent, NOT_A_PATH } from './config/file-content.ts'
 import { exitCode } from './exit-codes.ts'
 import { print } from './streams.ts'
 
@@ -24,6 +25,8 @@ export async function key({ operands, flags, cwd }: CommandContext): Promise<num
       },
     )
   }
+  if (isContent(secretFile, cwd))
+    throw new MandateError('INVALID_OPTIONS', `--secret-file ${NOT_A_PATH}`, { option: 'secret-file' })
   print(limitedKey(resolve(cwd, secretFile), role, String(name)))
   return exitCode.done
 }

@@ -46,6 +46,9 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
     if (!isSection) flat.set(name, value)
     else if (isRecord(value))
       for (const [inner, each] of Object.entries(value)) flat.set(`${name}.${inner}`, each)
+    // The command may hold a password.
+    else if (name === 'health' && typeof value === 'string')
+      problems.push('health is a text where a map is expected: write it under health.command')
     else if (value !== null) problems.push(`${name} is ${describe(value)} where a map is expected`)
   }
   for (const name of flat.keys()) {
