@@ -1,13 +1,13 @@
 import { afterEach, expect, it } from 'vitest'
-import { campaign, raftWorld, type RaftWorld } from '../../testing/raft-world.ts'
+import { campaign, raftWorld, type RaftWorld, type RaftWorldOptions } from '../../testing/raft-world.ts'
 import { withBothNames } from '../clock-option.ts'
 import { RaftDriver } from './driver.ts'
 
 let world: RaftWorld
 afterEach(() => world.close())
 
-async function client(): Promise<RaftDriver> {
-  world = raftWorld()
+async function client(options?: RaftWorldOptions): Promise<RaftDriver> {
+  world = raftWorld(options)
   const { timing, random, report, addresses } = world
   await world.start()
   return new RaftDriver(
@@ -43,4 +43,16 @@ it('a peer that does not answer is not waited for if another answer is enough', 
   const { answers } = await settled(driver.status({ timeoutMs: 60_000, isEnough }))
   expect(answers.some(isEnough)).toBe(true)
   expect(world.clock.monotonicMs() - askedAt).toBeLessThan(1000)
+})
+
+it('a peer without a quorum answers within the limit of the commands, also with the timing calm', async () => {
+  const driver = await client({ timing: 'calm' })
+  await world.advance(20_000)
+  world.crash('b')
+  world.crash('c')
+  for (let count = 0; count < 5; count++) {
+    await world.advance(130)
+    const { answers } = await settled(driver.status({ timeoutMs: 1500 }))
+    expect(answers).toMatchObject([{ peer: 'a', quorum: false }])
+  }
 })

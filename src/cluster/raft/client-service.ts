@@ -27,6 +27,14 @@ import type { StepTime } from './step-time.ts'
 import type { VoterReply, VoterRunner } from './voter-runner.ts'
 
 /** Messages of other peers for observers and operators. */
+/** Commands take a peer for dead that does not answer within 1.5 s, whatever the timing. */
+const STATUS_MAX_MS = 1250
+
+/** How long a status request looks for a quorum. It is answered at the heartbeat after that. */
+function statusWaitMs({ electionTimeoutMs, heartbeatMs }: PeerOptions['timing']): number {
+  return Math.min(electionTimeoutMs[1], Math.max(STATUS_MAX_MS / 2, STATUS_MAX_MS - heartbeatMs))
+}
+
 type MessageForClients = Extract<
   PeerMessage,
   { kind: 'read-index' | 'read-index-reply' | 'operator-asks' | 'holder-answers' }
@@ -112,7 +120,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
         this.#observers.unobserve(link, message.id)
         return
       case 'status':
-        this.#read(this.#options.timing.electionTimeoutMs[1], (quorum) =>
+        this.#read(statusWaitMs(this.#options.timing), (quorum) =>
           this.#parts.host.memos.answer(link, message, this.#status(quorum, message.election)),
         )
         return
