@@ -10,8 +10,6 @@ export interface QuorumWatch {
   stop(): void
 }
 
-/** A peer without a quorum looks for one before it answers. */
-const answerLimitMs = 1500
 /** A new cluster needs a lease and an election to begin. */
 const firstLookAfterMs = 1500
 const pauseMs = 1000
@@ -33,7 +31,7 @@ export function watchQuorum(
   let problems = new Map<string, number>()
   if (!hasStatus(backend)) return { start: () => undefined, stop: () => undefined }
   const look = async (mine: AbortController): Promise<void> => {
-    const asking = statusOf(backend, { timeoutMs: answerLimitMs, signal: mine.signal })
+    const asking = statusOf(backend, { signal: mine.signal })
     const view = await asking.catch(() => undefined)
     if (mine.signal.aborted) return
     if (view !== undefined) {

@@ -17,7 +17,6 @@ import { hasStatus } from './quorum-watch.ts'
 import { openReader } from './reader.ts'
 import { printJson, tell } from './streams.ts'
 
-const ANSWER_MS = 1500
 /** Until the voters have left their cluster, and the leases that they knew are over. */
 const LIMIT_MS = 15_000
 const PAUSE_MS = 500
@@ -31,7 +30,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       const message = `only an embedded cluster has voters of its own, and ${description.type} has none`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'backend' })
     }
-    const { answers, silent, noCluster } = await statusOf(backend, { timeoutMs: ANSWER_MS })
+    const { answers, silent, noCluster } = await statusOf(backend, {})
     const lost = silent.map(({ peer }) => peer)
     const left = answers.map(({ peer }) => peer)
     const end = (recovered: boolean, text: string, code: number = exitCode.negative): number => {
@@ -76,7 +75,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
         if (isLast) return end(true, `${loss}. ${result.problem}`)
         continue
       }
-      const view = await statusOf(backend, { timeoutMs: ANSWER_MS })
+      const view = await statusOf(backend, {})
       if (view.answers.some(({ quorum }) => quorum)) {
         const remove = description.type === 'raft' ? `, or run: mandate members remove ${lost.join(' ')}` : ''
         tell(

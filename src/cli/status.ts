@@ -29,7 +29,6 @@ import {
 import { print, printJson, tell } from './streams.ts'
 import { table } from './table.ts'
 
-const peerAnswerLimitMs = 1500
 /** Between two looks of `--wait`. */
 const pauseMs = 250
 /** A peer with an empty folder may wait a minute before the cluster takes it in. */
@@ -110,7 +109,7 @@ async function lookAt(
     const { reachable, problem } = report.backend
     return { report, missing: reachable ? [] : [`the backend does not answer (${problem})`] }
   }
-  const view = await statusOf(backend, { election: name, timeoutMs: peerAnswerLimitMs })
+  const view = await statusOf(backend, { election: name })
   const report = reportOf(backend, view, name, Date.now())
   const noQuorum = missingQuorum(view, backend.engine === 'raft')
   return { report, noQuorum, missing: report.cluster?.missing ?? [] }

@@ -29,6 +29,7 @@ export interface AccessOptions<ToPeer, FromHolder, ToHolder> {
   /** id → address. A client notes here which peers join later. */
   readonly peers: Record<string, string>
   readonly cluster: string
+  readonly timing: { readonly heartbeatMs: number }
   /** The peer in this process; undefined: this is a client. */
   readonly self: string | undefined
   readonly connectClient: ConnectClient<FromHolder, ToHolder>
@@ -120,10 +121,15 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (self === undefined) Object.assign(peers, now, this.#listed)
   }
 
+  /** A connection and its question take about six round trips. */
+  get #answerMs(): number {
+    return Math.max(1500, 8 * this.#options.timing.heartbeatMs)
+  }
+
   /** The answer of one peer, or why there is none. */
   async ask(
     peer: string,
-    { signal, election, timeoutMs = 1500, memo }: Question,
+    { signal, election, timeoutMs = this.#answerMs, memo }: Question,
   ): Promise<TellStatus | string> {
     const isOwn = this.#peer !== null && peer === this.#options.self
     const failure = isOwn ? this.#peer?.failure : undefined

@@ -135,7 +135,7 @@ async function candidatesOf(
 ): Promise<readonly string[] | null> {
   if (!hasStatus(backend)) return null
   // A peer that is slow or down must not delay the request.
-  const request = { election, timeoutMs: 1500, signal, isEnough: ({ quorum }: PeerStatus) => quorum }
+  const request = { election, signal, isEnough: ({ quorum }: PeerStatus) => quorum }
   const view = await backend.status(request).catch(() => undefined)
   if (view === undefined || view.answers.length === 0) return null
   const { elections } = reportOf(backend, view, election, Date.now())

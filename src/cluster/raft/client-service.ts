@@ -27,7 +27,7 @@ import type { StepTime } from './step-time.ts'
 import type { VoterReply, VoterRunner } from './voter-runner.ts'
 
 /** Messages of other peers for observers and operators. */
-/** Commands take a peer for dead that does not answer within 1.5 s, whatever the timing. */
+/** A command with the default timing takes a peer for dead that does not answer within 1.5 s. */
 const STATUS_MAX_MS = 1250
 
 /** How long a status request looks for a quorum. It is answered at the heartbeat after that. */
