@@ -19,6 +19,9 @@ export interface GuardEvents {
 const START_MAX_MS = 10_000
 const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left`
 
+const guardFailure = (reason: string): MandateError =>
+  new MandateError('INTERNAL', `The guard process ${reason}.`, { reason: 'guard' })
+
 export class GuardLink {
   readonly #process: ChildProcess
   /** Kills the command if this process is killed while the guard is stopped. */
@@ -54,10 +57,7 @@ export class GuardLink {
       })
     })
     this.#ready = new Promise((resolve, reject) => {
-      const fail = (reason: string): void =>
-        reject(new MandateError('INTERNAL', `The guard process ${reason}.`, { reason: 'guard' }))
-      setTimeout(() => fail(TOO_LATE), START_MAX_MS).unref()
-      void this.#exit.then(() => fail(this.#lost ?? 'ended'))
+      void this.#exit.then(() => reject(guardFailure(this.#lost ?? 'ended')))
       this.#process.on('message', (message) => {
         if ((message as FromGuard).type === 'ready') resolve()
         else this.#receive(message as FromGuard)
@@ -67,9 +67,12 @@ export class GuardLink {
     this.#ready.catch(() => undefined)
   }
 
-  /** @throws INTERNAL if the guard does not start */
+  /** The limit counts from this call, because a slow start of long ago does no harm. @throws INTERNAL */
   ready(): Promise<void> {
-    return this.#ready
+    return new Promise((resolve, reject) => {
+      const limit = setTimeout(() => reject(guardFailure(TOO_LATE)), START_MAX_MS)
+      void this.#ready.then(resolve, reject).finally(() => clearTimeout(limit))
+    })
   }
 
   /** Replaces the receiver of events. */
