@@ -77,6 +77,7 @@ ON DUPLICATE KEY UPDATE metadata = if(metadata = $2, $3, metadata)`,
     // it frees an election.
     hold: 'SELECT get_lock($1, 0) AS is_held',
     ring: 'SELECT release_lock($1) AS was_held, get_lock($1, 1) AS is_held',
+    drop: 'SELECT release_lock($1) AS was_held',
     // $1: election, $2: the token that was read, $3: the time to wait in s. No row: the election has changed since.
     hear: `SELECT get_lock(session, $3) AS is_free, release_lock(session)
 FROM ${election} WHERE name = $1 AND token = $2 AND session IS NOT NULL`,

@@ -49,7 +49,7 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
 
   override async leave(session: SessionIdentity, o: Call): Promise<void> {
     await super.leave(session, o)
-    void this.#lock('ring', session.id, o)
+    void this.#lock('drop', session.id, o)
   }
 
   async make(election: string, o: Call): Promise<void> {
@@ -90,13 +90,13 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
   }
 
   /**
-   * Releases the lock of a session for a moment (`ring`), or takes it again (`hold`): a lock ends with its connection.
-   * No caller waits for the answer to a `ring`, because the write before it counts in any case.
+   * Releases the lock of a session for a moment (`ring`) or for good (`drop`), or takes it again (`hold`): a lock ends
+   * with its connection. No caller waits for the answer to a release, because the write before it counts in any case.
    */
-  async #lock(how: 'hold' | 'ring', session: string, { signal }: Call): Promise<void> {
+  async #lock(how: 'hold' | 'ring' | 'drop', session: string, { signal }: Call): Promise<void> {
     const { link, statements } = this.options
     const lock = async ({ locks, query }: Connection): Promise<void> => {
-      if (locks.has(session) !== (how === 'ring')) return
+      if (locks.has(session) !== (how !== 'hold')) return
       const [row] = await query(statements[how], [session])
       // A connection that was lost may still hold it.
       if (row?.['is_held'] === '1') locks.add(session)

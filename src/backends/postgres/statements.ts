@@ -112,6 +112,7 @@ UPDATE ${election} e SET metadata = $3 FROM mine WHERE e.name = mine.name RETURN
   ON CONFLICT (name) DO UPDATE SET metadata = excluded.metadata WHERE known.metadata = $2 RETURNING 1
 ) SELECT ${durably} FROM written`,
     lock: `SELECT pg_advisory_lock(hashtext(id), pg_backend_pid()) FROM unnest(string_to_array($1, ' ')) id`,
+    unlock: 'SELECT pg_advisory_unlock(hashtext($1), pg_backend_pid())',
     /**
      * Waits until the process of this leader has died, and frees its elections in token mode. The server does both, so
      * this works even if the process that sent the statement has died as well. Does nothing if the leader holds no lock.

@@ -60,8 +60,10 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
   }
 
   override async leave(session: SessionIdentity, o: Call): Promise<void> {
-    this.#link.locked.delete(session.id)
+    const wasLocked = this.#link.locked.delete(session.id) && this.#link.keepsLocks
     await super.leave(session, o)
+    // The connection may outlive many sessions, and the server has room for some thousand locks.
+    if (wasLocked) await this.ask(this.options.statements.unlock, [session.id], o)
   }
 
   /** New transactions of the guard pass a waiting release, so they could keep the row locked for ever. */

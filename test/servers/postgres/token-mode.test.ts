@@ -53,6 +53,18 @@ const watched = (name: string): Promise<true> =>
   )
 
 describe('postgres() in token mode', () => {
+  it('keeps no lock of a closed election on a connection that stays open', async () => {
+    const electionOf = candidate(server.address)
+    await electionOf('other', 'token').current()
+    const election = electionOf('job', 'token')
+    await election.campaign()
+    const locks = async () =>
+      (await client.query(`SELECT FROM pg_locks WHERE locktype = 'advisory'`)).rowCount
+    expect(await locks()).toBeGreaterThan(0)
+    await election.close()
+    await eventually('no lock', async () => ((await locks()) === 0 ? true : undefined))
+  })
+
   it('frees the token-mode elections of a dead leader, and keeps those in time mode', async () => {
     const [first, second] = [candidate(proxy.address), candidate(server.address)]
     const byTime = await first('reports', 'time').campaign()
