@@ -137,3 +137,33 @@ it('tells an observer of the vacancy after the row of a dead leader was deleted'
   expect((await states.next()).value).toEqual({ type: 'vacant' })
   await backend.close()
 })
+
+it('keeps a leadership after a restart of the server, while it repeats many releases', async () => {
+  const clock = manualClock()
+  let [history, delayMs, frees] = ['first', 0, 0]
+  const rows = new Map<string, string>()
+  const slow = <T>(answer: T): Promise<T> =>
+    delayMs === 0 ? Promise.resolve(answer) : pause(clock, delayMs).then(() => answer)
+  const table: Partial<ElectionTable> = {
+    prepare: () => slow('scope'),
+    join: () => slow(0),
+    renew: () => slow(history),
+    read: (election) =>
+      slow({ token: 1n, session: rows.get(election) ?? null, leader: null, freeInMs: 0, isRenewed: false }),
+    take: ({ election, session }) => (rows.set(election, session), slow(1n)),
+    free: () => (frees++, slow(true)),
+    leave: () => slow(undefined),
+    close: () => Promise.resolve(),
+  }
+  const backend = defineDatabase({ clock, leaseMs: 2000 }, () => table as ElectionTable)
+  const leadership = await createElection({ name: 'billing', backend }).campaign()
+  for (let order = 0; order < 200; order++)
+    await createElection({ name: `order-${order}`, backend }).lead(() => 'done')
+  history = 'second'
+  delayMs = 40
+  frees = 0
+  await clock.advanceAsync(20_000)
+  expect({ isValid: leadership.isValid(), frees }).toEqual({ isValid: true, frees: 200 })
+  delayMs = 0
+  await backend.close()
+})

@@ -28,6 +28,8 @@ export const STANDBY_LEASES = 3
 /** How long a leader waits before it reads its election again, if notices arrive. */
 const WITH_NOTICES_MS = 3_600_000
 const YIELD_MS = 100
+/** So many releases are remembered. A lock for each order would otherwise fill the memory. */
+const RELEASED_MAX = 1000
 /** The pause between two attempts if another candidate was faster, or a transaction holds the row. */
 const RETRY_MS = [10, 50] as const
 
@@ -43,6 +45,9 @@ export class DatabaseSession implements SessionDriver {
   readonly #released = new Map<string, bigint>()
   /** The result of the last `renew`. */
   #history: string | undefined
+  #checking: { readonly history: string; readonly done: Promise<unknown> } | undefined
+  /** Of the releases, after the server was replaced. `due`: it begins at the next renewal. */
+  #replay: 'due' | 'begun' | undefined
   #renewal: { readonly sentAt: number; readonly forMs: number }
 
   constructor(host: DatabaseHost, open: OpenSession, on: SessionEvents) {
@@ -108,6 +113,7 @@ export class DatabaseSession implements SessionDriver {
     const isFreed = await this.#host.ask((call) => this.#host.table.free(held, call))
     this.#held.delete(claim)
     if (isFreed) this.#released.set(claim.election, held.seen)
+    if (this.#released.size > RELEASED_MAX) this.#released.delete(this.#released.keys().next().value!)
     return isFreed ? 'released' : 'absent'
   }
 
@@ -135,8 +141,12 @@ export class DatabaseSession implements SessionDriver {
       return undefined
     }
     // Until this check ends, the lease of each leader counts from the earlier renewal.
-    if (history !== this.#history) await this.#checkAll()
-    this.#history = history
+    if (history !== this.#history) {
+      await this.#checkAll(history)
+      this.#history = history
+      this.#replay = 'due'
+    }
+    if (this.#replay === 'due') void this.#releaseAgain()
     this.#renewal = { sentAt, forMs }
     return this.grantedMs
   }
@@ -220,16 +230,33 @@ export class DatabaseSession implements SessionDriver {
       claim.lost(claim.exclusivity === 'token' ? 'superseded' : undefined)
   }
 
-  /** A promoted standby may lack the newest grants and releases of this session. */
-  async #checkAll(): Promise<void> {
-    const { table } = this.#host
-    await Promise.all([...this.#held.keys()].map((claim) => this.#check(claim)))
-    const held = new Set([...this.#held.values()].map(({ election }) => election))
-    for (const [election, seen] of this.#released)
-      if (!held.has(election)) {
-        const released = { election, session: this.#identity.id, seen }
-        await this.#host.ask((call) => table.free(released, call), { isRenewal: true })
-      }
+  /** A promoted standby may lack the newest grants of this session. Renewals share a check, which may take long. */
+  async #checkAll(history: string): Promise<void> {
+    const checks = (): Promise<unknown> =>
+      Promise.all([...this.#held.keys()].map((claim) => this.#check(claim)))
+    const checking = this.#checking?.history === history ? this.#checking : { history, done: checks() }
+    this.#checking = checking
+    try {
+      await checking.done
+    } finally {
+      if (this.#checking === checking) this.#checking = undefined
+    }
+  }
+
+  /** A promoted standby may also lack releases. No renewal waits for them. */
+  async #releaseAgain(): Promise<void> {
+    this.#replay = 'begun'
+    try {
+      for (const election of [...this.#released.keys()].toReversed())
+        await this.#host.ask(async (call) => {
+          // A new campaign removes the entry, and frees the election itself.
+          const seen = this.#released.get(election)
+          if (seen !== undefined)
+            await this.#host.table.free({ election, session: this.#identity.id, seen }, call)
+        })
+    } catch {
+      this.#replay = 'due'
+    }
   }
 }
 
