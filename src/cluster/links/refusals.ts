@@ -43,7 +43,9 @@ export function wrongCluster(
   const [, name] = /^(.+~)[0-9a-f]{8}$/.exec(ours) ?? []
   // With an equal name it may be a new peer of this cluster, whose members have changed.
   const isNewPeer = runs && engine === 'raft' && name !== undefined && theirs.startsWith(name)
-  const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : ''
+  const isUnnamed = runs && engine === 'raft' && [ours, theirs].every((id) => /^[0-9a-f]{16}$/.test(id))
+  const added = isUnnamed ? `; a peer that was added needs ?cluster=~${ours} in its URL` : ''
+  const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : added
   const agree =
     differentNames(ours, theirs) ??
     `every process needs the same peers, letter by letter, and the same token base if any${fix}`
