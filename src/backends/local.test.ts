@@ -97,6 +97,14 @@ describe('local', () => {
     await backend.close()
   })
 
+  it('gives a ticket although the folder was just removed', async () => {
+    const backend = local({ folder, onBackgroundFailure: () => undefined })
+    const { session } = await backend.share({ candidateId: 'a' }, {})
+    rmSync(folder, { recursive: true })
+    expect(session.ticket?.()).toEqual({ session: expect.any(String) as string })
+    await backend.close()
+  })
+
   it('lets a candidate stand again after its socket was removed', async () => {
     const backend = local({ folder, leaseMs: 1500, onBackgroundFailure: () => undefined })
     const election = createElection({ name: 'billing', backend })

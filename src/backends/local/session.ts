@@ -115,7 +115,12 @@ export class LocalSession implements SessionDriver {
    */
   ticket(): SessionTicket {
     const { folder } = this.#host
-    folder.put(folder.at('sessions', this.#open.id, 'guard'), String(this.grantedMs))
+    try {
+      folder.put(folder.at('sessions', this.#open.id, 'guard'), String(this.grantedMs))
+    } catch (error) {
+      // The folder was removed, which ends this session soon.
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+    }
     return { session: this.#open.id }
   }
 
