@@ -64,7 +64,7 @@ describe('FrameReader', () => {
     frame[4] = 1
     frame[5] = 200
     expect(refusal(frame)).toBe('unknown frame type 200')
-    expect(refusal(Buffer.from('GET / HTTP/1.1\r\n\r\n'))).toContain('frame version')
+    expect(refusal(Buffer.from('GET / HTTP/1.1\r\n\r\n'))).toContain('speaks HTTP')
     expect(refusal(Buffer.from('16030100f5010000f10303', 'hex'))).toContain('only the other side uses TLS')
   })
 

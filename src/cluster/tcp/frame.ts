@@ -50,6 +50,8 @@ function refuse(reason: string): never {
 }
 
 /** A record of TLS begins with its type and the version 3. As a frame it would have 300 MB. */
+const HTTP = /^(GET |HEAD |POST |HTTP\/)/
+
 function isTls(data: Buffer, offset: number): boolean {
   const type = data[offset] ?? 0
   return type >= 0x14 && type <= 0x17 && data[offset + 1] === 3
@@ -84,6 +86,8 @@ export class FrameReader {
       const type = frameTypes[data[offset + 5] ?? -1]
       if (isTls(data, offset))
         refuse('only the other side uses TLS; give `tls` or `secretFile` to every process')
+      if (version !== FRAME_VERSION && HTTP.test(data.toString('latin1', offset, offset + 5)))
+        refuse('the other side speaks HTTP; check the port')
       // Checked first, because another version may have another layout.
       if (version !== FRAME_VERSION)
         refuse(`frame version ${version}, this peer reads version ${FRAME_VERSION}`)
