@@ -25,6 +25,7 @@ export interface LockOptions {
   readonly key: string
   /** How long a request may take. */
   readonly requestMs: number
+  readonly leaseMs: number
   readonly lockDelayMs: number
   /** Called if the servers don't know the session. */
   readonly sessionGone: () => void
@@ -45,8 +46,8 @@ interface Pace {
   isContested: boolean
   jitterMs: number
   delayedMs: number
-  /** The ModifyIndex at which this session was last seen to hold the key without a claim. */
-  ownIndex?: bigint
+  /** The entry in which this session holds the key without a claim, and when it is freed. */
+  own?: { readonly index: bigint; readonly untilMs: number }
 }
 
 /** All waiting candidates wake together. One that loses the race waits a random time, which grows with each attempt. */
@@ -55,8 +56,6 @@ const JITTER_MAX_MS = 250
 /** The pause between two attempts during a lock delay. Consul does not report its end. */
 const DELAYED_FIRST_MS = 25
 const DELAYED_MAX_MS = 200
-/** The time for the watch to show the release of an earlier candidacy. */
-const OLD_LOCK_MS = 1000
 
 export class ConsulLock {
   readonly key: string
@@ -102,11 +101,7 @@ export class ConsulLock {
           // A transaction whose answer was lost took the key. An older state may still show an earlier candidacy of
           // this session.
           if (this.#isTakenUnanswered(entry)) return this.#record(entry.modifyIndex)
-          // If the state stays, a restored snapshot has brought back that lock, which would never expire.
-          if (pace.ownIndex === entry.modifyIndex)
-            await this.#transact([supposing(entry.modifyIndex), this.#lock('unlock')], signal)
-          pace.ownIndex = entry.modifyIndex
-          retryMs = OLD_LOCK_MS
+          retryMs = await this.#freeRestored(entry, pace)
         } else if (entry?.session !== undefined) {
           waiting()
           pace.isContested = true
@@ -123,6 +118,20 @@ export class ConsulLock {
       }
       await this.#followed.next(state, retryMs, { clock, signal })
     }
+  }
+
+  /**
+   * A restored snapshot may bring back a lock of this session, which would never expire. The leader from before the restore
+   * may still count on its lease, so the lock stays for that long. Resolves with the time until the next look.
+   */
+  async #freeRestored({ modifyIndex }: KvEntry, pace: Pace): Promise<number> {
+    const { env, leaseMs, lockDelayMs } = this.#options
+    const nowMs = env.clock.monotonicMs()
+    if (pace.own?.index !== modifyIndex)
+      pace.own = { index: modifyIndex, untilMs: nowMs + leaseMs + lockDelayMs }
+    if (nowMs < pace.own.untilMs) return pace.own.untilMs - nowMs
+    await this.#transact([supposing(modifyIndex), this.#lock('unlock')], this.#claim.signal)
+    return leaseMs
   }
 
   /** The pause after a refusal. Undefined: wait until the key has changed. */

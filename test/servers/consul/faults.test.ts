@@ -397,7 +397,10 @@ it('a standby frees a key that its session holds without a claim, as after a res
     await first.resign()
     const value = Buffer.from(held!.Value, 'base64').toString()
     await servers.first.put(`/v1/kv/restored/job/.lock?acquire=${held!.Session}&flags=${LOCK_FLAG}`, value)
+    const sinceMs = performance.now()
     expect((await election.campaign()).token).toBeGreaterThan(first.token)
+    // Another leader may not have seen the restore.
+    expect(performance.now() - sinceMs).toBeGreaterThanOrEqual(backend.timing.leaseMs)
   } finally {
     await backend.close()
   }
