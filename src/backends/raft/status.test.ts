@@ -45,14 +45,14 @@ it('a peer that does not answer is not waited for if another answer is enough', 
   expect(world.clock.monotonicMs() - askedAt).toBeLessThan(1000)
 })
 
-it('a peer without a quorum answers within the limit of the commands, also with the timing calm', async () => {
+it('a peer without a quorum answers within the limit of a client, also with the timing calm', async () => {
   const driver = await client({ timing: 'calm' })
   await world.advance(20_000)
   world.crash('b')
   world.crash('c')
   for (let count = 0; count < 5; count++) {
     await world.advance(130)
-    const { answers } = await settled(driver.status({ timeoutMs: 1500 }))
+    const { answers } = await settled(driver.status({}))
     expect(answers).toMatchObject([{ peer: 'a', quorum: false }])
   }
 })

@@ -26,15 +26,15 @@ import type { StateMachine } from './state-machine.ts'
 import type { StepTime } from './step-time.ts'
 import type { VoterReply, VoterRunner } from './voter-runner.ts'
 
-/** Messages of other peers for observers and operators. */
-/** A command with the default timing takes a peer for dead that does not answer within 1.5 s. */
-const STATUS_MAX_MS = 1250
-
-/** How long a status request looks for a quorum. It is answered at the heartbeat after that. */
+/**
+ * How long a status request looks for a quorum. It is answered at the heartbeat after that, and a client waits for 1.5 s
+ * or eight heartbeats.
+ */
 function statusWaitMs({ electionTimeoutMs, heartbeatMs }: PeerOptions['timing']): number {
-  return Math.min(electionTimeoutMs[1], Math.max(STATUS_MAX_MS / 2, STATUS_MAX_MS - heartbeatMs))
+  return Math.min(electionTimeoutMs[1], Math.max(1250, 6 * heartbeatMs) - heartbeatMs)
 }
 
+/** Messages of other peers for observers and operators. */
 type MessageForClients = Extract<
   PeerMessage,
   { kind: 'read-index' | 'read-index-reply' | 'operator-asks' | 'holder-answers' }
