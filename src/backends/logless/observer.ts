@@ -124,9 +124,8 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
 
   /** This peer may be cut off from a majority that another one reaches. */
   #changePeerIfLost(): void {
-    const { elections } = this.#observers
     const hadTime = this.#now - this.#triedSince > 1.5 * this.#options.timing.electionTimeoutMs[1]
-    if (!hadTime || elections.length === 0 || !elections.every((each) => this.#unknown.has(each))) return
+    if (!hadTime || this.#unknown.size === 0) return
     this.#triedSince = this.#now
     this.#core.forgetAnswers()
     this.#link.change('no majority of peers answers')
