@@ -18,7 +18,7 @@ const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) /
 /** With the default timing, elections fail from about twice this time. */
 const SLOW_MS = 500
 const SLOW_WRITES = 3
-const SLOW = `writes to the peer's log take more than ${SLOW_MS} ms: if nobody is elected, use a faster disk, or timing=calm on all peers`
+const SLOW = `writes to the peer's log take more than ${SLOW_MS} ms: if nobody is elected, use a faster disk, or a calmer timing on all peers`
 
 interface Gate {
   readonly after: number
@@ -133,6 +133,8 @@ export class DiskQueue<Record> {
   }
 
   #noteSlowness(since: number, tookMs: number): void {
+    // It is reported only once.
+    if (this.#slow.count === SLOW_WRITES) return
     if (tookMs < SLOW_MS) this.#slow.count = 0
     // One stall of this process delays all writes that are under way.
     else if (since >= this.#slow.endedAt) {

@@ -1,4 +1,4 @@
-/** Open connections outlive a certificate, so without a report its end shows only at the next restart. */
+/** Open connections outlive a certificate, so a cluster looks sound after its end. Each new connection checks it. */
 import { X509Certificate } from 'node:crypto'
 import { unusable, type ReportUnusable } from './credential-files.ts'
 
