@@ -15,8 +15,8 @@ const LATE_MS = 4000
 const CONFIRM_MS = 1000
 const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data folder`
 
-/** With the default timing, elections fail from about twice this time. */
-const SLOW_MS = 500
+/** With the default timing, elections begin to fail a little above this. */
+const SLOW_MS = 400
 const SLOW_WRITES = 3
 const SLOW = `writes to the peer's log take more than ${SLOW_MS} ms: if nobody is elected, use a faster disk, or a calmer timing on all peers`
 
