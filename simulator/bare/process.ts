@@ -49,8 +49,9 @@ export class BareProcess<W extends Words> implements Running<W> {
         start: async () => undefined,
         close: async () => undefined,
       }),
-      report: ({ error }) => {
-        throw error
+      report: ({ during, error }) => {
+        // Plans make disks slow on purpose.
+        if (!during.startsWith('writing the log of peer')) throw error
       },
       soon: (task) => world.soon(task),
     }
