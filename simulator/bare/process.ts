@@ -50,7 +50,7 @@ export class BareProcess<W extends Words> implements Running<W> {
         close: async () => undefined,
       }),
       report: ({ during, error }) => {
-        // Plans make disks slow on purpose.
+        // A slow disk is an injected fault, so its report is expected.
         if (!during.startsWith('writing the log of peer')) throw error
       },
       soon: (task) => world.soon(task),

@@ -216,7 +216,7 @@ function isStoppable(value: unknown): boolean {
   return typeof value === 'function' || isTask(value) || hasMethod(value, ['close', 'unsubscribe', 'next'])
 }
 
-/** A timer or a cron job. Long work may well return other handles, such as its client. */
+/** True for a timer or a cron job. False for other handles, such as a database client. */
 function isTask(value: unknown): boolean {
   return hasMethod(value, ['unref', 'stop', 'cancel'])
 }

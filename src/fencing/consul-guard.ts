@@ -112,7 +112,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
         throw new MandateError('LIMIT_EXCEEDED', message, details)
       }
       const Key = keyOf(fence.election, { prefix, layout })
-      // Without its key the election is free, while this leader is still valid.
+      // Deleting this key would free the election while this leader is still valid.
       if (writes.some(({ verb, key }) => (verb === 'delete-tree' ? Key.startsWith(key) : key === Key)))
         throw invalidOption('key', `one that leaves the election's own key '${Key}' alone`)
       const expected = await scopeNow(signal)

@@ -125,7 +125,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
   }
 }
 
-/** `queue` begins the keys of the candidates. @throws INVALID_OPTIONS */
+/** `queue` is the prefix of the candidates' keys. @throws INVALID_OPTIONS */
 function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unknown[] {
   const malformed = (): MandateError =>
     invalidOption('writes', "a list such as [{ put: 'a', value: 'text' }, { delete: 'b' }]")

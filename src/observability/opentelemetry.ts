@@ -105,7 +105,7 @@ export class MandateInstrumentation {
 
   #campaigned(election: string): void {
     this.#instruments?.campaigns.add(1, labelsOf(election))
-    // Without a series, an alert on a sum of 0 never fires.
+    // Creates the series before the first win, so that an alert on the value 0 can fire.
     this.#instruments?.leaderships.add(0, labelsOf(election))
   }
 

@@ -46,7 +46,7 @@ export class DatabaseSession implements SessionDriver {
   /** The result of the last `renew`. */
   #history: string | undefined
   #checking: { readonly history: string; readonly done: Promise<unknown> } | undefined
-  /** Of the releases, after the server was replaced. `due`: it begins at the next renewal. */
+  /** Releases are sent again after the server was replaced. `due`: the next renewal starts that. */
   #replay: 'due' | 'begun' | undefined
   #renewal: { readonly sentAt: number; readonly forMs: number }
 
