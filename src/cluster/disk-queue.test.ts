@@ -2,17 +2,22 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../testing/manual-clock.ts'
 import { DiskQueue } from './disk-queue.ts'
 
-it('sends a message whose record is durable, even behind one that waits for a later record', () => {
+/** `written` has a function for each write, which ends it. `told` has the reports. */
+function setUp() {
   const written: (() => void)[] = []
-  const storage = {
-    append: (_: readonly string[], done: () => void) => void written.push(done),
-    open: () => Promise.reject(new Error('not opened')),
-    bytes: () => 0,
-    close: () => Promise.resolve(),
-  }
+  const storage = { append: (_: readonly string[], done: () => void) => void written.push(done) } as never
+  const clock = manualClock()
   const told: string[] = []
-  const events = { wrote: () => undefined, late: () => undefined, failed: () => undefined }
-  const queue = new DiskQueue<string>(storage, manualClock(), (task) => task(), events)
+  const events = {
+    wrote: () => undefined,
+    late: (problem: string) => void told.push(problem),
+    failed: () => undefined,
+  }
+  return { written, clock, told, queue: new DiskQueue<string>(storage, clock, (task) => task(), events) }
+}
+
+it('sends a message whose record is durable, even behind one that waits for a later record', () => {
+  const { written, told, queue } = setUp()
   for (const sequence of [1, 2]) {
     queue.write('engine', sequence, [`record ${sequence}`])
     queue.flush()
@@ -26,21 +31,7 @@ it('sends a message whose record is durable, even behind one that waits for a la
 })
 
 it('reports a write that hangs once, but not at the first look after a stall', () => {
-  const written: (() => void)[] = []
-  const storage = {
-    append: (_: readonly string[], done: () => void) => void written.push(done),
-    open: () => Promise.reject(new Error('not opened')),
-    bytes: () => 0,
-    close: () => Promise.resolve(),
-  }
-  const clock = manualClock()
-  const told: string[] = []
-  const events = {
-    wrote: () => undefined,
-    late: (problem: string) => void told.push(problem),
-    failed: () => undefined,
-  }
-  const queue = new DiskQueue<string>(storage, clock, (task) => task(), events)
+  const { written, clock, told, queue } = setUp()
   const problemAfter = (ms: number): string | undefined => {
     clock.advance(ms)
     queue.flush()
@@ -57,16 +48,7 @@ it('reports a write that hangs once, but not at the first look after a stall', (
 })
 
 it('reports three slow writes in a row once, and not the writes that one stall delays', () => {
-  const written: (() => void)[] = []
-  const storage = { append: (_: readonly string[], done: () => void) => void written.push(done) } as never
-  const clock = manualClock()
-  const told: string[] = []
-  const events = {
-    wrote: () => undefined,
-    late: (problem: string) => void told.push(problem),
-    failed: () => undefined,
-  }
-  const queue = new DiskQueue<string>(storage, clock, (task) => task(), events)
+  const { written, clock, told, queue } = setUp()
   const writeSlowly = (writes: number): void => {
     for (let count = 0; count < writes; count++) {
       queue.note('record')
