@@ -2,10 +2,9 @@
 import type { Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
 import { majoritySize } from '../protocols/quorum/majority.ts'
-import type { ElectionStatus, PeerStatus } from '../cluster/messages.ts'
-import { AdvisoryLeader, Leader } from '../election/leader.ts'
+import type { PeerStatus } from '../cluster/messages.ts'
+import { electionReports, electionsOf, type ElectionReport } from './election-reports.ts'
 import { wrongAddress } from './peer-lists.ts'
-import { leaderJson, type LeaderJson } from './reader.ts'
 
 export interface PeerReport {
   readonly id: string
@@ -24,18 +23,6 @@ export interface PeerReport {
   readonly logBytesMax: number | null
   /** How long its latest write to the log took. Null: there was none yet, or it did not answer. */
   readonly lastWriteMs: number | null
-}
-
-export interface ElectionReport {
-  readonly name: string
-  readonly state: 'led' | 'vacant' | 'unknown'
-  readonly leader: LeaderJson | null
-  /** `none`: the election is advisory, and has a row for each leader that some part of the network follows. */
-  readonly exclusivity: 'time' | 'token' | 'none'
-  readonly heldMs: number | null
-  readonly expiresInMs: number | null
-  readonly waiting: readonly { readonly id: string; readonly priority: number }[]
-  readonly lastReason: string | null
 }
 
 export interface StatusReport {
@@ -106,7 +93,7 @@ export function reportOf(
       rivals: view.rivals ?? [],
     },
     elections: electionReports(
-      electionsOf(backend, view),
+      electionsOf(backend, view, best),
       { ok, isAdvisory, scope: backend.cluster },
       election,
     ),
@@ -163,44 +150,6 @@ function missingPeers(
 
 /** For engines without a leader of the cluster, terms and a log. */
 const withoutRoles = { role: 'unknown', term: null, appliedIndex: null } as const
-
-/** In Raft, the best view counts. Elsewhere a majority of the peers has to name the same leader. */
-function electionsOf(backend: EmbeddedBackend<Guarantee>, view: ClusterView): readonly ElectionStatus[] {
-  if (backend.engine === 'raft') return bestView(view)?.elections ?? []
-  if (backend.capabilities.guarantee === 'advisory') return advisoryElections(view)
-  const needed = majoritySize(Object.keys(backend.peers).length)
-  const byName = new Map<string, ElectionStatus[]>()
-  for (const row of view.answers.flatMap(({ elections }) => elections))
-    byName.set(row.name, [...(byName.get(row.name) ?? []), row])
-  return [...byName.values()].flatMap((rows) => {
-    const led = rows.find(
-      ({ leader }) =>
-        leader !== null && rows.filter((row) => row.leader?.token === leader.token).length >= needed,
-    )
-    const longest = rows.toSorted((a, b) => b.waiting.length - a.waiting.length)[0]
-    if (longest === undefined) return []
-    const vacant = { leader: null, heldMs: null, expiresInMs: null }
-    // A reason that fewer peers give may be older, or belong to a candidate that no majority had accepted.
-    const lastReason =
-      rows
-        .map((row) => row.lastReason)
-        .find((why, _, all) => all.filter((one) => one === why).length >= needed) ?? null
-    return [{ ...(led ?? { ...longest, ...vacant }), waiting: longest.waiting, lastReason }]
-  })
-}
-
-/** One row for each leader that some peer follows, and one for an election without a leader. */
-function advisoryElections({ answers }: ClusterView): readonly ElectionStatus[] {
-  const byLeader = new Map<string, ElectionStatus>()
-  const led = new Set<string>()
-  for (const row of answers.flatMap(({ elections }) => elections)) {
-    if (row.leader !== null) led.add(row.name)
-    const key = JSON.stringify([row.name, row.leader?.id, row.leader?.token.toString()])
-    const known = byLeader.get(key)
-    if (known === undefined || known.waiting.length < row.waiting.length) byLeader.set(key, row)
-  }
-  return [...byLeader.values()].filter(({ name, leader }) => leader !== null || !led.has(name))
-}
 
 function peerReport(
   id: string,
@@ -269,44 +218,4 @@ function fullLog(peer: PeerStatus | undefined): string | null {
   return peer.logBytes <= peer.logBytesMax
     ? 'its log is nearly full: above logBytesMax new candidates are refused'
     : 'its log is above its limit (logBytesMax), so new candidates are refused'
-}
-
-interface Knowledge {
-  readonly ok: boolean
-  readonly isAdvisory: boolean
-  readonly scope: string
-}
-
-function electionReports(
-  elections: readonly ElectionStatus[],
-  known: Knowledge,
-  wanted: string | undefined,
-): readonly ElectionReport[] {
-  const found = elections.filter(({ name }) => wanted === undefined || name === wanted)
-  if (wanted !== undefined && found.length === 0) return [nobodyStood(wanted, known)]
-  return found.map((election) => electionReport(election, known))
-}
-
-function electionReport(election: ElectionStatus, { ok, isAdvisory, scope }: Knowledge): ElectionReport {
-  const { leader, waiting, ...rest } = election
-  return {
-    name: rest.name,
-    state: !ok ? 'unknown' : leader === null ? 'vacant' : 'led',
-    leader:
-      leader === null
-        ? null
-        : leaderJson(isAdvisory ? new AdvisoryLeader(leader) : new Leader(leader, scope)),
-    exclusivity: isAdvisory ? 'none' : rest.exclusivity,
-    // Without a quorum these figures may be old.
-    heldMs: ok ? rest.heldMs : null,
-    expiresInMs: ok ? rest.expiresInMs : null,
-    waiting,
-    lastReason: rest.lastReason,
-  }
-}
-
-function nobodyStood(name: string, { ok, isAdvisory }: Knowledge): ElectionReport {
-  const state = ok ? 'vacant' : 'unknown'
-  const nothing = { leader: null, heldMs: null, expiresInMs: null, waiting: [], lastReason: null }
-  return { name, state, exclusivity: isAdvisory ? 'none' : 'time', ...nothing }
 }

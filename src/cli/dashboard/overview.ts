@@ -1,5 +1,6 @@
 /** What the dashboard shows. */
-import type { ElectionReport, StatusReport } from '../cluster-report.ts'
+import type { StatusReport } from '../cluster-report.ts'
+import type { ElectionReport } from '../election-reports.ts'
 import type { ObservedLeadership } from './leader-history.ts'
 
 export interface Overview {
