@@ -14,7 +14,7 @@ import { requireBackend, resolveConfig, wantsJson } from './config/config.ts'
 import { exitCode } from './exit-codes.ts'
 import { print, printJson, tell } from './streams.ts'
 
-const LOOKS = 20
+const LIMIT_MS = 10_000
 const PAUSE_MS = 500
 
 interface Result {
@@ -69,12 +69,19 @@ export async function found(
       `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number`,
     )
   await askReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
-  for (let looks = 0; looks < LOOKS; looks++) {
+  // A new cluster begins only when the leases of an earlier one are over.
+  let waitMs = 0
+  for (const since = clock.monotonicMs(); clock.monotonicMs() - since < LIMIT_MS + waitMs;) {
     await pause(PAUSE_MS)
-    const [plan] = plansIn(await look())
+    const seen = await look()
+    const [plan] = plansIn(seen)
     if (plan !== undefined) return { founded: true, members: idsOf(plan), problem: null, replicas }
+    const planned = Math.max(0, ...seen.map(({ replica }) => replica.plan?.waitMs ?? 0))
+    if (planned > Math.max(waitMs, LIMIT_MS))
+      tell(`the cluster begins in about ${Math.ceil(planned / 1000)} s, when all earlier leases are over`)
+    waitMs = Math.max(waitMs, planned)
   }
-  return not(`no cluster after ${(LOOKS * PAUSE_MS) / 1000} s: see \`mandate status\``)
+  return not(`no cluster after ${Math.round((LIMIT_MS + waitMs) / 1000)} s: see \`mandate status\``)
 }
 
 const idsOf = ({ members }: ClusterPlan): readonly string[] => members.map(({ id }) => id)
