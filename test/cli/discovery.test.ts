@@ -29,14 +29,17 @@ async function plan(count: number, { keys = '', hasDisks = false, lease = '3s' }
 }
 
 it('processes without data folders are replaced one by one, and a leadership goes on', async () => {
-  const { ports, discover, run, ask } = await plan(6, { keys: '&bootstrap=manual', lease: '8s' })
+  const { ports, discover, run, ask } = await plan(6, { keys: '&bootstrap=manual', lease: '11s' })
   const runs = ports.slice(0, 3).map(run)
   await until(
     () => runs.every(({ stderr }) => stderr.includes('no cluster yet: it waits for `mandate bootstrap`')),
     'each to say what it waits for',
     () => runs.map((each) => each.stderr).join('\n'),
   )
-  expect((await ask('bootstrap')).answer).toMatchObject({ founded: true, problem: null })
+  // The cluster begins after the lease, which is longer than the 10 s that the command allows for a founding.
+  const { answer, stderr: said } = await ask('bootstrap')
+  expect(answer).toMatchObject({ founded: true, problem: null })
+  expect(said).toContain('the cluster begins in about 12 s')
   await leading(runs)
   // A busy machine may delay renewals for some seconds.
   const election = createElection({ name: 'report', backend: raft({ discover }), leaseMs: 8000 })
@@ -52,6 +55,10 @@ it('processes without data folders are replaced one by one, and a leadership goe
   const leader = await leading(runs)
   expect((await ask('status', '--wait')).code).toBe(0)
   expect(leadership.isValid()).toBe(true)
+  // A vote that moves is neither a wrong address nor a duplicate id.
+  expect(runs.map(({ stderr }) => stderr).join('')).not.toMatch(/answers there, not|with another folder/)
+  // The client has followed the voters, so they answer it.
+  expect(await leadership.proclaim({ voters: 'replaced' })).toBe('done')
   await election.close()
   leader.kill('SIGKILL')
   const others = runs.filter((each) => each !== leader)

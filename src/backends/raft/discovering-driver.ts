@@ -76,12 +76,12 @@ export class DiscoveringDriver implements BackendDriver {
     this.#lives = new ClusterLives(options, {
       ...{ env, search: this.#search, signal: this.#closed.signal },
       look: () => this.#look(),
-      votesChanged: () => this.#followNews(),
+      votesChanged: () => this.followNews(),
     })
   }
 
   async start(): Promise<void> {
-    this.#lives.process = await this.#options.startReplica?.(() => this.#followNews())
+    this.#lives.process = await this.#options.startReplica?.(() => this.followNews())
     try {
       // A member votes as soon as it is back, whether or not the others can be found.
       await this.#lives.follow()
@@ -193,7 +193,7 @@ export class DiscoveringDriver implements BackendDriver {
   }
 
   /** While votes are taken over, one look follows the other. */
-  #followNews(): void {
+  followNews(): void {
     const { signal } = this.#closed
     const lookOften = async (): Promise<void> => {
       for (let looks = 0; looks < NEWS_LOOKS && !signal.aborted; looks++) {

@@ -68,7 +68,21 @@ export function discoveringDriver(
         ...{ listen: listener.address, connector: listener },
       })
   }
-  return new DiscoveringDriver(
+  /** The voter may have been replaced, and replicas tell no client about that. */
+  const lostVoter = (): void => {
+    if (replica === null) driver.followNews()
+  }
+  const connectTo =
+    (name: string): RaftEdges['connectClient'] =>
+    ({ events, ...request }) => {
+      const closed: typeof events.closed = (reason) => {
+        lostVoter()
+        events.closed(reason)
+      }
+      const message: typeof events.message = (each) => events.message(each)
+      return connectClient({ ...request, cluster: name, events: { message, closed } })
+    }
+  const driver: DiscoveringDriver = new DiscoveringDriver(
     {
       ...{ ...settings, lookUp, connector },
       startReplica:
@@ -88,11 +102,12 @@ export function discoveringDriver(
               }
         return new RaftDriver(
           { ...settings, peers, tokenBase: BigInt(plan.tokenFloor), isFounded: true },
-          { peer, connectClient: (request) => connectClient({ ...request, cluster: name }) },
+          { peer, connectClient: connectTo(name) },
           inCluster,
         )
       },
     },
     env,
   )
+  return driver
 }
