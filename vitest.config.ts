@@ -9,11 +9,12 @@ const absent = serverNames.filter((name) => !required.includes(name) && findServ
 /** What `npm test` leaves to `npm run test:all`: much computing, and processes whose timing needs a quiet machine. */
 const long = [
   'src/backends/paxos/cost.test.ts',
-  'simulator/core/planted-bugs.test.ts',
-  'simulator/evaluations.test.ts',
+  'simulator/compare/simulated-row.test.ts',
+  'simulator/core/{planted-bugs,run-core}.test.ts',
+  'simulator/{discovery,evaluations}.test.ts',
   'simulator/explore/{paxos,support}-model.test.ts',
   'simulator/mutants/score.test.ts',
-  'simulator/paxos/scale.test.ts',
+  'simulator/paxos/{run-paxos,scale}.test.ts',
   'test/{bench,chaos,examples,integration,playground,servers}/**/*.test.ts',
   'test/cli/!(run-contract|manifests|unreachable).test.ts',
 ]
