@@ -1,6 +1,6 @@
 /** `mandate bootstrap`: founds a cluster with the replicas that run, although an address may be silent. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { askReplica, askReplicas } from '../cluster/discovery/ask-replica.ts'
+import { askReplicas, orderReplica } from '../cluster/discovery/ask-replica.ts'
 import { plansIn, replicasIn, type ClusterPlan, type Located } from '../cluster/discovery/shown-replica.ts'
 import { credentialsOf } from '../cluster/tcp/credentials.ts'
 import { lookUpOf } from '../cluster/tcp/look-up.ts'
@@ -68,7 +68,7 @@ export async function found(
     return not(
       `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number`,
     )
-  await askReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
+  await orderReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
   // A new cluster begins only when the leases of an earlier one are over.
   let waitMs = 0
   for (const since = clock.monotonicMs(); clock.monotonicMs() - since < LIMIT_MS + waitMs;) {

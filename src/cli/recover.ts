@@ -1,6 +1,6 @@
 /** `mandate recover`: the voters that are left give up those that never return, and begin anew. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { askReplica } from '../cluster/discovery/ask-replica.ts'
+import { orderReplica } from '../cluster/discovery/ask-replica.ts'
 import { credentialsOf } from '../cluster/tcp/credentials.ts'
 import { tcpConnector } from '../cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../errors.ts'
@@ -63,7 +63,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     const question = { proposal: null, bootstrap: false, recover: true }
     const asking = { connector, clock, question, engine: engineOf(backend) }
     const giveUp = (peers: readonly string[]) =>
-      Promise.all(peers.map((peer) => askReplica(backend.peers[peer] ?? '', asking)))
+      Promise.all(peers.map((peer) => orderReplica(backend.peers[peer] ?? '', asking)))
     await giveUp(left)
     const founded = `${loss}, and the others have founded a new cluster`
     for (const limit = clock.monotonicMs() + LIMIT_MS; ;) {

@@ -2,6 +2,9 @@
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, it } from 'vitest'
+import { orderReplica } from '../../src/cluster/discovery/ask-replica.ts'
+import { tcpConnector } from '../../src/cluster/tcp/tcp-connector.ts'
+import { systemClock } from '../../src/system/clock.ts'
 import { credentialsOf, limitedKey, type TlsFiles } from '../../src/cluster/tcp/credentials.ts'
 import { createElection } from '../../src/election/election.ts'
 import { Authority } from './authority.ts'
@@ -139,6 +142,12 @@ describe('with a shared secret', () => {
     await expect(seen.campaign()).rejects.toThrow("do not allow the role 'candidate'")
     const request = { election: 'billing', token, to: null }
     await expect(observer.requestHandover?.(request, {})).rejects.toMatchObject({ code: 'FORBIDDEN' })
+    const clock = systemClock()
+    const connector = tcpConnector({ clock, credentials: credentialsOf({ secretFile: limited }) })
+    for (const order of [{ bootstrap: true }, { bootstrap: false, recover: true }]) {
+      const ordering = orderReplica(peers['a']!, { connector, clock, question: { proposal: null, ...order } })
+      await expect(ordering).rejects.toMatchObject({ code: 'FORBIDDEN' })
+    }
 
     const plain = stage.backend({ peers })
     expect(JSON.stringify((await plain.status({})).silent)).toContain('connection closed')

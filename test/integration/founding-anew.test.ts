@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs'
 import { afterEach, expect, it } from 'vitest'
 import type { RaftBackend } from '../../src/backends/raft.ts'
-import { askReplica } from '../../src/cluster/discovery/ask-replica.ts'
+import { orderReplica } from '../../src/cluster/discovery/ask-replica.ts'
 import { tcpConnector } from '../../src/cluster/tcp/tcp-connector.ts'
 import { createElection } from '../../src/index.ts'
 import { systemClock } from '../../src/system/clock.ts'
@@ -70,7 +70,7 @@ it('a peer that starts over still waits for the lease of its unhealthy candidate
   const question = { proposal: null, bootstrap: false, recover: true }
   await eventually('a new cluster', async () => {
     for (const id of ['b', 'c'])
-      await askReplica(peers[id]!, { connector: tcpConnector({ clock }), clock, question })
+      await orderReplica(peers[id]!, { connector: tcpConnector({ clock }), clock, question })
     return c.failures.some(({ error }) => String(error).includes('starts over')) || undefined
   })
   await nextToken(c)

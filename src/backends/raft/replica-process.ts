@@ -52,8 +52,8 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
     const asked: AnswerQuestion = ({ proposal, bootstrap, news, recover }, identity) => {
       try {
         if (proposal !== null && mayActAs(identity, 'peer')) replica.offered(proposal)
-        if (bootstrap && mayActAs(identity, 'operator')) replica.found()
-        if (recover === true && mayActAs(identity, 'operator') && replica.recover()) {
+        if (bootstrap) replica.found()
+        if (recover === true && replica.recover()) {
           const message = `replica '${id}' leaves its cluster, because an operator has given up the missing voters`
           report({ during: 'mandate recover', error: new MandateError('BACKEND_UNAVAILABLE', message, {}) })
           options.othersChanged()

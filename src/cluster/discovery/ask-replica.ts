@@ -1,4 +1,5 @@
 /** Asks the process at an address for its identity. */
+import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Connector } from '../../seams/connector.ts'
 import { dial } from '../links/dial.ts'
@@ -23,7 +24,14 @@ export async function askReplicas(addresses: readonly string[], asking: Asking):
   return new Map(await Promise.all(answers))
 }
 
-export function askReplica(address: string, { connector, clock, question, engine }: Asking): Promise<Answer> {
+/** Sends the order of an operator. @throws FORBIDDEN if the credentials are not an operator's */
+export async function orderReplica(address: string, asking: Asking): Promise<void> {
+  const answer = await askReplica(address, asking)
+  if (answer.is === 'silent' && answer.isForbidden === true)
+    throw new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason })
+}
+
+function askReplica(address: string, { connector, clock, question, engine }: Asking): Promise<Answer> {
   return new Promise((resolve) => {
     const finish = (answer: Answer): void => {
       timer.cancel()
@@ -37,8 +45,10 @@ export function askReplica(address: string, { connector, clock, question, engine
     const attempt = dial(
       { address, hello, connector, clock, maxQueuedBytes: MAX_QUEUED_BYTES },
       {
-        failed: ({ kind, reason }) =>
-          finish(kind === 'refused' ? { is: 'refused' } : { is: 'silent', reason }),
+        failed: ({ kind, reason, error }) => {
+          if (kind === 'refused') finish({ is: 'refused' })
+          else finish({ is: 'silent', reason, ...(error?.code === 'FORBIDDEN' && { isForbidden: true }) })
+        },
         welcomed: (connection, { replica, peer, cluster }) => {
           connection.destroy()
           const reason = `peer '${peer}' of cluster '${cluster}' runs there with a fixed list of peers`

@@ -102,7 +102,7 @@ export const shownReplica = object<ShownReplica>({
 export type Answer =
   | { readonly is: 'replica'; readonly replica: ShownReplica }
   | { readonly is: 'refused' }
-  | { readonly is: 'silent'; readonly reason: string }
+  | { readonly is: 'silent'; readonly reason: string; readonly isForbidden?: true }
 
 /** By address. */
 export type View = ReadonlyMap<string, Answer>

@@ -6,7 +6,7 @@ import type { Clock } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Connector, Listening, Role } from '../../seams/connector.ts'
 import type { ErrorReply } from '../messages.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
-import { mayActAs } from './identity.ts'
+import { forbidden, mayActAs } from './identity.ts'
 import type { ShownReplica } from '../discovery/shown-replica.ts'
 import { answerOf, readHello, rejectOf, type PeerHello, type Question } from './handshake.ts'
 import type { Listener as Greeter } from './refusals.ts'
@@ -14,6 +14,9 @@ import type { Listener as Greeter } from './refusals.ts'
 const HELLO_MS = 2000
 /** Above this number, the stranger that has waited longest is disconnected. */
 const MAX_STRANGERS = 256
+
+const isOrder = (question: Question | undefined): boolean =>
+  question?.recover === true || question?.bootstrap === true
 
 export type AnswerQuestion = (question: Question, identity: Connection['identity']) => ShownReplica
 
@@ -89,11 +92,13 @@ export class PeerListener {
         const { identity } = connection
         if (typeof identity === 'string') error = { code: 'UNAUTHORIZED', message: identity }
         else if (greeting.is === 'refused') error = greeting.error
+        else if (greeting.is === 'client' && isOrder(greeting.question) && !mayActAs(identity, 'operator'))
+          error = forbidden('operator')
         else if (greeting.is === 'client' && greeting.question !== undefined && events.asked !== undefined) {
           connection.send(answerOf(events.asked(greeting.question, identity)))
           return connection.end()
         } else if (greeting.is === 'client') {
-          if (greeting.question?.recover === true && mayActAs(identity, 'operator')) events.recover?.()
+          if (greeting.question?.recover === true) events.recover?.()
           error = events.client(connection, greeting.role)
         } else error = events.peer(greeting.hello, connection)
         if (error === undefined) return
