@@ -44,8 +44,8 @@ export interface PostgresGuard {
 /** @throws INVALID_OPTIONS */
 export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard {
   checkOptionNames(options, ['table', 'elections', 'idleMs'])
-  const { table = 'mandate_fence', elections, idleMs = 5000 } = options
-  for (const [option, name] of Object.entries({ table, elections: elections ?? 'mandate' }))
+  const { table: named = 'mandate_fence', elections, idleMs = 5000 } = options
+  for (const [option, name] of Object.entries({ table: named, elections: elections ?? 'mandate' }))
     if (!/^[a-z_][a-z0-9_]{0,62}(\.[a-z_][a-z0-9_]{0,62})?$/.test(name))
       throw new MandateError(
         'INVALID_OPTIONS',
@@ -66,7 +66,8 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
     idleMs === 0
       ? '1'
       : `CASE current_setting('${IDLE_SETTING}') WHEN '0' THEN set_config('${IDLE_SETTING}', '${idleMs}', true) END`
-  if (elections !== undefined) return { schema: '', check: electionCheck(elections, limitIdle) }
+  if (elections !== undefined) return { schema: '', check: electionCheck(quoteSchema(elections), limitIdle) }
+  const table = quoteSchema(named)
   // New shared locks of a row pass a transaction that waits for it, so a busy old leader would keep the new one out. An
   // advisory lock has a queue.
   const queue = `${LOCK_CLASS}, hashtext(tableoid::text || election)`
@@ -103,6 +104,9 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
     },
   }
 }
+
+/** A schema may be named as a keyword is, such as `user`. */
+const quoteSchema = (name: string): string => name.replace(/^(\w+)\./, '"$1".')
 
 /** Locks the row of the election until the end of the transaction, so that no other candidate can win it meanwhile. */
 function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'] {

@@ -23,7 +23,9 @@ export type Statements = ReturnType<typeof statementsFor>
 
 /** `prefix` begins the names of the tables, perhaps with their schema. `channel` carries the notices. */
 export function statementsFor(prefix: string, channel: string) {
-  const [store, session, election] = ['store', 'session', 'election'].map((table) => `${prefix}_${table}`)
+  // A schema may be named as a keyword is, such as `user`.
+  const quoted = prefix.replace(/^(\w+)\./, '"$1".')
+  const [store, session, election] = ['store', 'session', 'election'].map((table) => `${quoted}_${table}`)
   /** Changes when the newest writes may be lost: a standby was promoted, or a backup or a dump restored. */
   const TIMELINE = `(left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.' || '${store}'::regclass::oid)`
   /** Without this, a crash of the server could undo a win, a renewal or a release, and then two candidates would lead, or none. */

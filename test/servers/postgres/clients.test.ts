@@ -8,6 +8,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { postgres, postgresSchema } from '../../../src/backends/postgres.ts'
 import type { PostgresOptions } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
+import { fenceOf } from '../../../src/fencing/guard.ts'
+import { postgresGuard } from '../../../src/fencing/postgres-guard.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { PostgresServer } from '../postgres.ts'
 
@@ -179,6 +181,22 @@ describe('postgres()', () => {
     )
     const leadership = await election.campaign()
     expect(leadership.isValid()).toBe(true)
+    await election.close()
+  })
+
+  it('elects and guards in a schema that is named as a keyword is', async () => {
+    await server.run('CREATE SCHEMA "user"')
+    const election = candidate({ database: server.url, prefix: 'user.m' })
+    const fence = fenceOf(await election.campaign())
+    const guards = [postgresGuard({ elections: 'user.m' }), postgresGuard({ table: 'user.fence' })]
+    const client = new Client(server.url)
+    await client.connect()
+    try {
+      await client.query(`BEGIN; ${guards[1]?.schema}`)
+      for (const guard of guards) await expect(guard.check(client, fence)).resolves.toBeUndefined()
+    } finally {
+      await client.end()
+    }
     await election.close()
   })
 
