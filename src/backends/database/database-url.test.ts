@@ -12,6 +12,8 @@ it.each([
   'postgres://app:P@ss#@h/shop',
   'postgres://app:P@ss/word@h/shop',
   'postgres://app:2024?Winter@h/shop',
+  'postgres://app@h/shop&password=x',
+  'postgres://app@h/shop password=x',
 ])('%s is refused at once, because no client can read it', (database) => {
   const create = database.startsWith('redis') ? redis : postgres
   expect(() => create({ database })).toThrow(/in its password, write \/ as %2F/)

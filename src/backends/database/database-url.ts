@@ -2,7 +2,7 @@ import { MandateError } from '../../errors.ts'
 
 /** For errors that hide the password, which may be what is wrong. */
 export const PASSWORD_HINT =
-  'it names one host; in its password, write / as %2F, # as %23, ? as %3F and % as %25'
+  'it names one host, and its options follow a ?; in its password, write / as %2F, # as %23, ? as %3F and % as %25'
 
 /** Whether the clients of databases can read the URL. */
 export function isDatabaseUrl(text: string): boolean {
@@ -15,6 +15,8 @@ export function isDatabaseUrl(text: string): boolean {
     /^[^=]*@/.test(search) ||
     (protocol.startsWith('redis') ? /@/ : /@[^/]*[/:]/).test(pathname)
   if (host !== '' && protocol !== 'local:' && isCut) return false
+  // With a slip for the ?, the server would quote the password as a part of the database's name.
+  if (/^(postgres|mysql|maria)/.test(protocol) && /pass(word|phrase)=/i.test(pathname)) return false
   // `pg` takes a % as it is.
   return protocol.startsWith('postgres') || !/%(?![\da-f]{2})/i.test(password)
 }

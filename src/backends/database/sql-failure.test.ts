@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { expect, it } from 'vitest'
+import { mysqlSchema } from '../mysql.ts'
 import { MYSQL } from '../mysql/table.ts'
 import { sqlFailure } from './sql-failure.ts'
 
@@ -23,4 +24,12 @@ it('a refusal by the server is not called an outage', () => {
     sqlState: 'HY000',
   })
   expect(String(sqlFailure(error, MYSQL, []))).toContain('refuses it: The table is full')
+})
+
+it.each([
+  ['ops', 'CREATE DATABASE ops'],
+  ['shop', 'at the end of the URL'],
+])('a missing database %s is blamed on the option that names it', (name, fix) => {
+  const error = Object.assign(new Error(`Unknown database '${name}'`), { code: 'ER_BAD_DB_ERROR' })
+  expect(String(sqlFailure(error, MYSQL, mysqlSchema('ops.mandate')))).toContain(fix)
 })

@@ -51,6 +51,11 @@ export function sqlFailure(
     return failure('FORBIDDEN', message, { reason })
   }
   if (is('database')) {
+    const [, named] = /EXISTS (\w+)\./.exec(schema.join()) ?? []
+    if (reason.includes(`'${named}'`)) {
+      const message = `${reason}: \`prefix\` begins with it. Correct that, or run CREATE DATABASE ${named}`
+      return failure('INVALID_OPTIONS', message, { option: 'prefix' })
+    }
     const expected = 'a database that exists'
     return failure('INVALID_OPTIONS', `${reason}: name ${expected} at the end of the URL`, {
       option: 'database',

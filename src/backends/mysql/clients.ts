@@ -116,7 +116,9 @@ async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Con
     })
   } catch (error) {
     if (socket === undefined) {
-      const message = `mysql2 refuses the URL: ${messageOf(error)}. For TLS write ssl={}`
+      // The value of `ssl` may hold a key or its passphrase.
+      const reason = messageOf(error).replace(/^Unknown SSL profile.*/s, 'the value of ssl is not valid JSON')
+      const message = `mysql2 refuses the URL: ${reason}. For TLS write ssl={}`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'database' })
     }
     socket.destroy()

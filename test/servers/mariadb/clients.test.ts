@@ -129,6 +129,12 @@ describe('mysql()', () => {
     await election.close()
   })
 
+  it('does not quote a value of ssl that is not JSON, because it may hold a secret', async () => {
+    const election = candidate(`${url}?ssl={"passphrase":"s3cret"`, 'refused')
+    await expect(election.lead(() => 'led')).rejects.toThrow('URL: the value of ssl is not valid JSON. For')
+    await election.close()
+  })
+
   it.each(Object.entries(clients))('hands over far sooner than a lease with %s', async (name, connect) => {
     const database = await connect()
     const prefix = name.toLowerCase().replaceAll(/\W+/g, '_')
