@@ -75,3 +75,21 @@ it.each([
   await expect(guard.write(fence, [write])).rejects.toThrow("own key 'billing/.lock'")
   expect(sent).toEqual([])
 })
+
+it.each([
+  [[{ verb: 'delete-tree', prefix: 'cache/' }]],
+  [[{ verb: 'set', key: 'a', value: ['a', 'b'] }]],
+  [[{ verb: 'set', key: 'a', value: undefined }]],
+  [[{ verb: 'put', key: 'a', value: 'b' }]],
+  [[null]],
+  [{ verb: 'delete', key: 'a' }],
+])('refuses the writes %j, and sends nothing', async (writes) => {
+  const { guard, sent } = guardWith()
+  const fence = { token: 1n, scope: 'consul:dc1', election: 'billing' }
+  await expect(guard.write(fence, writes as never)).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
+  expect(sent).toEqual([])
+})
+
+it('refuses a layout that does not exist', () => {
+  expect(() => consulGuard({ layout: 'keys' as never })).toThrow("expected 'lock' or 'key'")
+})

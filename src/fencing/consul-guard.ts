@@ -15,9 +15,11 @@ import { SCOPE_MARK, tokenScope } from '../clients/token-scope.ts'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
 import {
   checkFence,
+  checkLayout,
   checkStoreOptions,
   foreignScope,
   invalidOption,
+  isBytes,
   isServerUrl,
   staleToken,
   unknownToken,
@@ -88,6 +90,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
     'fetch',
   ])
   const { prefix = '', layout = 'lock', tokenBase = 0n } = options
+  checkLayout(layout, ['lock', 'key'])
   const api = new ConsulApi(transportOf(options))
   let agentDatacenter: Promise<string> | undefined
   const scopeNow = async (signal: AbortSignal | undefined): Promise<string> => {
@@ -106,6 +109,12 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
   return {
     async write(given, writes, { signal } = {}) {
       const fence = checkFence(given)
+      if (!Array.isArray(writes) || !writes.every(isWrite))
+        throw invalidOption(
+          'writes',
+          "a list such as [{ verb: 'set', key: 'a', value: 'text' }, { verb: 'delete', key: 'b' }]",
+        )
+      const operations = writes.map(operationOf)
       if (writes.length > WRITES_MAX) {
         const message = `${writes.length} writes; a transaction of Consul takes ${WRITES_MAX}`
         const details = { limit: 'writes', value: writes.length, max: WRITES_MAX }
@@ -120,14 +129,15 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       const call = { timeoutMs: REQUEST_MS, signal }
       for (let tries = 0; tries < TRIES; tries++) {
         const entry = await api.getKey(Key, call)
-        if (entry?.session === undefined) throw unknownToken(fence, 'prefix')
+        if (entry?.session === undefined) throw unknownToken(fence, 'prefix or layout')
         const newest = (ownLeaderIn(entry)?.token ?? entry.modifyIndex) + tokenBase
-        if (newest !== fence.token) throw staleToken(fence, newest)
+        if (newest > fence.token) throw staleToken(fence, newest)
+        if (newest < fence.token) throw unknownToken(fence, 'tokenBase')
         const check: readonly KvOperation[] = [
           { Verb: 'check-session', Key, Session: entry.session },
           { Verb: 'check-index', Key, Index: entry.modifyIndex },
         ]
-        const result = await api.transact([...check, ...writes.map(operationOf)], call)
+        const result = await api.transact([...check, ...operations], call)
         if (result.is === 'applied') return { is: 'written' }
         const own = result.errors.filter(({ at }) => at >= check.length)
         // The check failed because the leader changed its metadata, or lost the election. The next read shows which.
@@ -171,9 +181,15 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   }
 }
 
+/** Consul takes an absent key for the root of its store. */
+function isWrite(write: unknown): boolean {
+  const { verb, key, value = '' } = Object(write) as Readonly<Record<string, unknown>>
+  return /^(set|cas|delete|check-|get)/.test(String(verb)) && typeof key === 'string' && isBytes(value)
+}
+
 function operationOf(write: ConsulWrite): KvOperation {
   const { verb: Verb, key: Key } = write
-  if ((Verb === 'set' || Verb === 'cas') && !('value' in write))
+  if ((Verb === 'set' || Verb === 'cas') && Reflect.get(write, 'value') === undefined)
     throw invalidOption('value', `the text that '${Verb}' writes`)
   if (!('value' in write)) return { Verb, Key }
   return { Verb, Key, Value: encode64(write.value), ...('index' in write ? { Index: write.index } : {}) }

@@ -11,9 +11,11 @@ import { tokenScope } from '../clients/token-scope.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
 import {
   checkFence,
+  checkLayout,
   checkStoreOptions,
   foreignScope,
   invalidOption,
+  isBytes,
   isServerUrl,
   staleToken,
   unknownToken,
@@ -72,6 +74,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
   checkStoreOptions('etcdGuard', options, ['endpoints', 'prefix', 'layout', 'user', 'password', 'fetch'])
   const gateway = new Gateway(options)
   const { prefix = '', layout = 'go', tokenBase = 0n } = options
+  checkLayout(layout, ['go', 'etcd3'])
   const { electionPrefix, scopeMark } = layoutOf(layout, prefix)
   const known = new Map<string, EtcdCondition>()
 
@@ -83,7 +86,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
     const createRevision = fence.token - tokenBase
     // The token is from before the election moved here. The revision 0 would mean any key in a range, and a missing key
     // in a comparison.
-    if (createRevision <= 0n) throw staleToken(fence)
+    if (createRevision <= 0n) throw unknownToken(fence, 'tokenBase')
     const keys = electionPrefix(fence.election)
     const revision = createRevision.toString()
     const range = { min_create_revision: revision, max_create_revision: revision, keys_only: true }
@@ -99,7 +102,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
     const scope = tokenScope(reply.header?.cluster_id ?? '', mark && Buffer.from(mark, 'base64').toString())
     if (scope !== fence.scope) throw foreignScope(fence, scope)
     const key = reply.kvs?.[0]?.key
-    if (key === undefined) throw unknownToken(fence, 'prefix')
+    if (key === undefined) throw unknownToken(fence, 'prefix, layout or tokenBase')
     const made = { key: Buffer.from(key, 'base64').toString(), createRevision }
     if (known.size >= KNOWN_MAX) known.clear()
     known.set(name, made)
@@ -142,10 +145,6 @@ function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unk
       )
     return { request_put: { key: base64(put), value: base64(value) } }
   })
-}
-
-function isBytes(value: unknown): value is string | Uint8Array {
-  return typeof value === 'string' || ArrayBuffer.isView(value)
 }
 
 /** The gateway writes numbers of 64 bits as strings. */

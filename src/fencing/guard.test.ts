@@ -53,3 +53,7 @@ test('reports an option that the guard of a store ignores, and refuses a tokenBa
   emitted.mockRestore()
   expect(() => checkStoreOptions('etcdGuard', { tokenBase: '0' }, [])).toThrow("tokenBase is '0'")
 })
+
+test('refuses the promise of a leadership', () => {
+  expect(() => fenceOf(Promise.resolve() as never)).toThrow('await election.campaign()')
+})

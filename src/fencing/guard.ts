@@ -37,6 +37,8 @@ export function fenceOf(leadership: {
     throw wrong('leadership', leadership, 'a leadership: this process does not lead')
   refuseAdvisory(leadership)
   const { token, tokenScope, electionName } = leadership
+  if (token === undefined)
+    throw invalidOption('leadership', 'what `await election.campaign()` returns, which has a token')
   return fenceWith(token, tokenScope, electionName)
 }
 
@@ -118,6 +120,15 @@ export function checkStoreOptions(guard: string, options: object, names: readonl
   process.emitWarning(text, { type: 'MandateWarning' })
 }
 
+export function isBytes(value: unknown): value is string | Uint8Array {
+  return typeof value === 'string' || ArrayBuffer.isView(value)
+}
+
+/** @throws INVALID_OPTIONS */
+export function checkLayout(layout: string, layouts: readonly string[]): void {
+  if (!layouts.includes(layout)) throw wrong('layout', layout, `'${layouts.join("' or '")}'`)
+}
+
 /** TypeScript programs get this error from the compiler. */
 function refuseAdvisory(given: object): void {
   if ('token' in given || !('rank' in given)) return
@@ -144,7 +155,7 @@ export function staleToken(fence: Fence, newest?: bigint): MandateError<'LEADERS
   )
 }
 
-/** As `staleToken`, if the store has no such leader. `option` says where the guard has looked. */
+/** As `staleToken`, if the store has no such leader. `option` names what decides where the guard looks. */
 export function unknownToken(fence: Fence, option: string): MandateError<'LEADERSHIP_LOST'> {
   const { message, details } = staleToken(fence)
   return new MandateError(

@@ -105,6 +105,11 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
   }
 }
 
+function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
+  const message = `the token is of '${scope}', and \`elections\` is only for those of postgres(): leave that option out`
+  return new MandateError('CLUSTER_MISMATCH', message, { expected: 'postgres:', actual: scope })
+}
+
 /** A schema may be named as a keyword is, such as `user`. */
 const quoteSchema = (name: string): string => name.replace(/^(\w+)\./, '"$1".')
 
@@ -128,7 +133,9 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
       await client.query(text, [election, token.toString(), scope])
     } catch (error) {
       const isStale = (error as { readonly code?: unknown }).code === DIVISION_BY_ZERO
-      throw isStale ? staleToken({ election, token, scope }, undefined) : error
+      if (!isStale) throw error
+      const fence = { election, token, scope }
+      throw scope.startsWith('postgres:') ? staleToken(fence) : otherBackend(scope)
     }
   }
 }

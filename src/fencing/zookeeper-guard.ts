@@ -14,7 +14,15 @@ import type { TlsOptions } from '../clients/zookeeper/socket.ts'
 import { MandateError } from '../errors.ts'
 import { systemClock } from '../system/clock.ts'
 import { systemRandom } from '../system/random.ts'
-import { checkFence, checkStoreOptions, foreignScope, invalidOption, staleToken } from './guard.ts'
+import {
+  checkFence,
+  checkStoreOptions,
+  foreignScope,
+  invalidOption,
+  isBytes,
+  staleToken,
+  unknownToken,
+} from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
 export interface ZooKeeperGuardOptions {
@@ -106,7 +114,10 @@ class Guard implements ZooKeeperGuard {
   async write(given: Fence | FenceJson, writes: readonly ZooKeeperWrite[]): Promise<ZooKeeperWriteResult> {
     const fence = checkFence(given)
     const { chroot, auth } = this.#options
-    const operations = writes.map((write) => operationOf(write, auth === undefined ? 'open' : 'creator'))
+    if (!Array.isArray(writes)) throw malformed()
+    const operations = writes.map((write: ZooKeeperWrite) =>
+      operationOf(write, auth === undefined ? 'open' : 'creator'),
+    )
     this.#checkSize(operations)
     const node = await this.#nodeOf(fence)
     try {
@@ -176,7 +187,7 @@ class Guard implements ZooKeeperGuard {
       const stat = await unlessRefused(client.exists(path), 'NONODE')
       if (stat?.czxid === fence.token - tokenBase) return path
     }
-    throw staleToken(fence)
+    throw unknownToken(fence, 'tokenBase')
   }
 
   /** If no answer arrives in time, the session is dropped. The next call opens another one. */
@@ -213,11 +224,16 @@ class Guard implements ZooKeeperGuard {
 
 const PATH = /^(\/[^/]+)+$/
 
+const malformed = (): MandateError =>
+  invalidOption('writes', "a list such as [{ set: '/a', data: 'text' }, { delete: '/b' }]")
+
 /** New znodes belong to the guard's credentials, if it has any. Otherwise everybody has all rights. */
 function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
+  if (typeof write !== 'object' || write === null) throw malformed()
   const path = 'create' in write ? write.create : 'set' in write ? write.set : write.delete
   if (typeof path !== 'string' || !PATH.test(path))
     throw invalidOption('writes', "paths such as '/jobs/last', below the chroot")
+  if (('create' in write || 'set' in write) && !isBytes(write.data)) throw malformed()
   if ('create' in write)
     return { op: 'create', path, data: Buffer.from(write.data), acl: aclOf(policy), mode: 'persistent' }
   const { version = -1 } = write

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest'
+import { zookeeperGuard } from './zookeeper-guard.ts'
+
+it.each([[[{ set: '/a', data: ['a', 'b'] }]], [[{ create: '/a', data: 17 }]], [[null]], [{ delete: '/a' }]])(
+  'refuses the writes %j before it connects',
+  async (writes) => {
+    const guard = zookeeperGuard({ servers: ['127.0.0.1:1'] })
+    const fence = { token: 1n, scope: 'zookeeper', election: 'billing' }
+    await expect(guard.write(fence, writes as never)).rejects.toThrow('writes: expected a list such as')
+    await guard.close()
+  },
+)
