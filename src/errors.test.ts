@@ -14,3 +14,7 @@ it('finds the text of a thrown object, and of an error without a message', () =>
   const thrown = [{ message: 'no' }, { code: 'EPIPE' }, new AggregateError([foreign]), new RangeError(), null]
   expect(thrown.map(messageOf)).toEqual(['no', 'EPIPE', 'connect ECONNREFUSED', 'RangeError', 'null'])
 })
+
+it('names the fields of a thrown object without a message, and not their values', () => {
+  expect(messageOf({ status: 500, body: 'no' })).toBe('an object with no message: { status, body }')
+})

@@ -116,7 +116,11 @@ export function textOfError(thrown: unknown): string | undefined {
 }
 
 export function messageOf(thrown: unknown): string {
-  return textOfError(thrown) ?? String(thrown)
+  const text = textOfError(thrown) ?? String(thrown)
+  // The values of an unknown object may be secret.
+  return text === '[object Object]'
+    ? `an object with no message: { ${Object.keys(Object(thrown)).join(', ')} }`
+    : text
 }
 
 /** A wrong value in a message. Text has quotes, because '5000' from a variable is no number. */

@@ -82,7 +82,11 @@ export interface KubernetesBackend extends Backend {
 /** Null means the default, as undefined does. */
 const text: OptionRule = [(value: unknown) => value === null || typeof value === 'string', 'a string']
 const rules: OptionRules<KubernetesOptions> = {
-  ...{ namespace: text, lease: text, leaseMs: anything },
+  namespace: [
+    (value: unknown) => text[0](value as never) && !/\s/.test(String(value)),
+    'a string without spaces or line breaks',
+  ],
+  ...{ lease: text, leaseMs: anything },
   lock: oneOf(...Object.keys(lockFormats)),
   preset: oneOf(...Object.keys(kubernetesPresets)),
   ...{ renewDeadlineMs: anything, retryMs: anything, context: text, scope: text },

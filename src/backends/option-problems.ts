@@ -95,9 +95,11 @@ export function checkOptions<Options extends object>(
       if (value !== undefined && !isRight(value as never)) add(option, secret ? NOT_SHOWN : value, expected)
     }
     const names = Object.keys(rules)
-    for (const option of Object.keys(given))
-      if (!names.includes(option))
-        add(option, NOT_SHOWN, `no such option; the options are ${names.join(', ')}`)
+    // A client in the place of the options has dozens of fields.
+    for (const option of Object.keys(given)
+      .filter((name) => !names.includes(name))
+      .slice(0, 3))
+      add(option, NOT_SHOWN, `no such option; the options are ${names.join(', ')}`)
     checkMore?.(add)
   }
   const [first] = problems

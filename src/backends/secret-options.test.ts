@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { createElection } from '../election/election.ts'
 import { consul } from './consul.ts'
 import { etcd } from './etcd.ts'
+import { kubernetes } from './kubernetes.ts'
 import { raft } from './raft.ts'
 import { zookeeper } from './zookeeper.ts'
 
@@ -36,6 +37,7 @@ it.each([
 
 it.each([
   () => etcd({ endpoints: ['127.0.0.1:2379'], prefix: '/shop\r' }),
+  () => kubernetes({ namespace: 'shop\r' }),
   () => consul({ prefix: 'shop\r' }),
 ])('refuses a prefix from a variable with a carriage return (%#)', (create) => {
   expect(create).toThrow('line break')

@@ -152,7 +152,7 @@ class ElectedSchedule implements Schedule {
     check(typeof job === 'string' && job !== '' && job !== '__proto__', 'job', job, 'the name of the job')
     const atMs = Number(tick)
     const isTime = tick !== null && !['', 'true', 'false'].includes(String(tick))
-    check(isTime && Number.isFinite(atMs), 'tick', tick, 'a date, or ms since 1970')
+    check(isTime && Number.isFinite(atMs), 'tick', tick, 'a Date, or ms since 1970')
     check(typeof work === 'function', 'work', work, 'a function')
     let leadership = await this.#begin(job, atMs)
     let outcome

@@ -105,7 +105,8 @@ function serverOf(cluster: Entry, user: Entry): string | undefined {
 }
 
 function skipsVerification({ fields }: Entry): boolean {
-  return textIn(fields, 'insecure-skip-tls-verify')?.toLowerCase() === 'true'
+  // kubectl reads YAML 1.1.
+  return /^(true|yes|on)$/i.test(textIn(fields, 'insecure-skip-tls-verify') ?? '')
 }
 
 const IMPERSONATION = 'use credentials of the one who is meant'
