@@ -49,7 +49,10 @@ export function defineRecordStore<Version extends string | number>(
   store: RecordStore<Version>,
   options: RecordStoreOptions = {},
 ): Backend {
-  checkOptions(options, RULES, () => undefined)
+  checkOptions(options, RULES, (add) => {
+    for (const method of ['read', 'write'] as const)
+      if (typeof store?.[method] !== 'function') add(`store.${method}`, undefined, 'a function')
+  })
   const { leaseMs = 10_000, maxClockDrift = 0.001, clock, random, onBackgroundFailure } = options
   const timing = { leaseMs, maxClockDrift, tickMs: 1 }
   checkLease(leaseMs, recordStoreCapabilities, timing)

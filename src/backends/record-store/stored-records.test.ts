@@ -37,7 +37,7 @@ function store(wrong: (right: RecordStore) => Partial<RecordStore> = () => ({}))
       { ...connection, ...wrong(connection) },
       {
         clock: clock.sibling({ wallMs }),
-        random: seededRandom(1),
+        random: seededRandom(wallMs),
         report: () => undefined,
       },
     )
@@ -140,4 +140,28 @@ it('a watch ends when its signal aborts, even if the client ignores the signal',
   const watching = process().watch?.('billing', '', () => undefined, closed)
   closed.abort()
   await expect(watching).rejects.toMatchObject({ code: 'CANCELLED' })
+})
+
+describe('a store that returns the wrong thing', () => {
+  it("a client's result is no version, whether or not the condition held", async () => {
+    const { process } = store((right) => ({
+      write: async (...call) => ({ rowCount: (await right.write(...call)) === null ? 0 : 1 }) as never,
+    }))
+    const [first, second] = [process(), process(2_000_000)]
+    const { version } = await second.read('billing', { signal })
+    await expect(put(first, won)).rejects.toThrow('write() of the store must return the new version')
+    expect(await second.write('billing', won, version, { signal })).toEqual({ is: 'conflict' })
+  })
+
+  it.each([
+    [(text: string) => text, '{ text, version }'],
+    [(text: string) => ({ text: JSON.parse(text) as unknown, version: 1 }), '{ text, version }'],
+    [(text: string) => ({ text, version: 1n }), 'strings or numbers'],
+  ])('read() is named, and not the record (%#)', async (shape, expected) => {
+    const { texts, process } = store(() => ({
+      read: async (name) => (texts.has(name) ? (shape(texts.get(name) ?? '') as never) : null),
+    }))
+    await put(process(), won)
+    await expect(process().read('billing', { signal })).rejects.toThrow(expected)
+  })
 })

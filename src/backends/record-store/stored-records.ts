@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { fieldsOf, isFields, jsonIn } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
 import type { BackendEnv } from '../backend.ts'
@@ -50,6 +51,8 @@ interface Replaced {
   readonly token: string
 }
 
+const REPEATED = 'the write was repeated, or write() of the store does not return the new version'
+
 /** Stores the records of elections as texts, and adds the token, which such a store does not have. */
 export class StoredRecords<Version extends string | number> implements LeaseStore<string> {
   readonly scope: string
@@ -89,8 +92,9 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
     const stored: StoredRecord = { ...next, token: token.toString(), write: this.#env.random.id() }
     const expected = version as Version | null
     const written = await this.#store.write(name, JSON.stringify(stored), expected, o)
-    // `rowCount && text` gives 0 for a failed condition, but 0 may also be a version.
-    const isVersion = written === 0 ? await this.#hasVersion0(name, stored, o) : Boolean(written)
+    // `rowCount && text` gives 0 for a failed condition, and a client's result is an object in both cases.
+    const isUnclear = written === 0 || (typeof written === 'object' && written !== null)
+    const isVersion = isUnclear ? await this.#hasVersion(name, stored, written, o) : Boolean(written)
     if (written === null || !isVersion) return this.#refused(name, stored, o)
     if (written === version) throw unchanged(name)
     return { is: 'applied', ...this.#seen(name, next, token, written) }
@@ -103,12 +107,15 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
   async #refused(name: string, { write }: StoredRecord, o: Call): Promise<LeaseWrite<string>> {
     const found = await this.#store.read(name, o)
     const isOurs = found && parsed(name, found.text).write === write
-    return isOurs ? { is: 'unknown', error: new Error('the write was repeated') } : { is: 'conflict' }
+    return isOurs ? { is: 'unknown', error: new Error(REPEATED) } : { is: 'conflict' }
   }
 
-  async #hasVersion0(name: string, { write }: StoredRecord, o: Call): Promise<boolean> {
+  async #hasVersion(name: string, { write }: StoredRecord, version: unknown, o: Call): Promise<boolean> {
     const found = await this.#store.read(name, o)
-    return found?.version === 0 && parsed(name, found.text).write === write
+    if (!found || parsed(name, found.text).write !== write) return false
+    if (isDeepStrictEqual(found.version, version)) return true
+    if (version === 0) return false
+    throw wrongAnswer('write', 'the new version, or null if the condition failed')
   }
 
   #seen(name: string, record: LeaseRecord, token: bigint, version: Version) {
@@ -125,6 +132,8 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
 }
 
 function replaced(version: string | number | null, record: LeaseRecord | null, token: bigint): string {
+  if (typeof version === 'bigint' || version === undefined)
+    throw wrongAnswer('read() and write', 'versions that are strings or numbers')
   const transitions = record?.transitions ?? 0
   return JSON.stringify({ version, transitions, token: token.toString() } satisfies Replaced)
 }
@@ -136,8 +145,15 @@ function parsed(name: string, text: string): StoredRecord {
   const isRecord = typeof holder === 'string' && Number.isInteger(transitions) && isFields(metadata)
   if (isRecord && typeof token === 'string' && /^\d{1,19}$/.test(token))
     return stored as unknown as StoredRecord
+  if (typeof text !== 'string')
+    throw wrongAnswer('read', '{ text, version } with the text as it was written, or null')
   const reason = `the text of '${name}' is not the record of an election`
   throw new MandateError('PROTOCOL_ERROR', `${reason}: use another name, or delete it`, { reason })
+}
+
+function wrongAnswer(method: string, expected: string): MandateError<'INVALID_OPTIONS'> {
+  const message = `${method}() of the store must return ${expected}`
+  return new MandateError('INVALID_OPTIONS', message, { option: 'store', expected })
 }
 
 /** Candidates take over a version that does not change. If the store gave no new version, two candidates would lead. */
