@@ -27,7 +27,7 @@ it('a relative drain folder is a problem', () => {
 it('a damaged log is a problem, and a folder without a log has none', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  expect(await storedLog(folder)).toBeUndefined()
+  expect(await storedLog(folder)).toMatchObject({ ok: true, found: expect.stringContaining('has no log') })
   writeFileSync(join(folder, 'log'), 'x'.repeat(100))
   expect(await storedLog(folder)).toMatchObject({ ok: false, found: expect.stringContaining('is damaged') })
 })

@@ -81,6 +81,8 @@ export async function storedLog(dataDir: string, self?: string): Promise<Check |
     join(dataDir, name, 'log'),
   )
   const path = logs.find((each) => existsSync(each) || readMark(each) !== undefined) ?? ''
+  if (path === '')
+    return good('data', `${dataDir} has no log: that is right only before the first start of its peer`)
   const mark = readMark(path)
   const lostDisk = 'check the disk; see "A lost disk" in docs/raft.md'
   if (mark !== undefined && !existsSync(path)) return bad('data', `${path} was deleted`, lostDisk)

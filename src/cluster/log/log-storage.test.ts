@@ -231,6 +231,18 @@ describe('logStorage', () => {
     await second.close()
   })
 
+  it('reports once that its folder was deleted while it is open', async () => {
+    const dataDir = freshFolder()
+    const storage = storageIn(dataDir)
+    await storage.open()
+    rmSync(dataDir, { recursive: true })
+    for (const term of [1, 2, 3]) await append(storage, vote(term))
+    await expect
+      .poll(() => storage.reports, { timeout: 30_000 })
+      .toEqual([expect.stringContaining('was deleted while the peer runs')])
+    await storage.close()
+  })
+
   it('opens a folder without a mark, or with an empty one after a crash', async () => {
     const dataDir = freshFolder()
     const path = join(dataDir, 'log')

@@ -9,22 +9,21 @@ import {
   fsyncSync,
   ftruncateSync,
   openSync,
-  readSync,
   renameSync,
   rmSync,
   writeFileSync,
-  writeSync,
 } from 'node:fs'
-import { dirname, join, resolve as absolute } from 'node:path'
+import { join, resolve as absolute } from 'node:path'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Recovered, Start, Storage, StoredFile } from '../../seams/storage.ts'
-import { makeFolders } from '../../system/make-folders.ts'
+import { deletionCheck } from './deletion-check.ts'
 import { durableFile } from './durable-file.ts'
 import { markPath, missingBytes, readMark } from './durable-mark.ts'
 import { foreignFolder } from './foreign-folder.ts'
 import { lockFolder, type FolderLock } from './lock-folder.ts'
+import { makeFolder, openLog, rewriteLastGroup, syncFolder } from './log-files.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from './log-format.ts'
 import { corrupt, readLog, type LogContents } from './log-recovery.ts'
 import { diskError, LogWriter } from './log-writer.ts'
@@ -52,6 +51,7 @@ class LogStorage implements Storage<LogRecord> {
   readonly memos: StoredFile
   readonly #options: LogStorageOptions
   readonly #dataDir: string
+  readonly #checkDeletion: () => void
   #opening: Promise<Recovered<LogRecord>> | undefined
   #lock: FolderLock | undefined
   #fd: number | undefined
@@ -64,6 +64,9 @@ class LogStorage implements Storage<LogRecord> {
     this.#options = options
     this.#dataDir = absolute(options.dataDir)
     this.memos = durableFile(join(this.#dataDir, 'memos'))
+    this.#checkDeletion = deletionCheck(join(this.#dataDir, FILE_NAME), (error) => {
+      if (this.#closing === undefined) options.report({ during: 'writing the log', error })
+    })
   }
 
   async open(): Promise<Recovered<LogRecord>> {
@@ -84,8 +87,10 @@ class LogStorage implements Storage<LogRecord> {
   }
 
   append(batch: readonly LogRecord[], done: (error?: unknown) => void): void {
-    if (this.#writer !== undefined && this.#closing === undefined) return this.#writer.append(batch, done)
-    queueMicrotask(() => done(closedError(this.#closing === undefined ? 'not open yet' : 'closed')))
+    if (this.#writer === undefined || this.#closing !== undefined)
+      return queueMicrotask(() => done(closedError(this.#closing === undefined ? 'not open yet' : 'closed')))
+    this.#writer.append(batch, done)
+    this.#checkDeletion()
   }
 
   compact(records: readonly LogRecord[], done: (error?: unknown) => void): void {
@@ -250,39 +255,6 @@ class LogStorage implements Storage<LogRecord> {
     const error = new MandateError('DATA_CORRUPT', `${path}: ${reason}`, { file: path, offset: end, reason })
     this.#options.report({ during: 'recovery of the log (repaired)', error })
   }
-}
-
-function makeFolder(folder: string): void {
-  for (const each of makeFolders(folder, 0o700)) syncFolder(dirname(each))
-}
-
-/** A new name in a folder is durable only after an fsync of the folder. */
-function syncFolder(folder: string): void {
-  const fd = openSync(folder, 'r')
-  try {
-    fsyncSync(fd)
-  } finally {
-    closeSync(fd)
-  }
-}
-
-function openLog(path: string): number | undefined {
-  try {
-    return openSync(path, 'r+')
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    throw error
-  }
-}
-
-/**
- * After a failed fsync the kernel may show bytes that never reached the disk and count them as written; written again,
- * they reach it with the next fsync. Older groups were followed by a successful one.
- */
-function rewriteLastGroup(fd: number, { lastGroup, end }: LogContents): void {
-  const bytes = Buffer.alloc(end - lastGroup)
-  const read = readSync(fd, bytes, 0, bytes.length, lastGroup)
-  writeSync(fd, bytes, 0, read, lastGroup)
 }
 
 /** True for records that were appended by the caller, and not by the storage itself. */
