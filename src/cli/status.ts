@@ -44,12 +44,12 @@ export async function status(given: CommandContext): Promise<number> {
     const look = (): Promise<Found> => lookAt(context, backend, name)
     const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)
     const { report, noQuorum } = found
-    // The table shows the reasons in its column PROBLEM.
-    if (!wantsJson(context)) printReport(report)
-    else {
-      printJson('status', version, report)
-      if (noQuorum !== undefined) tell(noQuorum)
-    }
+    if (wantsJson(context)) printJson('status', version, report)
+    else printReport(report)
+    // The table shows the reasons of single peers in its column PROBLEM.
+    const isShown =
+      !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
+    if (noQuorum !== undefined && !isShown) tell(noQuorum)
     tellIfDrained(context)
     if (waitMs !== undefined && found.missing.length > 0) {
       tell(`not complete after ${formatDuration(waitMs)}: ${found.missing.join('; ')}`)

@@ -16,6 +16,7 @@ import { deferred, settledOrAborted } from '../settled.ts'
 import type { RaftDriver } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import type { ReplicaSearch } from './replica-search.ts'
+import { reasonIn } from './view-without-cluster.ts'
 
 export interface ClusterLivesOptions {
   readonly cluster: string
@@ -90,7 +91,7 @@ export class ClusterLives {
     this.#observed.add(observed)
     const tell = (): void => {
       if (observed.inLife === undefined && this.#observed.has(observed))
-        on.unknown(noCluster('none was found yet'))
+        on.unknown(noCluster(reasonIn(this.#parts.search.view, this.#options.cluster)))
     }
     // A command asks at once, and its first look finds the cluster.
     void this.#parts.look().then(tell, tell)

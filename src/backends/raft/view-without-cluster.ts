@@ -26,7 +26,7 @@ export function viewWithoutCluster(view: View, cluster: string, own?: string | n
 }
 
 /** Most replicas see the same, and give the same reason. */
-function reasonIn(view: View, cluster: string): string {
+export function reasonIn(view: View, cluster: string): string {
   const replicas = replicasIn(view)
   const names = replicas.map(({ replica }) => replica.cluster)
   // Without a name, a list and a text of the same addresses name two clusters.

@@ -4,7 +4,9 @@ import { bad, good } from './check.ts'
 import type { Check } from './check.ts'
 
 /** Names each missing peer once, although every other peer reports it too. */
-export function peersCheck({ answers, silent }: ClusterView): Check {
+export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
+  if (noCluster !== undefined && answers.length > 0)
+    return bad('peers', `no cluster yet: ${noCluster}`, 'see docs/discovery.md')
   const strangers = silent.filter(({ reason }) => isOtherCluster(reason))
   // With a wrong list, the other peers may be silent only because their addresses are wrong.
   if (strangers.some(({ reason }) => reason.includes('the same `cluster`')))
