@@ -2,6 +2,7 @@
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, it } from 'vitest'
+import { isContent } from '../../src/cli/config/file-content.ts'
 import { orderReplica } from '../../src/cluster/discovery/ask-replica.ts'
 import { tcpConnector } from '../../src/cluster/tcp/tcp-connector.ts'
 import { systemClock } from '../../src/system/clock.ts'
@@ -64,6 +65,12 @@ describe('with certificates', () => {
     await told(peer, "its OU 'Observers' is no role, so it may do everything; to limit it, write OU=observer")
     expect(() => credentialsOf({ tls: { ...tls, caFile: tls.keyFile } })).toThrow(
       'is no list of certificates',
+    )
+    const swapped = { ...tls, certFile: tls.keyFile, keyFile: tls.certFile }
+    expect(() => credentialsOf({ tls: swapped })).toThrow('they may be swapped')
+    const { keyFile } = authority.issue('b')
+    expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow(
+      'does not belong to the first certificate',
     )
   })
 
@@ -131,6 +138,7 @@ describe('with a shared secret', () => {
     writeFileSync(secretFile, SECRET)
     const limited = join(stage.folder, 'limited')
     writeFileSync(limited, limitedKey(secretFile, 'observer'))
+    expect(isContent(limitedKey(secretFile, 'operator'), stage.folder)).toBe(true)
     const peers = await peerTable('a', 'b', 'c')
     const [a] = await Promise.all(Object.keys(peers).map((id) => stage.peer(peers, id, { secretFile })))
     const election = createElection({ ...billing, backend: a as Watched })

@@ -50,10 +50,19 @@ function textIn(file: string): string {
 
 const stampOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
 
+/** OpenSSL's words about a certificate and its key. */
+const OPENSSL_FIXES = [
+  ['bad decrypt', 'the key has a passphrase; remove it with `openssl pkey`'],
+  ['no start line', 'the first must be a certificate in PEM, and the second its key; they may be swapped'],
+  ['key values mismatch', 'the key does not belong to the first certificate; authorities follow that one'],
+] as const
+
 /** A long path whose first part does not exist may be the secret or the key itself, so it is not shown. */
 function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
   const mayBeSecret = (file: string): boolean =>
     file.length >= SECRET_LENGTH_MIN && !existsSync(/^\/*[^/]*/.exec(file)?.[0] ?? '')
+  const [, fix] = OPENSSL_FIXES.find(([words]) => String(error).includes(words)) ?? []
+  if (fix !== undefined) return unusable(files.slice(0, 2).join(' and '), fix)
   if (!files.some(mayBeSecret)) return unusable(files.join(', '), String(error))
   const shown = files.map((file) => (mayBeSecret(file) ? '…' : file)).join(', ')
   return unusable(shown, 'no such file; `secretFile` and `tls` take paths of files, and never their content')
