@@ -48,6 +48,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
   let result: number | undefined
   const program = build(async (spec, flags, operands) => {
     const action = await spec.load()
+    const variables = variablesOf(spec)
     const warnings = [
       ...misspeltVariables(process.env, variables),
       ...quotedVariables(process.env, variables),
@@ -75,10 +76,19 @@ function currentFolder(): string {
 }
 
 const extraFlags = commands.flatMap(({ extra }) => extra.map(([flag]) => flag))
-const variables = [
-  ...Object.values(settings).map(({ flag, variable = variableOf(flag) }) => variable),
-  ...extraFlags.map(variableOf),
-]
+
+/** Commands that work on one cluster share their environment. `MANDATE_TIMING` of `simulate` is no setting for them. */
+function variablesOf(spec: CommandSpec): readonly string[] {
+  const related = commands.filter(
+    (each) => each === spec || each.extra.some(([flag]) => flag.startsWith('--config')),
+  )
+  return [
+    ...Object.values(settings).map(({ flag, variable = variableOf(flag) }) => variable),
+    ...related.flatMap(({ extra }) => extra.map(([flag]) => variableOf(flag))),
+    // It has a warning of its own.
+    'MANDATE_SECRET_FILE',
+  ]
+}
 
 /** Whether the next word belongs to this flag of `run`. Otherwise the command may begin there. */
 function takesValue(name: string): boolean {

@@ -22,15 +22,20 @@ describe('a variable that is not a setting is reported', () => {
     expect(misspelt('MANDATE_ID', 'MANDATE_ELECTION', 'MANDATE_TOKEN')).toEqual([])
   })
 
+  test('MANDATE_TOKEN outside of `run`, and a port that Kubernetes has not set', () => {
+    expect(misspelt('MANDATE_TOKEN')).toEqual([expect.stringContaining('set MANDATE_HTTP_TOKEN')])
+    expect(misspeltVariables({ MANDATE_HTTP_PORT: '4040' }, settings)).toHaveLength(1)
+    expect(misspeltVariables({ MANDATE_HTTP_PORT: 'tcp://10.0.0.1:80' }, settings)).toEqual([])
+  })
+
   test('but not what others set: the command of `run`, and Kubernetes for a Service', () => {
     expect(
       misspelt(
         'PATH',
         'MANDATE_DATA',
-        'MANDATE_TOKEN',
+        'MANDATE_TOKEN_SCOPE',
         'MANDATE_PEERS_SERVICE_HOST',
         'MANDATE_SERVICE_PORT_HTTP',
-        'MANDATE_PORT',
         'MANDATE_PORT_7401_TCP_ADDR',
       ),
     ).toEqual([])

@@ -44,19 +44,28 @@ export const leadershipVariables = [
 ] as const
 
 /** Kubernetes sets such variables in each pod for every Service, and a Service may be called `mandate-…`. */
-const ofKubernetes = /_SERVICE_(HOST|PORT(_.+)?)$|_PORT(_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?$/
+const ofKubernetes =
+  /^\w+(_SERVICE_(HOST|PORT(_\w+)?)=|_PORT_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?=|_PORT=(tcp|udp|sctp):)/
+
+/** What users mean by the variables that `run` sets for its command. */
+const mistakenFor: Environment = {
+  MANDATE_ID: 'to name this candidate, set MANDATE_CANDIDATE_ID',
+  MANDATE_TOKEN: 'to protect the HTTP port, set MANDATE_HTTP_TOKEN',
+}
 
 /** A warning for each variable that begins like ours and is not a setting. `settings`: the variables of all flags. */
 export function misspeltVariables(env: Environment, settings: readonly string[]): readonly string[] {
   const meantOnes = [...settings, ...secretVariables]
-  // Inside of `run` all of them are set. Without the others, a user wants to name the candidate by MANDATE_ID.
+  // Inside of `run` all of them are set. Without the others, a user takes one for a setting.
   const isInherited = env['MANDATE_ELECTION'] !== undefined
-  const known = [...meantOnes, ...leadershipVariables.filter((name) => isInherited || name !== 'MANDATE_ID')]
+  const known = [...meantOnes, ...leadershipVariables.filter((name) => isInherited || !(name in mistakenFor))]
   return Object.keys(env)
-    .filter((name) => name.startsWith(prefix) && !known.includes(name) && !ofKubernetes.test(name))
+    .filter(
+      (name) =>
+        name.startsWith(prefix) && !known.includes(name) && !ofKubernetes.test(`${name}=${env[name]}`),
+    )
     .map((name) => {
-      if (name === 'MANDATE_ID')
-        return `the variable ${name} has no effect: to name this candidate, set MANDATE_CANDIDATE_ID`
+      if (name in mistakenFor) return `the variable ${name} has no effect: ${mistakenFor[name]}`
       const meant = nearestName(name, meantOnes)
       const hint = meant === undefined ? 'see mandate config print' : `did you mean ${meant}?`
       return `the variable ${name} has no effect, there is no such setting: ${hint}`
