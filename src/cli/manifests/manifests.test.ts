@@ -108,6 +108,8 @@ it.each([
   [{ replicas: '-1' }, 'billing', 'INVALID_OPTIONS'],
   [{ preset: 'slow' }, 'billing', 'INVALID_OPTIONS'],
   [{ command: ' ' }, 'billing', 'INVALID_OPTIONS'],
+  [{ command: 'node my\\ job.js' }, 'billing', 'INVALID_OPTIONS'],
+  [{ command: 'sh -c "echo \\"a\\""' }, 'billing', 'INVALID_OPTIONS'],
   [{ command: "sh -c 'node main.js" }, 'billing', 'INVALID_OPTIONS'],
   [{ sidecar: 'maybe' }, 'billing', 'INVALID_OPTIONS'],
 ])('%o for %s is refused with %s', (flags, name, code) => {
