@@ -62,3 +62,26 @@ it('finds peers that have moved', async () => {
   link.close()
   expect([...dialled].toSorted()).toEqual(['a:1', 'a:2', 'b:1'])
 })
+
+it('dials at least every 400 ms while it may lead, so that peers without data learn of its lease', async () => {
+  const clock = manualClock()
+  const dialledAt: number[] = []
+  let lose: ((reason: string) => void) | undefined
+  const link = connectAsClient(
+    {
+      ...{ peers: { a: 'a:1' }, cluster: undefined, role: 'candidate', clock, random: seededRandom(1) },
+      connect: ({ events }) => {
+        if (dialledAt.push(clock.monotonicMs()) > 1) return Promise.reject(new Error('connection refused'))
+        lose = (reason) => events.closed(reason)
+        return Promise.resolve({ peer: 'a', cluster: 'c', send: () => undefined, close: () => undefined })
+      },
+    },
+    { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
+  )
+  await clock.advanceAsync(10)
+  lose?.('connection closed')
+  await clock.advanceAsync(60_000)
+  link.close()
+  expect(dialledAt.length).toBeGreaterThan(150)
+  expect(Math.max(...dialledAt.slice(1).map((at, index) => at - dialledAt[index]!))).toBeLessThan(400)
+})

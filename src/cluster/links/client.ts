@@ -33,6 +33,11 @@ export interface PeerProblem {
 
 /** The pause between two rounds over all peers, in ms. It doubles from the first value to the second, with jitter. */
 const backOffMs = [50, 1000] as const
+/**
+ * For a candidate that was connected, and may lead. Peers that come back without data wait for its lease only if it
+ * connects within their first 600 ms (`blank-membership.ts`).
+ */
+const leaderBackOffMs = [50, 250] as const
 
 export function connectAsClient<FromHolder, ToHolder>(
   options: ClientOptions<FromHolder, ToHolder>,
@@ -52,6 +57,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   #order: readonly string[]
   #position = 0
   #round = 0
+  #mayLead = false
   #problems: PeerProblem[] = []
   #connection: ClientConnection<FromHolder> | null = null
   #timer: Timer | null = null
@@ -114,6 +120,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         connection = made
         this.#connection = made
         this.#round = 0
+        this.#mayLead = this.#options.role === 'candidate'
         this.#problems = []
         if (made.peers !== undefined && this.#options.moved !== undefined) {
           this.#options.moved(made.peers)
@@ -154,7 +161,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     )
     // The callback may have closed this client.
     if (this.#ended.signal.aborted) return
-    const [min, max] = backOffMs
+    const [min, max] = this.#mayLead ? leaderBackOffMs : backOffMs
     const delayMs = Math.min(max, min * 2 ** this.#round) * (0.5 + this.#options.random.next())
     this.#round++
     this.#timer = this.#options.clock.setTimer(delayMs, () => this.#dial())
