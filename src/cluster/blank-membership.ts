@@ -23,9 +23,11 @@ import type { Seen, SeenPeers, Shown } from './seen-peers.ts'
 const MOVED_MS = 60_000
 /**
  * A blank peer founds no cluster before members that its list lacks had time to dial it. A link pauses for at most 500 ms
- * (`links/peer-link.ts`), and then has to connect.
+ * (`links/peer-link.ts`), and then has to connect. A client that leads pauses for less (`links/client.ts`).
  */
 const DIALLED_MS = 600
+/** A shorter wait for a lease is over before a user has read about it. */
+const NOTABLE_WAIT_MS = 3000
 const MICROS = 1000
 
 export class BlankMembership {
@@ -207,6 +209,8 @@ export class BlankMembership {
       return `${blank} for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)
       return `${blank} for all peers of its list. If some never return, run \`mandate recover\``
+    if (this.#untilOver(this.#known.longestLeaseMs) > NOTABLE_WAIT_MS)
+      return `${blank} from its start for the longest lease (${this.#known.longestLeaseMs / 1000} s), because an earlier leader may still be valid`
     return `${blank} for a majority of ${this.#isLaterList ? `the first peers: ${this.#first.join(', ')}` : 'the peers'}`
   }
 

@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs'
 import { afterEach, expect, it } from 'vitest'
 import type { RaftBackend } from '../../src/backends/raft.ts'
+import { missingQuorum } from '../../src/backends/embedded/missing-quorum.ts'
 import { orderReplica } from '../../src/cluster/discovery/ask-replica.ts'
 import { tcpConnector } from '../../src/cluster/tcp/tcp-connector.ts'
 import { createElection } from '../../src/index.ts'
@@ -75,4 +76,15 @@ it('a peer that starts over still waits for the lease of its unhealthy candidate
   })
   await nextToken(c)
   expect(performance.now() - lostAt).toBeGreaterThan(LEASE_MS)
+})
+
+it('peers that wait for a long lease say so, and do not blame the network', async () => {
+  stage = new Loopback()
+  const peers = await peerTable('a', 'b', 'c')
+  const [a] = await Promise.all(
+    Object.keys(peers).map((id) => stage.peer(peers, id, { timing: { leaseMs: 300_000 } })),
+  )
+  await expect
+    .poll(async () => missingQuorum(await a!.status({})), { timeout: 60_000 })
+    .toContain('Peers without data wait for the longest lease (300 s)')
 })

@@ -29,7 +29,14 @@ export function missingQuorum(
   const needed = majoritySize(peers)
   const must = answers.length < needed ? `${needed} must` : 'but not yet each other'
   const not = silence === '' ? '' : `; no answer from ${silence}`
-  return `no quorum yet: ${answers.length} of ${peers} peers answer, ${must}. Answered: ${answered}${not}`
+  return `no quorum yet: ${answers.length} of ${peers} peers answer, ${must}. Answered: ${answered}${not}${waitIn(answers)}`
+}
+
+/** Peers without data refuse each other until a lease is over. That looks like a fault of the network. */
+export function waitIn(answers: ClusterView['answers']): string {
+  const problems = answers.flatMap(({ peers }) => peers.map(({ problem }) => problem ?? ''))
+  const [wait] = /for the longest lease.*/.exec(problems.join('\n')) ?? []
+  return wait === undefined ? '' : `. Peers without data wait ${wait}`
 }
 
 export function quorumFailure(line: string): BackgroundFailure {

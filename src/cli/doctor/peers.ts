@@ -1,4 +1,5 @@
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
+import { waitIn } from '../../backends/embedded/missing-quorum.ts'
 import { isOtherCluster } from '../pitfalls.ts'
 import { bad, good } from './check.ts'
 import type { Check } from './check.ts'
@@ -29,6 +30,8 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
     return bad('peers', missing.join('; '), 'renew the certificates of the peers')
   if (allSay(/secret|certificate/))
     return bad('peers', missing.join('; '), 'give this command the credentials of the peers')
+  if (silent.length === 0 && waitIn(answers) !== '')
+    return bad('peers', `no quorum yet${waitIn(answers)}`, 'wait, because a restart begins that time anew')
   const allRun = allSay(/has no data yet/)
   const fix = allRun
     ? 'see "A lost disk" in docs/raft.md'
