@@ -14,7 +14,8 @@ export class LeaderNews implements ObserveEvents {
   led(leader: LeaderRecord): void {
     const { id, token, metadata } = leader
     // The observer would ignore it as an older state.
-    if (token < this.#newest) return this.unknown(wentBack('the token', this.#newest, token))
+    if (token < this.#newest)
+      return this.#tell('went back', () => this.#on.unknown(wentBack('the token', this.#newest, token)))
     this.#newest = token
     this.#tell(JSON.stringify([id, token.toString(), metadata]), () => this.#on.led(leader))
   }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import type { ElectionState } from './observe.ts'
+import { LeaderNews } from '../backends/leader-news.ts'
 import { MandateError } from '../errors.ts'
 import { ScriptedArbiter, settle } from '../testing/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
@@ -83,6 +84,17 @@ describe('observe()', () => {
     expect((await states.next()).value).toEqual({ type: 'unknown', since, cause: 'cut' })
     on.led(leader(1n))
     expect((await states.next()).value).toMatchObject({ type: 'led' })
+  })
+
+  it('yields unknown again when a store answers after an outage, and has gone back', async () => {
+    const { states, first, on } = await scripted().begin()
+    const news = new LeaderNews(on)
+    news.led(leader(32n))
+    await first
+    news.unknown('cut')
+    await states.next()
+    news.led(leader(6n))
+    expect((await states.next()).value).toMatchObject({ type: 'unknown', cause: { code: 'PROTOCOL_ERROR' } })
   })
 
   it('yields the leader of a store that came back without its data, although its token is lower', async () => {

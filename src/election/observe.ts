@@ -109,9 +109,12 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
   unknown(cause: unknown): void {
     // The store may come back without its data, or with an older backup, and count from there.
     this.#newest = undefined
-    if (this.#last?.type !== 'unknown') {
+    const last = this.#last
+    if (last?.type !== 'unknown')
       this.#put({ type: 'unknown', since: this.#source.env.clock.wallMs(), cause })
-    }
+    // The store answers again, so the outage is not the cause any more.
+    else if (isMandateError(cause, 'PROTOCOL_ERROR') && !isMandateError(last.cause, 'PROTOCOL_ERROR'))
+      this.#put({ ...last, cause })
   }
 
   #put(state: AnyState): void {
