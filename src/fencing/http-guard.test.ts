@@ -230,3 +230,8 @@ describe('a fence', () => {
     expect(() => fenceFromEnvironment({})).toThrow(expect.objectContaining({ code: 'INVALID_OPTIONS' }))
   })
 })
+
+it('takes false from a store for a refusal', async () => {
+  const guard = httpGuard({ store: { raise: () => Promise.resolve(false as never) } })
+  expect((await guard.around(requestOf(fence(4n)), done)).status).toBe(412)
+})

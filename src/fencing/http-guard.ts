@@ -83,7 +83,8 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
     if (election !== undefined && fence.election !== election)
       return refusal(403, 'FORBIDDEN', `only the leader of election '${election}' writes here`)
     try {
-      await store.raise(fence)
+      // A store in JavaScript may answer in place of throwing.
+      if (((await store.raise(fence)) as unknown) === false) throw staleToken(fence)
       const leave = atWork.begin(fence)
       if (leave === undefined) throw staleToken(fence)
       if (await atWork.drained(fence, drainMs)) return { fence, leave }
