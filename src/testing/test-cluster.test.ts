@@ -135,3 +135,11 @@ it('a process that starts later has the same date as the others', async () => {
   await cluster.advance(3_600_000)
   expect(cluster.process('b').clock.wallMs()).toBe(first.clock.wallMs())
 })
+
+it('refuses a fault or an option that would do nothing', () => {
+  expect(() => testCluster({ lease: 5000 } as never)).toThrow('one of leaseMs, seed')
+  const cluster = testCluster()
+  const { backend } = cluster.process('a')
+  for (const fault of ['revoke', 'loseSession', 'evidence'] as const)
+    expect(() => cluster.space[fault](backend as never)).toThrow('must be a name')
+})

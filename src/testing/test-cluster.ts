@@ -6,6 +6,7 @@ import { createElection } from '../election/election.ts'
 import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'
 import type { ElectionOptions } from '../election/options.ts'
+import { checkKeys } from '../election/options.ts'
 import { MandateError } from '../errors.ts'
 import type { Random } from '../seams/random.ts'
 import { leaderHistory } from './leader-history.ts'
@@ -94,6 +95,7 @@ export interface TestCluster {
 const PATIENCE_MS = 60_000
 
 export function testCluster(options: TestClusterOptions = {}): TestCluster {
+  checkKeys(options, ['leaseMs', 'seed'], '')
   return new MemoryCluster(options)
 }
 
@@ -243,7 +245,11 @@ class MemoryProcess implements TestProcess {
           { option: 'reason', value: reason },
         )
       default:
-        reason satisfies never
+        throw new MandateError(
+          'INVALID_OPTIONS',
+          `reason is '${reason satisfies never as string}': expected expired, suspended, revoked, session-lost or superseded`,
+          { option: 'reason', value: reason },
+        )
     }
   }
 

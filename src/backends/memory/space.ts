@@ -108,16 +108,17 @@ export class MemorySpace {
    * a successor follows only after the leader has confirmed that it stopped, or its lease has run out.
    */
   revoke(election: string): void {
-    this.arbiter.revoke(election)
+    this.arbiter.revoke(named('election', election))
   }
 
   /** Ends the sessions of a living candidate. It loses its elections with the reason `session-lost`. */
   loseSession(candidateId: string): void {
-    this.arbiter.loseSession(candidateId)
+    this.arbiter.loseSession(named('candidateId', candidateId))
   }
 
   /** Reports that a candidate is dead. This frees its elections at once in token mode, and never in time mode. */
   evidence(candidateId: string): void {
+    named('candidateId', candidateId)
     this.arbiter.evidence(({ id }) => id === candidateId)
   }
 
@@ -142,4 +143,12 @@ export class MemorySpace {
 /** Makes a space for several `memory()` backends. */
 export function memorySpace(options: MemorySpaceOptions = {}): MemorySpace {
   return new MemorySpace(options)
+}
+
+/** With a backend or an election in the place of a name, a test would pass without its fault. */
+function named(option: string, value: string): string {
+  if (typeof value === 'string') return value
+  throw new MandateError('INVALID_OPTIONS', `${option} must be a name, and is of type ${typeof value}`, {
+    option,
+  })
 }
