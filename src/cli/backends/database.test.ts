@@ -21,6 +21,17 @@ describe('the URL of a database', () => {
     )
   })
 
+  it.each([
+    'postgres:/app:s3cr-t@h/db',
+    'mysql:app:s3cr-t@h/db',
+    'redis:/:s3cr-t@h',
+    'etcd://h?user=root:s3cr-t',
+    'consul://s3cr-t@h',
+  ])('%s is refused without its secret', (url) => {
+    expect(() => parse(url)).toThrow(/is not a URL|is refused|has an '@'/)
+    expect(() => parse(url)).not.toThrow(/s3cr-t/)
+  })
+
   it('with an unknown scheme is refused for that, and not for its login', () => {
     expect(() => parse('mariadb://app:s3cr-t@h/db')).toThrow("Unknown backend 'mariadb'")
   })

@@ -20,13 +20,17 @@ export const etcdKind: BackendKind<EtcdDescription> = {
     const prefix = fields.text('prefix')
     if (prefix?.endsWith('/') === true)
       fields.problem(`the prefix '${prefix}' ends in a slash: leave it out, because it is added`)
+    const user = fields.text('user')
+    // `etcdctl --user` takes this form.
+    if (user?.includes(':') === true && process.env[passwordVariable] === undefined)
+      fields.problem(`user:password is refused: give the user alone, and set ${passwordVariable}`)
     return {
       type: 'etcd',
       endpoints: fields.addresses('endpoints', 2379),
       ...present({
         prefix,
         ttlMs,
-        user: fields.text('user'),
+        user,
         layout: fields.choice('layout', ['go', 'etcd3']),
       }),
       ...present({ tls: fields.tls(), tokenBase: fields.tokenBase() }),

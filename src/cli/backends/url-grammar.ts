@@ -56,6 +56,7 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
   // In `h1/app,h2/app` the second server would become a part of the path.
   if (/,[\w.-]+(:\d+|\/)/.test(path))
     problems.push('a server stands behind the path: name the path once, after the last server')
+  if (/&[\w-]+=/.test(path)) problems.push("a key stands in the path: write '?' before the first key")
   if (fragment !== undefined) problems.push("a '#' has no meaning in it: write %23 if it belongs to a value")
   return {
     scheme: scheme.toLowerCase(),
@@ -94,9 +95,9 @@ function splitPeer(text: string, problems: string[]): UrlPeer | undefined {
 
 /** The addresses of a URL whose servers have no ids; undefined if it names none. */
 export function serversOf({ peers, namesPeers }: BackendUrl, problems: string[]): string[] | undefined {
-  const named = peers.find(({ id }) => id !== undefined)
-  if (named !== undefined)
-    problems.push(`'${named.id}@': only raft, paxos and bully have ids before addresses`)
+  // The text before the @ may be a token.
+  if (peers.some(({ id }) => id !== undefined))
+    problems.push("it has an '@': only raft, paxos and bully have ids before addresses")
   return namesPeers ? peers.map(({ text }) => text) : undefined
 }
 
