@@ -40,6 +40,11 @@ users:
 `
 
 describe('a kubeconfig', () => {
+  it('may have the empty values and merge keys of a template', async () => {
+    const text = `common: &common { token: first }${config("{ <<: *common, as: '', as-groups: [] }")}`
+    expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })
+  })
+
   it('is read again when its token is refused, unless the context names another server then', async () => {
     const access = await read(file('config', config('{ token: first }')))
     file('config', config('{ token: second }'))

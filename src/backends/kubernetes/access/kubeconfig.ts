@@ -63,7 +63,7 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   const server = serverOf(cluster, user)
   if (server === undefined) throw wrong(merged, `the cluster of context '${name}' has no server`)
   for (const [key, reason] of Object.entries(UNSUPPORTED))
-    if ((cluster.fields[key] ?? user.fields[key] ?? undefined) !== undefined)
+    if (isSet(cluster.fields[key]) || isSet(user.fields[key]))
       throw wrong(merged, `context '${name}' has '${key}': ${reason}`)
   let known = user
   let credentials = credentialsOf(user, cluster, o)
@@ -109,6 +109,9 @@ function skipsVerification({ fields }: Entry): boolean {
   return /^(true|yes|on)$/i.test(textIn(fields, 'insecure-skip-tls-verify') ?? '')
 }
 
+/** Templates write empty texts, lists and maps. */
+const isSet = (value: unknown): boolean => Object.keys(value ?? {}).length > 0
+
 const IMPERSONATION = 'use credentials of the one who is meant'
 /** Without these fields, requests would go to another server, or act as another user. */
 const UNSUPPORTED = {
@@ -151,7 +154,7 @@ async function parsedFile(path: string): Promise<Fields | undefined> {
   }
   try {
     const { parseDocument, visit } = namedExports(await import('yaml'))
-    const document = parseDocument(source)
+    const document = parseDocument(source, { merge: true })
     const [error] = document.errors
     if (error !== undefined) throw error
     // Keeps every value as text, even one that YAML reads as a number: `namespace: 2024`, `password: 0123`.
