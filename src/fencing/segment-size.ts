@@ -23,7 +23,8 @@ export class SizeFile {
   async write(bytes: number): Promise<void> {
     const digits = bytes.toString().padStart(DIGITS, '0')
     try {
-      this.#file ??= await open(this.#path, 'w', 0o600)
+      // It has the mode of its segment, because each reader of that needs it.
+      this.#file ??= await open(this.#path, 'w')
       await this.#file.write(`${digits} ${digits}\n`, 0)
     } catch {
       // The segment itself is written, and only that matters.

@@ -4,6 +4,7 @@ import {
   mkdtempSync,
   readFileSync,
   rmSync,
+  statSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs'
@@ -116,6 +117,8 @@ describe('a ledger of segments', () => {
     await writer.append('one')
     const whole = readFileSync(pathOf(3n)).length
     const size = readFileSync(`${pathOf(3n)}.size`)
+    // Other users that may read the segment need it, too.
+    expect(statSync(`${pathOf(3n)}.size`).mode).toBe(statSync(pathOf(3n)).mode)
     await writer.append('two')
     const both = readFileSync(pathOf(3n))
     // The size file has this content until the second line is durable.
