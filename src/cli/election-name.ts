@@ -10,3 +10,15 @@ export function checkElectionName(name: string): void {
   const message = `The election name ${JSON.stringify(name)} cannot be used: ${reason}. Write 1 to 253 bytes of text.`
   throw new MandateError('INVALID_NAME', message, { name, reason })
 }
+
+/** A warning for a name that looks like another one. It is valid, so running replicas may use it. */
+export function misleadingName(name = ''): readonly string[] {
+  if (!/^[\s"']|[\s"']$|[\u200b\ufeff]/.test(name) || holdsControl(name)) return []
+  const shown = JSON.stringify(name).replaceAll(
+    /[\u00a0\u200b\ufeff]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+  return [
+    `the election name ${shown} has blanks, quotes or invisible characters: without them it is another election`,
+  ]
+}

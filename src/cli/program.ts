@@ -13,6 +13,7 @@ import {
   unusedSecretFile,
   variableOf,
 } from './config/variables.ts'
+import { misleadingName } from './election-name.ts'
 import { exitCode, exitCodeOf, UsageError } from './exit-codes.ts'
 import { explain } from './explain.ts'
 import { separatorIndex, splitCommand } from './run/separator.ts'
@@ -51,6 +52,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     const variables = variablesOf(spec)
     const warnings = [
       ...misspeltVariables(process.env, variables),
+      ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0]) : []),
       ...quotedVariables(process.env, variables),
       ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
     ]

@@ -45,6 +45,19 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect((await stage.finish(['key', 'observer'], env)).stderr).not.toContain('protects no connection')
   })
 
+  test('an election name with an invisible character', async ({ stage }) => {
+    const { stderr } = await stage.finish(['run', 'job\u200b', '--backend', 'memory://', '--', 'true'])
+    expect(stderr).toContain('the election name "job\\u200b" has blanks, quotes or invisible characters')
+  })
+
+  test('a working folder that is deleted before the command starts', async ({ stage }) => {
+    writeFileSync(join(stage.folder, 'job.sh'), '#!/bin/sh\nrm -r "$PWD"\nexit 1\n', { mode: 0o755 })
+    const args = ['run', 'job', '--backend', 'memory://', '--restart', 'on-failure', '--', './job.sh']
+    const { code, stderr } = await stage.finish(args)
+    expect(stderr).toContain('the working folder was deleted or replaced')
+    expect(code).toBe(125)
+  })
+
   test('a script with the line ends of Windows', async ({ stage }) => {
     writeFileSync(join(stage.folder, 'job.sh'), '#!/bin/sh\r\ntrue\r\n', { mode: 0o755 })
     const { code, stderr } = await stage.finish(['run', 'job', '--backend', 'memory://', '--', './job.sh'])

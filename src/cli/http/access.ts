@@ -35,6 +35,10 @@ export function httpAccess(
     warn(
       'reading needs a token too, and only that of the operator is set: give programs one with --http-token-file',
     )
+  if (operator !== undefined && httpTokenFile.value === httpOperatorTokenFile.value)
+    warn(
+      'readers and operators have the same token file, so every reader may change leaders: give each its own',
+    )
   const bearer =
     reader && operator ? (given?: string) => reader(given) || operator(given) : (reader ?? operator)
   if (bearer !== undefined || httpInsecure.value || isLocal(http.value))

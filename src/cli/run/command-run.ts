@@ -4,9 +4,9 @@
  * The guard kills the command at a deadline `marginMs` before the leadership ends. If the lease is not renewed, the command is
  * asked to stop `graceMs + marginMs` before that end, so that it has its grace and is dead in time.
  */
-import { existsSync } from 'node:fs'
 import type { AdvisoryRank } from '../../backends/advisory-rank.ts'
 import type { Exclusivity, LossReason } from '../../backends/backend.ts'
+import { startFailure } from './start-failure.ts'
 import { exitCode, exitCodeOfSignal } from '../exit-codes.ts'
 import type { GuardLink } from './guard-link.ts'
 import { readClocks, remainingUntil } from './guard-protocol.ts'
@@ -152,12 +152,7 @@ export class CommandRun {
 
   #failed(code: string, message: string): void {
     if (code === 'LATE') return this.#loseUnstarted(message)
-    const isAbsent = code === 'ENOENT'
-    this.#end({
-      is: 'cannot-run',
-      exitCode: isAbsent ? exitCode.notFound : exitCode.cannotRun,
-      why: isAbsent ? whyNotFound(this.#options.command.file) : `the command cannot be run: ${message}`,
-    })
+    this.#end({ is: 'cannot-run', ...startFailure(this.#options.command.file, code, message) })
   }
 
   #killed(): void {
@@ -277,10 +272,4 @@ export class CommandRun {
     this.#state = 'over'
     this.#resolve(end)
   }
-}
-
-/** The kernel gives the same error for a script whose interpreter is missing. */
-function whyNotFound(file: string): string {
-  if (!file.includes('/') || !existsSync(file)) return 'the command was not found'
-  return `the interpreter of ${file} was not found: check its first line, and that its lines do not end in CRLF as on Windows`
 }
