@@ -21,6 +21,12 @@ const raise = (...fences: Fence[]): Promise<unknown> =>
   )
 
 describe('the file of tokens', () => {
+  it('compares the tokens of fences from JSON as numbers', async () => {
+    const fromJson = (token: string): Fence => ({ ...fence(1n), token }) as never
+    await raise(fromJson('9'), fromJson('100'))
+    await expect(raise(fromJson('99'))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+  })
+
   it('is refused with any flipped bit, so that no old token is accepted', async () => {
     await raise(fence(42n), fence(7n, '2'), fence(8n, '__proto__'), fence(9n, '1'))
     const whole = readFileSync(file)

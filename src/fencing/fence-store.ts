@@ -4,7 +4,7 @@ import { open, readFile, rename } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { MandateError, messageOf } from '../errors.ts'
-import { foreignScope, staleToken } from './guard.ts'
+import { checkFence, foreignScope, staleToken } from './guard.ts'
 import type { Fence } from './guard.ts'
 
 export interface FenceStore {
@@ -78,7 +78,9 @@ export function fileFenceStore(relativePath: string): FenceStore {
     shared.marks = Promise.resolve(next)
   }
   return {
-    async raise(fence) {
+    async raise(offered) {
+      // A fence from JSON has its token as text, and texts compare in another order.
+      const fence = checkFence(offered)
       if (isPresent((await load()).get(fence.election), fence)) return
       const turn = shared.writing.then(() => raise(fence))
       shared.writing = turn.catch(() => undefined)
@@ -112,7 +114,7 @@ async function read(path: string): Promise<Map<string, Mark>> {
     // A damaged file must not count as empty, because every old token would then be accepted.
     throw new MandateError(
       'DATA_CORRUPT',
-      `${path} holds no tokens (${reason}): restore it`,
+      `${path} holds no tokens (${reason}): restore it. Only before the first token, delete it instead`,
       { file: path, offset: 0, reason },
       { cause },
     )

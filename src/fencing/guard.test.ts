@@ -57,3 +57,8 @@ test('reports an option that the guard of a store ignores, and refuses a tokenBa
 test('refuses the promise of a leadership', () => {
   expect(() => fenceOf(Promise.resolve() as never)).toThrow('await election.campaign()')
 })
+
+test('the guard of PostgreSQL takes a client that returns its rows as a list', async () => {
+  const query = () => Promise.resolve([{ scope: 's', token: '1' }] as never)
+  await expect(postgresGuard().check({ query }, fence)).resolves.toBeUndefined()
+})

@@ -82,13 +82,13 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
         `SELECT ${limitIdle}, pg_advisory_xact_lock_shared(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token = $3 FOR SHARE`,
         values,
       )
-      if (shared.rows.length > 0) return
+      if (rowsOf(shared).length > 0) return
       // Old transactions that waited in the queue hold a shared lock by now. At the row they would wait for each other.
       const refused = await client.query(
         `SELECT FROM ${table} WHERE election = $1 AND (scope <> $2 OR token > $3)`,
         values,
       )
-      if (refused.rows.length > 0) throw await refusal(client, table, fence)
+      if (rowsOf(refused).length > 0) throw await refusal(client, table, fence)
       await client.query(
         `SELECT ${limitIdle}, pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
         values,
@@ -99,7 +99,7 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
           `SET token = EXCLUDED.token WHERE seen.scope = EXCLUDED.scope AND seen.token <= EXCLUDED.token RETURNING ${limitIdle}`,
         values,
       )
-      if (raised.rows.length > 0) return
+      if (rowsOf(raised).length > 0) return
       throw await refusal(client, table, fence)
     },
   }
@@ -109,6 +109,10 @@ function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
   const message = `the token is of '${scope}', and \`elections\` is only for those of postgres(): leave that option out`
   return new MandateError('CLUSTER_MISMATCH', message, { expected: 'postgres:', actual: scope })
 }
+
+/** TypeORM returns the rows themselves. */
+const rowsOf = (result: { readonly rows: readonly unknown[] }): readonly unknown[] =>
+  Array.isArray(result) ? result : result.rows
 
 /** A schema may be named as a keyword is, such as `user`. */
 const quoteSchema = (name: string): string => name.replace(/^(\w+)\./, '"$1".')
@@ -160,9 +164,10 @@ const DIVISION_BY_ZERO = '22012'
 const IDLE_SETTING = 'idle_in_transaction_session_timeout'
 
 async function refusal(client: PostgresClient, table: string, fence: Fence): Promise<MandateError> {
-  const { rows } = await client.query(
-    `SELECT scope, token::text AS token FROM ${table} WHERE election = $1`,
-    [fence.election],
+  const rows = rowsOf(
+    await client.query(`SELECT scope, token::text AS token FROM ${table} WHERE election = $1`, [
+      fence.election,
+    ]),
   )
   const { scope, token } = (rows[0] ?? {}) as { readonly scope?: unknown; readonly token?: unknown }
   if (typeof scope === 'string' && scope !== fence.scope) return foreignScope(fence, scope)
