@@ -44,7 +44,7 @@ function run(entry: ExecEntry, ended: AbortSignal | undefined): Promise<string> 
       ? `${entry.folder}/${entry.command}`
       : entry.command
   return new Promise((resolve, reject) => {
-    execFile(
+    const child = execFile(
       command,
       [...entry.args],
       { env, timeout: TIMEOUT_MS, maxBuffer: 1024 * 1024, signal: ended },
@@ -56,6 +56,8 @@ function run(entry: ExecEntry, ended: AbortSignal | undefined): Promise<string> 
         reject(new ApiFailure(0, `the kubeconfig's exec program '${entry.command}' ${problem.trim()}`))
       },
     )
+    // A program that asks a question would wait for the answer until the time limit.
+    child.stdin?.end()
   })
 }
 
