@@ -7,7 +7,7 @@ let health: PeerHealth
 afterEach(() => health.stop())
 
 const answer = (peer: string, quorum: boolean, term: number) =>
-  ({ peer, quorum, term, role: 'follower' }) as unknown as PeerStatus
+  ({ peer, quorum, term, role: 'follower', peers: [] }) as unknown as PeerStatus
 
 it.each<[string, readonly PeerStatus[], boolean]>([
   ['the first replica, so that a StatefulSet starts the next one', [answer('a', false, 0)], true],
