@@ -11,6 +11,7 @@ import type { PeerStatus } from '../../cluster/messages.ts'
 import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
 import { stoppedError } from '../../cluster/stopped-error.ts'
 import { MandateError } from '../../errors.ts'
+import type { Timer } from '../../seams/clock.ts'
 import type { Role } from '../../seams/connector.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
 import type { BackendEnv } from '../backend.ts'
@@ -19,6 +20,9 @@ import { unreachableMessage } from './refusals.ts'
 import { deferred, settledOrAborted } from '../settled.ts'
 
 export type { ClusterView, StatusRequest } from './cluster-view.ts'
+
+/** For a peer that has accepted the connection. It looks for a quorum by its own timing, which may be `calm`. */
+const CONNECTED_ANSWER_MS = 4000
 
 /** To one peer. */
 export interface Question extends StatusRequest {
@@ -127,10 +131,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   }
 
   /** The answer of one peer, or why there is none. */
-  async ask(
-    peer: string,
-    { signal, election, timeoutMs = this.#answerMs, memo }: Question,
-  ): Promise<TellStatus | string> {
+  async ask(peer: string, { signal, election, timeoutMs, memo }: Question): Promise<TellStatus | string> {
     const isOwn = this.#peer !== null && peer === this.#options.self
     const failure = isOwn ? this.#peer?.failure : undefined
     if (failure !== undefined) return stoppedByItself(failure)
@@ -140,19 +141,29 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     const { promise: answer, resolve: settle } = deferred<TellStatus | string>()
     const role = memo === undefined ? 'observer' : 'candidate'
     const connect = this.connectTo(peer, role, ([tried]) => settle(tried?.reason ?? 'no answer'))
+    let timer: Timer | undefined
+    const wait = (ms: number): void => {
+      timer?.cancel()
+      timer = this.#env.clock.setTimer(ms, () => settle(`no answer within ${ms} ms`))
+    }
+    wait(timeoutMs ?? this.#answerMs)
+    let mayWaitLonger = timeoutMs === undefined && memo === undefined
     const link: GatewayLink<FromHolder | AskStatus> = connect({
-      up: () => link.send({ type: 'status', id: 1, election: election ?? null, ...(memo && { memo }) }),
+      up: () => {
+        if (mayWaitLonger) wait(Math.max(this.#answerMs, CONNECTED_ANSWER_MS))
+        mayWaitLonger = false
+        link.send({ type: 'status', id: 1, election: election ?? null, ...(memo && { memo }) })
+      },
       down: () => undefined,
       gone: (error) => settle(error.message),
       message: (message) => {
         if (isStatus(message)) settle(message)
       },
     })
-    const timer = this.#env.clock.setTimer(timeoutMs, () => settle(`no answer within ${timeoutMs} ms`))
     try {
       return await settledOrAborted(answer, signal)
     } finally {
-      timer.cancel()
+      timer?.cancel()
       link.close()
     }
   }

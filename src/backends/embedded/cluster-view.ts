@@ -24,7 +24,10 @@ export interface ClusterView {
 export interface StatusRequest extends Cancellable {
   /** Only this election. */
   readonly election?: string | undefined
-  /** After it a peer counts as silent, in ms. @default 1500, or eight heartbeats if that is more */
+  /**
+   * After it a peer counts as silent, in ms.
+   * @default 1500 to connect and 4000 to answer, or eight heartbeats each if that is more
+   */
   readonly timeoutMs?: number | undefined
   /** The other peers are not waited for after an answer for which it returns true. @default all are */
   readonly isEnough?: ((answer: PeerStatus) => boolean) | undefined

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest'
+import { resolveTiming } from '../../lease/timing.ts'
 import { campaign, raftWorld, type RaftWorld, type RaftWorldOptions } from '../../testing/raft-world.ts'
 import { withBothNames } from '../clock-option.ts'
 import { RaftDriver } from './driver.ts'
@@ -8,7 +9,9 @@ afterEach(() => world.close())
 
 async function client(options?: RaftWorldOptions): Promise<RaftDriver> {
   world = raftWorld(options)
-  const { timing, random, report, addresses } = world
+  const { random, report, addresses } = world
+  // Commands often have no `timing` in their URL.
+  const timing = resolveTiming('default')
   await world.start()
   return new RaftDriver(
     { peers: addresses, cluster: 'memory', timing, tokenBase: 0n, logBytesMax: 1e9 },

@@ -27,7 +27,7 @@ import type { StepTime } from './step-time.ts'
 import type { VoterReply, VoterRunner } from './voter-runner.ts'
 
 /**
- * How long a status request looks for a quorum. It is answered at the heartbeat after that, and a client waits for 1.5 s
+ * How long a status request looks for a quorum. It is answered at the heartbeat after that, and a client waits for 4 s
  * or eight heartbeats.
  */
 function statusWaitMs({ electionTimeoutMs, heartbeatMs }: PeerOptions['timing']): number {
