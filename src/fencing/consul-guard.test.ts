@@ -81,6 +81,7 @@ it.each([
   [[{ verb: 'set', key: 'a', value: ['a', 'b'] }]],
   [[{ verb: 'set', key: 'a', value: undefined }]],
   [[{ verb: 'put', key: 'a', value: 'b' }]],
+  [[{ verb: 'set', key: 'a', value: new Float64Array(2) }]],
   [[null]],
   [{ verb: 'delete', key: 'a' }],
 ])('refuses the writes %j, and sends nothing', async (writes) => {

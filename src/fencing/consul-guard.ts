@@ -189,8 +189,9 @@ function isWrite(write: unknown): boolean {
 
 function operationOf(write: ConsulWrite): KvOperation {
   const { verb: Verb, key: Key } = write
-  if ((Verb === 'set' || Verb === 'cas') && Reflect.get(write, 'value') === undefined)
+  const value = 'value' in write ? write.value : undefined
+  if ((Verb === 'set' || Verb === 'cas') && value === undefined)
     throw invalidOption('value', `the text that '${Verb}' writes`)
-  if (!('value' in write)) return { Verb, Key }
-  return { Verb, Key, Value: encode64(write.value), ...('index' in write ? { Index: write.index } : {}) }
+  if (value === undefined) return { Verb, Key }
+  return { Verb, Key, Value: encode64(value), ...('index' in write ? { Index: write.index } : {}) }
 }

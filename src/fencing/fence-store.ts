@@ -80,7 +80,9 @@ export function fileFenceStore(relativePath: string): FenceStore {
   return {
     async raise(offered) {
       // A fence from JSON has its token as text, and texts compare in another order.
-      const fence = checkFence(offered)
+      const fence = checkFence(
+        Number.isSafeInteger(offered?.token) ? { ...offered, token: BigInt(offered.token) } : offered,
+      )
       if (isPresent((await load()).get(fence.election), fence)) return
       const turn = shared.writing.then(() => raise(fence))
       shared.writing = turn.catch(() => undefined)

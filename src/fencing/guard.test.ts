@@ -62,3 +62,8 @@ test('the guard of PostgreSQL takes a client that returns its rows as a list', a
   const query = () => Promise.resolve([{ scope: 's', token: '1' }] as never)
   await expect(postgresGuard().check({ query }, fence)).resolves.toBeUndefined()
 })
+
+test('the guard of PostgreSQL does not take [rows, metadata] for two rows', async () => {
+  const query = () => Promise.resolve([[], { rowCount: 0 }] as never)
+  await expect(postgresGuard().check({ query }, fence)).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
+})

@@ -120,8 +120,12 @@ export function checkStoreOptions(guard: string, options: object, names: readonl
   process.emitWarning(text, { type: 'MandateWarning' })
 }
 
+/** `Buffer.from` would turn other lists and views into zeros, or into nothing. */
 export function isBytes(value: unknown): value is string | Uint8Array {
-  return typeof value === 'string' || ArrayBuffer.isView(value)
+  return (
+    typeof value === 'string' ||
+    /^\[object (Uint8Array|ArrayBuffer)]$/.test(Object.prototype.toString.call(value))
+  )
 }
 
 /** @throws INVALID_OPTIONS */

@@ -2,8 +2,9 @@
  * Keeps the newest token in a row of PostgreSQL, and checks it in the transaction that writes. So only writes of the
  * newest leader are committed. No clock is involved.
  */
+import { isFields } from '../clients/foreign-data.ts'
 import { MandateError, shown } from '../errors.ts'
-import { checkFence, checkOptionNames, foreignScope, staleToken } from './guard.ts'
+import { checkFence, checkOptionNames, foreignScope, invalidOption, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
 /** The members of a `pg` client that are used. It must be one connection, not a pool. */
@@ -110,9 +111,12 @@ function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
   return new MandateError('CLUSTER_MISMATCH', message, { expected: 'postgres:', actual: scope })
 }
 
-/** TypeORM returns the rows themselves. */
-const rowsOf = (result: { readonly rows: readonly unknown[] }): readonly unknown[] =>
-  Array.isArray(result) ? result : result.rows
+/** TypeORM returns the rows themselves. Sequelize's `[rows, metadata]` must not count as two rows. */
+function rowsOf(result: { readonly rows: readonly unknown[] }): readonly unknown[] {
+  if (!Array.isArray(result)) return result.rows
+  if (result.every(isFields)) return result
+  throw invalidOption('client', 'one whose query() returns { rows }, or the rows themselves')
+}
 
 /** A schema may be named as a keyword is, such as `user`. */
 const quoteSchema = (name: string): string => name.replace(/^(\w+)\./, '"$1".')
