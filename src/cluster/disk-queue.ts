@@ -10,11 +10,10 @@ type Room = (typeof allRooms)[number]
 
 const allRooms = ['raft', 'support', 'engine'] as const
 
-const LATE_MS = 4000
+export const LATE_MS = 4000
 /** After a stall of this process, the answer of the disk may only be unread. */
-const CONFIRM_MS = 1000
-export const HANG_MS = LATE_MS + CONFIRM_MS
-const HANGS = `a write to the peer's log has hung for ${HANG_MS / 1000} s or more: check the disk of its data folder`
+export const CONFIRM_MS = 1000
+const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data folder`
 
 /** With the default timing, elections begin to fail a little above this. */
 const SLOW_MS = 400

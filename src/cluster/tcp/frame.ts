@@ -49,9 +49,9 @@ function refuse(reason: string): never {
   throw new MandateError('PROTOCOL_ERROR', reason, { reason })
 }
 
-/** A record of TLS begins with its type and the version 3. As a frame it would have 300 MB. */
 const HTTP = /^(GET |HEAD |POST |HTTP\/)/
 
+/** A record of TLS begins with its type and the version 3. As a frame it would have 300 MB. */
 function isTls(data: Buffer, offset: number): boolean {
   const type = data[offset] ?? 0
   return type >= 0x14 && type <= 0x17 && data[offset + 1] === 3
