@@ -116,11 +116,12 @@ export function textOfError(thrown: unknown): string | undefined {
 }
 
 export function messageOf(thrown: unknown): string {
-  const text = textOfError(thrown) ?? String(thrown)
+  const text = textOfError(thrown)
+  if (text !== undefined) return text
   // The values of an unknown object may be secret.
-  return text === '[object Object]'
+  return typeof thrown === 'object' && String(thrown) === '[object Object]'
     ? `an object with no message: { ${Object.keys(Object(thrown)).join(', ')} }`
-    : text
+    : String(thrown)
 }
 
 /** A wrong value in a message. Text has quotes, because '5000' from a variable is no number. */

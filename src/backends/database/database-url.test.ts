@@ -14,6 +14,7 @@ it.each([
   'postgres://app:2024?Winter@h/shop',
   'postgres://app@h/shop&password=x',
   'postgres://app@h/shop password=x',
+  'redis://h/0&prefix=shop',
 ])('%s is refused at once, because no client can read it', (database) => {
   const create = database.startsWith('redis') ? redis : postgres
   expect(() => create({ database })).toThrow(/in its password, write \/ as %2F/)

@@ -15,10 +15,10 @@ export function isDatabaseUrl(text: string): boolean {
     /^[^=]*@/.test(search) ||
     (protocol.startsWith('redis') ? /@/ : /@[^/]*[/:]/).test(pathname)
   if (host !== '' && protocol !== 'local:' && isCut) return false
-  // With a slash missing, the login would be a part of the database's name.
-  if (/^(?!local:)\w+:(?!\/\/)[^?]*@/i.test(text)) return false
-  // With a slip for the ?, the server would quote the password as a part of the database's name.
-  if (/^(postgres|mysql|maria)/.test(protocol) && /pass(word|phrase)=/i.test(pathname)) return false
+  // After a slip for the // or the ?, a login or a key would be a part of the database's name.
+  const hasSlip =
+    /^\w+:((?!\/\/)|\/{3}[^?]*:)[^?]*@/.test(text) || /(&[\w-]+|password|passphrase)=/i.test(pathname)
+  if (hasSlip && protocol !== 'local:') return false
   // `pg` takes a % as it is.
   return protocol.startsWith('postgres') || !/%(?![\da-f]{2})/i.test(password)
 }

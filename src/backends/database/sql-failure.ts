@@ -52,7 +52,7 @@ export function sqlFailure(
   }
   if (is('database')) {
     const [, named] = /EXISTS (\w+)\./.exec(schema.join()) ?? []
-    if (reason.includes(`'${named}'`)) {
+    if (named !== undefined && reason.includes(`'${named}'`)) {
       const message = `${reason}: \`prefix\` begins with it. Correct that, or run CREATE DATABASE ${named}`
       return failure('INVALID_OPTIONS', message, { option: 'prefix' })
     }

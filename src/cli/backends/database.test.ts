@@ -23,6 +23,8 @@ describe('the URL of a database', () => {
 
   it.each([
     'postgres:/app:s3cr-t@h/db',
+    'postgres:///app:s3cr-t@h/db',
+    'redis://h/0&password=s3cr-t',
     'mysql:app:s3cr-t@h/db',
     'redis:/:s3cr-t@h',
     'etcd://h?user=root:s3cr-t',

@@ -22,7 +22,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       fields.problem(`the prefix '${prefix}' ends in a slash: leave it out, because it is added`)
     const user = fields.text('user')
     // `etcdctl --user` takes this form.
-    if (user?.includes(':') === true && process.env[passwordVariable] === undefined)
+    if (user?.includes(':') === true)
       fields.problem(`user:password is refused: give the user alone, and set ${passwordVariable}`)
     return {
       type: 'etcd',

@@ -80,7 +80,7 @@ function commandOf(text: string): readonly string[] {
   const quotes = /"([^"]*)"|'([^']*)'/g
   const words = text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
   // A shell would take this backslash for an escape.
-  if (/\\["' ]/.test(text.replace(quotes, (quoted) => (quoted.endsWith('\\"') ? quoted : '"'))))
+  if (/\\["' $]/.test(text.replace(quotes, (quoted) => (/^".*\\["$]/.test(quoted) ? quoted : '"'))))
     throw invalid('command', text, `'a "b"' or "a b", because a backslash escapes nothing here`)
   // A control character cannot be written in YAML like this.
   if (words.length === 0 || holdsControl(text) || /["']/.test(text.replace(quotes, ''))) {

@@ -98,7 +98,9 @@ function serverOf(cluster: Entry, user: Entry): string | undefined {
   const text = textIn(cluster.fields, 'server') ?? ''
   if (URL.canParse(text) && new URL(text).host !== '') return text
   const hasTls = [cluster, user].some(({ fields }) =>
-    ['certificate-authority', 'client-certificate'].some((key) => fields[key] ?? fields[`${key}-data`]),
+    ['certificate-authority', 'client-certificate'].some(
+      (key) => isSet(fields[key]) || isSet(fields[`${key}-data`]),
+    ),
   )
   const guess = `${hasTls || skipsVerification(cluster) ? 'https' : 'http'}://${text}`
   return text !== '' && !text.includes('://') && URL.canParse(guess) ? guess : undefined
