@@ -1,18 +1,15 @@
 /** A log that was deleted still takes writes, and the peer misses them only at its next start. */
-import { access, existsSync } from 'node:fs'
+import { existsSync, unwatchFile, watchFile, type Stats } from 'node:fs'
 
-/** Returns a function to call after writes. It looks in the background, and calls `deleted` once at most. */
-export function deletionCheck(path: string, deleted: (error: Error) => void): () => void {
-  let mayLook = true
-  return () => {
-    if (!mayLook) return
-    mayLook = false
-    access(path, (error) => {
-      // A peer that starts over replaces its log, and the first look may fall between the two files.
-      mayLook = error?.code !== 'ENOENT' || existsSync(path)
-      if (mayLook) return
-      const fix = 'restart this peer, and wait for `mandate status --wait` before you restart the next one'
-      deleted(new Error(`${path} was deleted while the peer runs, so its votes are on no disk: ${fix}`))
-    })
+const LOOK_MS = 2000
+
+/** Looks in the background, and calls `deleted` when the file has gone. The result ends that. */
+export function watchForDeletion(path: string, deleted: (error: Error) => void): () => void {
+  const changed = ({ nlink }: Stats): void => {
+    if (nlink > 0 || existsSync(path)) return
+    const fix = 'restart this peer, and wait for `mandate status --wait` before you restart the next one'
+    deleted(new Error(`${path} was deleted while the peer runs, so its votes are on no disk: ${fix}`))
   }
+  watchFile(path, { persistent: false, interval: LOOK_MS }, changed)
+  return () => unwatchFile(path, changed)
 }

@@ -236,7 +236,6 @@ describe('logStorage', () => {
     const storage = storageIn(dataDir)
     await storage.open()
     rmSync(dataDir, { recursive: true })
-    for (const term of [1, 2, 3]) await append(storage, vote(term))
     await expect
       .poll(() => storage.reports, { timeout: 30_000 })
       .toEqual([expect.stringContaining('was deleted while the peer runs')])

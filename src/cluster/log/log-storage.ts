@@ -18,7 +18,7 @@ import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Recovered, Start, Storage, StoredFile } from '../../seams/storage.ts'
-import { deletionCheck } from './deletion-check.ts'
+import { watchForDeletion } from './deletion-check.ts'
 import { durableFile } from './durable-file.ts'
 import { markPath, missingBytes, readMark } from './durable-mark.ts'
 import { foreignFolder } from './foreign-folder.ts'
@@ -51,7 +51,7 @@ class LogStorage implements Storage<LogRecord> {
   readonly memos: StoredFile
   readonly #options: LogStorageOptions
   readonly #dataDir: string
-  readonly #checkDeletion: () => void
+  #unwatch: (() => void) | undefined
   #opening: Promise<Recovered<LogRecord>> | undefined
   #lock: FolderLock | undefined
   #fd: number | undefined
@@ -64,9 +64,6 @@ class LogStorage implements Storage<LogRecord> {
     this.#options = options
     this.#dataDir = absolute(options.dataDir)
     this.memos = durableFile(join(this.#dataDir, 'memos'))
-    this.#checkDeletion = deletionCheck(join(this.#dataDir, FILE_NAME), (error) => {
-      if (this.#closing === undefined) options.report({ during: 'writing the log', error })
-    })
   }
 
   async open(): Promise<Recovered<LogRecord>> {
@@ -87,10 +84,8 @@ class LogStorage implements Storage<LogRecord> {
   }
 
   append(batch: readonly LogRecord[], done: (error?: unknown) => void): void {
-    if (this.#writer === undefined || this.#closing !== undefined)
-      return queueMicrotask(() => done(closedError(this.#closing === undefined ? 'not open yet' : 'closed')))
-    this.#writer.append(batch, done)
-    this.#checkDeletion()
+    if (this.#writer !== undefined && this.#closing === undefined) return this.#writer.append(batch, done)
+    queueMicrotask(() => done(closedError(this.#closing === undefined ? 'not open yet' : 'closed')))
   }
 
   compact(records: readonly LogRecord[], done: (error?: unknown) => void): void {
@@ -131,6 +126,7 @@ class LogStorage implements Storage<LogRecord> {
   }
 
   async #closeLog(): Promise<void> {
+    this.#unwatch?.()
     await this.#writer?.close()
     if (this.#fd !== undefined) closeSync(this.#fd)
     this.#fd = undefined
@@ -195,6 +191,9 @@ class LogStorage implements Storage<LogRecord> {
         mark: { path: markPath(path), storageId },
       })
       await this.#appendNow({ type: 'incarnation', ...start })
+      this.#unwatch = watchForDeletion(path, (error) =>
+        this.#options.report({ during: 'keeping the log', error }),
+      )
       this.#own = [...records.filter((record) => !isCallers(record)), { type: 'incarnation', ...start }]
       return { ...start, storageId, earlier, records: records.filter(isCallers), blank: isBlank(records) }
     } catch (error) {
