@@ -277,6 +277,14 @@ describe('what lead() reports', () => {
     expect(String(arbiter.reports[0]?.error)).toContain('it returned a timer or task after 1000 ms')
   })
 
+  it('work that returns a list of promises', async () => {
+    const { arbiter, election, win } = scripted()
+    const result = election.lead(() => [new Promise(() => undefined)])
+    await win(1n)
+    await result
+    expect(String(arbiter.reports[0]?.error)).toContain('Promise.all')
+  })
+
   it('work that returns only the empty results of what it has started', async () => {
     const { arbiter, election, win } = scripted()
     const result = election.lead(() => [undefined, undefined])

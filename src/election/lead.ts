@@ -204,7 +204,7 @@ function checkResult(election: string, value: unknown, tookMs: number, env: Back
   if (!isNothing && !runs) return
   const reason =
     `it returned ${runs ? 'a timer or task' : 'nothing'} after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
-    'that it started goes on here. Return a promise that lasts as long as the work, or another value if the work is done'
+    'that it started goes on here. Return a promise that lasts as long as the work (for several: Promise.all), or another value if the work is done'
   env.report({
     during: `work of election '${election}'`,
     error: new MandateError('INVALID_OPTIONS', reason, { option: 'work', value: undefined }),
@@ -216,9 +216,9 @@ function isStoppable(value: unknown): boolean {
   return typeof value === 'function' || isTask(value) || hasMethod(value, ['close', 'unsubscribe', 'next'])
 }
 
-/** True for a timer or a cron job. False for other handles, such as a database client. */
+/** True for a timer, a cron job, and a promise in a list. False for other handles, such as a database client. */
 function isTask(value: unknown): boolean {
-  return hasMethod(value, ['unref', 'stop', 'cancel'])
+  return hasMethod(value, ['unref', 'stop', 'cancel', 'then'])
 }
 
 function hasMethod(value: unknown, names: readonly string[]): boolean {
