@@ -77,3 +77,9 @@ it.each([
 ])('a pool of the package %s is refused at once', (_, database) => {
   expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
 })
+
+it("reports other programs' keys for TLS in the URL of PostgreSQL", () => {
+  for (const key of ['tls=true', 'tls-ca=ca.pem', 'ssl-mode=require'])
+    expect(String(ignoredKeys({ database: `postgres://h/shop?${key}` }))).toContain('write sslmode=')
+  expect(ignoredKeys({ database: 'postgres://h/shop?tls=true&sslmode=require' })).toEqual([])
+})

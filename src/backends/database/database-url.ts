@@ -52,9 +52,12 @@ export function ignoredKeys({
       `prefix=${keys.get('prefix')} counts only for the commands, so they and this program elect a leader each: give the option \`prefix\`, too`,
     /^rediss?:\/\/[^/?]*\/(?!\d*\/?(\?|$))/.test(url) &&
       'the path of a Redis URL is the number of a database, and this one is ignored: to keep applications apart, give each a `prefix`',
-    /^redis:.*[?&]ssl(mode|-mode)?=(?!false|0|disable)/i.test(url) &&
+    /^redis:.*[?&](ssl(mode|-mode)?|tls-ca)=(?!false|0|disable)/i.test(url) &&
       !keys.has('tls') &&
-      'ssl= has no effect on Redis, so the connection is not encrypted: for TLS write rediss://',
+      'ssl= and tls-ca= have no effect on Redis, so the connection is not encrypted: for TLS write rediss://',
+    /^postgres.*[?&](tls|tls-ca|ssl-mode|sslMode)=(?!false|0|disable)/.test(url) &&
+      !/[?&]ssl(mode)?=/.test(url) &&
+      'the client of PostgreSQL does not know the TLS key of this URL: for TLS write sslmode=verify-full, and sslrootcert=FILE',
     url.startsWith('postgres') &&
       (keys.get('schema') ?? 'public') !== 'public' &&
       !prefix.includes('.') &&
