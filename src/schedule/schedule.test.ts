@@ -643,3 +643,14 @@ it('a schedule whose backend was closed refuses further ticks', async () => {
   await cluster.advance(1)
   await expect(a.fire(MINUTE_MS)).rejects.toMatchObject({ code: 'CLOSED' })
 })
+
+it('reports an hour of the day as a tick when it begins anew', async () => {
+  const cluster = testCluster()
+  const { backend, failures } = cluster.process('a')
+  const schedule = createSchedule({ name: 'jobs', backend, logger: false })
+  for (const hour of [22, 23, 0, 1]) await cluster.run(schedule.run('report', hour, () => undefined))
+  expect(failures.map(({ error }) => String(error))).toEqual([
+    expect.stringContaining('the tick 0 follows 23'),
+  ])
+  await cluster.run(schedule.close())
+})
