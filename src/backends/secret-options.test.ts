@@ -39,6 +39,7 @@ it.each([
   () => etcd({ endpoints: ['127.0.0.1:2379'], prefix: '/shop\r' }),
   () => kubernetes({ namespace: 'shop\r' }),
   () => consul({ prefix: 'shop\r' }),
+  () => raft({ self: 'a', peers: { a: '127.0.0.1:1' }, dataDir: 'data\r' }),
 ])('refuses a prefix from a variable with a carriage return (%#)', (create) => {
   expect(create).toThrow('line break')
 })

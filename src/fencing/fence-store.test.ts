@@ -21,6 +21,12 @@ const raise = (...fences: Fence[]): Promise<unknown> =>
   )
 
 describe('the file of tokens', () => {
+  it('may have a carriage return at the end of its name only if it exists', () => {
+    expect(() => fileFenceStore(`${file}\r`)).toThrow('without a line break')
+    writeFileSync(`${file}\r`, '')
+    expect(() => fileFenceStore(`${file}\r`)).not.toThrow()
+  })
+
   it('compares the tokens of fences from JSON as numbers', async () => {
     const fromJson = (token: string): Fence => ({ ...fence(1n), token }) as never
     await raise(fromJson('9'), fromJson('100'))

@@ -4,7 +4,7 @@ import { open, readFile, rename } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { MandateError, messageOf } from '../errors.ts'
-import { checkFence, foreignScope, staleToken } from './guard.ts'
+import { checkFence, checkPath, foreignScope, staleToken } from './guard.ts'
 import type { Fence } from './guard.ts'
 
 export interface FenceStore {
@@ -44,8 +44,10 @@ const tokenFiles = ((globalThis as { [TOKEN_FILES]?: Map<string, TokenFile> })[T
 /**
  * Keeps tokens in a file that only one process may use, because another process would not see its changes. The file is
  * written only for a new token, and survives a power failure. Its folder must exist.
+ * @throws INVALID_OPTIONS
  */
 export function fileFenceStore(relativePath: string): FenceStore {
+  checkPath('path', relativePath)
   const given = resolve(relativePath)
   let path = targetOf(given)
   /** A deploy may turn a link, or remove the folder in which it was. */

@@ -4,6 +4,7 @@
  * describes the remaining risk.
  */
 import { MandateError } from '../errors.ts'
+import { hasStrayLineEnd } from '../system/stray-line-end.ts'
 
 /**
  * The proof of leadership that a write carries. It is plain data, for headers, columns and job descriptions.
@@ -131,6 +132,12 @@ export function isBytes(value: unknown): value is string | Uint8Array {
 /** @throws INVALID_OPTIONS */
 export function checkLayout(layout: string, layouts: readonly string[]): void {
   if (!layouts.includes(layout)) throw wrong('layout', layout, `'${layouts.join("' or '")}'`)
+}
+
+/** @throws INVALID_OPTIONS */
+export function checkPath(option: string, path: unknown): void {
+  if (typeof path === 'string' && !hasStrayLineEnd(path)) return
+  throw invalidOption(option, 'a path as a string, without a line break at its end')
 }
 
 /** TypeScript programs get this error from the compiler. */

@@ -235,3 +235,17 @@ it('takes false from a store for a refusal', async () => {
   const guard = httpGuard({ store: { raise: () => Promise.resolve(false as never) } })
   expect((await guard.around(requestOf(fence(4n)), done)).status).toBe(412)
 })
+
+it('as a middleware, calls next only for an accepted request', async () => {
+  const { node } = httpGuard({ store: fileFenceStore(file) })
+  const server = createServer((request, response) => void node(request, response, () => response.end('done')))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  try {
+    expect(await (await fetch(url, { headers: fenceHeaders(fence(2n)) })).text()).toBe('done')
+    expect((await fetch(url, { headers: fenceHeaders(fence(1n)) })).status).toBe(412)
+  } finally {
+    server.closeAllConnections()
+    await once(server.close(), 'close')
+  }
+})

@@ -35,8 +35,13 @@ export interface HttpGuard {
   /**
    * For `node:http`. Resolves with undefined if the request was refused, which is then answered. An accepted request
    * counts as running until `response.end()`, and for at most `drainMs` after its connection has closed.
+   * As a middleware of Express, it calls `next` for an accepted request, and passes errors of the store to it.
    */
-  node(request: IncomingMessage, response: ServerResponse): Promise<Fence | undefined>
+  node(
+    request: IncomingMessage,
+    response: ServerResponse,
+    next?: (error?: unknown) => void,
+  ): Promise<Fence | undefined>
 }
 
 /**
@@ -97,7 +102,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       throw error
     }
   }
-  return {
+  const guard: HttpGuard = {
     async around(request, handle) {
       const entered = await enter((name) => request.headers.get(name) ?? undefined)
       if ('status' in entered) return responseOf(entered)
@@ -126,6 +131,20 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       if (response.closed) leave()
       else response.once('close', leave)
       return entered.fence
+    },
+  }
+  return {
+    ...guard,
+    node(request, response, next) {
+      const entering = guard.node(request, response)
+      if (typeof next !== 'function') return entering
+      return entering.then(
+        (fence) => {
+          if (fence !== undefined) next()
+          return fence
+        },
+        (error: unknown) => void next(error),
+      )
     },
   }
 }

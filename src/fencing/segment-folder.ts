@@ -5,6 +5,7 @@
 import { open, readdir, stat, type FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
+import { checkPath } from './guard.ts'
 import { durableBytes, SizeFile } from './segment-size.ts'
 
 /** The operations of the ledger on its folder. The process may be killed between any two effects. */
@@ -32,6 +33,7 @@ const TOKEN_DIGITS = 20
 const nameOf = (token: bigint): string => `${token.toString().padStart(TOKEN_DIGITS, '0')}.segment`
 
 export function segmentFolder(folder: string, sync: 'every-write' | 'never'): SegmentFolder {
+  checkPath('folder', folder)
   const pathOf = (token: bigint): string => join(folder, nameOf(token))
   return {
     pathOf,

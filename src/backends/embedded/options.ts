@@ -1,5 +1,6 @@
 /** Options that all embedded clusters have. */
 import type { TlsFiles } from '../../cluster/tcp/credentials.ts'
+import { hasStrayLineEnd } from '../../system/stray-line-end.ts'
 import { MandateError } from '../../errors.ts'
 import type { TimingInput } from '../../lease/timing.ts'
 import type { Random } from '../../seams/random.ts'
@@ -49,7 +50,10 @@ export const EMBEDDED_RULES: OptionRules<EmbeddedOptions> = {
   ...COMMON_RULES,
   self: anything,
   peers: [isRecord, 'an object, id → host:port'],
-  dataDir: [isText, 'a folder for the log of this peer'],
+  dataDir: [
+    (value: string) => isText(value) && !hasStrayLineEnd(value),
+    'a folder for the log of this peer, without a line break at its end',
+  ],
   listen: [isAddress, ADDRESS],
   cluster: [
     (value: unknown) => /^[\x21-\x7e]{1,64}(?:~[0-9a-f]{8})?$/.test(String(value)),
@@ -91,7 +95,7 @@ export function checkEmbeddedOptions<Options extends EmbeddedOptions>(
   const ids = Object.keys(options.peers)
   if (self === undefined || ids.includes(self)) return
   const message =
-    `self is ${JSON.stringify(self)}, but the peers are ${ids.join(', ')}: ` +
+    `self is ${JSON.stringify(self)}, but the peers are ${ids.join(', ')}${typeof self === 'string' ? '' : ', as strings'}: ` +
     'use one of them, add this one to `peers` everywhere, or leave `self` out to be a client'
   throw new MandateError('NOT_A_PEER', message, { id: self, peers: ids })
 }
