@@ -42,12 +42,6 @@ export const oneOf = (...values: readonly unknown[]): OptionRule => [
   values.map((value) => inspect(value)).join(' or '),
 ]
 
-/** For the option `tls` of a store. The path of a file would only fail at each connection, like an outage. */
-export function hasPemTexts(tls: unknown): boolean {
-  const texts = ['ca', 'cert', 'key'].flatMap((name): unknown => Reflect.get(Object(tls), name))
-  return texts.every((text) => typeof text !== 'string' || text === '' || text.includes('-----BEGIN'))
-}
-
 /** Options that the backends have in common. */
 export interface CommonOptions {
   readonly clock?: ClockOption | undefined

@@ -30,8 +30,11 @@ it.each<[string, () => unknown]>([
 it.each([
   () => etcd({ endpoints: ['127.0.0.1:2379'], tls: { ca: '/etc/ca.pem' } }),
   () => consul({ tls: { cert: 'a.pem', key: 'a.key' } }),
+  () => consul({ tls: { caFile: 'ca.pem' } as never }),
+  () => consul({ tls: { ca: Promise.resolve('-----BEGIN') as never } }),
+  () => consul({ tls: { cert: '-----BEGIN CERTIFICATE-----', key: '-----BEGIN PRIVATE KEY-----\\n' } }),
   () => zookeeper({ servers: ['127.0.0.1:2181'], tls: { ca: 'ca.pem' } }),
-])('refuses a path in place of a PEM text (%#)', (create) => {
+])('refuses a path, or another value that is no usable PEM text (%#)', (create) => {
   expect(create).toThrow('PEM texts, not paths')
 })
 

@@ -13,6 +13,8 @@ export type Pem = string | Uint8Array
 
 /** In the type that `node:tls` declares, which has `Buffer` in place of `Uint8Array`. */
 export function pemOf(pem: Pem | undefined): string | Buffer | undefined {
+  // Node also takes a list of authorities.
+  if (Array.isArray(pem)) return pem.map((each: Pem) => String(pemOf(each))).join('\n')
   return pem === undefined || typeof pem === 'string' ? pem : Buffer.from(pem)
 }
 

@@ -91,6 +91,8 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
   ])
   const { prefix = '', layout = 'lock', tokenBase = 0n } = options
   checkLayout(layout, ['lock', 'key'])
+  if (/^\/|\/$/.test(prefix))
+    throw invalidOption('prefix', 'one without slashes at its ends, as that of the backend')
   const api = new ConsulApi(transportOf(options))
   let agentDatacenter: Promise<string> | undefined
   const scopeNow = async (signal: AbortSignal | undefined): Promise<string> => {
@@ -171,7 +173,8 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
         return { status: answer.status, index, text: await answer.text() }
       } catch (cause) {
         if (signal?.aborted === true) throw cause
-        const reason = messageOf(cause)
+        // `fetch` has one message for all failures.
+        const reason = messageOf(Reflect.get(Object(cause), 'cause') ?? cause)
         const message = `Consul at ${url} does not answer: ${reason}`
         const details = { tried: [{ target: url, reason }] }
         throw new MandateError('BACKEND_UNAVAILABLE', message, details, { cause })

@@ -1,5 +1,6 @@
 import { consulToken, isConsulToken } from '../../clients/consul/token.ts'
-import { hasLineEnd, hasPemTexts, checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
+import { hasLineEnd, checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
+import { hasPemTexts, PEM_TEXTS } from '../pem-texts.ts'
 import type { OptionRule, OptionRules, StoreOptions } from '../option-problems.ts'
 import { pathProblem } from '../../clients/consul/layout.ts'
 import type { ConsulLayout } from '../../clients/consul/layout.ts'
@@ -118,7 +119,7 @@ const rules: OptionRules<ConsulOptions> = {
   token: [isConsulToken, 'printable characters without spaces', 'secret'],
   tls: [
     (value: unknown) => typeof value === 'object' && value !== null && hasPemTexts(value),
-    'an object of ca, cert, key and serverName; the first three are PEM texts, not paths',
+    `an object of ca, cert, key and serverName; ${PEM_TEXTS}`,
     'secret',
   ],
   onClockStep: oneOf('lose', 'ignore'),

@@ -1,13 +1,6 @@
 import type { LayoutName } from '../../clients/etcd/layout.ts'
-import {
-  hasLineEnd,
-  hasPemTexts,
-  checkOptions,
-  COMMON_RULES,
-  isText,
-  isWithin,
-  oneOf,
-} from '../option-problems.ts'
+import { hasLineEnd, checkOptions, COMMON_RULES, isText, isWithin, oneOf } from '../option-problems.ts'
+import { hasPemTexts, PEM_TEXTS } from '../pem-texts.ts'
 import type { OptionRules, StoreOptions } from '../option-problems.ts'
 
 /** PEM texts, as Node's `tls.connect` takes them. They are read for each new connection, so assign renewed ones. */
@@ -63,7 +56,7 @@ const rules: OptionRules<EtcdOptions> = {
   tls: [
     (value: unknown) =>
       typeof value === 'boolean' || (typeof value === 'object' && value !== null && hasPemTexts(value)),
-    'true, or an object of ca, cert, key and servername; the first three are PEM texts, not paths',
+    `true, or an object of ca, cert, key and servername; ${PEM_TEXTS}`,
     'secret',
   ],
   maxClockDrift: [(value: number) => isWithin(value, 0, 0.1) && value > 0, 'a ratio above 0 and below 0.1'],

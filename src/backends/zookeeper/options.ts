@@ -3,7 +3,8 @@ import { frameBytesMax } from '../../clients/zookeeper/frame-reader.ts'
 import type { AclPolicy } from '../../clients/zookeeper/layout.ts'
 import { isServerAddress } from '../../clients/zookeeper/server-list.ts'
 import type { TlsOptions } from '../../clients/zookeeper/socket.ts'
-import { hasPemTexts, checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
+import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
+import { hasPemTexts, PEM_TEXTS } from '../pem-texts.ts'
 import type { OptionRule, OptionRules, StoreOptions } from '../option-problems.ts'
 import { dialects } from './dialects.ts'
 import type { ZooKeeperDialect } from './dialects.ts'
@@ -75,7 +76,7 @@ const rules: OptionRules<ZooKeeperOptions> = {
   acl: oneOf('open', 'creator'),
   tls: [
     (value: unknown) => isFields(value) && hasPemTexts(value),
-    'an object of ca, cert, key and servername; the first three are PEM texts, not paths',
+    `an object of ca, cert, key and servername; ${PEM_TEXTS}`,
     'secret',
   ],
   frameBytesMax: [

@@ -1,0 +1,24 @@
+/** Checks the option `tls` of a store. A mistake in it would only fail at each connection, like an outage. */
+import { createSecureContext } from 'node:tls'
+import { pemOf, type Pem } from '../clients/http.ts'
+
+export const PEM_TEXTS =
+  'the first three are PEM texts, not paths, and key is that of cert, without a passphrase'
+
+export function hasPemTexts(tls: object): boolean {
+  const { ca, cert, key } = tls as Readonly<Record<string, Pem | undefined>>
+  if (['caFile', 'certFile', 'keyFile'].some((name) => Reflect.get(tls, name) !== undefined)) return false
+  if (![ca, cert, key].flat().every(isPem)) return false
+  try {
+    if (cert && key) createSecureContext({ cert: pemOf(cert), key: pemOf(key) })
+    return true
+  } catch {
+    return false
+  }
+}
+
+function isPem(value: unknown): boolean {
+  return typeof value === 'string'
+    ? value === '' || value.includes('-----BEGIN')
+    : Reflect.get(Object(value), 'then') === undefined
+}

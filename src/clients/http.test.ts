@@ -1,0 +1,6 @@
+import { expect, it } from 'vitest'
+import { pemOf } from './http.ts'
+
+it('joins a list of authorities', () => {
+  expect(pemOf(['first', Buffer.from('second')] as never)).toBe('first\nsecond')
+})
