@@ -274,3 +274,25 @@ it('a session that was opened late is renewed in time for the lease, which count
   await clock.advanceAsync(5000)
   expect(begins).toHaveLength(1)
 })
+
+describe('a driver that answers in its own way', () => {
+  it.each([false, null, 0, true])('does not win with %s from acquire', async (answer) => {
+    const { backend, clock } = stage(() => sessionWith({ acquire: () => Promise.resolve(answer as never) }))
+    const campaign = createElection({ name: 'job', backend, candidate }).campaign().catch(String)
+    await clock.advanceAsync(0)
+    expect(await campaign).toContain(`acquire() of the driver resolved with ${answer}`)
+  })
+
+  it.each([false, null, 0, true, {}])(
+    'is told about %j from renew, which is not called in a loop',
+    async (answer) => {
+      let calls = 0
+      const renew = () => Promise.resolve((calls++, answer) as never)
+      const { lead, clock, reports } = stage(() => sessionWith({ renew }))
+      await lead('job')
+      await clock.advanceAsync(900)
+      expect(reports).toEqual([expect.stringContaining('renew() of the driver resolved with')])
+      expect(calls).toBeLessThan(20)
+    },
+  )
+})

@@ -1,6 +1,7 @@
 /** Renews one session at the store, and notices when the store does not answer any more. */
 import type { BackendEnv, Renewal } from '../backend.ts'
 import type { Instant, Timer } from '../../seams/clock.ts'
+import { wrongAnswer } from './failures.ts'
 import type { SessionDriver } from './store-driver.ts'
 
 /** The part of the lease after which the session is renewed. */
@@ -92,8 +93,11 @@ export class SessionRenewals {
     this.#renewIn(this.leaseMs * RENEW_SHARE)
     try {
       const grantedMs = await this.#driver.renew?.({ signal: this.#over })
-      if (grantedMs === undefined) this.#on.ended()
-      else this.renewed({ sentAt, grantedMs })
+      if (grantedMs === undefined) return this.#on.ended()
+      // `true` would count as 1 ms.
+      if (typeof grantedMs === 'boolean' || !(grantedMs > 0))
+        throw wrongAnswer('renew', grantedMs, 'the time to live in ms, or undefined if the session has ended')
+      this.renewed({ sentAt, grantedMs })
     } catch (error) {
       if (!this.#isTroubled && !this.#over.aborted) this.#env.report({ during: 'renewal', error })
       this.#isTroubled = true
