@@ -400,6 +400,20 @@ describe('the end of lead()', () => {
     expect(next.isValid()).toBe(true)
   })
 
+  it('with work that fails after drainMs: reports its error, too', async () => {
+    const cluster = testCluster()
+    const controller = new AbortController()
+    const process = cluster.process('a')
+    const work = () =>
+      new Promise((_, reject) => process.clock.setTimer(2000, () => reject(new Error('late'))))
+    const result = process.election('billing').lead(work, { signal: controller.signal, drainMs: 700 })
+    await cluster.advance(100)
+    controller.abort()
+    await cluster.advance(3000)
+    await result
+    expect(process.failures).toMatchObject([{ error: { code: 'TIMEOUT' } }, { error: { message: 'late' } }])
+  })
+
   it('before it led: resolves with undefined, and leaves the election', async () => {
     const { arbiter, election, clock } = scripted()
     const controller = new AbortController()

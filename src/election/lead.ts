@@ -233,19 +233,15 @@ async function drain(
   env: BackendEnv,
 ): Promise<void> {
   const during = `work of election '${leadership.electionName}'`
-  const result = await within(working, env.clock, drainMs)
-  if (result === undefined) {
-    const error = new MandateError(
-      'TIMEOUT',
-      `${during} did not stop within ${drainMs} ms after its signal aborted`,
-      {
-        afterMs: drainMs,
-      },
-    )
-    env.report({ during, error })
-  } else if (result.is === 'error' && !isAbort(result.error, leadership.signal)) {
-    env.report({ during, error: result.error })
+  const reportFailure = (result: Settled<unknown>): void => {
+    if (result.is === 'error' && !isAbort(result.error, leadership.signal))
+      env.report({ during, error: result.error })
   }
+  const result = await within(working, env.clock, drainMs)
+  if (result !== undefined) return reportFailure(result)
+  const message = `${during} did not stop within ${drainMs} ms after its signal aborted`
+  env.report({ during, error: new MandateError('TIMEOUT', message, { afterMs: drainMs }) })
+  void working.then(reportFailure)
 }
 
 /** Runs the work. Never rejects. */
