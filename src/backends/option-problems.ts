@@ -24,11 +24,11 @@ export const NOT_SHOWN = '…'
 
 /** An address may hold a password, as in `http://user:password@host` and `http://host?token=…`. */
 export const withoutLogin = (text: string): string =>
-  text.replace(/[^\s'"]*:.*@/s, '***@').replaceAll(/([?&](?:token|secret|password)=)[^&'"]+/gi, '$1***')
+  text.replace(/[^\s'"]*:.*@/s, '***@').replaceAll(/((?:token|secret|password)(?:=|: '))[^&'"]+/gi, '$1***')
 
 /** The value itself, or a replacement if it contains a login. */
 export const withoutSecret = (value: unknown): unknown => {
-  const text = inspect(value, { depth: 1 })
+  const text = inspect(value, { depth: 3 })
   return withoutLogin(text) === text ? value : NOT_SHOWN
 }
 
@@ -81,7 +81,13 @@ export function checkOptions<Options extends object>(
     const message = `${option} is ${shown}: expected ${expected}`
     problems.push({ message, option, value: withoutSecret(value), expected })
   }
-  if (typeof options !== 'object' || options === null) add('options', options, 'an object')
+  if (typeof options !== 'object' || options === null)
+    // A text may be a connection string.
+    add(
+      'options',
+      typeof options === 'string' ? NOT_SHOWN : options,
+      `an object with ${Object.keys(rules).join(', ')}`,
+    )
   else {
     const given = options as Readonly<Record<string, unknown>>
     for (const [option, [isRight, expected, secret]] of Object.entries<OptionRule>(rules)) {

@@ -51,6 +51,8 @@ it.each([
   () => consul({ address: 'http://host:8500/?token=hunter2' }),
   () => raft({ peers: 'raft://h:7401?secret=hunter2' as never }),
   () => createElection('postgres://app:hunter2@db/shop' as never),
+  () => consul('host=db password=hunter2' as never),
+  () => etcd({ endpoints: { hosts: 'h', auth: { password: 'hunter2' } } as never }),
 ])('hides a secret in a URL that stands in a wrong place (%#)', (create) => {
   expect(create).toThrow(expect.toSatisfy((error) => !inspect(error, { depth: 5 }).includes('hunter2')))
 })
