@@ -212,13 +212,15 @@ describe('a cluster', { concurrent: true }, () => {
     const peers = peerIds.map((id) => cluster.peer(id))
     await until(() => peers.every(({ stdout }) => stdout.includes('is ready on')), 'three peers')
     const env = { MANDATE_BACKEND: cluster.url }
-    const run = stage.start(['run', 'job', '--id', 'w1', '--log-format', 'json', '--', node, job], env)
+    // A stall of a busy machine must not end the command.
+    const flags = ['--id', 'w1', '--lease', '8s', '--log-format', 'json']
+    const run = stage.start(['run', 'job', ...flags, '--', node, job], env)
     await run.commandPid()
     const twin = await cluster.ask('run', 'job', '--id', 'w1', '--', 'true')
     expect(twin.code, twin.stderr).toBe(78)
     expect(twin.stderr).toContain('w1')
     expect(twin.stderr).toContain('fix: give every process its own --id')
-    expect(isRunning(await run.commandPid())).toBe(true)
+    expect(isRunning(await run.commandPid()), run.stderr).toBe(true)
   })
 
   test('a port or a folder in use, and a folder of another cluster, are configuration errors', async ({
