@@ -9,6 +9,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
@@ -94,6 +95,18 @@ describe('local', () => {
     expect(await first.lost).toBe('revoked')
     const second = await election.campaign()
     expect(second.token).toBeGreaterThan(first.token)
+    await backend.close()
+  })
+
+  it('ends a leadership long before its renewal if a folder above is renamed', async () => {
+    const backend = local({
+      folder: join(folder, 'app', 'run'),
+      leaseMs: 3_600_000,
+      onBackgroundFailure: () => undefined,
+    })
+    const leadership = await createElection({ name: 'billing', backend }).campaign()
+    renameSync(join(folder, 'app'), join(folder, 'old'))
+    expect(await leadership.lost).toBe('revoked')
     await backend.close()
   })
 

@@ -1,5 +1,5 @@
-import { watch } from 'node:fs'
-import type { FSWatcher } from 'node:fs'
+import { statSync, unwatchFile, watch, watchFile } from 'node:fs'
+import type { FSWatcher, Stats } from 'node:fs'
 import { duplicateId } from '../../errors.ts'
 import type {
   BackendEnv,
@@ -34,6 +34,8 @@ export const localCapabilities: BackendCapabilities = {
 
 /** The pause between two reads if the kernel gives no notices, because the user has too many watches. */
 const POLL_MS = 100
+/** How often the path is compared with the folder that is watched. */
+const MOVED_LOOK_MS = 250
 /** The pause between two attempts while the guard of a dead process still holds the candidate id. */
 const ID_RETRY_MS = 50
 
@@ -53,6 +55,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
   readonly #leaseMs: number
   readonly #sessions = new Set<LocalSession>()
   #watcher: FSWatcher | undefined
+  #watchedInode = 0
 
   constructor(path: string, env: BackendEnv, leaseMs: number) {
     this.env = env
@@ -127,7 +130,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
   }
 
   async close(): Promise<void> {
-    this.#watcher?.close()
+    this.#unwatch()
     this.#lives.close()
   }
 
@@ -161,20 +164,36 @@ export class LocalDriver implements StoreDriver, LocalHost {
   }
 
   #watch(): void {
-    const stop = (): void => {
-      this.#watcher?.close()
-      this.#watcher = undefined
-    }
+    if (this.#watcher !== undefined) return
+    const path = this.folder.at('elections')
     try {
-      this.#watcher ??= watch(this.folder.at('elections'), { persistent: false }, (event, name) => {
+      this.#watchedInode = statSync(path).ino
+      this.#watcher = watch(path, { persistent: false }, (event, name) => {
         const isRemoved = event === 'rename' && name === 'elections'
-        if (isRemoved) stop()
-        const place = name === null || isRemoved ? undefined : `elections/${name.replace(/\.json$/, '')}`
-        this.notices.wake(place)
-        for (const session of this.#sessions) session.check(place)
-      }).on('error', stop)
+        if (isRemoved) this.#unwatch()
+        this.#changed(name === null || isRemoved ? undefined : `elections/${name.replace(/\.json$/, '')}`)
+      }).on('error', () => this.#unwatch())
+      watchFile(path, { persistent: false, interval: MOVED_LOOK_MS }, this.#looked)
     } catch {
-      stop()
+      this.#unwatch()
     }
+  }
+
+  /** The watcher follows the folder if a deploy renames one above it, or turns a link. The path then names another one. */
+  readonly #looked = ({ ino }: Stats): void => {
+    if (ino === this.#watchedInode) return
+    this.#unwatch()
+    this.#changed(undefined)
+  }
+
+  #unwatch(): void {
+    this.#watcher?.close()
+    this.#watcher = undefined
+    unwatchFile(this.folder.at('elections'), this.#looked)
+  }
+
+  #changed(place: string | undefined): void {
+    this.notices.wake(place)
+    for (const session of this.#sessions) session.check(place)
   }
 }
