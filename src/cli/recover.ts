@@ -51,12 +51,16 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     const unseen =
       description.discover === undefined ? '' : ', nor any other replica that has one of their votes'
     const loss = `${lost.join(' and ')} ${lost.length === 1 ? 'is' : 'are'} given up`
+    const isTooFew = description.discover === undefined && left.length <= lost.length
+    const more = isTooFew
+      ? `. Too few are left to begin: start ${lost.join(' or ')} with an empty folder, until a majority runs`
+      : ''
     // A peer that refuses this process, or has no data, still runs.
     for (const outage of outages(silent)) tell(outage)
     if (yes !== true)
       return end(
         false,
-        `${loss}, and ${left.join(' and ')} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}`,
+        `${loss}, and ${left.join(' and ')} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}${more}`,
       )
     const clock = systemClock()
     const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
@@ -84,7 +88,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
         return end(true, founded, exitCode.done)
       }
       const next = `The others will start a new cluster once a majority of the first peers runs: see \`mandate status\``
-      if (isLast) return end(true, `${loss}. ${next}`, exitCode.done)
+      if (isLast) return end(true, `${loss}. ${next}${more}`, exitCode.done)
       // Peers without data waited for a member until now. Those of a new cluster must not leave it.
       if (description.type === 'raft')
         await giveUp(view.answers.flatMap(({ peer, members }) => (members === undefined ? peer : [])))

@@ -17,6 +17,7 @@ describe.each(['raft', 'paxos', 'bully'])('recover with %s', { concurrent: true 
     await Promise.all(lost.map(({ ended }) => ended))
     const named = await cluster.ask('recover')
     expect(named).toMatchObject({ code: 1, lastLine: expect.stringContaining('b and c are given up') })
+    expect(named.stderr).toContain('start b or c with an empty folder')
     expect(named.stderr).toContain('b, c do not answer (connection refused')
     rmSync(join(stage.folder, 'data', 'b'), { recursive: true })
     const recovering = cluster.ask('recover', '--yes')

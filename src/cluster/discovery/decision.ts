@@ -93,7 +93,7 @@ function isStranger(self: ShownReplica, { cluster, expect, isMember }: ShownRepl
 
 function strangeness(self: ShownReplica, { address, replica }: Located): string {
   const shown = ({ cluster, expect }: ShownReplica): string => `cluster=${cluster} and expect=${expect}`
-  return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options`
+  return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options. A cluster without a name is named after \`discover\`, letter by letter`
 }
 
 /** By the wall clocks of the replicas, so that all see the same order. */
