@@ -19,7 +19,7 @@ export function fakeMongo(texts: Texts, link: FaultyLink): Db {
       send(link, () => {
         const before = found(texts, _id)
         return texts.put(_id, $set.text, (present) => present?.text === expected) && before
-      }).then((before) => before ?? null),
+      }).then((before) => ({ ok: 1, value: before ?? null })),
     insertOne: async ({ _id, text }: Document) => {
       const stored = await send(link, () => texts.put(_id, text, (present) => present === undefined))
       if (stored === undefined)
