@@ -16,3 +16,17 @@ it('reports the loss of a leadership once, although several parts notice it', ()
   const lines = stderr.trim().split('\n')
   expect(lines.map((line) => (JSON.parse(line) as { token: string }).token)).toEqual(['7', '9'])
 })
+
+it('names the timing once if the leader is superseded again and again', () => {
+  const module = new URL('../../../dist/src/cli/run/run-log.js', import.meta.url)
+  const program = `
+    import { RunLog } from '${module.href}'
+    const log = new RunLog({ election: 'job', id: 'a', format: 'json', level: 'info', env: {} })
+    for (const token of [1n, 2n, 3n, 4n]) log.lost(token, 'superseded')
+    await log.flush(1000)`
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
+    encoding: 'utf8',
+  })
+  const lines = stderr.trim().split('\n')
+  expect(lines.map((line) => line.includes('the same `timing`'))).toEqual([false, false, false, true, false])
+})

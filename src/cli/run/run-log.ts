@@ -48,7 +48,12 @@ export interface RunLogOptions {
 const queueLimit = 1000
 const order: readonly LogLevel[] = ['info', 'warn', 'error']
 
+/** Three losses within this time have another cause than a fault. */
+const FLAPPING_MS = 10_000
+
 export class RunLog {
+  #supersededAt: readonly number[] = []
+  #hasToldFlapping = false
   #options: RunLogOptions
   #format: (event: RunEvent) => string
   readonly #queue: string[] = []
@@ -86,6 +91,15 @@ export class RunLog {
     if (this.#lostToken === (token ?? 'none')) return
     this.#lostToken = token ?? 'none'
     this.event({ event: 'lost', level: 'warn', token, reason, msg: why })
+    if (reason !== 'superseded') return
+    this.#supersededAt = [...this.#supersededAt.slice(-2), performance.now()]
+    const [first = 0, , third = Infinity] = this.#supersededAt
+    if (third - first > FLAPPING_MS || this.#hasToldFlapping) return
+    this.#hasToldFlapping = true
+    this.warn(
+      'settings',
+      'this leader is taken for dead again and again: give all peers and clients the same `timing`, or use time mode',
+    )
   }
 
   /** For problems that may pass, such as a missing quorum. */
