@@ -119,7 +119,8 @@ export function messageOf(thrown: unknown): string {
   const text = textOfError(thrown)
   if (text !== undefined) return text
   // The values of an unknown object may be secret.
-  return typeof thrown === 'object' && String(thrown) === '[object Object]'
+  const isPlain = typeof thrown === 'object' && thrown !== null
+  return isPlain && (!('toString' in thrown) || String(thrown) === '[object Object]')
     ? `an object with no message: { ${Object.keys(Object(thrown)).join(', ')} }`
     : String(thrown)
 }

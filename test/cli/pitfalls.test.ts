@@ -45,6 +45,11 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect((await stage.finish(['key', 'observer'], env)).stderr).not.toContain('protects no connection')
   })
 
+  test('a whole command line in one word, whose options may hold a password', async ({ stage }) => {
+    const { stderr } = await stage.finish(['run', 'job', '--backend', 'memory://', '--', 'mysql -phunter2'])
+    expect(stderr).toContain("there is no command 'mysql …'")
+  })
+
   test('an election name with an invisible character', async ({ stage }) => {
     const { stderr } = await stage.finish(['run', 'job\u200b', '--backend', 'memory://', '--', 'true'])
     expect(stderr).toContain('the election name "job\\u200b" has blanks, quotes or invisible characters')

@@ -25,12 +25,13 @@ describe('the URL of a database', () => {
     'postgres:/app:s3cr-t@h/db',
     'postgres:///app:s3cr-t@h/db',
     'redis://h/0&password=s3cr-t',
+    'raft://a@h:1&secret=w/s3cr-t',
     'mysql:app:s3cr-t@h/db',
     'redis:/:s3cr-t@h',
     'etcd://h?user=root:s3cr-t',
     'consul://s3cr-t@h',
   ])('%s is refused without its secret', (url) => {
-    expect(() => parse(url)).toThrow(/is not a URL|is refused|has an '@'/)
+    expect(() => parse(url)).toThrow(/is not a URL|is refused|a key stands|has an '@'/)
     expect(() => parse(url)).not.toThrow(/s3cr-t/)
   })
 

@@ -73,7 +73,7 @@ function databaseKind(
 
 const TLS_HINTS = {
   postgres: 'for TLS write sslmode=verify-full&sslrootcert=FILE',
-  mysql: 'for TLS write ssl={}',
+  mysql: 'for TLS write ssl={"verifyIdentity":true}',
   redis: 'for TLS write rediss://',
   local: 'there is no connection',
 }

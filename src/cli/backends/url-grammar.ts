@@ -53,10 +53,14 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
     return undefined
   }
   const [, scheme = '', authority = '', path = '', query, fragment] = match
+  // Other problems would quote its value, which may be a secret.
+  if (/&[\w-]+=/.test(`${authority}/${path}`)) {
+    problems.push("a key stands in the path or among the addresses: write '?' before the first key")
+    return undefined
+  }
   // In `h1/app,h2/app` the second server would become a part of the path.
   if (/,[\w.-]+(:\d+|\/)/.test(path))
     problems.push('a server stands behind the path: name the path once, after the last server')
-  if (/&[\w-]+=/.test(path)) problems.push("a key stands in the path: write '?' before the first key")
   if (fragment !== undefined) problems.push("a '#' has no meaning in it: write %23 if it belongs to a value")
   return {
     scheme: scheme.toLowerCase(),

@@ -224,7 +224,9 @@ function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
     return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is a folder: name a program in it` }
   const where = file.includes('/') ? '' : ' in PATH'
   const shell = /[\s;&|<>$`]/.test(file) ? '; if it is a line for a shell, add --shell' : ''
-  return { code: exitCode.notFound, whose: 'mandate', why: `there is no command '${file}'${where}${shell}` }
+  // The options of a whole command line may hold a password.
+  const shown = file.replace(/ -.*/s, ' …')
+  return { code: exitCode.notFound, whose: 'mandate', why: `there is no command '${shown}'${where}${shell}` }
 }
 
 /** False if the file cannot be looked at. */
