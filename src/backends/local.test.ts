@@ -110,6 +110,23 @@ describe('local', () => {
     await backend.close()
   })
 
+  it('survives a path that cannot be read for a moment', async () => {
+    const app = join(folder, 'app')
+    const backend = local({
+      folder: join(app, 'run'),
+      leaseMs: 3_600_000,
+      onBackgroundFailure: () => undefined,
+    })
+    const leadership = await createElection({ name: 'billing', backend }).campaign()
+    renameSync(app, `${app}.old`)
+    writeFileSync(app, '')
+    await new Promise((resolve) => setTimeout(resolve, 600))
+    rmSync(app)
+    mkdirSync(join(app, 'run', 'elections'), { recursive: true })
+    expect(await leadership.lost).toBe('revoked')
+    await backend.close()
+  })
+
   it('gives a ticket although the folder was just removed', async () => {
     const backend = local({ folder, onBackgroundFailure: () => undefined })
     const { session } = await backend.share({ candidateId: 'a' }, {})

@@ -181,9 +181,8 @@ export class LocalDriver implements StoreDriver, LocalHost {
 
   /** The watcher follows the folder if a deploy renames one above it, or turns a link. The path then names another one. */
   readonly #looked = ({ ino }: Stats): void => {
-    if (ino === this.#watchedInode) return
-    this.#unwatch()
-    this.#changed(undefined)
+    // While the path cannot be read, the watcher stays, so that this is called again.
+    if (ino !== this.#watchedInode && this.#changed(undefined)) this.#unwatch()
   }
 
   #unwatch(): void {
@@ -192,8 +191,14 @@ export class LocalDriver implements StoreDriver, LocalHost {
     unwatchFile(this.folder.at('elections'), this.#looked)
   }
 
-  #changed(place: string | undefined): void {
+  /** False: the folder cannot be read, which the next renewal reports. */
+  #changed(place: string | undefined): boolean {
     this.notices.wake(place)
-    for (const session of this.#sessions) session.check(place)
+    try {
+      for (const session of this.#sessions) session.check(place)
+      return true
+    } catch {
+      return false
+    }
   }
 }
