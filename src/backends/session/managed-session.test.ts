@@ -283,16 +283,20 @@ describe('a driver that answers in its own way', () => {
     expect(await campaign).toContain(`acquire() of the driver resolved with ${answer}`)
   })
 
-  it.each([false, null, 0, true, {}])(
-    'is told about %j from renew, which is not called in a loop',
-    async (answer) => {
-      let calls = 0
-      const renew = () => Promise.resolve((calls++, answer) as never)
-      const { lead, clock, reports } = stage(() => sessionWith({ renew }))
-      await lead('job')
-      await clock.advanceAsync(900)
-      expect(reports).toEqual([expect.stringContaining('renew() of the driver resolved with')])
-      expect(calls).toBeLessThan(20)
-    },
-  )
+  it.each([false, null, 0, -2])('loses its leadership with %j from renew', async (answer) => {
+    const { lead, clock } = stage(() => sessionWith({ renew: () => Promise.resolve(answer as never) }))
+    const leadership = await lead('job')
+    await clock.advanceAsync(350)
+    expect(await leadership.lost).toBe('session-lost')
+  })
+
+  it.each([true, {}])('is told about %j from renew, which is not called in a loop', async (answer) => {
+    let calls = 0
+    const renew = () => Promise.resolve((calls++, answer) as never)
+    const { lead, clock, reports } = stage(() => sessionWith({ renew }))
+    await lead('job')
+    await clock.advanceAsync(900)
+    expect(reports).toEqual([expect.stringContaining('renew() of the driver resolved with')])
+    expect(calls).toBeLessThan(20)
+  })
 })

@@ -94,6 +94,8 @@ export class SessionRenewals {
     try {
       const grantedMs = await this.#driver.renew?.({ signal: this.#over })
       if (grantedMs === undefined) return this.#on.ended()
+      // A driver in JavaScript may say so with null, false, or a time that has passed.
+      if (grantedMs <= 0) return this.#on.ended()
       // `true` would count as 1 ms.
       if (typeof grantedMs === 'boolean' || !(grantedMs > 0))
         throw wrongAnswer('renew', grantedMs, 'the time to live in ms, or undefined if the session has ended')
