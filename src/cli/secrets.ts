@@ -85,7 +85,7 @@ export function hideSecretsOfUrl(url: string): string {
   return hideSecrets(
     url
       .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
-      .replace(/^((?!local:)\w+:)(?!\/\/[^/]).*@/is, `$1${hidden}@`)
+      .replace(/^((?!local:)\w+:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
       // YAML cuts a URL at ` #`, also within the password.
       .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
       .replace(/(?<=[?&])([\w-]+)=[^&]+/g, (pair, name: string) =>

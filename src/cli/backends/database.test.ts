@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { fromObject, parse } from '../../testing/backend-descriptions.ts'
 import { resolveConfig } from '../config/config.ts'
+import { hideSecretsOfUrl } from '../secrets.ts'
 import { backendFrom } from './index.ts'
 
 const withLogin = 'postgres://app:s3cr-t!@db.example:5432/shop?sslmode=require'
@@ -33,6 +34,12 @@ describe('the URL of a database', () => {
   ])('%s is refused without its secret', (url) => {
     expect(() => parse(url)).toThrow(/is not a URL|is refused|a key stands|has an '@'/)
     expect(() => parse(url)).not.toThrow(/s3cr-t/)
+  })
+
+  it('of a socket may have an @ in its query', () => {
+    expect(hideSecretsOfUrl('postgres:///shop?host=/a:b&user=me@corp&password=Win@ter')).toBe(
+      'postgres:///shop?host=/a:b&user=me@corp&password=***',
+    )
   })
 
   it('with an unknown scheme is refused for that, and not for its login', () => {
