@@ -9,6 +9,8 @@ const absent = serverNames.filter((name) => !required.includes(name) && findServ
 /** What `npm test` leaves to `npm run test:all`: much computing, and processes whose timing needs a quiet machine. */
 const long = [
   'src/backends/paxos/cost.test.ts',
+  'src/cluster/discovery/replica.test.ts',
+  'simulator/bully/classic/run-classic.test.ts',
   'simulator/compare/simulated-row.test.ts',
   'simulator/core/{planted-bugs,run-core}.test.ts',
   'simulator/{discovery,evaluations}.test.ts',
