@@ -118,11 +118,11 @@ export function textOfError(thrown: unknown): string | undefined {
 export function messageOf(thrown: unknown): string {
   const text = textOfError(thrown)
   if (text !== undefined) return text
+  const isPlain =
+    Object(thrown) === thrown && [null, Object.prototype].includes(Object.getPrototypeOf(thrown))
+  if (!isPlain || Object.hasOwn(Object(thrown), 'toString')) return String(thrown)
   // The values of an unknown object may be secret.
-  const isPlain = typeof thrown === 'object' && thrown !== null
-  return isPlain && (!('toString' in thrown) || String(thrown) === '[object Object]')
-    ? `an object with no message: { ${Object.keys(Object(thrown)).join(', ')} }`
-    : String(thrown)
+  return `an object with no message: { ${Object.keys(Object(thrown)).join(', ')} }`
 }
 
 /** A wrong value in a message. Text has quotes, because '5000' from a variable is no number. */

@@ -13,9 +13,9 @@ export function checkElectionName(name: string): void {
 
 /** A warning for a name that looks like another one. It is valid, so running replicas may use it. */
 export function misleadingName(name = ''): readonly string[] {
-  if (!/^[\s"']|[\s"']$|\p{Cf}/u.test(name) || holdsControl(name)) return []
+  if (!/^[\s"']|[\s"']$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/.test(name) || holdsControl(name)) return []
   const shown = JSON.stringify(name).replaceAll(
-    /[\u00a0\p{Cf}]/gu,
+    /[\u00a0\u00ad\u200b-\u200f\u2060\ufeff]/g,
     (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
   return [

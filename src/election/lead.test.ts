@@ -279,7 +279,7 @@ describe('what lead() reports', () => {
 
   it('work that returns a list of promises', async () => {
     const { arbiter, election, win } = scripted()
-    const result = election.lead(() => [new Promise(() => undefined)])
+    const result = election.lead((): unknown => [new Promise(() => undefined)])
     await win(1n)
     await result
     expect(String(arbiter.reports[0]?.error)).toContain('Promise.all')

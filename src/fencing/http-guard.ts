@@ -143,7 +143,10 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
           if (fence !== undefined) next()
           return fence
         },
-        (error: unknown) => void next(error),
+        (error: unknown) => {
+          next(error)
+          return undefined
+        },
       )
     },
   }

@@ -53,7 +53,10 @@ it('servers that fall silent do not block a guard', async () => {
 })
 
 it('an unreadable certificate causes an error with its reason, and the backend closes', async () => {
-  const backend = backendOn({ tls: { cert: '-----BEGIN, and no more', key: '-----BEGIN, and no more' } })
+  const tls = {}
+  const backend = backendOn({ tls })
+  // A renewal assigns them after the options were checked.
+  Object.assign(tls, { cert: '-----BEGIN, and no more', key: '-----BEGIN, and no more' })
   const error: unknown = await backend.share({ candidateId: 'a' }, {}).catch((reason: unknown) => reason)
   expect(error).toMatchObject({ code: 'BACKEND_UNAVAILABLE', message: expect.stringMatching(/PEM/) })
   await backend.close()

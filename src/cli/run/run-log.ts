@@ -98,7 +98,7 @@ export class RunLog {
     this.#hasToldFlapping = true
     this.warn(
       'settings',
-      'this leader is taken for dead again and again: give all peers and clients the same `timing`, or use time mode',
+      'this leader is taken for dead again and again: use time mode, or give all peers and clients of a cluster the same `timing`',
     )
   }
 

@@ -225,7 +225,7 @@ function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
   const where = file.includes('/') ? '' : ' in PATH'
   const shell = /[\s;&|<>$`]/.test(file) ? '; if it is a line for a shell, add --shell' : ''
   // The options of a whole command line may hold a password.
-  const shown = file.replace(/ -.*/s, ' …')
+  const shown = file.replace(/ -\S.*/s, ' …')
   return { code: exitCode.notFound, whose: 'mandate', why: `there is no command '${shown}'${where}${shell}` }
 }
 
