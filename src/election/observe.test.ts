@@ -86,7 +86,7 @@ describe('observe()', () => {
     expect((await states.next()).value).toMatchObject({ type: 'led' })
   })
 
-  it('yields unknown again when a store answers after an outage, and has gone back', async () => {
+  it('yields unknown with a new cause if the store comes back with lower tokens', async () => {
     const { states, first, on } = await scripted().begin()
     const news = new LeaderNews(on)
     news.led(leader(32n))

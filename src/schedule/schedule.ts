@@ -105,7 +105,7 @@ class ElectedSchedule implements Schedule {
   /** The error that ended the schedule. Ticks that wait reject with it. */
   #failure: Error | undefined
   readonly #env: BackendEnv
-  /** The latest small tick of each job. */
+  /** For each job, its latest tick below `SMALL_TICK`. */
   readonly #smallTicks = new Map<string, number>()
 
   constructor(options: ScheduleOptions) {

@@ -53,7 +53,7 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
     return undefined
   }
   const [, scheme = '', authority = '', path = '', query, fragment] = match
-  // Other problems would quote its value, which may be a secret.
+  // The checks below would quote the value of this key, which may be a secret.
   if (/&[\w-]+=/.test(`${authority}/${path}`)) {
     problems.push("a key stands in the path or among the addresses: write '?' before the first key")
     return undefined
