@@ -111,7 +111,7 @@ async function mysql() {
   mkdirSync(data)
   for (const each of user.uid === undefined ? [] : [folder, data]) chownSync(each, user.uid, user.gid)
   const options = ['--no-defaults', `--datadir=${data}`, `--tmpdir=${folder}`]
-  const { program, args, env } = newMariadb(found, { options, cwd: folder, ...user })
+  const { program, args, env } = await newMariadb(found, { options, cwd: folder, ...user })
   const [port] = await freePorts(1)
   const url = `mysql://mandate@127.0.0.1:${port}/app`
   const { createConnection } = await import('mysql2/promise')

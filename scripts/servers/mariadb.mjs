@@ -1,7 +1,8 @@
 // MariaDB: its server, and the folder with the SQL file that makes the tables of a new one.
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { unpacked } from './cached.mjs'
 import { debianPackages } from './debian.mjs'
 import { onPath } from './on-path.mjs'
@@ -34,9 +35,10 @@ export const mariadb = {
  *
  * @param {import('../servers.mjs').FoundServer} found
  * @param {{ options: readonly string[], cwd: string, uid?: number, gid?: number }} how
- * @returns {{ program: string, args: readonly string[], env: Readonly<Record<string, string>> }} the command that serves it
+ * @returns {Promise<{ program: string, args: readonly string[], env: Readonly<Record<string, string>> }>}
+ *   the command that serves it
  */
-export function newMariadb({ programs }, { options, ...how }) {
+export async function newMariadb({ programs }, { options, ...how }) {
   const { mariadbd = '', share = '', libraries } = programs
   const env = libraries === undefined ? {} : { LD_LIBRARY_PATH: libraries }
   const files = [`--lc-messages-dir=${share}`, `--character-sets-dir=${join(share, 'charsets')}`]
@@ -45,8 +47,13 @@ export function newMariadb({ programs }, { options, ...how }) {
   const input = `CREATE DATABASE mysql;\nUSE mysql;\n${readFileSync(join(share, 'mysql_system_tables.sql'), 'utf8')}
 INSERT INTO global_priv VALUES ('%', 'mandate', '{"access":18446744073709551615}');
 CREATE DATABASE app;\n`
-  const stdio = ['pipe', 'ignore', 'ignore']
-  execFileSync(mariadbd, [...args, '--bootstrap'], { ...how, env: { ...process.env, ...env }, input, stdio })
+  const created = promisify(execFile)(mariadbd, [...args, '--bootstrap'], {
+    ...how,
+    env: { ...process.env, ...env },
+  })
+  // If the server ends before it has read all, `created` rejects with its output.
+  created.child.stdin?.on('error', () => undefined).end(input)
+  await created
   return { program: mariadbd, args, env }
 }
 

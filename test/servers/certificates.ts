@@ -13,7 +13,8 @@ export interface Certificate {
 export function selfSigned(folder: string, name: string): Certificate {
   const [cert, key] = [join(folder, `${name}.pem`), join(folder, `${name}.key`)]
   const subject = ['-subj', `/CN=${name}`, '-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1']
-  const kind = ['-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2']
+  // The search for an RSA key would block this process for up to a second.
+  const kind = ['-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '2']
   execFileSync('openssl', ['req', ...kind, '-keyout', key, '-out', cert, ...subject], {
     stdio: ['ignore', 'ignore', 'pipe'],
   })

@@ -1,5 +1,6 @@
 /** Real servers of one kind on loopback: one, or an ensemble, each on ports and in a folder of its own. */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freePorts } from '../../src/cli/free-ports.ts'
@@ -117,6 +118,6 @@ export class Ensemble<Member extends ServerMember> {
   /** Ends every server in whatever state it is, and removes its files. */
   async close(): Promise<void> {
     await Promise.all(this.members.map(({ process: each }) => each.kill('SIGKILL')))
-    rmSync(this.folder, { recursive: true, force: true })
+    await rm(this.folder, { recursive: true, force: true })
   }
 }

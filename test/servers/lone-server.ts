@@ -1,6 +1,7 @@
 /** One server in a folder of its own, with a port on loopback. */
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ServerProcess } from './server-process.ts'
@@ -70,6 +71,6 @@ export abstract class LoneServer {
 
   async close(): Promise<void> {
     await this.process.kill('SIGKILL')
-    rmSync(this.folder, { recursive: true, force: true })
+    await rm(this.folder, { recursive: true, force: true })
   }
 }

@@ -1,5 +1,6 @@
 /** A real MySQL or MariaDB without a password. */
-import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createConnection } from 'mysql2/promise'
 import type { Connection } from 'mysql2/promise'
@@ -21,7 +22,7 @@ export class MysqlServer extends LoneServer {
   static async start(): Promise<MysqlServer> {
     const found = requiredServer('mariadb')
     const folder = newFolder('mysql')
-    const command = found.programs['mysqld'] === undefined ? mariadbIn(folder, found) : mysqlIn(folder, found)
+    const command = await (found.programs['mysqld'] === undefined ? mariadbIn : mysqlIn)(folder, found)
     const [port = 0] = await freePorts(1)
     const network = [`--port=${port}`, '--bind-address=127.0.0.1', `--socket=${join(folder, 'socket')}`]
     const serving = ['--skip-name-resolve', '--max-connections=500', ...network]
@@ -69,7 +70,7 @@ const options = (folder: string): readonly string[] => [
   '--innodb-flush-method=nosync',
 ]
 
-function mariadbIn(folder: string, found: FoundServer): ServerCommand {
+function mariadbIn(folder: string, found: FoundServer): Promise<ServerCommand> {
   // The defaults of MySQL.
   const { cert, key } = selfSigned(folder, 'server')
   const tls = [`--ssl-cert=${cert}`, `--ssl-key=${key}`]
@@ -79,8 +80,8 @@ function mariadbIn(folder: string, found: FoundServer): ServerCommand {
 }
 
 /** Copies the database that `npm run servers` has created. */
-function mysqlIn(folder: string, found: FoundServer): ServerCommand {
-  cpSync(programOf(found, 'data'), join(folder, 'data'), { recursive: true })
+async function mysqlIn(folder: string, found: FoundServer): Promise<ServerCommand> {
+  await cp(programOf(found, 'data'), join(folder, 'data'), { recursive: true })
   // The file has the id of the server. Each server creates a new one.
   rmSync(join(folder, 'data/auto.cnf'))
   const users = join(folder, 'users.sql')

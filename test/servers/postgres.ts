@@ -1,7 +1,8 @@
 /** A real PostgreSQL, with a socket in its folder, and without a password. */
-import { execFileSync } from 'node:child_process'
+import { execFile, execFileSync } from 'node:child_process'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { Client } from 'pg'
 import { freePorts } from '../../src/cli/free-ports.ts'
 import { LoneServer, newFolder, nobody } from './lone-server.ts'
@@ -14,11 +15,9 @@ export class PostgresServer extends LoneServer {
   static async start(): Promise<PostgresServer> {
     const folder = newFolder('pg')
     const options = ['-U', 'mandate', '-A', 'trust', '-N', '--no-locale', '-E', 'UTF8']
-    execFileSync(programOf(requiredServer('postgres'), 'initdb'), ['-D', join(folder, 'data'), ...options], {
-      ...nobody,
-      cwd: folder,
-      stdio: 'ignore',
-    })
+    const initdb = programOf(requiredServer('postgres'), 'initdb')
+    // This takes a second, in which the proxies of other tests in this process must keep working.
+    await promisify(execFile)(initdb, ['-D', join(folder, 'data'), ...options], { ...nobody, cwd: folder })
     return PostgresServer.#serve(folder)
   }
 
