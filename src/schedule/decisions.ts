@@ -4,6 +4,7 @@ import { deferred, pause } from '../backends/settled.ts'
 import type { Deferred } from '../backends/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
+import { Ends } from './ends.ts'
 import { begin, isCovered, isDamaged, readTicks, tickState, unknownUntil, writeTicks } from './ticks.ts'
 import type { Begun, Ticks } from './ticks.ts'
 
@@ -30,8 +31,6 @@ interface Waiting {
 
 /** How often the memo is read while ticks wait, in ms. */
 const LOOK_MS = 1000
-/** How often the end of a job is written down anew, if another write came first. */
-const TRIES = 5
 /** The clock of an earlier leader may have been ahead. */
 const CLOCKS_DIFFER_MS = 600_000
 /** A tick of a job that was removed stays interrupted for ever. */
@@ -59,6 +58,11 @@ export class Decisions {
   /** Set while the memo is damaged. Any tick up to this time may have begun. In ms since 1970. */
   #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
+  readonly #ends = new Ends({
+    read: () => this.#read().then((from) => ({ from, ticks: this.#ticksIn(from) })),
+    write: (from, ticks, leadership) => this.#write(from, ticks, leadership),
+    report: (error) => this.#report(error),
+  })
 
   constructor(options: DecisionOptions) {
     this.#options = options
@@ -121,19 +125,7 @@ export class Decisions {
 
   /** Writes down that a tick was ended, so that no later leader repeats it. */
   async end(job: string, tick: number, leadership: Leadership): Promise<void> {
-    if (!this.#options.repeats) return
-    const token = leadership.token.toString()
-    try {
-      for (let tries = 0; tries < TRIES; tries++) {
-        const from = await this.#read()
-        const ticks = this.#ticksIn(from)
-        const begun = ticks[job]
-        if (begun?.tick !== tick || begun.token !== token || begun.isDone === true) return
-        await this.#write(from, { ...ticks, [job]: { ...begun, isDone: true } }, leadership)
-      }
-    } catch (error) {
-      this.#report(error)
-    }
+    if (this.#options.repeats) await this.#ends.add(job, tick, leadership)
   }
 
   /** No tick runs here any more, except those that this leader is writing down. Gives their decisions. */

@@ -199,6 +199,23 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await cluster.run(b.schedule.close())
   })
 
+  it('repeats none of many jobs that ended together', async () => {
+    const { cluster, start, end, leads } = replicasOf(memory, { onInterrupted: 'repeat' })
+    const a = start('a')
+    await cluster.until(() => leads(a))
+    const b = start('b')
+    const ran: string[] = []
+    const jobs = Array.from({ length: 20 }, (_, index) => `job-${index}`)
+    const fire = ({ schedule }: typeof a) =>
+      Promise.all(jobs.map((job) => schedule.run(job, MINUTE_MS, () => ran.push(job))))
+    const standby = fire(b)
+    await cluster.run(fire(a))
+    await cluster.run(a.schedule.close())
+    await cluster.run(standby)
+    expect(ran).toEqual(jobs)
+    await end()
+  })
+
   it('repeats a tick although the next leader has not reached it', async () => {
     const { cluster, runs, start, leads } = replicasOf(memory, { onInterrupted: 'repeat' }, 2 * MINUTE_MS)
     const a = start('a')
