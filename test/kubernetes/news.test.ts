@@ -42,6 +42,19 @@ describe.concurrent('another holder in the Lease', () => {
 })
 
 describe.concurrent('a silent watch', () => {
+  it('is opened again if its request gets no answer', async ({ expect, onTestFinished }) => {
+    const { api, process } = await stage(onTestFinished)
+    let watches = 0
+    api.fault = ({ name }) => (name === 'watch' && ++watches === 1 ? { is: 'hangs' } : undefined)
+    const states: string[] = []
+    void (async () => {
+      for await (const { type } of process(quick).election('b').observe()) states.push(type)
+    })()
+    await expect.poll(() => states, patient).toContain('vacant')
+    api.force('billing', held('other'))
+    await expect.poll(() => states, patient).toContain('led')
+  })
+
   it('delays a takeover to the end of the lease, and no longer', async ({ expect, onTestFinished }) => {
     const { api, process, requests } = await stage(onTestFinished)
     api.force('billing', held('other', 2))

@@ -82,7 +82,7 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
   }
   let stream: IncomingMessage
   try {
-    stream = await requests.stream(lease, query, signal)
+    stream = await open(watch, query)
   } catch (error) {
     if (signal.aborted) return 'failed'
     const status = error instanceof ApiFailure ? error.status : 0
@@ -110,6 +110,25 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
   } finally {
     quiet.cancel()
     stream.destroy()
+  }
+}
+
+/** A balancer may accept the connection and never answer. Afterwards `signal` still ends the stream. */
+async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>): Promise<IncomingMessage> {
+  const { requests, env, lease, signal } = watch
+  const over = new AbortController()
+  const end = (): void => over.abort()
+  const unlisten = (): void => signal.removeEventListener('abort', end)
+  signal.throwIfAborted()
+  signal.addEventListener('abort', end)
+  const limit = env.clock.setTimer(watch.silenceMs(), end)
+  try {
+    return (await requests.stream(lease, query, over.signal)).once('close', unlisten)
+  } catch (error) {
+    unlisten()
+    throw error
+  } finally {
+    limit.cancel()
   }
 }
 
