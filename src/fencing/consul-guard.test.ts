@@ -1,4 +1,5 @@
 /** The requests of the Consul guard. Consul's answers to them are tested in `test/servers/consul/guard.test.ts`. */
+import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { consulGuard } from './consul-guard.ts'
 import { encodeLockValue } from '../clients/consul/lock-value.ts'
@@ -32,6 +33,28 @@ it('sends its requests to the datacentre and the namespace of the election', asy
   expect(sent).toEqual([`/v1/kv/.mandate?${place}`, `/v1/kv/billing/.lock?${place}`, '/v1/txn?dc=eu&ns=team'])
   // Consul ignores the query parameter for a transaction.
   expect(operations.every(({ KV }) => KV.Namespace === 'team')).toBe(true)
+})
+
+it('has at most 16 requests under way, and a write that waits ends with its signal', async () => {
+  const answers: (() => void)[] = []
+  const fetch = (url: string | URL | Request): Promise<Response> =>
+    new Promise((resolve) =>
+      answers.push(() => resolve(Response.json((url as string).includes('/txn') ? {} : [entry]))),
+    )
+  const guard = consulGuard({ scope: 's', fetch })
+  const fence = { token: 9_007_199_254_740_993n, scope: 's', election: 'billing' }
+  const writes = Promise.all(Array.from({ length: 300 }, () => guard.write(fence, [])))
+  const stop = new AbortController()
+  const stopped = guard.write(fence, [], stop)
+  await setImmediate()
+  stop.abort(new Error('stopped'))
+  await expect(stopped).rejects.toThrow(/stopped|cancelled/)
+  expect(answers).toHaveLength(16)
+  for (let answered = 0; answered < 600; await setImmediate()) {
+    expect(answers.length).toBeLessThanOrEqual(16)
+    answered += answers.splice(0).map((answer) => answer()).length
+  }
+  expect(await writes).toEqual(Array.from({ length: 300 }, () => ({ is: 'written' })))
 })
 
 it('distinguishes tokens above 2^53', async () => {

@@ -76,6 +76,8 @@ const WRITES_MAX = 62
 /** A leader that changes its metadata changes the entry. It does not do so often enough to overtake this many reads. */
 const TRIES = 10
 const REQUEST_MS = 10_000
+/** Each request needs a connection. An agent closes those of a client beyond 200. */
+const REQUESTS_MAX = 16
 
 /** @throws INVALID_OPTIONS */
 export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
@@ -158,19 +160,22 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   const token = consulToken(options.token)
   if (token !== undefined && !isConsulToken(token))
     throw invalidOption('token', 'printable characters without spaces or line breaks')
+  const inTurn = atMost(REQUESTS_MAX)
   return {
     ...{ target: url, datacenter, namespace },
     async send({ method, path, query, body = null, timeoutMs, signal }) {
       const limit = AbortSignal.timeout(timeoutMs)
       const parameters = new URLSearchParams(query).toString()
+      const over = signal === undefined ? limit : AbortSignal.any([signal, limit])
       try {
-        const answer = await send(`${url}${path}?${parameters}`, {
-          ...{ method, body },
-          ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
-          signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
+        return await inTurn(over, async () => {
+          const answer = await send(`${url}${path}?${parameters}`, {
+            ...{ method, body, signal: over },
+            ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
+          })
+          const index = bigintOf(answer.headers.get('x-consul-index'))
+          return { status: answer.status, index, text: await answer.text() }
         })
-        const index = bigintOf(answer.headers.get('x-consul-index'))
-        return { status: answer.status, index, text: await answer.text() }
       } catch (cause) {
         if (signal?.aborted === true) throw cause
         // `fetch` has one message for all failures.
@@ -181,6 +186,28 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
       }
     },
     pause: (ms, signal) => setTimeout(ms, undefined, signal && { signal }),
+  }
+}
+
+/** Runs so many tasks at once. The others wait in their order, or reject with the reason of their signal. */
+function atMost(count: number): <T>(signal: AbortSignal, task: () => Promise<T>) => Promise<T> {
+  const waiting = new Set<() => void>()
+  let free = count
+  return async (signal, task) => {
+    signal.throwIfAborted()
+    if (free > 0) free--
+    else
+      await new Promise<void>((resolve, reject) => {
+        waiting.add(resolve)
+        signal.addEventListener('abort', () => waiting.delete(resolve) && reject(signal.reason as Error))
+      })
+    try {
+      return await task()
+    } finally {
+      const [next] = waiting
+      if (next === undefined) free++
+      else if (waiting.delete(next)) next()
+    }
   }
 }
 

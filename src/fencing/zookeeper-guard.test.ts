@@ -10,3 +10,12 @@ it.each([[[{ set: '/a', data: ['a', 'b'] }]], [[{ create: '/a', data: 17 }]], [[
     await guard.close()
   },
 )
+
+it('refuses to create a znode among the candidates', async () => {
+  const guard = zookeeperGuard({ servers: ['127.0.0.1:1'] })
+  const fence = { token: 1n, scope: 'zookeeper', election: 'billing' }
+  await expect(guard.write(fence, [{ create: '/billing/last', data: '17' }])).rejects.toThrow(
+    "'/billing/last' would count as a candidate",
+  )
+  await guard.close()
+})

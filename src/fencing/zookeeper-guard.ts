@@ -60,7 +60,8 @@ export type ZooKeeperWriteResult =
 
 export interface ZooKeeperGuard {
   /**
-   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect.
+   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect. A `create` below the election is
+   * refused.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, LIMIT_EXCEEDED, BACKEND_UNAVAILABLE, FORBIDDEN
    */
   write(fence: Fence | FenceJson, writes: readonly ZooKeeperWrite[]): Promise<ZooKeeperWriteResult>
@@ -118,6 +119,13 @@ class Guard implements ZooKeeperGuard {
     const operations = writes.map((write: ZooKeeperWrite) =>
       operationOf(write, auth === undefined ? 'open' : 'creator'),
     )
+    const queue = `${electionPath(fence.election)}/`
+    const stray = operations.find(({ op, path }) => op === 'create' && path.startsWith(queue))
+    if (stray !== undefined)
+      throw invalidOption(
+        'create',
+        `a path outside of '${queue}', because '${stray.path}' would count as a candidate`,
+      )
     this.#checkSize(operations)
     const node = await this.#nodeOf(fence)
     try {
