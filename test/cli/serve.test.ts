@@ -172,6 +172,20 @@ describe('mandate serve', () => {
     expect(await serve.ended).toBe(0)
   })
 
+  test('with --observe it ends with 78 if another process is its peer', async () => {
+    const cluster = await Cluster.plan(stage)
+    const peer = cluster.peer('a')
+    await until(
+      () => peer.stdout !== '',
+      'the peer',
+      () => peer.stderr,
+    )
+    const args = ['serve', 'billing', ...anyPort, '--observe', '--self', 'a', '--data', './data/a']
+    const serve = stage.start(args, { MANDATE_BACKEND: cluster.url })
+    expect(await serve.ended).toBe(78)
+    expect(serve.stderr).toContain('another process uses the data folder')
+  })
+
   test('of three, one leads; after SIGTERM the next one does', { timeout: 180_000 }, async () => {
     const cluster = await Cluster.plan(stage)
     const serves = peerIds.map((id) =>

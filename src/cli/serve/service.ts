@@ -8,10 +8,11 @@ import type { Election } from '../../index.ts'
 import { version } from '../../version.ts'
 import type { SettingValues } from '../config/settings.ts'
 import { PeerWatch } from '../dashboard/peer-watch.ts'
+import { exitCode, exitCodeOf } from '../exit-codes.ts'
 import type { HttpAccess } from '../http/access.ts'
 import { showListenAddress } from '../http/listen-address.ts'
 import type { HttpServer } from '../http/start-http.ts'
-import { watchQuorum } from '../quorum-watch.ts'
+import { hasStatus, watchQuorum } from '../quorum-watch.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
 import type { RunLog } from '../run/run-log.ts'
 import { quote } from '../run/separator.ts'
@@ -93,7 +94,9 @@ export class Service {
       this.#watchQuorum(true)
       const observing = this.#answers.observe(election)
       const drainMs = validFor + DRAIN_SLACK_MS
-      const leading = observe ? stopped : election.lead(this.#work, { signal: this.#stop.signal, drainMs })
+      const leading = observe
+        ? this.#startPeer()
+        : election.lead(this.#work, { signal: this.#stop.signal, drainMs })
       const end = await Promise.race([stopped, leading.then(() => stopped), this.#peerFailure.promise])
       this.#stopAnswering()
       this.#answers.publish()
@@ -108,6 +111,14 @@ export class Service {
     } finally {
       await this.#close(election)
     }
+  }
+
+  /** An observer would try a taken folder or port for ever, and take it from its owner at the next restart. */
+  async #startPeer(): Promise<void> {
+    if (!hasStatus(this.#backend)) return
+    await this.#backend.start().catch((error: unknown) => {
+      if (exitCodeOf(error) === exitCode.configuration) throw error
+    })
   }
 
   /** Where the death of a process frees its elections, a ticket makes the successor wait. Permits outlive this process. */
