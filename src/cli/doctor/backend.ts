@@ -88,7 +88,7 @@ const LOOKS = 3
 export async function clusterChecks(
   backend: EmbeddedBackend<Guarantee>,
   heartbeatMs: number,
-): Promise<readonly Check[]> {
+): Promise<{ readonly checks: readonly Check[]; readonly running: readonly string[] }> {
   let fastestMs = Infinity
   let view!: ClusterView
   for (let look = 0; look < LOOKS; look++) {
@@ -101,11 +101,12 @@ export async function clusterChecks(
   // Otherwise the time-out of a silent peer, or of one that asks for a quorum, was measured.
   const isTimed = peers.every(({ reachable }) => reachable) && view.answers.every(({ quorum }) => quorum)
   const isSilent = !peers.some(({ reachable }) => reachable)
-  return [
+  const checks = [
     peersCheck(withMembers(view, peers)),
     ...(isTimed ? [timing(fastestMs / ROUND_TRIPS, heartbeatMs)] : []),
     ...(isSilent ? [] : [logs(report), versions(peers)]),
   ]
+  return { checks, running: view.answers.map(({ peer }) => peer) }
 }
 
 /** The list of this process may still name a peer that was removed. */

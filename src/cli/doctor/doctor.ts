@@ -63,10 +63,10 @@ async function backendChecks(
       const { heartbeatMs } = { ...timingPresets.default, ...backend.timing }
       // Before the test election, whose end closes the connections.
       const ofCluster =
-        isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : []
+        isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : undefined
       const checks = [
         await elects(backend, name ?? electionToRead(description), await askedServers(context), () => last),
-        ...ofCluster,
+        ...(ofCluster?.checks ?? []),
       ]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks
@@ -75,7 +75,7 @@ async function backendChecks(
       const disk = [
         await diskSpace(dataDir),
         await fsyncTime(dataDir, heartbeatMs),
-        await storedLog(dataDir, self),
+        await storedLog(dataDir, self, ofCluster?.running),
       ]
       return [...checks, ...disk.filter((check) => check !== undefined)]
     } finally {

@@ -24,10 +24,15 @@ it('a relative drain folder is a problem', () => {
   expect(fix).toContain('absolute path')
 })
 
-it('a damaged log is a problem, and a folder without a log has none', async () => {
+it('a damaged log is a problem, and so is a missing one whose peer runs', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   expect(await storedLog(folder)).toMatchObject({ ok: true, found: expect.stringContaining('has no log') })
+  expect(await storedLog(folder, 'a', ['b'])).toMatchObject({ ok: true })
+  expect(await storedLog(folder, 'a', ['a'])).toMatchObject({
+    ok: false,
+    found: expect.stringContaining('runs'),
+  })
   writeFileSync(join(folder, 'log'), 'x'.repeat(100))
   expect(await storedLog(folder)).toMatchObject({ ok: false, found: expect.stringContaining('is damaged') })
 })

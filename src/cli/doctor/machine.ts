@@ -74,13 +74,21 @@ export async function diskSpace(dataDir: string): Promise<Check> {
 }
 
 /** Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. */
-export async function storedLog(dataDir: string, self?: string): Promise<Check | undefined> {
+export async function storedLog(
+  dataDir: string,
+  self?: string,
+  running: readonly string[] = [],
+): Promise<Check | undefined> {
   // A replica with `discover` has a folder for the log of its cluster.
   const names = await readdir(dataDir).catch(() => [])
   const logs = ['', ...names.filter((name) => name.startsWith('cluster-'))].map((name) =>
     join(dataDir, name, 'log'),
   )
   const path = logs.find((each) => existsSync(each) || readMark(each) !== undefined) ?? ''
+  if (path === '' && self !== undefined && running.includes(self)) {
+    const fix = 'give the folder with which that peer was started; if it was deleted, restart the peer'
+    return bad('data', `${dataDir} has no log, although peer '${self}' runs`, fix)
+  }
   if (path === '')
     return good('data', `${dataDir} has no log: that is right only before the first start of its peer`)
   const mark = readMark(path)

@@ -33,9 +33,11 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
   if (silent.length === 0 && waitIn(answers) !== '')
     return bad('peers', `no quorum yet${waitIn(answers)}`, 'wait, because a restart begins that time anew')
   const allRun = allSay(/has no data yet/)
+  const isStuck = silent.length > 0 && answers.length > 0 && late.length === answers.length
+  const lastResort = isStuck ? '; if peers of Raft never return, see `mandate recover`' : ''
   const fix = allRun
     ? 'see "A lost disk" in docs/raft.md'
-    : 'start them and read what they print, or check the network between them'
+    : `start them and read what they print, or check the network between them${lastResort}`
   return bad('peers', missing.join('; '), fix)
 }
 
