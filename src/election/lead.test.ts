@@ -282,7 +282,7 @@ describe('what lead() reports', () => {
     const result = election.lead((): unknown => [new Promise(() => undefined)])
     await win(1n)
     await result
-    expect(String(arbiter.reports[0]?.error)).toContain('Promise.all')
+    expect(String(arbiter.reports[0]?.error)).toMatch(/returned a list of promises .*Promise\.all/)
   })
 
   it('work that returns only the empty results of what it has started', async () => {

@@ -202,8 +202,13 @@ function checkResult(election: string, value: unknown, tookMs: number, env: Back
   const runs = values.some(tookMs < SHORT_MS ? isStoppable : isTask)
   const isNothing = tookMs < SHORT_MS && values.length > 0 && values.every((each) => each === undefined)
   if (!isNothing && !runs) return
+  const what = !runs
+    ? 'nothing'
+    : values.some((each) => hasMethod(each, ['then']))
+      ? 'a list of promises'
+      : 'a timer or task'
   const reason =
-    `it returned ${runs ? 'a timer or task' : 'nothing'} after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
+    `it returned ${what} after ${Math.round(tookMs)} ms, so this replica resigns and the next one leads. A timer or cron job ` +
     'that it started goes on here. Return a promise that lasts as long as the work (for several: Promise.all), or another value if the work is done'
   env.report({
     during: `work of election '${election}'`,

@@ -57,10 +57,11 @@ describe('a logger gets each win and each loss', () => {
   })
 })
 
-it('reports an error of the logger, and leads all the same', async () => {
+it.each(['throws', 'rejects'])('reports a logger that %s, and leads all the same', async (how) => {
   const cluster = testCluster()
   const process = cluster.process('a')
-  const fail = (): never => {
+  const fail = (): unknown => {
+    if (how === 'rejects') return Promise.reject(new Error('the log is full'))
     throw new Error('the log is full')
   }
   const election = process.election('billing', { logger: { info: fail, warn: fail } })

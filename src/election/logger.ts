@@ -55,11 +55,11 @@ export function logLeadership(
 ): void {
   const { candidateId, electionName, title, lost } = leadership
   const log = (level: keyof ElectionLogger, message: string): void => {
-    try {
-      logger[level](message)
-    } catch (error) {
-      env.report({ during: `logger of election '${electionName}'`, error, fromCallback: true })
-    }
+    // A logger may throw, or return a promise that rejects.
+    const logged = (async () => logger[level](message))()
+    logged.catch((error: unknown) =>
+      env.report({ during: `logger of election '${electionName}'`, error, fromCallback: true }),
+    )
   }
   log('info', `'${candidateId}' leads election '${electionName}' (${title})`)
   void lost.then((reason) => {
