@@ -14,6 +14,8 @@ export interface ConsulTls {
   readonly key?: string | Uint8Array | undefined
   /** The name that the server's certificate must have. @default the host of the address */
   readonly serverName?: string | undefined
+  /** The same, as Node.js and the other backends spell it. */
+  readonly servername?: string | undefined
 }
 
 export interface ConsulOptions extends StoreOptions {
