@@ -58,3 +58,8 @@ test('a failure of the machine is not called a defect', () => {
 test('passwords within addresses are not repeated', () => {
   expect(explain(unavailable('no answer from postgres://app:hunter2@db/x'))).toContain('app:***@db/x')
 })
+
+test('a peer with another secret is not said to be down', () => {
+  const cause = new Error('no peer answers (a: the two sides have no secret or certificate in common)')
+  expect(explain(unavailable('x', cause))).toMatch(/fix: .* the secret or certificates of the peers$/)
+})

@@ -34,6 +34,9 @@ export function fixOf(error: unknown): string | undefined {
 const otherList =
   'give all processes the same list of peers, letter by letter: `mandate status` says what differs'
 
+const OTHER_CREDENTIALS = /no secret or certificate in common|only that side has `tls` or a secret/
+const sameCredentials = 'check the addresses, and give this command the secret or certificates of the peers'
+
 /** The message, its causes and the fix. Only a defect has a stack. */
 export function explain(error: unknown): string {
   const lines = [`mandate: ${messageOf(error)}`]
@@ -43,7 +46,9 @@ export function explain(error: unknown): string {
       lines.push(`  ${printable(`${target}: ${reason}`)}`)
   }
   const isOtherList = lines.some((line) => isOtherCluster(line) && !line.includes('the same `cluster`'))
-  const fix = isOtherList ? otherList : fixOf(error)
+  const isShutOut =
+    isMandateError(error, 'BACKEND_UNAVAILABLE') && lines.some((line) => OTHER_CREDENTIALS.test(line))
+  const fix = isOtherList ? otherList : isShutOut ? sameCredentials : fixOf(error)
   if (fix !== undefined) lines.push(`  fix: ${fix}`)
   if (!isMandateError(error) && !(error instanceof UsageError) && error instanceof Error) {
     lines.push(...stackOf(error).map(printable), `  fix: ${fixes.INTERNAL}`)
