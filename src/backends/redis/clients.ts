@@ -38,7 +38,9 @@ interface Client {
   /** Only `ioredis` has it. */
   readonly status?: string
   connect(): Promise<unknown>
-  disconnect(): unknown
+  /** A sentinel of `redis` has only `destroy`. */
+  disconnect?(): unknown
+  destroy?(): unknown
   on(event: string, listener: (...args: never[]) => void): unknown
 }
 interface IoRedisClient extends Client {
@@ -204,6 +206,6 @@ function opened(client: Client, lost: () => void): Promise<unknown> {
 async function ended(client: Client): Promise<void> {
   const { status = 'end' } = client
   const end = status === 'end' ? undefined : new Promise((resolve) => client.on('end', resolve))
-  await client.disconnect()
+  await (client.disconnect ?? client.destroy)?.call(client)
   await end
 }

@@ -1,5 +1,6 @@
 /** The master is replaced by its replica, which may lack the newest writes, because Redis replicates asynchronously. */
 import { Redis } from 'ioredis'
+import { createSentinel } from 'redis'
 import { afterEach, expect, it } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
 import { createElection } from '../../../src/election/election.ts'
@@ -105,6 +106,21 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
     String(await replica.operator.client('LIST')).includes('name=mandate'),
   )
   expect(await master.operator.info('replication')).toContain('role:master')
+})
+
+it('closes the connections that it opened with a sentinel of redis', async () => {
+  const master = await keep(RedisServer.start())
+  const sentinel = await keep(RedisServer.start(['--sentinel']))
+  await sentinel.operator.call('SENTINEL', 'MONITOR', 'shop', ...master.address.split(':'), 1)
+  const sentinelRootNodes = [{ host: '127.0.0.1', port: Number(sentinel.address.split(':')[1]) }]
+  const database = createSentinel({ name: 'shop', sentinelRootNodes, nodeClientOptions: { name: 'ours' } })
+  const election = createElection({ name: 'billing', backend: redis({ database, leaseMs }) })
+  const isConnected = async (): Promise<boolean> =>
+    String(await master.operator.client('LIST')).includes('name=ours')
+  await election.campaign()
+  expect(await isConnected()).toBe(true)
+  await election.close()
+  await master.process.until('left alone', async () => !(await isConnected()))
 })
 
 it('a server that starts without its data elects no leader while an earlier one may be alive', async () => {
