@@ -43,7 +43,8 @@ export function statementsFor(prefix: string) {
   seen bigint, session varbinary(36), holder varbinary(255), metadata blob) ENGINE=InnoDB`,
       `INSERT IGNORE INTO ${store} VALUES (1, uuid(), ${SERVER}, ${LONG_AGO})`,
     ],
-    scope: `SELECT concat('mysql:', scope) AS answer FROM ${store}`,
+    scope: `SELECT concat('mysql:', scope) AS answer FROM ${store}
+WHERE NOT EXISTS (SELECT 1 FROM ${session}, ${election} WHERE false)`,
     quiet: `UPDATE ${store} SET server = ${SERVER}, quiet_until = greatest(${inMs('$1')},
   ${NOW} + INTERVAL (SELECT coalesce(max(lease_us), 0) FROM ${session}
     WHERE expires_at + INTERVAL lease_us MICROSECOND > ${NOW}) MICROSECOND)

@@ -35,6 +35,17 @@ it('refills an empty table at its start, and names it if it is emptied later', a
   await election.close()
 })
 
+it.each([1, 2])('creates the other tables if a first start ended after %d', async (count) => {
+  const prefix = `half_${count}`
+  for (const statement of statementsFor(prefix).schema.slice(0, count)) await operator.query(statement)
+  const election = createElection({
+    name: 'billing',
+    backend: mysql({ database: urlOf(server.address), prefix }),
+  })
+  expect((await election.campaign()).isValid()).toBe(true)
+  await election.close()
+})
+
 it('does not shorten a lease by a win that waited while the lease was renewed', async () => {
   const statements = statementsFor('late')
   const { connect } = sourceOf(urlOf(server.address))
