@@ -71,3 +71,20 @@ export function newestSession(registry: Registry, id: string): SessionKey | null
 export function isFull(registry: Registry): boolean {
   return registry.sessions.size >= registry.limits.sessions
 }
+
+export function holdsTokenGrant(registry: Registry, key: SessionKey): boolean {
+  for (const election of registry.sessions.get(key)?.holds ?? []) {
+    if (registry.elections.get(election)?.exclusivity === 'token') return true
+  }
+  return false
+}
+
+/** The holder and the waiters of an election, if it has another exclusivity than this campaign. */
+export function sessionsOfOtherMode(
+  registry: Registry,
+  campaign: { readonly election: string; readonly exclusivity: Exclusivity },
+): readonly SessionKey[] {
+  const election = registry.elections.get(campaign.election)
+  if (election === undefined || election.exclusivity === campaign.exclusivity) return []
+  return [...(election.holder === null ? [] : [election.holder.session]), ...election.queue.keys()]
+}

@@ -1,6 +1,15 @@
 /** The door of this room. */
 export { apply } from './apply.ts'
-export { electionState, isFull, newestSession, sessionsOf, sessionState, vacantElections } from './queries.ts'
+export {
+  electionState,
+  holdsTokenGrant,
+  isFull,
+  newestSession,
+  sessionsOfOtherMode,
+  sessionsOf,
+  sessionState,
+  vacantElections,
+} from './queries.ts'
 export { nextWinner } from './queue.ts'
 export { restoreRegistry, snapshotOf, type RegistrySnapshot } from './snapshot.ts'
 export {

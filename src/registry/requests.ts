@@ -127,8 +127,7 @@ function otherExclusivity(election: ElectionState, request: Campaign): RequestRe
     code: 'INVALID_OPTIONS',
     message:
       `election ${name} has exclusivity '${election.exclusivity}', this candidate asked for ` +
-      `'${request.exclusivity}'; give all candidates of one election the same exclusivity. ` +
-      'A leader that was killed counts until a quorum has run for its lease',
+      `'${request.exclusivity}'; give all candidates of one election the same exclusivity`,
     expected: election.exclusivity,
   }
 }

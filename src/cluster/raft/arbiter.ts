@@ -20,9 +20,11 @@ import {
 import {
   apply,
   cloneRegistry,
+  holdsTokenGrant,
   isFull,
   newestSession,
   nextWinner,
+  sessionsOfOtherMode,
   vacantElections,
   type Registry,
 } from '../../registry/registry.ts'
@@ -123,6 +125,7 @@ export class Arbiter {
       case 'batch': {
         // The log has this batch already, or lacks the one before. If this is a repetition, the log answers it.
         if (this.#ahead.sessions.get(proposal.session)?.number !== proposal.number - 1) return
+        if (proposal.requests.some((request) => this.#mustWait(request, now))) return
         this.#host.propose([{ ...proposal, requests: this.#withinLimits(proposal.requests) }])
         return
       }
@@ -239,6 +242,13 @@ export class Arbiter {
     }
   }
 
+  /** Silent sessions refuse no campaign. They expire only while a quorum runs, which may be the refused processes. */
+  #mustWait(request: SessionRequest, now: number): boolean {
+    const others = request.type === 'campaign' ? sessionsOfOtherMode(this.#ahead, request) : []
+    const isHeard = (key: SessionKey) => this.#host.lastHeardMs(key) !== null && this.#isAlive(key, now)
+    return others.length > 0 && !others.some(isHeard)
+  }
+
   /** A new session would only campaign. While campaigns are refused, it must not let the log grow either. */
   #noRoom(): ErrorReply | null {
     const { limits } = this.#ahead
@@ -287,11 +297,4 @@ function tooManySessions(max: number): ErrorReply {
     message: `the cluster has ${max} sessions, its limit; close some before you open others`,
     details: { limit: 'sessions', value: max + 1, max },
   }
-}
-
-function holdsTokenGrant(registry: Registry, key: SessionKey): boolean {
-  for (const election of registry.sessions.get(key)?.holds ?? []) {
-    if (registry.elections.get(election)?.exclusivity === 'token') return true
-  }
-  return false
 }

@@ -214,6 +214,19 @@ describe('three peers', () => {
     expect(second.token).toBeGreaterThan(token as bigint)
   })
 
+  it('refuse another exclusivity beside a live leader, and await the end of a dead one', async () => {
+    world = raftWorld()
+    await world.start()
+    await world.until(led(campaign(world.session('a', 'a'), 'job')), 'a leads')
+    const refused = campaign(world.session('b', 'b'), 'job', { exclusivity: 'token' })
+    await world.until(() => refused.ended !== null, 'the refusal', 1000)
+    expect(String(refused.cause)).toContain("has exclusivity 'time'")
+    for (const id of ['a', 'b', 'c']) world.crash(id)
+    await world.start()
+    const next = campaign(world.session('c', 'c'), 'job', { exclusivity: 'token' })
+    await world.until(led(next), 'c leads', 5 * world.timing.leaseMs)
+  })
+
   it('serve a client through any peer, and move it when its gateway dies', async () => {
     world = raftWorld()
     await world.start()
