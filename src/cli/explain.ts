@@ -15,7 +15,8 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
     'use the same engine and peers, in --backend, for every process of one cluster; a data folder belongs to one',
   INSECURE_LISTENER: 'listen on 127.0.0.1, or spell out that it is insecure in a network that you trust',
   ADDRESS_IN_USE: 'end the process that listens there, or choose another port (for a peer: in every URL)',
-  DATA_DIR_IN_USE: 'end the process that uses the folder, or give this one its own with --data',
+  DATA_DIR_IN_USE:
+    'for a second job or an observer beside a running peer, leave out --self and --data; otherwise end that process, or give this one its own folder',
   DISK_FULL: 'free some space, then start this again; if this is a peer, the others go on without it',
   BACKEND_UNAVAILABLE: 'start what --backend names, and check that its addresses can be reached from here',
   TIMEOUT: 'check that a majority of the peers runs: mandate status',
