@@ -1,7 +1,7 @@
 /** `run` on a terminal, and as the first process of a container. */
 import { execFileSync } from 'node:child_process'
 import { describe, expect } from 'vitest'
-import { initScript } from '../../src/cli/run/init-script.ts'
+import { initScript, packVariables } from '../../src/cli/run/init-script.ts'
 import { Cluster, peerIds } from './cluster.ts'
 import { childrenOf, isRunning, job, until } from './processes.ts'
 import { test } from './staged.ts'
@@ -104,6 +104,15 @@ describe.runIf(mayUnshare)('as the first process', { concurrent: true }, () => {
       await until(() => signal === 'SIGTERM' || second.told(signal).length === 1, signal)
     }
     expect(await second.ended).toBe(7)
+  })
+
+  test('the init script passes variables whose names a shell drops or sets', async ({ stage }) => {
+    const given = { 'db.host': 'a=b\nc', 'db-user': '', '1ST': 'x', child: 'y', IFS: ':' }
+    const print = 'console.log(JSON.stringify(process.env))'
+    const mandate = stage.start([...memory, ...json, '--', node, '-e', print], packVariables(given), asInit)
+    expect(await mandate.ended).toBe(0)
+    expect(JSON.parse(mandate.stdout)).toMatchObject(given)
+    expect(mandate.stdout).not.toContain('PACKED')
   })
 
   test('the init script outlives a supervisor that is killed, so that its guard can release', async ({

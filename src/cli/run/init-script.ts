@@ -33,9 +33,30 @@ type Execve = (file: string, args: readonly string[], env: Environment) => never
 /** The first process becomes the script above, which runs the same command line as its child. */
 export function becomeInit(): void {
   const { execve } = process as { execve?: Execve }
+  if (process.ppid === 1) unpackVariables(process.env)
   if (!isFirstProcess() || execve === undefined || !existsSync('/bin/sh')) return
   const again = [process.execPath, ...process.execArgv, ...process.argv.slice(1)]
-  execve.call(process, '/bin/sh', ['/bin/sh', '-c', initScript, 'sh', ...again], process.env)
+  execve.call(process, '/bin/sh', ['/bin/sh', '-c', initScript, 'sh', ...again], packVariables(process.env))
+}
+
+const PACKED = '_MANDATE_PACKED_'
+/** A shell drops names such as `db.host`, and it or the script sets the others. */
+const UNSAFE_NAME = /\W|^\d|^(IFS|OPTIND|PS[124]|child|early|signal)$/
+
+/** Adds a copy under a plain name for each variable that would not pass the script. */
+export function packVariables(env: Environment): Environment {
+  const unsafe = Object.entries(env).filter(([name]) => UNSAFE_NAME.test(name))
+  const copies = unsafe.map(([name, value], index) => [`${PACKED}${index}`, `${name}=${value}`] as const)
+  return { ...env, ...Object.fromEntries(copies) }
+}
+
+function unpackVariables(env: NodeJS.ProcessEnv): void {
+  for (const [key, pair = ''] of Object.entries(env)) {
+    if (!key.startsWith(PACKED)) continue
+    const end = pair.indexOf('=')
+    env[pair.slice(0, end)] = pair.slice(end + 1)
+    Reflect.deleteProperty(env, key)
+  }
 }
 
 export function isFirstProcess(): boolean {
