@@ -78,12 +78,35 @@ async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promis
   const lending = pool.getConnection()
   try {
     // The connection is destroyed, because its settings must not reach the next user.
-    const preparing = lending.then((lent) => prepared(lent, lost, () => lent.destroy()))
+    const preparing = lending
+      .then((lent) => prepared(lent, lost, () => lent.destroy()))
+      .then(endingStatements)
     return await settledOrAborted(preparing, signal)
   } catch (error) {
     // The pool may lend the connection later, and this one must not stay lent.
     lending.then((late) => late.destroy()).catch(() => undefined)
     throw error
+  }
+}
+
+/** `mysql2` never settles a statement whose connection was destroyed. */
+function endingStatements(connection: Connection): Connection {
+  const running = new Set<(error: Error) => void>()
+  return {
+    ...connection,
+    query: (...statement) =>
+      new Promise((resolve, reject) => {
+        running.add(reject)
+        void connection
+          .query(...statement)
+          .then(resolve, reject)
+          .then(() => running.delete(reject))
+      }),
+    close: async () => {
+      await connection.close()
+      // The server's own error may be on its way to the caller.
+      setImmediate(() => running.forEach((reject) => reject(new Error('the connection was closed'))))
+    },
   }
 }
 

@@ -5,6 +5,7 @@ import type { Connection, RowDataPacket } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { mysql, mysqlSchema } from '../../../src/backends/mysql.ts'
 import type { MysqlDatabase } from '../../../src/backends/mysql.ts'
+import { sourceOf } from '../../../src/backends/mysql/clients.ts'
 import { storeFacts } from '../../../src/cli/doctor/store-facts.ts'
 import { createElection } from '../../../src/election/election.ts'
 import type { Leadership } from '../../../src/election/leadership.ts'
@@ -66,6 +67,17 @@ const clients: Readonly<Record<string, () => Promise<MysqlDatabase> | MysqlDatab
 }
 
 describe('mysql()', () => {
+  it('rejects a statement that waits on a connection of a pool when that is closed', async () => {
+    const pool = createPool({ uri: url })
+    ending.push(() => pool.end())
+    const open = await sourceOf(pool).connect({ signal: new AbortController().signal, lost: () => undefined })
+    await operator.query("SELECT get_lock('held', 0)")
+    const waiting = open.query("SELECT get_lock('held', 600)")
+    await open.close()
+    await expect(waiting).rejects.toThrow('the connection was closed')
+    await operator.query("SELECT release_lock('held')")
+  })
+
   it('does not write as a privileged user while the server only reads, and leads afterwards', async () => {
     for (const statement of mysqlSchema('replica')) await operator.query(statement)
     const election = candidate(url, 'replica')
