@@ -249,7 +249,7 @@ class WatchedElection implements Election {
     return this.#election.leadership
   }
 
-  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T | undefined> {
+  readonly lead = <T>(work: Work<T>, options?: LeadOptions): Promise<T | undefined> => {
     const watched = (leadership: Leadership): T | PromiseLike<T> => {
       this.#history.elected(leadership)
       return work(leadership)
@@ -257,23 +257,17 @@ class WatchedElection implements Election {
     return this.#election.lead(watched, options)
   }
 
-  async campaign(o?: Cancellable): Promise<Leadership> {
+  readonly campaign = async (o?: Cancellable): Promise<Leadership> => {
     const leadership = await this.#election.campaign(o)
     this.#history.elected(leadership)
     return leadership
   }
 
-  observe(o?: Cancellable): AsyncIterable<ElectionState> {
-    return this.#election.observe(o)
-  }
+  readonly observe = (o?: Cancellable): AsyncIterable<ElectionState> => this.#election.observe(o)
 
-  current(o?: Cancellable): Promise<ElectionState> {
-    return this.#election.current(o)
-  }
+  readonly current = (o?: Cancellable): Promise<ElectionState> => this.#election.current(o)
 
-  close(): Promise<void> {
-    return this.#election.close()
-  }
+  readonly close = (): Promise<void> => this.#election.close();
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()

@@ -20,6 +20,13 @@ async function twoLeaders(o: { readonly exclusivity?: 'time' | 'token' } = {}) {
 }
 
 describe('testCluster', () => {
+  it('gives elections whose methods work without the object', async () => {
+    const cluster = testCluster()
+    const { lead, current, close } = cluster.process('a').election('billing')
+    expect(await cluster.run(lead(() => current()))).toMatchObject({ type: 'led' })
+    await cluster.run(close())
+  })
+
   it.each(['expired', 'suspended', 'revoked', 'session-lost'] satisfies ForcedLoss[])(
     'forceLoss() ends a leadership with reason %s, and another process leads next',
     async (reason) => {
