@@ -93,7 +93,7 @@ export function endError(end: SessionEnd): MandateError {
 }
 
 function unauthorized(reason: string): MandateError<'UNAUTHORIZED'> {
-  const message = `${reason}; give credentials (MANDATE_ZOOKEEPER_AUTH=user:password)`
+  const message = `${reason}; give \`auth\` as user:password (for the commands: MANDATE_ZOOKEEPER_AUTH)`
   return new MandateError('UNAUTHORIZED', message, { reason })
 }
 

@@ -86,6 +86,16 @@ describe('rights', () => {
     { perms: 1, scheme: 'world', id: 'anyone' },
   ]
 
+  it('that are missing on the ticks of a schedule are named', async () => {
+    const backend = backendOn({ chroot: '/ticks' })
+    const { token } = await electionOn(backend, 'a').campaign()
+    const client = await bareClient(servers.addresses, { auth: root })
+    await client.create('/ticks/.mandate/memo-jobs', Buffer.from('{}'), { mode: 'persistent', acl: onlyRoot })
+    client.close()
+    const written = backend.memo!.write('jobs', { from: '{}', to: '', token }, new AbortController())
+    expect((await refusal(written)).message).toMatch(/memo-jobs has the ACL digest:root/)
+  })
+
   it('that are missing on the chroot are named, with its ACL but without password hashes', async () => {
     const client = await bareClient(servers.addresses, { auth: root })
     await client.create('/closed', Buffer.alloc(0), { mode: 'persistent', acl: onlyRoot })
