@@ -34,7 +34,7 @@ export class PostgresLink {
         o.lost()
         // A leader without its lock soon counts as dead, so a lost connection is replaced at once.
         if (this.locked.size > 0)
-          this.run(new AbortController().signal, ({ query }) => query('SELECT 1')).catch(() => undefined)
+          this.run(new AbortController().signal, () => Promise.resolve()).catch(() => undefined)
       }
       const connection = await source.connect(channel, { notice, lost })
       this.#isNotified ??= await this.#isProbeReceived(connection, o.signal)
