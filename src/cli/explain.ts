@@ -38,6 +38,15 @@ const otherList =
 const OTHER_CREDENTIALS = /no secret or certificate in common|only that side has `tls` or a secret/
 const sameCredentials = 'check the addresses, and give this command the secret or certificates of the peers'
 
+/** A peer that answered with a refusal is not down. */
+function fixAfter(error: unknown, lines: readonly string[]): string | undefined {
+  if (lines.some((line) => isOtherCluster(line) && !line.includes('the same `cluster`'))) return otherList
+  if (!isMandateError(error, 'BACKEND_UNAVAILABLE')) return fixOf(error)
+  // That message has its own fix.
+  if (lines.some(isOtherCluster)) return undefined
+  return lines.some((line) => OTHER_CREDENTIALS.test(line)) ? sameCredentials : fixOf(error)
+}
+
 /** The message, its causes and the fix. Only a defect has a stack. */
 export function explain(error: unknown): string {
   const lines = [`mandate: ${messageOf(error)}`]
@@ -46,10 +55,7 @@ export function explain(error: unknown): string {
     for (const { target, reason } of error.details.tried ?? [])
       lines.push(`  ${printable(`${target}: ${reason}`)}`)
   }
-  const isOtherList = lines.some((line) => isOtherCluster(line) && !line.includes('the same `cluster`'))
-  const isShutOut =
-    isMandateError(error, 'BACKEND_UNAVAILABLE') && lines.some((line) => OTHER_CREDENTIALS.test(line))
-  const fix = isOtherList ? otherList : isShutOut ? sameCredentials : fixOf(error)
+  const fix = fixAfter(error, lines)
   if (fix !== undefined) lines.push(`  fix: ${fix}`)
   if (!isMandateError(error) && !(error instanceof UsageError) && error instanceof Error) {
     lines.push(...stackOf(error).map(printable), `  fix: ${fixes.INTERNAL}`)

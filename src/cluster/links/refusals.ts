@@ -55,6 +55,9 @@ export function wrongCluster(
 
 /** Undefined: the clusters have the same name, or none, so their peers differ. */
 function differentNames(ours: string, theirs: string): string | undefined {
+  const [isFoundThere, isFoundHere] = [ours, theirs].map((id) => /~[0-9a-f]{16}$/.test(id))
+  if (isFoundThere !== isFoundHere)
+    return `only the side ${isFoundThere ? 'there' : 'here'} has \`discover\`: every process needs the same \`cluster\`, and the same \`discover\` or list`
   const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8}$/.exec(id)?.[1])
   if (there === here) return undefined
   const named = (name: string | undefined): string => (name === undefined ? 'none' : `'${name}'`)

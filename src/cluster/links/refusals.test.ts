@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest'
+import { wrongCluster } from './refusals.ts'
+
+it.each([
+  ['x~be785465', 'x~e6993186561aa648', 'only the side there has `discover`'],
+  ['x~e6993186561aa648', '2de72d969fb1f033', 'only the side here has `discover`'],
+  ['y~be785465', 'x~be785465', "it is 'x' there, and 'y' here"],
+])('a process of %s at a peer of %s is told what differs', (theirs, cluster, told) => {
+  expect(wrongCluster(theirs, { self: 'a', cluster, peers: ['a'] })?.message).toContain(told)
+})
