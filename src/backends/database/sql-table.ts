@@ -31,7 +31,7 @@ export interface SqlConnection {
 export interface SqlStatements {
   /** Create the tables. The last one also fills them if they were emptied. */
   readonly schema: readonly string[]
-  /** Answers as `ElectionTable.prepare`, and with no row if the tables were emptied. Fails if one is missing. */
+  /** Answers as `ElectionTable.prepare`, and with no row if the tables were emptied. */
   readonly scope: string
   /**
    * Until the longest lease has passed that any session may still rely on, nobody may win. $1: the lease of this

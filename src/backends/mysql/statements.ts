@@ -35,16 +35,16 @@ export function statementsFor(prefix: string) {
   const [store, session, election] = ['store', 'session', 'election'].map((table) => `${prefix}_${table}`)
   return {
     schema: [
-      `CREATE TABLE IF NOT EXISTS ${store} (one tinyint PRIMARY KEY, scope varbinary(36) NOT NULL,
-  server varbinary(300) NOT NULL, quiet_until datetime(6) NOT NULL) ENGINE=InnoDB`,
       `CREATE TABLE IF NOT EXISTS ${session} (candidate varbinary(255) PRIMARY KEY, id varbinary(36) NOT NULL UNIQUE,
   expires_at datetime(6) NOT NULL, lease_us bigint NOT NULL) ENGINE=InnoDB`,
       `CREATE TABLE IF NOT EXISTS ${election} (name varbinary(255) PRIMARY KEY, token bigint NOT NULL,
   seen bigint, session varbinary(36), holder varbinary(255), metadata blob) ENGINE=InnoDB`,
+      // Each table has a transaction of its own. This one counts as proof of the others, so it comes last.
+      `CREATE TABLE IF NOT EXISTS ${store} (one tinyint PRIMARY KEY, scope varbinary(36) NOT NULL,
+  server varbinary(300) NOT NULL, quiet_until datetime(6) NOT NULL) ENGINE=InnoDB`,
       `INSERT IGNORE INTO ${store} VALUES (1, uuid(), ${SERVER}, ${LONG_AGO})`,
     ],
-    scope: `SELECT concat('mysql:', scope) AS answer FROM ${store}
-WHERE NOT EXISTS (SELECT 1 FROM ${session}, ${election} WHERE false)`,
+    scope: `SELECT concat('mysql:', scope) AS answer FROM ${store}`,
     quiet: `UPDATE ${store} SET server = ${SERVER}, quiet_until = greatest(${inMs('$1')},
   ${NOW} + INTERVAL (SELECT coalesce(max(lease_us), 0) FROM ${session}
     WHERE expires_at + INTERVAL lease_us MICROSECOND > ${NOW}) MICROSECOND)

@@ -53,8 +53,7 @@ CREATE TABLE IF NOT EXISTS ${election} (
   name text PRIMARY KEY, token bigint NOT NULL, seen bigint, session text, holder text, metadata text)`,
       `INSERT INTO ${store} VALUES (true, gen_random_uuid(), ${TIMELINE}, 'epoch') ON CONFLICT DO NOTHING`,
     ],
-    scope: `SELECT 'postgres:' || scope AS answer FROM ${store}
-WHERE NOT EXISTS (SELECT FROM ${session}, ${election} WHERE false)`,
+    scope: `SELECT 'postgres:' || scope AS answer FROM ${store}`,
     /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */
     schemas: `SELECT nspname::text AS answer FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
 WHERE relname = '${store}' ORDER BY c.oid <> '${store}'::regclass, 1`,

@@ -35,7 +35,7 @@ it('refills an empty table at its start, and names it if it is emptied later', a
   await election.close()
 })
 
-it.each([1, 2])('creates the other tables if a first start ended after %d', async (count) => {
+it.each([1, 2, 3])('creates the rest if a first start ended after %d tables', async (count) => {
   const prefix = `half_${count}`
   for (const statement of statementsFor(prefix).schema.slice(0, count)) await operator.query(statement)
   const election = createElection({

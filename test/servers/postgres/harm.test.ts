@@ -68,17 +68,6 @@ describe('postgres()', () => {
     await election.close()
   })
 
-  it.each(['session', 'election'])('creates a dropped table of %ss at its next start', async (table) => {
-    const prefix = `no_${table}`
-    const first = candidate({ prefix })
-    const { token } = await first.campaign()
-    await first.close()
-    await server.run(`DROP TABLE ${prefix}_${table}`)
-    const second = candidate({ prefix })
-    expect((await second.campaign()).token).toBeGreaterThan(token)
-    await second.close()
-  })
-
   it('elects no leader for the longest lease of any candidate after the history changed', async () => {
     const patient = candidate({ prefix: 'restored', leaseMs: 4000 })
     await patient.campaign()
