@@ -17,8 +17,17 @@ export interface LinkOptions<Open> {
 
 export const POOL_HINT = 'perhaps all connections of the pool are in use'
 
-/** How long `close` waits for a connection, because a pool may never lend the one that was requested. */
+/** How long `close` waits for a connection, because a server may be silent, and a pool may never lend one. */
 const CLOSE_MS = 1000
+
+/**
+ * `pg` and `mysql2` wait for the server to close its side, so a silent one would keep this process alive. `client` is a
+ * connection of either that has begun to close.
+ */
+export function destroySoon(client: object): void {
+  const { connection } = client as { readonly connection?: { readonly stream?: { destroy?(): void } } }
+  setTimeout(() => connection?.stream?.destroy?.(), CLOSE_MS / 2).unref()
+}
 
 export class Link<Open extends { close(): Promise<void> }> {
   readonly #options: LinkOptions<Open>
@@ -56,7 +65,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     const connection = this.#connection
     this.#connection = undefined
     this.#attempt.abort(new Error('the backend was closed'))
-    await (await connection?.catch(() => undefined))?.close()
+    if (connection !== undefined) this.#end(connection)
     await answerWithin(Promise.all(this.#closing), undefined, { clock: this.#options.clock, ms: CLOSE_MS })
   }
 

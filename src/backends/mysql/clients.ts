@@ -3,7 +3,7 @@ import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
 import { namedExports } from '../../system/named-exports.ts'
-import { POOL_HINT } from '../database/link.ts'
+import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -78,15 +78,18 @@ async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promis
   const lending = pool.getConnection()
   try {
     // The connection is destroyed, because its settings must not reach the next user.
-    const preparing = lending
-      .then((lent) => prepared(lent, lost, () => lent.destroy()))
-      .then(endingStatements)
+    const preparing = lending.then((lent) => prepared(lent, lost, () => destroy(lent))).then(endingStatements)
     return await settledOrAborted(preparing, signal)
   } catch (error) {
     // The pool may lend the connection later, and this one must not stay lent.
-    lending.then((late) => late.destroy()).catch(() => undefined)
+    lending.then(destroy).catch(() => undefined)
     throw error
   }
+}
+
+function destroy(lent: MysqlConnection): void {
+  lent.destroy()
+  destroySoon(lent)
 }
 
 /** `mysql2` never settles a statement whose connection was destroyed. */

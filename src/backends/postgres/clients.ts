@@ -1,6 +1,6 @@
 /** Opens connections with the PostgreSQL client of the application. Only the members that are used are declared. */
 import { MandateError } from '../../errors.ts'
-import { POOL_HINT } from '../database/link.ts'
+import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 
@@ -92,7 +92,11 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
     client.end().catch(() => undefined)
     throw error
   })
-  return { client, close: () => client.end() }
+  const close = (): Promise<void> => {
+    destroySoon(client)
+    return client.end()
+  }
+  return { client, close }
 }
 
 async function loadPg() {
@@ -108,7 +112,11 @@ async function lend(pool: PgPool): Promise<OpenClient> {
   // The pool handles errors only while the connection is not lent.
   client.on('error', () => undefined)
   // The connection is destroyed. Otherwise its next user would get our notices.
-  return { client, close: () => Promise.resolve(client.release(true)) }
+  const close = (): Promise<void> => {
+    destroySoon(client)
+    return Promise.resolve(client.release(true))
+  }
+  return { client, close }
 }
 
 /** The application may use its client, too. Its rollback would undo a renewal that was counted. */

@@ -6,7 +6,9 @@ import type { PostgresOptions } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
 import type { Election } from '../../../src/election/election.ts'
 import { eventually } from '../../integration/loopback.ts'
+import { watchSockets } from '../../integration/open-sockets.ts'
 import { PostgresServer } from '../postgres.ts'
+import { FaultProxy } from '../proxy.ts'
 
 let server: PostgresServer
 beforeAll(async () => {
@@ -66,6 +68,37 @@ describe('postgres()', () => {
     await server.run('DROP TABLE dropped_election, dropped_session, dropped_store')
     await expect(election.campaign()).rejects.toThrow(/dropped.* Start this process again/)
     await election.close()
+  })
+
+  it.each(['a URL', 'a pool'])('closes an observer with %s while its server is silent', async (kind) => {
+    const [proxy] = await FaultProxy.toAll([server.address])
+    const url = server.url.replace(server.address, proxy!.address)
+    const pool = new Pool({ connectionString: url })
+    const sockets = watchSockets()
+    const election = candidate({
+      database: kind === 'a URL' ? url : pool,
+      prefix: 'silent',
+      leaseMs: 3_600_000,
+    })
+    await election.current()
+    proxy!.blackHole()
+    await election.close()
+    const port = Number(proxy!.address.split(':')[1])
+    await eventually('the end of its sockets', () => sockets.to([port]) === 0 || undefined)
+    sockets.close()
+    await Promise.all([pool.end(), proxy!.close()])
+  })
+
+  it('elects nobody without its table of elections, and names the way out', async () => {
+    const campaign = async (): Promise<unknown> => {
+      const election = candidate({ prefix: 'partial' })
+      return election.campaign().finally(() => election.close())
+    }
+    await campaign()
+    await server.run('DROP TABLE partial_election')
+    await expect(campaign()).rejects.toThrow('drop the table that ends in _store')
+    await server.run('DROP TABLE partial_store')
+    await campaign()
   })
 
   it('elects no leader for the longest lease of any candidate after the history changed', async () => {
