@@ -88,3 +88,7 @@ export function sessionsOfOtherMode(
   if (election === undefined || election.exclusivity === campaign.exclusivity) return []
   return [...(election.holder === null ? [] : [election.holder.session]), ...election.queue.keys()]
 }
+
+/** The message of a `turn-away` after which the candidate campaigns again. The format of the log has no code for it. */
+export const AWAITS_EXPIRY =
+  'the election has silent candidates of another exclusivity, so this one waits until their leases are over'

@@ -1,6 +1,7 @@
 /** The door of this room. */
 export { apply } from './apply.ts'
 export {
+  AWAITS_EXPIRY,
   electionState,
   holdsTokenGrant,
   isFull,

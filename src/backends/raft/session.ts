@@ -4,8 +4,10 @@
  */
 import { mayBeId } from '../../cluster/fields.ts'
 import type { GatewayMessage, HolderMessage, SessionState } from '../../cluster/messages.ts'
+import { MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
+import { AWAITS_EXPIRY } from '../../registry/registry.ts'
 import type { FreedReason, RequestResult, SessionRequest as Request } from '../../registry/types.ts'
 import type { Metadata, SessionTicket } from '../backend.ts'
 import {
@@ -171,6 +173,8 @@ export class RaftSession implements EmbeddedSession {
 
   #campaigned(tracked: TrackedClaim, result: RequestResult | null): void {
     if (tracked.state.is !== 'asking' || result === null) return
+    if (result.is === 'refused' && result.message === AWAITS_EXPIRY)
+      return tracked.won.reject(new MandateError('BACKEND_UNAVAILABLE', AWAITS_EXPIRY, {}))
     if (result.is === 'refused')
       return tracked.won.reject(refusal(tracked.claim, this.#fullLog.noted(result, this.#options.env)))
     tracked.state = { is: 'waiting' }

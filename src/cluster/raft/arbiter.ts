@@ -19,6 +19,7 @@ import {
 } from '../../protocols/support/withdrawals.ts'
 import {
   apply,
+  AWAITS_EXPIRY,
   cloneRegistry,
   holdsTokenGrant,
   isFull,
@@ -125,8 +126,7 @@ export class Arbiter {
       case 'batch': {
         // The log has this batch already, or lacks the one before. If this is a repetition, the log answers it.
         if (this.#ahead.sessions.get(proposal.session)?.number !== proposal.number - 1) return
-        if (proposal.requests.some((request) => this.#mustWait(request, now))) return
-        this.#host.propose([{ ...proposal, requests: this.#withinLimits(proposal.requests) }])
+        this.#host.propose([{ ...proposal, requests: this.#admitted(proposal.requests, now) }])
         return
       }
       case 'reopen':
@@ -242,13 +242,6 @@ export class Arbiter {
     }
   }
 
-  /** Silent sessions refuse no campaign. They expire only while a quorum runs, which may be the refused processes. */
-  #mustWait(request: SessionRequest, now: number): boolean {
-    const others = request.type === 'campaign' ? sessionsOfOtherMode(this.#ahead, request) : []
-    const isHeard = (key: SessionKey) => this.#host.lastHeardMs(key) !== null && this.#isAlive(key, now)
-    return others.length > 0 && !others.some(isHeard)
-  }
-
   /** A new session would only campaign. While campaigns are refused, it must not let the log grow either. */
   #noRoom(): ErrorReply | null {
     const { limits } = this.#ahead
@@ -272,14 +265,19 @@ export class Arbiter {
     return now - since
   }
 
-  #withinLimits(requests: readonly SessionRequest[]): readonly SessionRequest[] {
-    const message = this.#host.refusal()?.message
-    if (message === undefined) return requests
-    return requests.map((request) =>
-      request.type === 'campaign'
-        ? { type: 'turn-away', election: request.election, code: 'LIMIT_EXCEEDED', message }
-        : request,
-    )
+  #admitted(requests: readonly SessionRequest[], now: number): readonly SessionRequest[] {
+    const isHeard = (key: SessionKey) => this.#host.lastHeardMs(key) !== null && this.#isAlive(key, now)
+    const full = this.#host.refusal()?.message
+    return requests.map((request) => {
+      if (request.type !== 'campaign') return request
+      const { election } = request
+      // Silent sessions expire only while a quorum runs. A final refusal would end the processes of that quorum.
+      const others = sessionsOfOtherMode(this.#ahead, request)
+      const message = full ?? (others.length > 0 && !others.some(isHeard) ? AWAITS_EXPIRY : undefined)
+      return message === undefined
+        ? request
+        : { type: 'turn-away', election, code: 'LIMIT_EXCEEDED', message }
+    })
   }
 }
 

@@ -223,7 +223,10 @@ describe('three peers', () => {
     expect(String(refused.cause)).toContain("has exclusivity 'time'")
     for (const id of ['a', 'b', 'c']) world.crash(id)
     await world.start()
-    const next = campaign(world.session('c', 'c'), 'job', { exclusivity: 'token' })
+    const session = world.session('c', 'c')
+    const next = campaign(session, 'job', { exclusivity: 'token' })
+    await world.until(led(campaign(session, 'other')), 'c leads another election')
+    expect(next).toMatchObject({ token: null, ended: null })
     await world.until(led(next), 'c leads', 5 * world.timing.leaseMs)
   })
 
