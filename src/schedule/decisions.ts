@@ -58,7 +58,7 @@ export class Decisions {
   /** Set while the memo is damaged. Any tick up to this time may have begun. In ms since 1970. */
   #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
-  readonly #ends = new Ends({
+  readonly #ends: Ends = new Ends({
     read: () => this.#read().then((from) => ({ from, ticks: this.#ticksIn(from) })),
     write: (from, ticks, leadership) => this.#write(from, ticks, leadership),
     report: (error) => this.#report(error),
@@ -252,7 +252,7 @@ export class Decisions {
 
   async #write(from: string | null, ticks: Ticks, { token }: Leadership): Promise<void> {
     const { memo, election, bytesMax } = this.#options
-    const to = writeTicks(ticks, bytesMax, (job) => this.#reportForgotten(job))
+    const to = writeTicks(this.#ends.markedIn(ticks), bytesMax, (job) => this.#reportForgotten(job))
     await memo.write(election, { from, to, token }, this.#closed)
   }
 

@@ -6,7 +6,7 @@ import type { Ticks } from './ticks.ts'
 
 export interface TickRecord {
   read(): Promise<{ readonly from: string | null; readonly ticks: Ticks }>
-  /** Has no effect if the record is no longer `from`. */
+  /** Adds the ends by `markedIn`. Has no effect if the record is no longer `from`. */
   write(from: string | null, ticks: Ticks, leadership: Leadership): Promise<void>
   report(error: unknown): void
 }
@@ -22,11 +22,13 @@ interface End {
 /** How often an end is written, if other writes come first. */
 const TRIES = 5
 
-/** All ends that wait go into one write. Each write replaces the whole record, so only one of several would count. */
+/** Each write replaces the whole record, so only one of several counts. Therefore each has all ends that wait. */
 export class Ends {
   readonly #record: TickRecord
   readonly #waiting = new Set<End>()
   #isWriting = false
+  /** An end that was given up is reported once for each leadership. */
+  #reportedOf: Leadership | undefined
 
   constructor(record: TickRecord) {
     this.#record = record
@@ -38,6 +40,15 @@ export class Ends {
     this.#waiting.add({ job, tick, leadership, settle, tries: 0 })
     if (!this.#isWriting) void this.#writeAll()
     return promise
+  }
+
+  markedIn(ticks: Ticks): Ticks {
+    const marked = { ...ticks }
+    for (const end of this.#waiting) {
+      const begun = ticks[end.job]
+      if (begun !== undefined && isOpen(ticks, end)) marked[end.job] = { ...begun, isDone: true }
+    }
+    return marked
   }
 
   async #writeAll(): Promise<void> {
@@ -56,25 +67,19 @@ export class Ends {
 
   async #writeOnce(): Promise<void> {
     const { from, ticks } = await this.#record.read()
-    const changed = { ...ticks }
-    let writer: Leadership | undefined
     for (const end of this.#waiting) {
-      const { job, tick, leadership } = end
-      const begun = ticks[job]
-      if (begun?.tick !== tick || begun.token !== leadership.token.toString() || begun.isDone === true)
-        this.#settle(end)
-      else if (end.tries === TRIES) this.#giveUp(end)
-      else if ((writer ??= leadership) === leadership) {
-        end.tries++
-        changed[job] = { ...begun, isDone: true }
-      }
+      if (!isOpen(ticks, end)) this.#settle(end)
+      else if (end.tries++ === TRIES) this.#giveUp(end)
     }
-    if (writer !== undefined) await this.#record.write(from, changed, writer)
+    const newest = [...this.#waiting].at(-1)
+    if (newest !== undefined) await this.#record.write(from, ticks, newest.leadership)
   }
 
   #giveUp(end: End): void {
-    const message = `the store did not record that the tick ${end.tick} of job '${end.job}' has ended, so the next leader may repeat it`
-    this.#record.report(new MandateError('BACKEND_UNAVAILABLE', message, { tried: [] }))
+    const message = `the end of the tick ${end.tick} of job '${end.job}' could not be recorded, so the next leader may repeat it`
+    if (this.#reportedOf !== end.leadership)
+      this.#record.report(new MandateError('BACKEND_UNAVAILABLE', message, {}))
+    this.#reportedOf = end.leadership
     this.#settle(end)
   }
 
@@ -82,4 +87,9 @@ export class Ends {
     this.#waiting.delete(end)
     end.settle()
   }
+}
+
+function isOpen(ticks: Ticks, { job, tick, leadership }: End): boolean {
+  const begun = ticks[job]
+  return begun?.tick === tick && begun.token === leadership.token.toString() && begun.isDone !== true
 }

@@ -622,7 +622,7 @@ describe('a store that takes 600 ms for each request', () => {
     const slowBackend = changed(backend, { memo: { read: slow('read'), write: slow('write') } })
     const schedule = createSchedule({ name: 'jobs', backend: slowBackend, ...options })
     await cluster.until(() => schedule.leadership !== undefined)
-    return { cluster, clock, schedule }
+    return { cluster, clock, schedule, recorded: () => memo!.read('jobs', new AbortController()) }
   }
 
   it.each(['skip', 'repeat'] as const)('runs most ticks of each second, with %s', async (onInterrupted) => {
@@ -637,6 +637,18 @@ describe('a store that takes 600 ms for each request', () => {
     await cluster.run(Promise.all(runs))
     expect(ran.length).toBeGreaterThan(15)
     expect(ran).toEqual([...new Set(ran)].toSorted((a, b) => a - b))
+    await cluster.run(schedule.close())
+  })
+
+  it('records the end of each job while other jobs keep beginning', async () => {
+    const { cluster, clock, schedule, recorded } = await slowLeader({ onInterrupted: 'repeat' })
+    const runs: Promise<unknown>[] = []
+    for (let count = 0; count < 100; count++) {
+      runs.push(schedule.run(`job-${count}`, clock.wallMs(), () => 'ran'))
+      await cluster.advance(250)
+    }
+    await cluster.run(Promise.all(runs))
+    expect((await cluster.run(recorded()))?.match(/"isDone":true/g)).toHaveLength(100)
     await cluster.run(schedule.close())
   })
 
