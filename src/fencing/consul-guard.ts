@@ -13,6 +13,7 @@ import { ownLeaderIn } from '../clients/consul/lock-value.ts'
 import { consulToken, isConsulToken } from '../clients/consul/token.ts'
 import { SCOPE_MARK, tokenScope } from '../clients/token-scope.ts'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
+import { atMost } from './at-most.ts'
 import {
   checkFence,
   checkLayout,
@@ -164,13 +165,13 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   return {
     ...{ target: url, datacenter, namespace },
     async send({ method, path, query, body = null, timeoutMs, signal }) {
-      const limit = AbortSignal.timeout(timeoutMs)
       const parameters = new URLSearchParams(query).toString()
-      const over = signal === undefined ? limit : AbortSignal.any([signal, limit])
       try {
-        return await inTurn(over, async () => {
+        return await inTurn(signal, async () => {
+          const limit = AbortSignal.timeout(timeoutMs)
           const answer = await send(`${url}${path}?${parameters}`, {
-            ...{ method, body, signal: over },
+            ...{ method, body },
+            signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
             ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
           })
           const index = bigintOf(answer.headers.get('x-consul-index'))
@@ -186,28 +187,6 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
       }
     },
     pause: (ms, signal) => setTimeout(ms, undefined, signal && { signal }),
-  }
-}
-
-/** Runs so many tasks at once. The others wait in their order, or reject with the reason of their signal. */
-function atMost(count: number): <T>(signal: AbortSignal, task: () => Promise<T>) => Promise<T> {
-  const waiting = new Set<() => void>()
-  let free = count
-  return async (signal, task) => {
-    signal.throwIfAborted()
-    if (free > 0) free--
-    else
-      await new Promise<void>((resolve, reject) => {
-        waiting.add(resolve)
-        signal.addEventListener('abort', () => waiting.delete(resolve) && reject(signal.reason as Error))
-      })
-    try {
-      return await task()
-    } finally {
-      const [next] = waiting
-      if (next === undefined) free++
-      else if (waiting.delete(next)) next()
-    }
   }
 }
 
