@@ -61,5 +61,5 @@ test('passwords within addresses are not repeated', () => {
 
 test('a peer with another secret is not said to be down', () => {
   const cause = new Error('no peer answers (a: the two sides have no secret or certificate in common)')
-  expect(explain(unavailable('x', cause))).toMatch(/fix: .* the secret or certificates of the peers$/)
+  expect(explain(unavailable('x', cause))).toMatch(/fix: .* the same secret or certificates$/)
 })

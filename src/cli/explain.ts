@@ -16,7 +16,7 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
   INSECURE_LISTENER: 'listen on 127.0.0.1, or spell out that it is insecure in a network that you trust',
   ADDRESS_IN_USE: 'end the process that listens there, or choose another port (for a peer: in every URL)',
   DATA_DIR_IN_USE:
-    'for a second job or an observer beside a running peer, leave out --self and --data; otherwise end that process, or give this one its own folder',
+    'end that process, or give this one its own --data; a second job or an observer beside a peer needs neither --self nor --data',
   DISK_FULL: 'free some space, then start this again; if this is a peer, the others go on without it',
   BACKEND_UNAVAILABLE: 'start what --backend names, and check that its addresses can be reached from here',
   TIMEOUT: 'check that a majority of the peers runs: mandate status',
@@ -35,8 +35,9 @@ export function fixOf(error: unknown): string | undefined {
 const otherList =
   'give all processes the same list of peers, letter by letter: `mandate status` says what differs'
 
-const OTHER_CREDENTIALS = /no secret or certificate in common|only that side has `tls` or a secret/
-const sameCredentials = 'check the addresses, and give this command the secret or certificates of the peers'
+const OTHER_CREDENTIALS = /no secret or certificate in common|only (that|this) side has `tls` or a secret/
+const sameCredentials =
+  'check the addresses, and give this command and the peers the same secret or certificates'
 
 /** A peer that answered with a refusal is not down. */
 function fixAfter(error: unknown, lines: readonly string[]): string | undefined {

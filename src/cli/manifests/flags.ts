@@ -11,7 +11,7 @@ export const manifestFlags: readonly Flag[] = [
   ['--sidecar', 'put mandate serve beside the program, instead of mandate run around it'],
   ['--mandate-image <image>', 'of the sidecar: build deploy/Dockerfile'],
   ['--probes', 'let mandate run answer a readiness probe, and with metrics; needs a Secret'],
-  ['--replicas <count>', 'with 1, no standby takes over (default: 2)'],
+  ['--replicas <count>', 'how many pods; a standby needs 2 (default: 2)'],
   ['--preset <preset>', 'fast, default or calm: 1 s, 15 s or 137 s of lease'],
   ['--service', "label the leader's pod, and add a Service that selects it"],
   ['--events', 'write events on the Lease'],

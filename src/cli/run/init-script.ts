@@ -41,13 +41,15 @@ export function becomeInit(): void {
 
 const PACKED = '_MANDATE_PACKED_'
 /** A shell drops names such as `db.host`, and it or the script sets the others. */
-const UNSAFE_NAME = /\W|^\d|^(IFS|OPTIND|PS[124]|child|early|signal)$/
+const UNSAFE_NAME = /\W|^\d|^(IFS|OPTIND|PPID|PS[124]|child|early|signal)$/
 
-/** Adds a copy under a plain name for each variable that would not pass the script. */
+/** Gives a plain name to each variable that would not pass the script. */
 export function packVariables(env: Environment): Environment {
-  const unsafe = Object.entries(env).filter(([name]) => UNSAFE_NAME.test(name))
-  const copies = unsafe.map(([name, value], index) => [`${PACKED}${index}`, `${name}=${value}`] as const)
-  return { ...env, ...Object.fromEntries(copies) }
+  return Object.fromEntries(
+    Object.entries(env).map(([name, value], index) =>
+      UNSAFE_NAME.test(name) ? [`${PACKED}${index}`, `${name}=${value}`] : [name, value],
+    ),
+  )
 }
 
 function unpackVariables(env: NodeJS.ProcessEnv): void {

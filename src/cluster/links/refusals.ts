@@ -53,7 +53,7 @@ export function wrongCluster(
   return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours, runs } }
 }
 
-/** Undefined: the clusters have the same name, or none, so their peers differ. */
+/** Undefined: the clusters are of one kind, and have the same name or none. Then their peers differ. */
 function differentNames(ours: string, theirs: string): string | undefined {
   const [isFoundThere, isFoundHere] = [ours, theirs].map((id) => /~[0-9a-f]{16}$/.test(id))
   if (isFoundThere !== isFoundHere)
