@@ -41,3 +41,9 @@ it.each([1, 2, 24, 168])(
       }
   },
 )
+
+it('does not repeat a tick that has ended, also if it lies hours ahead', () => {
+  const tick = START_MS + 8 * HOUR_MS
+  const ticks = { report: { tick, token: '1', isDone: true } } as const
+  expect(tickState(ticks, 'report', tick, { wallMs: START_MS, token: '2', repeats: true })).toBe('over')
+})

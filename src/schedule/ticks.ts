@@ -116,6 +116,7 @@ export function tickState(
 ): TickState {
   const begun = ticks[job]
   if (begun?.tick === tick && begun.token === now.token) return 'own'
+  if (begun?.tick === tick && begun.isDone === true) return 'over'
   const covers = (newest: Begun | undefined): newest is Begun =>
     newest !== undefined && isCovered(tick, newest.tick, now.wallMs)
   const gap = ticks[GAP]
@@ -127,5 +128,5 @@ export function tickState(
     const hasRun = spansOf(begun).some(([first, last]) => first <= tick && tick <= last)
     return hasRun && !now.repeats ? 'over' : 'due'
   }
-  return begun.tick === tick && begun.isDone !== true && now.repeats ? 'interruptible' : 'over'
+  return begun.tick === tick && now.repeats ? 'interruptible' : 'over'
 }
