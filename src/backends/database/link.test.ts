@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../settled.ts'
 import { Link, POOL_HINT } from './link.ts'
+import { Notices } from './notices.ts'
 import { askWithin } from './request-queue.ts'
 
 it('says that no connection came, not that the caller gave up, which would end lead()', async () => {
@@ -45,4 +46,25 @@ it.each([
   expect(await ask(answerMs)).toMatchObject({ code: 'TIMEOUT' })
   expect(await ask(150)).toBeUndefined()
   expect(opened).toBe(connections)
+})
+
+it('wakes the readers once when a connection with notices is lost', async () => {
+  const clock = manualClock()
+  const notices = new Notices(clock)
+  let lose = (): void => undefined
+  const open = ({ lost }: { readonly lost: () => void }) => {
+    lose = lost
+    notices.arrive = true
+    return Promise.resolve({ close: () => Promise.resolve() })
+  }
+  const { signal } = new AbortController()
+  await new Link({ clock, notices, connectMs: 2000, open }).run(signal, () => Promise.resolve())
+  const reader = notices.reader('billing', signal)
+  const isWoken = async (): Promise<boolean> => {
+    const next = reader.next(1000)
+    lose()
+    await clock.advanceAsync(1000)
+    return (await next) !== undefined
+  }
+  expect([await isWoken(), await isWoken()]).toEqual([true, false])
 })

@@ -77,7 +77,12 @@ export class Link<Open extends { close(): Promise<void> }> {
         new Error(`no connection within ${connectMs} ms${hint === undefined ? '' : `: ${hint}`}`),
       ),
     )
-    const lost = (): void => this.#drop(connecting)
+    const lost = (): void => {
+      const wasListening = this.#connection === connecting && notices?.arrive === true
+      this.#drop(connecting)
+      // The readers count on notices, and would sleep for a lease. Their next read opens a connection.
+      if (wasListening) notices.wake()
+    }
     const opening = open({ signal: attempt.signal, lost })
     const connecting = settledOrAborted(opening, attempt.signal)
       .catch((error: unknown) => {

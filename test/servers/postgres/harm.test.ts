@@ -90,9 +90,13 @@ describe('postgres()', () => {
   })
 
   it('elects nobody without its table of elections, and names the way out', async () => {
-    const campaign = async (): Promise<unknown> => {
+    const campaign = async (): Promise<void> => {
       const election = candidate({ prefix: 'partial' })
-      return election.campaign().finally(() => election.close())
+      try {
+        await election.campaign()
+      } finally {
+        await election.close()
+      }
     }
     await campaign()
     await server.run('DROP TABLE partial_election')
