@@ -35,7 +35,12 @@ export interface PostgresJs {
   ): Promise<{ unlisten(): Promise<void> }>
 }
 
-export interface ConnectionEvents {
+interface Opening {
+  /** Closes a connection of our own, also while a statement waits for a silent server. */
+  readonly signal?: AbortSignal
+}
+
+export interface ConnectionEvents extends Opening {
   notice(payload: string): void
   /** The connection has ended, and no more notices arrive. May be called twice. */
   lost(): void
@@ -45,7 +50,7 @@ export interface ConnectionSource {
   /** Listens to the channel. */
   connect(channel: string, on: ConnectionEvents): Promise<SqlConnection>
   /** Opens another connection, which does not listen. Absent if there is only one. */
-  connectAside?(): Promise<SqlConnection>
+  connectAside?(o: Opening): Promise<SqlConnection>
   /** True if all statements of a connection reach the same session of the server, which keeps locks. */
   readonly hasSessions: boolean
   /** A likely reason why no connection opens. */
@@ -70,10 +75,22 @@ interface OpenClient {
 }
 
 function fromClients(open: () => Promise<OpenClient>): ConnectionSource {
+  const openUntil = async ({ signal }: Opening): Promise<OpenClient> => {
+    const opened = await open()
+    let closing: Promise<void> | undefined
+    const giveUp = (): void => void close().catch(() => undefined)
+    const close = async (): Promise<void> => {
+      signal?.removeEventListener('abort', giveUp)
+      await (closing ??= opened.close())
+    }
+    if (signal?.aborted === true) giveUp()
+    else signal?.addEventListener('abort', giveUp)
+    return { ...opened, close }
+  }
   return {
     hasSessions: true,
-    connect: async (channel, on) => listenBy(await open(), channel, on),
-    connectAside: async () => connectionOf(await open()),
+    connect: async (channel, on) => listenBy(await openUntil(on), channel, on),
+    connectAside: async (o) => connectionOf(await openUntil(o)),
   }
 }
 

@@ -36,7 +36,7 @@ export class PostgresLink {
         if (this.locked.size > 0)
           this.run(new AbortController().signal, () => Promise.resolve()).catch(() => undefined)
       }
-      const connection = await source.connect(channel, { notice, lost })
+      const connection = await source.connect(channel, { notice, lost, signal: o.signal })
       this.#isNotified ??= await this.#isProbeReceived(connection, o.signal)
       notices.arrive = this.#isNotified === true
       // A server that waits for a lock does not notice that its client has left, so abandoned connections would pile up.
@@ -79,7 +79,7 @@ export class PostgresLink {
       const payload = `probe ${env.random.id()}`
       this.#probe = { payload, arrived: () => resolve(true) }
       const send = async (): Promise<void> => {
-        const aside = await connectAside()
+        const aside = await connectAside({ signal })
         isLent = true
         try {
           const [other] = await aside.query(`${askPid}, pg_notify('${channel}', '${payload}')`)

@@ -89,6 +89,18 @@ describe('postgres()', () => {
     await Promise.all([pool.end(), proxy!.close()])
   })
 
+  it('gives a pool back a connection that was silent from the start', async () => {
+    const [proxy] = await FaultProxy.toAll([server.address])
+    const pool = new Pool({ connectionString: server.url.replace(server.address, proxy!.address) })
+    await pool.query('SELECT 1')
+    proxy!.blackHole()
+    const election = candidate({ database: pool, prefix: 'mute' })
+    await expect(election.campaign()).rejects.toBeDefined()
+    await election.close()
+    expect(pool.totalCount).toBe(0)
+    await Promise.all([pool.end(), proxy!.close()])
+  })
+
   it('elects nobody without its table of elections, and names the way out', async () => {
     const campaign = async (): Promise<void> => {
       const election = candidate({ prefix: 'partial' })
