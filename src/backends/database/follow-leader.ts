@@ -28,6 +28,7 @@ export function followLeader(
         else if (leader !== undefined) news.led(leader)
       } catch (error) {
         news.unknown(error)
+        await reader.rest()
       }
       isNoticed = (await reader.next(againInMs())) !== undefined
     }

@@ -1,5 +1,6 @@
 /** Notices that an election has changed. A notice only wakes readers: what they read or write next decides. */
 import type { Clock } from '../../seams/clock.ts'
+import { pause } from '../settled.ts'
 
 export interface Notice {
   /** The session that changed the election. */
@@ -8,12 +9,16 @@ export interface Notice {
   readonly freed: bigint | undefined
 }
 
+const REST_MS = 100
+
 /** Any change may have been missed. */
 const GAP: Notice = { by: '', freed: undefined }
 
 export interface Reader {
   /** Resolves with the newest notice since the last call, or with undefined after `ms`. */
   next(ms: number): Promise<Notice | undefined>
+  /** Waits a moment, whatever notices come. A read that loses its connection causes one, and would be repeated at once. */
+  rest(): Promise<void>
   close(): void
 }
 
@@ -73,6 +78,7 @@ export class Notices {
         newest = undefined
         return notice
       },
+      rest: () => pause(this.#clock, REST_MS, signal).catch(() => undefined),
       close,
     }
   }

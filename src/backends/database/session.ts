@@ -218,7 +218,7 @@ export class DatabaseSession implements SessionDriver {
       const notice = await reader.next(notices.arrive ? WITH_NOTICES_MS : this.grantedMs / 2)
       if (claim.signal.aborted) return
       // If the check gets no answer, the renewals fail as well.
-      if (notice?.by !== this.#identity.id) await this.#check(claim).catch(() => undefined)
+      if (notice?.by !== this.#identity.id) await this.#check(claim).catch(() => reader.rest())
     }
   }
 
