@@ -13,6 +13,7 @@ import { ownLeaderIn } from '../clients/consul/lock-value.ts'
 import { consulToken, isConsulToken } from '../clients/consul/token.ts'
 import { SCOPE_MARK, tokenScope } from '../clients/token-scope.ts'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
+import { timeLimit } from '../system/time-limit.ts'
 import { atMost } from './at-most.ts'
 import {
   checkFence,
@@ -168,11 +169,14 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
       const parameters = new URLSearchParams(query).toString()
       try {
         return await inTurn(signal, async () => {
-          const limit = AbortSignal.timeout(timeoutMs)
+          const limit = timeLimit(timeoutMs)
           const answer = await send(`${url}${path}?${parameters}`, {
             ...{ method, body },
             signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
             ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
+          }).catch((error: unknown) => {
+            // Other functions than the global one have their own error for that.
+            throw limit.aborted ? limit.reason : error
           })
           const index = bigintOf(answer.headers.get('x-consul-index'))
           return { status: answer.status, index, text: await answer.text() }

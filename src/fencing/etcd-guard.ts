@@ -9,6 +9,7 @@ import { SharedLogin } from '../clients/etcd/shared-login.ts'
 import { fieldsOf, jsonIn, textIn } from '../clients/foreign-data.ts'
 import { tokenScope } from '../clients/token-scope.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
+import { timeLimit } from '../system/time-limit.ts'
 import {
   checkFence,
   checkLayout,
@@ -234,7 +235,7 @@ class Gateway {
     authorization?: string,
     signal?: AbortSignal,
   ): Promise<{ readonly reply: Reply } | { readonly status: number; readonly said: string }> {
-    const limit = AbortSignal.timeout(ATTEMPT_MS)
+    const limit = timeLimit(ATTEMPT_MS)
     const answer = await this.#fetch(url, {
       method: 'POST',
       body: JSON.stringify(body),

@@ -6,6 +6,7 @@ import type { Backend, OperatorAnswer } from '../../backends/backend.ts'
 import type { PeerStatus } from '../../cluster/messages.ts'
 import { MandateError, createElection, isMandateError } from '../../index.ts'
 import type { Election, ElectionState, Leader } from '../../index.ts'
+import { timeLimit } from '../../system/time-limit.ts'
 import { reportOf } from '../cluster-report.ts'
 import { hasStatus } from '../quorum-watch.ts'
 import { answerLimitMs, readState, leaderJson, silence } from '../reader.ts'
@@ -51,7 +52,7 @@ export async function handOver(
 ): Promise<HandOver> {
   const { election: name, wanted, ifToken, waitMs } = command
   const election = createElection({ name, backend })
-  const limit = AbortSignal.timeout(waitMs)
+  const limit = timeLimit(waitMs)
   try {
     // Keeps one connection for all that is read here, because each new one may meet a peer that is slow.
     void election
@@ -59,7 +60,7 @@ export async function handOver(
       [Symbol.asyncIterator]()
       .next()
       .catch(() => undefined)
-    const signal = AbortSignal.any([limit, AbortSignal.timeout(answerLimitMs)])
+    const signal = AbortSignal.any([limit, timeLimit(answerLimitMs)])
     const first = await readState(election, backend, signal).catch((error: unknown) => {
       throw unknownLeader(name, silence(error))
     })
@@ -84,7 +85,7 @@ export async function handOver(
       if (after?.type === 'unknown') throw unknownLeader(name, after.cause)
       return { ...common, outcome: 'late', to: null }
     }
-    const soon = AbortSignal.any([limit, AbortSignal.timeout(SUCCESSOR_MAX_MS)])
+    const soon = AbortSignal.any([limit, timeLimit(SUCCESSOR_MAX_MS)])
     const next = await firstState(election, (state) => state.type === 'led' && isOver(state), soon)
     const to = next?.type === 'led' ? leaderJson(next.leader) : null
     const isWanted = wanted === null || to?.id === wanted
