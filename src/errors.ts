@@ -81,7 +81,7 @@ export class MandateError<Code extends MandateErrorCode = MandateErrorCode> exte
 
 /** The message for two live processes that use one candidate id. `other`: what is known of the other process. */
 export function duplicateIdMessage(id: string, other = ''): string {
-  return `candidate id '${id}' is in use by another live process${other}; give each process an id of its own, and one backend for all its elections`
+  return `candidate id '${id}' is in use by another live process${other}; give each process an id of its own (two backends in one process count as two)`
 }
 
 export function duplicateId(id: string, sinceMs?: number, other?: string): MandateError<'DUPLICATE_ID'> {

@@ -91,4 +91,4 @@ export function sessionsOfOtherMode(
 
 /** The message of a `turn-away` after which the candidate campaigns again. The format of the log has no code for it. */
 export const AWAITS_EXPIRY =
-  'the election has silent candidates of another exclusivity, so this one waits until their leases are over'
+  'the election has silent candidates of another exclusivity, and admits this one when their leases are over'

@@ -42,6 +42,7 @@ export class Ends {
     return promise
   }
 
+  /** The ticks with all ends that wait. Every write of the record calls this. */
   markedIn(ticks: Ticks): Ticks {
     const marked = { ...ticks }
     for (const end of this.#waiting) {

@@ -1,7 +1,7 @@
 /** Events in the tables and connections of an application that elections survive. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { postgres } from '../../../src/backends/postgres.ts'
+import { postgres, postgresSchema } from '../../../src/backends/postgres.ts'
 import type { PostgresOptions } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
 import type { Election } from '../../../src/election/election.ts'
@@ -112,8 +112,8 @@ describe('postgres()', () => {
     }
     await campaign()
     await server.run('DROP TABLE partial_election')
-    await expect(campaign()).rejects.toThrow('drop the table that ends in _store')
-    await server.run('DROP TABLE partial_store')
+    await expect(campaign()).rejects.toThrow('run the statements of postgresSchema()')
+    await server.run(postgresSchema('partial'))
     await campaign()
   })
 
