@@ -127,13 +127,13 @@ interface FaultCase {
   run(stage: Stage): Promise<{ readonly faultAt: number; readonly ledAt?: number }>
 }
 
-/** If the machine stood still for most of a lease, b may have won before the fault. Then it hands back to a. */
-async function keepLeader(a: CandidateProcess, b: CandidateProcess): Promise<void> {
+/** `other` resigns until `wanted` leads. If the machine stood still for most of a lease, either may have won. */
+async function makeLeader(wanted: CandidateProcess, other: CandidateProcess): Promise<void> {
   const look = (): unknown => {
-    if (b.leads !== undefined) b.resign()
-    return a.leads
+    if (other.leads !== undefined) other.resign()
+    return wanted.leads
   }
-  await eventually('a to lead', look, { everyMs: 200 })
+  await eventually(`${wanted.id} to lead`, look, { everyMs: 200 })
 }
 
 /** a leads, b waits. */
@@ -146,7 +146,7 @@ async function pair(stage: Stage): Promise<readonly [CandidateProcess, Candidate
   await eventually('b to start', () => b.told('ready')[0])
   // On a busy machine b may need as long as a did.
   await pause(500 + tookMs)
-  await keepLeader(a, b)
+  await makeLeader(a, b)
   return [a, b]
 }
 
@@ -254,10 +254,11 @@ const cases: readonly FaultCase[] = [
         stage.proxies(b).some(({ armed }) => !armed) ? true : undefined,
       )
       await pause(stage.expiryMs / 2)
-      await keepLeader(a, b)
+      await makeLeader(a, b)
       const faultAt = monotonicMs()
-      a.resign()
-      const led = await b.leadership(faultAt, 3 * stage.expiryMs + 20_000)
+      // Where candidates race, a may win again.
+      await makeLeader(b, a)
+      const led = await b.leadership(faultAt)
       return { faultAt, ledAt: led.at }
     },
   },
