@@ -61,6 +61,7 @@ export class Decisions {
   readonly #ends: Ends = new Ends({
     read: () => this.#read().then((from) => ({ from, ticks: this.#ticksIn(from) })),
     write: (from, ticks, leadership) => this.#write(from, ticks, leadership),
+    pause: () => pause(this.#options.env.clock, LOOK_MS, this.#closed.signal).catch(() => undefined),
     report: (error) => this.#report(error),
   })
 

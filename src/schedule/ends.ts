@@ -8,6 +8,8 @@ export interface TickRecord {
   read(): Promise<{ readonly from: string | null; readonly ticks: Ticks }>
   /** Adds the ends by `markedIn`. Has no effect if the record is no longer `from`. */
   write(from: string | null, ticks: Ticks, leadership: Leadership): Promise<void>
+  /** Before the next request, after one has failed. Never rejects. */
+  pause(): Promise<void>
   report(error: unknown): void
 }
 
@@ -19,7 +21,7 @@ interface End {
   tries: number
 }
 
-/** How often an end is written, if other writes come first. */
+/** How often an end is written, if other writes come first or requests fail. */
 const TRIES = 5
 
 /** Each write replaces the whole record, so only one of several counts. Therefore each has all ends that wait. */
@@ -55,12 +57,12 @@ export class Ends {
   async #writeAll(): Promise<void> {
     this.#isWriting = true
     while (this.#waiting.size > 0) {
-      const earlier = [...this.#waiting]
       try {
         await this.#writeOnce()
       } catch (error) {
-        this.#record.report(error)
-        for (const end of earlier) this.#settle(end)
+        for (const end of this.#waiting)
+          if (end.tries++ >= TRIES || !end.leadership.isValid()) this.#giveUp(end, error)
+        if (this.#waiting.size > 0) await this.#record.pause()
       }
     }
     this.#isWriting = false
@@ -70,16 +72,16 @@ export class Ends {
     const { from, ticks } = await this.#record.read()
     for (const end of this.#waiting) {
       if (!isOpen(ticks, end)) this.#settle(end)
-      else if (end.tries++ === TRIES) this.#giveUp(end)
+      else if (end.tries++ >= TRIES) this.#giveUp(end)
     }
     const newest = [...this.#waiting].at(-1)
     if (newest !== undefined) await this.#record.write(from, ticks, newest.leadership)
   }
 
-  #giveUp(end: End): void {
+  #giveUp(end: End, cause?: unknown): void {
     const message = `the end of the tick ${end.tick} of job '${end.job}' could not be recorded, so the next leader may repeat it`
     if (this.#reportedOf !== end.leadership)
-      this.#record.report(new MandateError('BACKEND_UNAVAILABLE', message, {}))
+      this.#record.report(new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause }))
     this.#reportedOf = end.leadership
     this.#settle(end)
   }

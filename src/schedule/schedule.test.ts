@@ -683,3 +683,27 @@ it('reports an hour of the day as a tick when it begins anew', async () => {
   ])
   await cluster.run(schedule.close())
 })
+
+it.each([
+  [1500, true, 0],
+  [60_000, false, 1],
+])(
+  'a job ends while the store fails for %d ms: recorded %s, %d reports',
+  async (outageMs, isDone, reports) => {
+    const cluster = testCluster()
+    const { backend, clock, failures } = cluster.process('a')
+    const memo = backend.memo!
+    let backAtMs = -Infinity
+    const read: typeof memo.read = (...asked) =>
+      clock.monotonicMs() < backAtMs ? Promise.reject(new Error('away')) : memo.read(...asked)
+    const failing = changed(backend, { memo: { read, write: memo.write.bind(memo) } })
+    const schedule = createSchedule({ name: 'jobs', backend: failing, onInterrupted: 'repeat' })
+    await cluster.run(
+      schedule.run('report', clock.wallMs(), () => (backAtMs = clock.monotonicMs() + outageMs)),
+    )
+    const recorded = await cluster.run(memo.read('jobs', new AbortController()))
+    expect(recorded?.includes('"isDone":true')).toBe(isDone)
+    expect(failures.filter(({ error }) => String(error).includes('may repeat it'))).toHaveLength(reports)
+    await cluster.run(schedule.close())
+  },
+)
