@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { atMost } from './at-most.ts'
 
-const timeOut = (): Promise<never> => Promise.reject(new DOMException('too late', 'TimeoutError'))
+const timeOut = (): Promise<never> =>
+  Promise.reject(new Error('no answer', { cause: new DOMException('too late', 'TimeoutError') }))
 const answer = (): Promise<string> => Promise.resolve('answer')
 
 it('fails the requests that wait for a silent server, and sends later ones', async () => {

@@ -5,6 +5,9 @@ interface Turn {
   readonly reject: (error: unknown) => void
 }
 
+const isTimeOut = (error: unknown): boolean =>
+  (error as { cause?: Error } | undefined)?.cause?.name === 'TimeoutError'
+
 export type InTurn = <T>(signal: AbortSignal | undefined, request: () => Promise<T>) => Promise<T>
 
 /**
@@ -36,7 +39,7 @@ export function atMost(count: number): InTurn {
       answers++
       return answer
     } catch (error) {
-      const isSilent = (error as Error | undefined)?.name === 'TimeoutError' && answers === answersBefore
+      const isSilent = isTimeOut(error) && answers === answersBefore
       if (isSilent && signal?.aborted !== true) {
         for (const turn of waiting) turn.reject(error)
         waiting.clear()

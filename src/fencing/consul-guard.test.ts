@@ -57,6 +57,16 @@ it('has at most 16 requests under way, and a write that waits ends with its sign
   expect(await writes).toEqual(Array.from({ length: 300 }, () => ({ is: 'written' })))
 })
 
+it('sends the transaction of a write before it reads for writes that wait', async () => {
+  const { sent, write } = guardWith({ datacenter: 'eu' })
+  await Promise.all(Array.from({ length: 100 }, () => write(9_007_199_254_740_993n, 'consul:eu')))
+  const before = sent.slice(
+    0,
+    sent.findIndex((path) => path.startsWith('/v1/txn')),
+  )
+  expect(before.filter((path) => path.includes('.lock')).length).toBeLessThanOrEqual(16)
+})
+
 it('distinguishes tokens above 2^53', async () => {
   const { write } = guardWith()
   await expect(write(9_007_199_254_740_992n, 'consul:dc1')).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })

@@ -78,8 +78,8 @@ const WRITES_MAX = 62
 /** A leader that changes its metadata changes the entry. It does not do so often enough to overtake this many reads. */
 const TRIES = 10
 const REQUEST_MS = 10_000
-/** Each request needs a connection. An agent closes those of a client beyond 200. */
-const REQUESTS_MAX = 16
+/** Each write that is under way needs a connection. An agent closes those of a client beyond 200. */
+const CONCURRENT_MAX = 16
 
 /** @throws INVALID_OPTIONS */
 export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
@@ -98,6 +98,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
   if (/^\/|\/$/.test(prefix))
     throw invalidOption('prefix', 'one without slashes at its ends, as that of the backend')
   const api = new ConsulApi(transportOf(options))
+  const inTurn = atMost(CONCURRENT_MAX)
   let agentDatacenter: Promise<string> | undefined
   const scopeNow = async (signal: AbortSignal | undefined): Promise<string> => {
     if (options.scope !== undefined) return options.scope
@@ -130,27 +131,30 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       // Deleting this key would free the election while this leader is still valid.
       if (writes.some(({ verb, key }) => (verb === 'delete-tree' ? Key.startsWith(key) : key === Key)))
         throw invalidOption('key', `one that leaves the election's own key '${Key}' alone`)
-      const expected = await scopeNow(signal)
-      if (fence.scope !== expected) throw foreignScope(fence, expected)
-      const call = { timeoutMs: REQUEST_MS, signal }
-      for (let tries = 0; tries < TRIES; tries++) {
-        const entry = await api.getKey(Key, call)
-        if (entry?.session === undefined) throw unknownToken(fence, 'prefix or layout')
-        const newest = (ownLeaderIn(entry)?.token ?? entry.modifyIndex) + tokenBase
-        if (newest > fence.token) throw staleToken(fence, newest)
-        if (newest < fence.token) throw unknownToken(fence, 'tokenBase')
-        const check: readonly KvOperation[] = [
-          { Verb: 'check-session', Key, Session: entry.session },
-          { Verb: 'check-index', Key, Index: entry.modifyIndex },
-        ]
-        const result = await api.transact([...check, ...operations], call)
-        if (result.is === 'applied') return { is: 'written' }
-        const own = result.errors.filter(({ at }) => at >= check.length)
-        // The check failed because the leader changed its metadata, or lost the election. The next read shows which.
-        if (own.length === result.errors.length)
-          return { is: 'refused', reasons: own.map(({ what }) => what) }
-      }
-      throw staleToken(fence)
+      // One turn for all requests of a write. Otherwise `proclaim` could change the entry while the transaction waits.
+      return inTurn(signal, async (): Promise<ConsulWriteResult> => {
+        const expected = await scopeNow(signal)
+        if (fence.scope !== expected) throw foreignScope(fence, expected)
+        const call = { timeoutMs: REQUEST_MS, signal }
+        for (let tries = 0; tries < TRIES; tries++) {
+          const entry = await api.getKey(Key, call)
+          if (entry?.session === undefined) throw unknownToken(fence, 'prefix or layout')
+          const newest = (ownLeaderIn(entry)?.token ?? entry.modifyIndex) + tokenBase
+          if (newest > fence.token) throw staleToken(fence, newest)
+          if (newest < fence.token) throw unknownToken(fence, 'tokenBase')
+          const check: readonly KvOperation[] = [
+            { Verb: 'check-session', Key, Session: entry.session },
+            { Verb: 'check-index', Key, Index: entry.modifyIndex },
+          ]
+          const result = await api.transact([...check, ...operations], call)
+          if (result.is === 'applied') return { is: 'written' }
+          const own = result.errors.filter(({ at }) => at >= check.length)
+          // The check failed because the leader changed its metadata, or lost the election. The next read shows which.
+          if (own.length === result.errors.length)
+            return { is: 'refused', reasons: own.map(({ what }) => what) }
+        }
+        throw staleToken(fence)
+      })
     },
   }
 }
@@ -162,27 +166,23 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   const token = consulToken(options.token)
   if (token !== undefined && !isConsulToken(token))
     throw invalidOption('token', 'printable characters without spaces or line breaks')
-  const inTurn = atMost(REQUESTS_MAX)
   return {
     ...{ target: url, datacenter, namespace },
     async send({ method, path, query, body = null, timeoutMs, signal }) {
+      const limit = timeLimit(timeoutMs)
       const parameters = new URLSearchParams(query).toString()
       try {
-        return await inTurn(signal, async () => {
-          const limit = timeLimit(timeoutMs)
-          const answer = await send(`${url}${path}?${parameters}`, {
-            ...{ method, body },
-            signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
-            ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
-          }).catch((error: unknown) => {
-            // Other functions than the global one have their own error for that.
-            throw limit.aborted ? limit.reason : error
-          })
-          const index = bigintOf(answer.headers.get('x-consul-index'))
-          return { status: answer.status, index, text: await answer.text() }
+        const answer = await send(`${url}${path}?${parameters}`, {
+          ...{ method, body },
+          ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
+          signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
         })
-      } catch (cause) {
-        if (signal?.aborted === true) throw cause
+        const index = bigintOf(answer.headers.get('x-consul-index'))
+        return { status: answer.status, index, text: await answer.text() }
+      } catch (error) {
+        if (signal?.aborted === true) throw error
+        // Other functions than the global `fetch` have their own error for a time-out.
+        const cause: unknown = limit.aborted ? limit.reason : error
         // `fetch` has one message for all failures.
         const reason = messageOf(Reflect.get(Object(cause), 'cause') ?? cause)
         const message = `Consul at ${url} does not answer: ${reason}`

@@ -80,3 +80,15 @@ it.each([
   await expect(guard.write(fence, writes as never)).rejects.toThrow(message)
   expect(sent).toEqual([])
 })
+
+it('sends writes that fail together to the next endpoint', async () => {
+  const { write } = guardWith(broken('ECONNREFUSED'))
+  expect(await Promise.all([write(), write()])).toEqual([{ revision: 9n }, { revision: 9n }])
+})
+
+it('uses the next endpoint after two writes were lost together', async () => {
+  const { write } = guardWith(broken('ECONNRESET'))
+  const lost = await Promise.allSettled([write(), write()])
+  expect(lost.map(({ status }) => status)).toEqual(['rejected', 'rejected'])
+  expect(await write()).toEqual({ revision: 9n })
+})

@@ -188,15 +188,17 @@ class Gateway {
     }: { readonly repeat: 'always' | 'unless-sent'; readonly signal: AbortSignal | undefined },
   ): Promise<Reply> {
     const tried: { target: string; reason: string }[] = []
-    for (let tries = 0; tries < this.#endpoints.length; tries++) {
-      const target = this.#current
+    const first = this.#next
+    for (let index = first; index < first + this.#endpoints.length; index++) {
+      const target = this.#endpoints[index % this.#endpoints.length]!
       try {
         return await this.#ask(target, path, body, signal)
       } catch (error) {
         if (error instanceof MandateError || signal?.aborted === true) throw error
         const { cause, message } = error as Error
         tried.push({ target, reason: isError(cause) ? cause.message : message })
-        this.#next++
+        // Several requests that fail at one endpoint move on only once.
+        if (this.#next === index) this.#next++
         if (repeat === 'unless-sent' && !isRefusedConnection(cause)) break
       }
     }
