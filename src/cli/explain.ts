@@ -19,7 +19,8 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
     'end that process, or give this one its own --data; a second job or an observer beside a peer needs neither --self nor --data',
   DISK_FULL: 'free some space, then start this again; if this is a peer, the others go on without it',
   BACKEND_UNAVAILABLE: 'start what --backend names, and check that its addresses can be reached from here',
-  TIMEOUT: 'check that a majority of the peers runs: mandate status',
+  TIMEOUT:
+    'check that a majority of the peers runs (mandate status), or that the store is not locked or overloaded',
   UNAUTHORIZED: 'check the credentials this backend reads from its variables or files',
   FORBIDDEN: 'give these credentials the rights that this backend needs',
   PROTOCOL_ERROR: 'check that the address is that of the backend, and that peers have the same version',

@@ -1,5 +1,6 @@
 /** The version and the clock of a store, if it reports them to a client with these rights. */
-import { loadIoRedis } from '../../backends/redis/clients.ts'
+import { loadIoRedis, typedKeys } from '../../backends/redis/clients.ts'
+import { settledOrAborted } from '../../backends/settled.ts'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import type { BackendDescription, KubernetesDescription, TlsFiles } from '../backends/description.ts'
@@ -46,7 +47,7 @@ export async function storeFacts(description: BackendDescription, signal: AbortS
     case 'mysql':
       return ofMysql(description.url)
     case 'redis':
-      return ofRedis(description.url)
+      return ofRedis(description.url, signal)
     default:
       return {}
   }
@@ -149,12 +150,16 @@ async function ofMysql(uri: string): Promise<StoreFacts> {
   }
 }
 
-async function ofRedis(url: string): Promise<StoreFacts> {
+async function ofRedis(url: string, signal: AbortSignal): Promise<StoreFacts> {
   const Redis = await loadIoRedis()
-  const client = new Redis(url, { lazyConnect: true, retryStrategy: () => null })
+  const { address, typed } = typedKeys(url)
+  const client = new Redis(address, { ...typed, lazyConnect: true, retryStrategy: () => null })
   client.on('error', () => undefined)
   try {
-    const [info, [seconds]] = await Promise.all([client.info('server'), client.time()])
+    const [info, [seconds]] = await settledOrAborted(
+      Promise.all([client.info('server'), client.time()]),
+      signal,
+    )
     return { version: /redis_version:(\S+)/.exec(info)?.[1], wallMs: Number(seconds) * 1000 + 500 }
   } finally {
     client.disconnect()

@@ -5,6 +5,7 @@ import { redis } from '../../../src/backends/redis.ts'
 import type { RedisDatabase } from '../../../src/backends/redis.ts'
 import { storeFacts } from '../../../src/cli/doctor/store-facts.ts'
 import { createElection } from '../../../src/election/election.ts'
+import { FaultProxy } from '../proxy.ts'
 import { RedisServer } from '../redis.ts'
 
 const leaseMs = 5000
@@ -94,8 +95,19 @@ it('refuses a pool of redis, which cannot be duplicated', () => {
   expect(() => redis({ database })).toThrow('which is not a pool')
 })
 
+it('does not keep `mandate doctor` waiting while it is silent', async () => {
+  const [proxy] = await FaultProxy.toAll([server.address])
+  proxy!.blackHole()
+  const facts = storeFacts({ type: 'redis', url: `redis://${proxy!.address}` }, AbortSignal.timeout(100))
+  await expect(facts).rejects.toMatchObject({ code: 'CANCELLED' })
+  await proxy!.close()
+})
+
 it('reports its version and its clock to `mandate doctor`', async () => {
-  const facts = await storeFacts({ type: 'redis', url: server.url }, AbortSignal.timeout(10_000))
+  const facts = await storeFacts(
+    { type: 'redis', url: `${server.url}?connectTimeout=9000&tls=false` },
+    AbortSignal.timeout(10_000),
+  )
   expect(facts.version).toMatch(/^\d+\./)
   expect(Math.abs(Date.now() - (facts.wallMs ?? 0))).toBeLessThan(5000)
 })
