@@ -12,7 +12,7 @@ export type InTurn = <T>(signal: AbortSignal | undefined, request: () => Promise
 
 /**
  * Further requests wait in their order, or until their signal aborts. If a request times out, and no other one was
- * answered meanwhile, those that wait fail with it.
+ * answered meanwhile, the waiting requests reject with the same error.
  */
 export function atMost(count: number): InTurn {
   const waiting = new Set<Turn>()

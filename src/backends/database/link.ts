@@ -65,7 +65,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     const connection = this.#connection
     this.#connection = undefined
     this.#attempt.abort(new Error('the backend was closed'))
-    // An opening that was given up is among the closing connections only after this.
+    // Waits until `#connect` has added an aborted attempt to `#closing`.
     await connection?.catch(() => undefined)
     if (connection !== undefined) this.#end(connection)
     await answerWithin(Promise.all(this.#closing), undefined, { clock: this.#options.clock, ms: CLOSE_MS })

@@ -17,7 +17,7 @@ const GAP: Notice = { by: '', freed: undefined }
 export interface Reader {
   /** Resolves with the newest notice since the last call, or with undefined after `ms`. */
   next(ms: number): Promise<Notice | undefined>
-  /** Waits a moment, whatever notices come. A read that loses its connection causes one, and would be repeated at once. */
+  /** Pauses after a failed read. A lost connection wakes the readers, so `next` alone would not wait. */
   rest(): Promise<void>
   close(): void
 }

@@ -107,7 +107,7 @@ function endingStatements(connection: Connection): Connection {
       }),
     close: async () => {
       await connection.close()
-      // The server's own error may be on its way to the caller.
+      // Deferred, so that a statement that the server has refused rejects with the server's error.
       setImmediate(() => running.forEach((reject) => reject(new Error('the connection was closed'))))
     },
   }

@@ -39,7 +39,7 @@ export function statementsFor(prefix: string) {
   expires_at datetime(6) NOT NULL, lease_us bigint NOT NULL) ENGINE=InnoDB`,
       `CREATE TABLE IF NOT EXISTS ${election} (name varbinary(255) PRIMARY KEY, token bigint NOT NULL,
   seen bigint, session varbinary(36), holder varbinary(255), metadata blob) ENGINE=InnoDB`,
-      // Each table has a transaction of its own. This one counts as proof of the others, so it comes last.
+      // MySQL commits each CREATE TABLE by itself. `prepare` looks only for this table, so it is created last.
       `CREATE TABLE IF NOT EXISTS ${store} (one tinyint PRIMARY KEY, scope varbinary(36) NOT NULL,
   server varbinary(300) NOT NULL, quiet_until datetime(6) NOT NULL) ENGINE=InnoDB`,
       `INSERT IGNORE INTO ${store} VALUES (1, uuid(), ${SERVER}, ${LONG_AGO})`,

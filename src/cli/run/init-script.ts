@@ -40,7 +40,7 @@ export function becomeInit(): void {
 }
 
 const PACKED = '_MANDATE_PACKED_'
-/** A shell drops names such as `db.host`, and it or the script sets the others. */
+/** Names that a shell drops, such as `db.host`, and names that the shell or the script overwrites. */
 const UNSAFE_NAME = /\W|^\d|^(IFS|OPTIND|PPID|PS[124]|child|early|signal)$/
 
 /** Gives a plain name to each variable that would not pass the script. */

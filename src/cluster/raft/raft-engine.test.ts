@@ -214,7 +214,7 @@ describe('three peers', () => {
     expect(second.token).toBeGreaterThan(token as bigint)
   })
 
-  it('refuse another exclusivity beside a live leader, and await the end of a dead one', async () => {
+  it('refuse another exclusivity beside a live leader, and admit it once a dead leader has expired', async () => {
     world = raftWorld()
     await world.start()
     await world.until(led(campaign(world.session('a', 'a'), 'job')), 'a leads')
