@@ -153,10 +153,14 @@ function grant(change: Change, name: string, key: SessionKey): void {
 
 /** Frees grants in token mode. The session stays in the queues, because it may be alive. */
 function suspect(change: Change, session: Session): void {
+  const lost = new Set<string>()
   for (const name of session.holds) {
     const election = change.registry.elections.get(name)
-    if (election?.exclusivity === 'token') free(change, election, session, 'suspected')
+    if (election?.exclusivity !== 'token') continue
+    free(change, election, session, 'suspected')
+    lost.add(name)
   }
+  if (lost.size > 0) change.registry.suspects.set(session.key, lost)
 }
 
 function end(change: Change, session: Session, reason: FreedReason & ('closed' | 'expired')): void {
@@ -167,6 +171,7 @@ function end(change: Change, session: Session, reason: FreedReason & ('closed' |
   }
   for (const name of session.waits) dequeue(change, session, name)
   registry.sessions.delete(session.key)
+  registry.suspects.delete(session.key)
   if (registry.newest.get(session.id) === session.key) registry.newest.delete(session.id)
   if (session.host !== null) {
     const hosted = registry.hosted.get(session.host.peer)

@@ -79,14 +79,24 @@ export function holdsTokenGrant(registry: Registry, key: SessionKey): boolean {
   return false
 }
 
-/** The holder and the waiters of an election, if it has another exclusivity than this campaign. */
-export function sessionsOfOtherMode(
+/** Whether a campaign has to wait until silent sessions of the other exclusivity have expired. */
+export function awaitsExpiry(
   registry: Registry,
   campaign: { readonly election: string; readonly exclusivity: Exclusivity },
-): readonly SessionKey[] {
+  isHeard: (session: SessionKey) => boolean,
+): boolean {
   const election = registry.elections.get(campaign.election)
-  if (election === undefined || election.exclusivity === campaign.exclusivity) return []
-  return [...(election.holder === null ? [] : [election.holder.session]), ...election.queue.keys()]
+  if (election === undefined) {
+    if (campaign.exclusivity === 'token') return false
+    // A leader in token mode that is cut off has lost the election, and is still valid.
+    for (const [key, lost] of registry.suspects) if (lost.has(campaign.election) && !isHeard(key)) return true
+    return false
+  }
+  if (election.exclusivity === campaign.exclusivity) return false
+  // Silent sessions expire only while a quorum runs. A final refusal would end the processes of that quorum.
+  return ![...(election.holder === null ? [] : [election.holder.session]), ...election.queue.keys()].some(
+    isHeard,
+  )
 }
 
 /** The message of a `turn-away` after which the candidate campaigns again. The format of the log has no code for it. */

@@ -2,11 +2,11 @@
 export { apply } from './apply.ts'
 export {
   AWAITS_EXPIRY,
+  awaitsExpiry,
   electionState,
   holdsTokenGrant,
   isFull,
   newestSession,
-  sessionsOfOtherMode,
   sessionsOf,
   sessionState,
   vacantElections,

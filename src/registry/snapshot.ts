@@ -54,6 +54,7 @@ export function restoreRegistry(registry: Registry, { sessions, elections, vacan
     registry.elections,
     registry.vacant,
     registry.hosted,
+    registry.suspects,
   ])
     part.clear()
   for (const { holds, waits, ...session } of sessions) {

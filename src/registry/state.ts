@@ -93,6 +93,11 @@ export interface Registry {
   readonly vacant: Set<string>
   /** Sessions hosted by each peer. */
   readonly hosted: Map<PeerId, Set<SessionKey>>
+  /**
+   * The elections that each open session lost when it was last suspected. It may still believe that it leads them.
+   * No entry's result depends on this. Snapshots leave it out, because older peers refuse unknown fields.
+   */
+  readonly suspects: Map<SessionKey, ReadonlySet<string>>
 }
 
 export function createRegistry({ tokenBase, limits }: RegistryOptions): Registry {
@@ -104,6 +109,7 @@ export function createRegistry({ tokenBase, limits }: RegistryOptions): Registry
     elections: new Map(),
     vacant: new Set(),
     hosted: new Map(),
+    suspects: new Map(),
   }
 }
 
@@ -134,5 +140,6 @@ export function cloneRegistry(registry: Registry): Registry {
     elections,
     vacant: new Set(registry.vacant),
     hosted,
+    suspects: new Map(registry.suspects),
   }
 }

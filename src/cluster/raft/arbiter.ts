@@ -20,12 +20,12 @@ import {
 import {
   apply,
   AWAITS_EXPIRY,
+  awaitsExpiry,
   cloneRegistry,
   holdsTokenGrant,
   isFull,
   newestSession,
   nextWinner,
-  sessionsOfOtherMode,
   vacantElections,
   type Registry,
 } from '../../registry/registry.ts'
@@ -271,9 +271,7 @@ export class Arbiter {
     return requests.map((request) => {
       if (request.type !== 'campaign') return request
       const { election } = request
-      // Silent sessions expire only while a quorum runs. A final refusal would end the processes of that quorum.
-      const others = sessionsOfOtherMode(this.#ahead, request)
-      const message = full ?? (others.length > 0 && !others.some(isHeard) ? AWAITS_EXPIRY : undefined)
+      const message = full ?? (awaitsExpiry(this.#ahead, request, isHeard) ? AWAITS_EXPIRY : undefined)
       return message === undefined
         ? request
         : { type: 'turn-away', election, code: 'LIMIT_EXCEEDED', message }

@@ -230,6 +230,30 @@ describe('three peers', () => {
     await world.until(led(next), 'c leads', 5 * world.timing.leaseMs)
   })
 
+  it('admit time mode only after the lease of a leader in token mode that is cut off', async () => {
+    world = raftWorld({ timing: 'default' })
+    await world.start()
+    const old = campaign(world.session('old', undefined, 10_000), 'job', { exclusivity: 'token' })
+    await world.until(led(old), 'the client leads')
+    const standby = campaign(world.session('a', 'a'), 'job', { exclusivity: 'token' })
+    for (const id of ['a', 'b', 'c']) {
+      world.network.cut('client', id)
+      world.network.cut(id, 'client')
+    }
+    await world.until(led(standby), 'the standby takes over', 1000)
+    void standby.candidacy.leave({})
+    await world.advance(100)
+    // The next Raft leader knows of the client only from the log.
+    const leader = await raftLeader()
+    world.crash(leader)
+    await world.start(leader)
+    const session = world.session('b', 'b')
+    const next = campaign(session, 'job')
+    await world.until(led(campaign(session, 'other')), 'b leads another election', 3000)
+    await world.until(led(next), 'b leads', 30_000)
+    expect(world.clock.elapsedMs(old.renewal!.sentAt)).toBeGreaterThan(10_000)
+  })
+
   it('serve a client through any peer, and move it when its gateway dies', async () => {
     world = raftWorld()
     await world.start()
