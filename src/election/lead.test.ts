@@ -130,6 +130,17 @@ describe('lead()', () => {
     expect(await result).toBe('done')
   })
 
+  it('campaigns within 4 s after a long outage', async () => {
+    const { arbiter, election, clock, win } = scripted()
+    const away = new MandateError('BACKEND_UNAVAILABLE', 'away', {})
+    arbiter.failures.push(...Array.from({ length: 10 }, () => away))
+    const result = election.lead(() => 'done')
+    await clock.advanceAsync(10 * 4000)
+    expect(arbiter.failures).toEqual([])
+    await win(1n)
+    expect(await result).toBe('done')
+  })
+
   it('rejects when the candidate is refused', async () => {
     const { arbiter, election, clock } = scripted()
     const result = election.lead(() => 'never')

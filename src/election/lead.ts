@@ -10,6 +10,8 @@ import { isError, isMandateError, MandateError, messageOf, shown } from '../erro
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
 const RETRY_MAX_MS = 30_000
+/** The maximum while the arbiter cannot be reached. Nobody may lead for this long after an outage. */
+const RECONNECT_MAX_MS = 4000
 
 /** An error that is the same as the last one is reported again only if the work ran for this long. */
 const SOUND_MS = 60_000
@@ -89,13 +91,13 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
   let failures = 0
   let unreachable = 0
   let reported: string | undefined
-  const rest = (attempt: number): Promise<void> =>
-    pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), plan.stop)
+  const rest = (attempt: number, maxMs = RETRY_MAX_MS): Promise<void> =>
+    pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, maxMs), plan.stop)
   while (!plan.stop.aborted) {
     const leadership = await campaignOrReport(context, plan.stop)
     if (leadership === undefined) {
       unreachable++
-      await rest(unreachable)
+      await rest(unreachable, RECONNECT_MAX_MS)
       continue
     }
     unreachable = 0
