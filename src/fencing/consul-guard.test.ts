@@ -75,6 +75,19 @@ it('distinguishes tokens above 2^53', async () => {
   await expect(write(9_007_199_254_740_994n, 'consul:dc1')).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
 })
 
+it('does not call a leader stale whose entry changes before each transaction', async () => {
+  const failed = { Errors: [{ OpIndex: 1, What: 'current modify index 13 != 12' }] }
+  const fetch = (url: string | URL | Request): Promise<Response> =>
+    Promise.resolve(
+      (url as string).includes('/txn') ? Response.json(failed, { status: 409 }) : Response.json([entry]),
+    )
+  const fence = { token: 9_007_199_254_740_993n, scope: 's', election: 'billing' }
+  await expect(consulGuard({ scope: 's', fetch }).write(fence, [])).rejects.toMatchObject({
+    code: 'BACKEND_UNAVAILABLE',
+    message: expect.stringContaining('nothing was written'),
+  })
+})
+
 it('refuses an answer of another web server', async () => {
   const guard = consulGuard({
     datacenter: 'dc1',

@@ -153,7 +153,8 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
           if (own.length === result.errors.length)
             return { is: 'refused', reasons: own.map(({ what }) => what) }
         }
-        throw staleToken(fence)
+        const message = `the leader changed its metadata during each of ${TRIES} tries, so nothing was written; write again`
+        throw new MandateError('BACKEND_UNAVAILABLE', message, {})
       })
     },
   }

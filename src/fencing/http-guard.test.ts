@@ -231,6 +231,13 @@ describe('a fence', () => {
   })
 })
 
+it('accepts a lower token of a new scope if the store does', async () => {
+  const guard = httpGuard({ store: { raise: () => Promise.resolve() } })
+  expect(await statusOf(guard.around(requestOf(fence(9n)), done))).toBe(200)
+  expect(await statusOf(guard.around(requestOf(fence(2n, { scope: 'new' })), done))).toBe(200)
+  expect(await statusOf(guard.around(requestOf(fence(1n, { scope: 'new' })), done))).toBe(412)
+})
+
 it('takes false from a store for a refusal', async () => {
   const guard = httpGuard({ store: { raise: () => Promise.resolve(false as never) } })
   expect((await guard.around(requestOf(fence(4n)), done)).status).toBe(412)

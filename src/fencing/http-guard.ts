@@ -184,8 +184,8 @@ function responseOf({ status, body }: Refusal): Response {
 /** Accepted requests that are not answered yet. */
 class AtWork {
   readonly #requests = new Set<Fence>()
-  /** By election. */
-  readonly #newest = new Map<string, bigint>()
+  /** By election. The store decides between scopes. */
+  readonly #newest = new Map<string, Fence>()
   readonly #waiting = new Set<() => void>()
 
   /**
@@ -194,9 +194,10 @@ class AtWork {
    * has begun.
    */
   begin({ election, token, scope }: Fence): (() => void) | undefined {
-    if ((this.#newest.get(election) ?? 0n) > token) return undefined
-    this.#newest.set(election, token)
+    const newest = this.#newest.get(election)
+    if (newest?.scope === scope && newest.token > token) return undefined
     const request = { election, token, scope }
+    this.#newest.set(election, request)
     this.#requests.add(request)
     return () => {
       this.#requests.delete(request)
