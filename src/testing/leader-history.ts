@@ -70,6 +70,8 @@ interface Line {
 interface Held {
   readonly leadership: Leadership
   readonly exclusivity: Exclusivity
+  /** The watched election through which it was won. */
+  readonly through: Election | undefined
 }
 
 class RecordedHistory implements LeaderHistory {
@@ -93,7 +95,7 @@ class RecordedHistory implements LeaderHistory {
     return new WatchedElection(election, this)
   }
 
-  elected(leadership: Leadership): void {
+  elected(leadership: Leadership, through?: Election): void {
     const { candidateId, electionName, token, exclusivity } = leadership
     this.#line(candidateId, `leads ${electionName} with ${token}`)
     if (!leadership.isValid()) {
@@ -102,12 +104,14 @@ class RecordedHistory implements LeaderHistory {
       )
     }
     this.#tokenIsNew(leadership)
-    for (const { leadership: other } of this.#held) {
+    for (const { leadership: other, through: earlier } of this.#held) {
       if (other.electionName !== electionName || other.candidateId !== candidateId) continue
+      // A process that has crashed never learns of its loss, and its id may return.
+      if (earlier !== through) continue
       this.#violated(`${candidateId} leads '${electionName}' with ${token}, and did not lose ${other.token}`)
     }
     this.#leaderships.push(leadership)
-    const held = { leadership, exclusivity }
+    const held = { leadership, exclusivity, through }
     this.#held.add(held)
     this.#oneIsValid(electionName)
     leadership.signal.addEventListener('abort', () => this.#aborted(leadership), { once: true })
@@ -226,9 +230,9 @@ class RecordedHistory implements LeaderHistory {
 
 class WatchedElection implements Election {
   readonly #election: Election
-  readonly #history: LeaderHistory
+  readonly #history: RecordedHistory
 
-  constructor(election: Election, history: LeaderHistory) {
+  constructor(election: Election, history: RecordedHistory) {
     this.#election = election
     this.#history = history
   }
@@ -251,7 +255,7 @@ class WatchedElection implements Election {
 
   readonly lead = <T>(work: Work<T>, options?: LeadOptions): Promise<T | undefined> => {
     const watched = (leadership: Leadership): T | PromiseLike<T> => {
-      this.#history.elected(leadership)
+      this.#history.elected(leadership, this)
       return work(leadership)
     }
     return this.#election.lead(watched, options)
@@ -259,7 +263,7 @@ class WatchedElection implements Election {
 
   readonly campaign = async (o?: Cancellable): Promise<Leadership> => {
     const leadership = await this.#election.campaign(o)
-    this.#history.elected(leadership)
+    this.#history.elected(leadership, this)
     return leadership
   }
 

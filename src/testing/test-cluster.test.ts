@@ -91,6 +91,15 @@ describe('testCluster', () => {
     void end().catch(() => undefined)
   })
 
+  it('in token mode, the id of a crashed process may lead again', async () => {
+    const cluster = testCluster()
+    const first = cluster.process('a')
+    await cluster.run(first.election('billing', { exclusivity: 'token' }).campaign())
+    first.crash()
+    await cluster.run(cluster.process('a').election('billing', { exclusivity: 'token' }).campaign())
+    expect(cluster.history.violations).toEqual([])
+  })
+
   it('after a stall isValid() is false at once, and the signal aborts in the next timer phase', async () => {
     const { cluster, a, leader, end } = await twoLeaders()
     const [held] = cluster.history.leading('billing')
