@@ -40,9 +40,10 @@ const [isClient, EXPECTED] = databaseRule(
   'a mysql:// URL, or a pool or a connection of mysql2',
 )
 
-/** The clients of the packages `mariadb` and `mysql` look alike, and answer in another form. */
+/** The clients of `mariadb` and `mysql` look alike, and answer in another form. So does a pool cluster with callbacks. */
 const isOtherClient = (client: object): boolean =>
-  !('promise' in client) && ['importFile', '_allConnections', '_protocol'].some((member) => member in client)
+  !('promise' in client) &&
+  ['importFile', '_allConnections', '_protocol', '_cluster', '_nodes'].some((member) => member in client)
 
 const RULES = {
   database: [

@@ -1,3 +1,5 @@
+import { createPoolCluster } from 'mysql2'
+import { createPoolCluster as createPromiseCluster } from 'mysql2/promise'
 import { expect, it } from 'vitest'
 import { mysql } from '../mysql.ts'
 import { postgres } from '../postgres.ts'
@@ -76,6 +78,12 @@ it.each([
   ['mysql', { getConnection: true, _allConnections: [] }],
 ])('a pool of the package %s is refused at once', (_, database) => {
   expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
+})
+
+it('a pool cluster of mysql2 is refused only if it has callbacks', () => {
+  for (const database of [createPoolCluster(), createPoolCluster().of('*')])
+    expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
+  expect(() => mysql({ database: createPromiseCluster().of('*') as never })).not.toThrow()
 })
 
 it("reports other programs' keys for TLS in the URL of PostgreSQL", () => {
