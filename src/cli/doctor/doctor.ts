@@ -70,12 +70,14 @@ async function backendChecks(
       ]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks
-      const self =
+      const peer =
         isEmbedded(description) && description.discover === undefined ? description.self : undefined
+      // The log has the id of a cluster without a name without its `~`.
+      const cluster = String(Reflect.get(backend, 'clusterId')).replace(/^~/, '')
       const disk = [
         await diskSpace(dataDir),
         await fsyncTime(dataDir, heartbeatMs),
-        await storedLog(dataDir, self, ofCluster?.running),
+        await storedLog(dataDir, peer === undefined ? undefined : { cluster, peer }, ofCluster?.running),
       ]
       return [...checks, ...disk.filter((check) => check !== undefined)]
     } finally {

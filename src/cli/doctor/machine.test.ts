@@ -7,6 +7,8 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { clockOffsetMs, drained, storedLog } from './machine.ts'
 
+const owner = { cluster: 'billing', peer: 'a' }
+
 it('a pause while the clocks are read does not count as a step', () => {
   let nowMs = 0
   let readings = 0
@@ -28,19 +30,22 @@ it('a damaged log is a problem, and so is a missing one whose peer runs', async 
   const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   expect(await storedLog(folder)).toMatchObject({ ok: true, found: expect.stringContaining('has no log') })
-  expect(await storedLog(folder, 'a', ['b'])).toMatchObject({ ok: true })
-  expect(await storedLog(folder, 'a', ['a'])).toMatchObject({
+  expect(await storedLog(folder, owner, ['b'])).toMatchObject({ ok: true })
+  expect(await storedLog(folder, owner, ['a'])).toMatchObject({
     ok: false,
     found: expect.stringContaining('runs'),
   })
+  writeFileSync(join(folder, 'replica.json'), '')
+  expect(await storedLog(folder)).toMatchObject({ ok: false, found: expect.stringContaining('replica.json') })
+  rmSync(join(folder, 'replica.json'))
   writeFileSync(join(folder, 'log'), 'x'.repeat(100))
   expect(await storedLog(folder)).toMatchObject({ ok: false, found: expect.stringContaining('is damaged') })
 })
 
-it('a log is a problem if it belongs to another peer, was cut back, or was deleted', async () => {
+it('a log is a problem if it belongs to another peer or cluster, was cut back, or was deleted', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(dataDir, { recursive: true }))
-  const own = { dataDir, cluster: 'billing', peer: 'a' }
+  const own = { dataDir, ...owner }
   const storage = logStorage({
     ...own,
     random: seededRandom(1),
@@ -49,11 +54,15 @@ it('a log is a problem if it belongs to another peer, was cut back, or was delet
   })
   await storage.open()
   await storage.close()
-  expect(await storedLog(dataDir, 'a')).toMatchObject({ ok: true })
-  expect((await storedLog(dataDir, 'b'))?.found).toContain("belongs to peer 'a'")
+  expect(await storedLog(dataDir, owner)).toMatchObject({ ok: true })
+  for (const other of [{ peer: 'b' }, { cluster: 'shop' }])
+    expect(await storedLog(dataDir, { ...owner, ...other })).toMatchObject({
+      ok: false,
+      found: expect.stringContaining("holds the data of peer 'a' of cluster 'billing'"),
+    })
   const log = join(dataDir, 'log')
   truncateSync(log, statSync(log).size - 5)
-  expect((await storedLog(dataDir, 'a'))?.found).toContain('was cut back')
+  expect((await storedLog(dataDir, owner))?.found).toContain('was cut back')
   rmSync(log)
-  expect((await storedLog(dataDir, 'a'))?.found).toContain('was deleted')
+  expect((await storedLog(dataDir, owner))?.found).toContain('was deleted')
 })

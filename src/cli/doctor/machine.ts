@@ -4,7 +4,9 @@ import { access, constants, mkdtemp, open, readdir, readFile, rm, statfs } from 
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { missingBytes, readMark } from '../../cluster/log/durable-mark.ts'
+import { foreignFolder, type FolderOwner } from '../../cluster/log/foreign-folder.ts'
 import { readLog } from '../../cluster/log/log-recovery.ts'
+import { readReplicaFile } from '../../cluster/log/replica-folder.ts'
 import { isMandateError } from '../../errors.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import type { Environment } from '../config/config.ts'
@@ -73,21 +75,29 @@ export async function diskSpace(dataDir: string): Promise<Check> {
   return bad('disk', found, `free ${FREE_MIN_MIB} MiB or more: a peer stops when its disk is full`)
 }
 
-/** Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. */
+/**
+ * Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. `owner` is absent for a
+ * replica with `discover`.
+ */
 export async function storedLog(
   dataDir: string,
-  self?: string,
+  owner?: FolderOwner,
   running: readonly string[] = [],
 ): Promise<Check | undefined> {
+  try {
+    if (owner === undefined) readReplicaFile(dataDir)
+  } catch (error) {
+    return failed('data', error)
+  }
   // A replica with `discover` has a folder for the log of its cluster.
   const names = await readdir(dataDir).catch(() => [])
   const logs = ['', ...names.filter((name) => name.startsWith('cluster-'))].map((name) =>
     join(dataDir, name, 'log'),
   )
   const path = logs.find((each) => existsSync(each) || readMark(each) !== undefined) ?? ''
-  if (path === '' && self !== undefined && running.includes(self)) {
+  if (path === '' && owner !== undefined && running.includes(owner.peer)) {
     const fix = 'give the folder with which that peer was started; if it was deleted, restart the peer'
-    return bad('data', `${dataDir} has no log, although peer '${self}' runs`, fix)
+    return bad('data', `${dataDir} has no log, although peer '${owner.peer}' runs`, fix)
   }
   if (path === '')
     return good('data', `${dataDir} has no log: that is right only before the first start of its peer`)
@@ -103,12 +113,8 @@ export async function storedLog(
     if (missing > 0) return bad('data', `${path} was cut back: its last ${missing} bytes are lost`, lostDisk)
     const [first] = contents.records
     if (first?.type !== 'identity') return bad('data', `${path} is not the log of a peer`, lostDisk)
-    if (first.peer !== (self ?? first.peer))
-      return bad(
-        'data',
-        `${path} belongs to peer '${first.peer}'`,
-        `give '${self}' its own folder with --data`,
-      )
+    if (owner !== undefined && (first.peer !== owner.peer || first.cluster !== owner.cluster))
+      return failed('data', foreignFolder(dataDir, first, owner))
     return good('data', `${path} is intact`)
   } catch (error) {
     return failed('data', error)

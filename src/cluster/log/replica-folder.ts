@@ -81,7 +81,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     }
   }
   try {
-    content = read(file)
+    content = readReplicaFile(folder)
   } catch (error) {
     await lock.release()
     throw error
@@ -107,7 +107,9 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
   }
 }
 
-function read(file: string): Content | null {
+/** Null: the folder has no such file. @throws DATA_CORRUPT */
+export function readReplicaFile(folder: string): Content | null {
+  const file = join(folder, FILE_NAME)
   if (!existsSync(file)) return null
   try {
     return contents.decode(readFileSync(file))
