@@ -2,7 +2,7 @@
  * The requests of the etcd guard, and how often they are sent. etcd's answers are tested in
  * `test/servers/etcd/fencing.test.ts`.
  */
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { etcdGuard } from './etcd-guard.ts'
 
 const fence = { token: 7n, scope: '1', election: 'billing' }
@@ -91,4 +91,22 @@ it('uses the next endpoint after two writes were lost together', async () => {
   const lost = await Promise.allSettled([write(), write()])
   expect(lost.map(({ status }) => status)).toEqual(['rejected', 'rejected'])
   expect(await write()).toEqual({ revision: 9n })
+})
+
+it.each([
+  [1000, 'two:2379'],
+  [0, 'one:2379'],
+])('after its caller gave up a write in %i ms, uses %s', async (afterMs, next) => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const stop = new AbortController()
+  const { guard, sent, write } = guardWith(() => {
+    if (stop.signal.aborted) return Response.json({ succeeded: true })
+    vi.advanceTimersByTime(afterMs)
+    stop.abort(new Error('given up'))
+    throw stop.signal.reason
+  })
+  await expect(guard.write(fence, [], stop)).rejects.toThrow('given up')
+  await write()
+  expect(sent.at(-1)).toBe(`${next}/v3/kv/txn`)
 })

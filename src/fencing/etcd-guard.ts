@@ -45,7 +45,7 @@ export type EtcdWrite =
 export interface EtcdGuard {
   /**
    * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so. A `put` below
-   * the election is refused.
+   * the election is refused. A request waits for 5 s. An abort rejects with the reason of `signal`, as in `fetch`.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, LIMIT_EXCEEDED, BACKEND_UNAVAILABLE, UNAUTHORIZED,
    * FORBIDDEN
    */
@@ -67,6 +67,8 @@ export interface EtcdCondition {
 }
 
 const ATTEMPT_MS = 5000
+/** If the caller gives up after this time without an answer, the next request goes to the next endpoint. */
+const SILENT_MS = 200
 /** The keys of so many fences are remembered: those of the elections that one process leads. */
 const KNOWN_MAX = 1000
 
@@ -191,14 +193,19 @@ class Gateway {
     const first = this.#next
     for (let index = first; index < first + this.#endpoints.length; index++) {
       const target = this.#endpoints[index % this.#endpoints.length]!
+      const sentMs = performance.now()
       try {
         return await this.#ask(target, path, body, signal)
       } catch (error) {
-        if (error instanceof MandateError || signal?.aborted === true) throw error
+        const isGivenUp = signal?.aborted === true
+        const hasFailed = isGivenUp
+          ? performance.now() - sentMs >= SILENT_MS
+          : !(error instanceof MandateError)
+        // Several requests that fail at one endpoint move on only once.
+        if (hasFailed && this.#next === index) this.#next++
+        if (isGivenUp || !hasFailed) throw error
         const { cause, message } = error as Error
         tried.push({ target, reason: isError(cause) ? cause.message : message })
-        // Several requests that fail at one endpoint move on only once.
-        if (this.#next === index) this.#next++
         if (repeat === 'unless-sent' && !isRefusedConnection(cause)) break
       }
     }

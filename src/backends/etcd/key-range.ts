@@ -51,9 +51,11 @@ export class KeyRange {
     const { signal } = this.#abort
     this.#isKnown = false
     this.#watch?.close()
-    for (;;) {
+    // An attempt outlives `close()`. Otherwise callers with short time limits would never leave a server that hangs.
+    const limits = { wanted: () => !signal.aborted, withinMs: patienceMs }
+    while (!signal.aborted) {
       try {
-        return this.#follow(await cluster.read(queueOf(this.#target), { signal, withinMs: patienceMs }))
+        return this.#follow(await cluster.read(queueOf(this.#target), limits))
       } catch (error) {
         if (signal.aborted || cluster.closed) return
         this.#on.unknown(error)
