@@ -88,11 +88,14 @@ export class BlankMembership {
    */
   get readyInMs(): number {
     if (this.#joinsOnly || this.#hasMetOtherCluster || this.#mayHaveMoved) return Infinity
-    const { longestLeaseMs } = this.#known
     return Math.max(
       this.#since + DIALLED_MS - this.#options.clock.monotonicMs(),
-      this.#untilOver(this.#allAreBlank ? longestLeaseMs : Math.max(longestLeaseMs, this.#expectedLeaseMs)),
+      this.#untilOver(this.#awaitedLeaseMs),
     )
+  }
+
+  get #awaitedLeaseMs(): number {
+    return Math.max(this.#known.longestLeaseMs, this.#allAreBlank ? 0 : this.#expectedLeaseMs)
   }
 
   get #allAreBlank(): boolean {
@@ -209,8 +212,8 @@ export class BlankMembership {
       return `${blank} for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)
       return `${blank} for all peers of its list. If some never return, run \`mandate recover\``
-    if (this.#untilOver(this.#known.longestLeaseMs) > NOTABLE_WAIT_MS)
-      return `${blank} from its start for the longest lease (${this.#known.longestLeaseMs / 1000} s), because an earlier leader may still be valid`
+    if (this.#untilOver(this.#awaitedLeaseMs) > NOTABLE_WAIT_MS)
+      return `${blank} from its start for the longest lease (${this.#awaitedLeaseMs / 1000} s), because an earlier leader may still be valid`
     return `${blank} for a majority of ${this.#isLaterList ? `the first peers: ${this.#first.join(', ')}` : 'the peers'}`
   }
 

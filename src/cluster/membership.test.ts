@@ -174,6 +174,7 @@ describe('Membership', () => {
     list.clock.advance(aLease)
     list.meet('a', 'b')
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.peers.get('a')?.blank.reason).toContain('for the longest lease (60 s)')
     list.start('c')
     list.clock.advance(aLease)
     for (const _ of [1, 2]) list.meet('a', 'b', 'c')
