@@ -1,5 +1,6 @@
 /** `run` on a terminal, and as the first process of a container. */
-import { execFileSync } from 'node:child_process'
+import { execFile, execFileSync } from 'node:child_process'
+import { promisify } from 'node:util'
 import { describe, expect } from 'vitest'
 import { initScript, packVariables } from '../../src/cli/run/init-script.ts'
 import { Cluster, peerIds } from './cluster.ts'
@@ -113,6 +114,15 @@ describe.runIf(mayUnshare)('as the first process', { concurrent: true }, () => {
     expect(await mandate.ended).toBe(0)
     expect(JSON.parse(mandate.stdout)).toMatchObject(given)
     expect(mandate.stdout).not.toContain('PACKED')
+  })
+
+  test.runIf(works('busybox', 'true'))('the init script waits in the shell of Alpine, too', async () => {
+    const killed = ['sh', '-c', '(sleep 0.5; echo released) & kill -9 $$']
+    const args = [...newPidNamespace.slice(1), 'busybox', 'sh', '-c', initScript, 'sh', ...killed]
+    await expect(promisify(execFile)('unshare', args)).rejects.toMatchObject({
+      code: 137,
+      stdout: 'released\n',
+    })
   })
 
   test('the init script outlives a supervisor that is killed, so that its guard can release', async ({

@@ -9,7 +9,10 @@ import type { Environment } from '../config/config.ts'
 /** In tenths of a second: the limit of the guard, and some more. */
 const afterKillTenths = 200
 
-/** For `/bin/sh -c SCRIPT sh command args…`. A job in the background gets its stdin only if it is given one. */
+/**
+ * For `/bin/sh -c SCRIPT sh command args…`. A job in the background gets its stdin only if it is given one. The `kill` of
+ * BusyBox does not know `--`.
+ */
 export const initScript = `child= early=
 pass() { if [ -n "$child" ]; then kill -s "$1" "$child"; else early=$1; fi; }
 for signal in HUP INT QUIT TERM USR1 USR2 WINCH CONT; do trap "pass $signal" $signal; done
@@ -22,7 +25,7 @@ while :; do
   kill -0 "$child" 2>/dev/null || break
 done
 tenths=0
-while [ "$code" -eq 137 ] && [ $tenths -lt ${afterKillTenths} ] && kill -s 0 -- -1 2>/dev/null; do
+while [ "$code" -eq 137 ] && [ $tenths -lt ${afterKillTenths} ] && kill -0 -1 2>/dev/null; do
   sleep 0.1; tenths=$((tenths + 1))
 done
 exit "$code"`
