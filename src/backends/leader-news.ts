@@ -1,4 +1,5 @@
 import type { LeaderRecord, ObserveEvents } from './backend.ts'
+import { answerCode } from './session/failures.ts'
 import { wentBack } from './store-history.ts'
 
 /** Passes each state to an observer once. A token below an earlier one is reported as `unknown`. */
@@ -25,7 +26,8 @@ export class LeaderNews implements ObserveEvents {
   }
 
   unknown(cause: unknown): void {
-    this.#tell('unknown', () => this.#on.unknown(cause))
+    // An outage may end in a refusal.
+    this.#tell(`unknown ${answerCode(cause)}`, () => this.#on.unknown(cause))
   }
 
   #tell(state: string, event: () => void): void {

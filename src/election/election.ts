@@ -46,7 +46,8 @@ export interface Election<G extends Guarantee = 'linearizable'> {
   /**
    * Yields the present state, and then every change. A slow reader gets only the newest state. Tokens never go back. Ends
    * without an error when `signal` aborts or the election is closed.
-   * @throws CLOSED from the call; UNAUTHORIZED, FORBIDDEN from the loop
+   * @throws CLOSED from the call; UNAUTHORIZED, FORBIDDEN from the loop, at its start. A later refusal is the `cause`
+   * of an `unknown`.
    */
   observe(o?: Cancellable): AsyncIterable<ElectionState<G>>
   /**

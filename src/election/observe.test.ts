@@ -97,6 +97,15 @@ describe('observe()', () => {
     expect((await states.next()).value).toMatchObject({ type: 'unknown', cause: { code: 'PROTOCOL_ERROR' } })
   })
 
+  it('yields unknown with a new cause if the store comes back and refuses the login', async () => {
+    const { states, first, on } = await scripted().begin()
+    const news = new LeaderNews(on)
+    news.unknown('cut')
+    await first
+    news.unknown(new MandateError('UNAUTHORIZED', 'wrong password', { reason: 'wrong password' }))
+    expect((await states.next()).value).toMatchObject({ type: 'unknown', cause: { code: 'UNAUTHORIZED' } })
+  })
+
   it('yields the leader of a store that came back without its data, although its token is lower', async () => {
     const { states, first, on } = await scripted().begin()
     on.led(leader(32n))

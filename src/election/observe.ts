@@ -6,6 +6,7 @@ import type {
   ObserveEvents,
   Observer,
 } from '../backends/backend.ts'
+import { answerCode } from '../backends/session/failures.ts'
 import { AdvisoryLeader, Leader, type LeaderOf } from './leader.ts'
 import { Mailbox } from './mailbox.ts'
 import { backOffMs, cancelled, isTransient, linkSignals, pause } from './waiting.ts'
@@ -110,11 +111,11 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
     // The store may come back without its data, or with an older backup, and count from there.
     this.#newest = undefined
     const last = this.#last
+    const code = answerCode(cause)
     if (last?.type !== 'unknown')
       this.#put({ type: 'unknown', since: this.#source.env.clock.wallMs(), cause })
     // The store answers again, so the outage is not the cause any more.
-    else if (isMandateError(cause, 'PROTOCOL_ERROR') && !isMandateError(last.cause, 'PROTOCOL_ERROR'))
-      this.#put({ ...last, cause })
+    else if (code !== undefined && code !== answerCode(last.cause)) this.#put({ ...last, cause })
   }
 
   #put(state: AnyState): void {
