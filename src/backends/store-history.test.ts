@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { seededRandom } from '../testing/seeded-random.ts'
 import { MandateError } from '../errors.ts'
-import { scopeMark, StoreHistory } from './store-history.ts'
+import { scopeMark, StoreHistory, wentBack } from './store-history.ts'
 
 /** A store that keeps one mark. */
 function markStore() {
@@ -45,6 +45,24 @@ it('all processes agree on one mark after the store went back', async () => {
   expect(await scopeMark(new StoreHistory(), store, seededRandom(3))).toBe(mark)
   expect(first.wentBack(1n, 3n)).toBe(true)
   expect(await scopeMark(first, store, seededRandom(4))).not.toBe(mark)
+})
+
+it('a store that loses its mark, or returns to an older one, gets a new mark', async () => {
+  const { state, store } = markStore()
+  const history = new StoreHistory()
+  const random = seededRandom(1)
+  const goBack = (to: string | undefined): Promise<string | undefined> => {
+    history.saw(62n)
+    history.wentBack(2n, 62n)
+    state.value = to
+    return scopeMark(history, store, random)
+  }
+  const first = await goBack(undefined)
+  expect(new Set([undefined, first, await goBack(undefined), await goBack(first)]).size).toBe(4)
+})
+
+it('advises a token base above the old tokens, which had a base already', () => {
+  expect(wentBack('the revision', 32n, 1n, 1000n).message).toContain('tokenBase to at least 1032')
 })
 
 it('a user who may not read the mark works without it', async () => {

@@ -17,9 +17,16 @@ export class StoreHistory {
   revision = 0n
   /** How often the store went back to an older one. */
   timesBack = 0
-  /** The mark that was read last. `marked` tells how many of the `timesBack` it covers. */
-  mark: string | undefined
+  /** The marks of the store's lives so far. Its first life has none. */
+  readonly marks = new Set<string | undefined>([undefined])
+  /** How many of the `timesBack` the newest mark covers. */
   marked = 0
+  /** What the backend adds to a revision to make a token. */
+  readonly tokenBase: bigint
+
+  constructor(tokenBase = 0n) {
+    this.tokenBase = tokenBase
+  }
 
   saw(revision: bigint): void {
     if (revision > this.revision) this.revision = revision
@@ -46,13 +53,14 @@ export async function scopeMark(
 ): Promise<string | undefined> {
   try {
     let found = await store.read()
-    // If the mark changed, another process has marked this life of the store already.
-    if (history.timesBack > history.marked && found?.value === history.mark) {
+    // If the mark is new, another process has marked this life of the store already.
+    if (history.timesBack > history.marked && history.marks.has(found?.value)) {
       await store.replace(found?.version, random.id())
       found = await store.read()
     }
     history.marked = history.timesBack
-    return (history.mark = found?.value)
+    history.marks.add(found?.value)
+    return found?.value
   } catch (error) {
     // A user may have rights to the keys of one election only.
     if (isForbidden(error)) return undefined
@@ -61,10 +69,15 @@ export async function scopeMark(
 }
 
 /** The error for a store whose revisions, and so its tokens, are below earlier ones. */
-export function wentBack(what: string, from: bigint, to: bigint): MandateError<'PROTOCOL_ERROR'> {
+export function wentBack(
+  what: string,
+  from: bigint,
+  to: bigint,
+  tokenBase = 0n,
+): MandateError<'PROTOCOL_ERROR'> {
   const reason = `${what} went back from ${from} to ${to}: the store was rebuilt, or restored from a backup`
   const fix =
     'guards refuse tokens below those they have seen, and observers that ran before know no leader. ' +
-    `Set tokenBase to at least ${from} in every process, or to the highest number that another one reports`
+    `Set tokenBase to at least ${from + tokenBase} in every process, or to the highest number that another one reports`
   return new MandateError('PROTOCOL_ERROR', `${reason}; ${fix}`, { reason })
 }

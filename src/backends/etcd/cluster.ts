@@ -143,7 +143,7 @@ export class EtcdCluster {
     const before = this.history.revision
     const result = await this.call(ask, limits)
     if (this.history.wentBack(result.at, before))
-      this.#onWentBack(wentBack("etcd's revision", before, result.at))
+      this.#onWentBack(wentBack("etcd's revision", before, result.at, this.history.tokenBase))
     return result
   }
 
