@@ -98,6 +98,18 @@ it('accepts any watch numbers that the server chooses', async () => {
   hub.close()
 })
 
+it('does not request watches that were closed while they waited', async () => {
+  const { clock, streams, hub } = stage()
+  hub.watch(target('first'), listener().on)
+  await clock.advanceAsync(0)
+  for (let read = 0; read < 100; read++) hub.watch(target('read'), listener().on).close()
+  hub.watch(target('candidate'), listener().on)
+  streams[0]?.tell({ watchId: 1n, created: true })
+  await clock.advanceAsync(0)
+  expect(streams[0]?.asked).toEqual(['first', 'candidate'])
+  hub.close()
+})
+
 it('reports missed events if the revisions of the store went back', async () => {
   const { clock, streams, hub } = stage()
   const { told, on } = listener()

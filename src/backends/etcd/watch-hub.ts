@@ -94,6 +94,9 @@ export class WatchHub {
         if (!this.#watches.delete(watch)) return
         const { id = -1n } = watch
         if (this.#stream?.created.get(id) === watch) cancel(this.#stream, id)
+        // Each `current()` opens a watch. Those of candidates must not wait behind the closed ones.
+        const place = this.#stream?.creating.indexOf(watch) ?? -1
+        if (place > 0) this.#stream?.creating.splice(place, 1)
         if (this.#watches.size === 0) this.#idle()
       },
     }
