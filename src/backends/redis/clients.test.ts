@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest'
-import { typedKeys } from './clients.ts'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { checkOf, typedKeys } from './clients.ts'
 
 it('gives the times of a URL as numbers, and leaves out tls=false', () => {
   expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
@@ -7,4 +7,20 @@ it('gives the times of a URL as numbers, and leaves out tls=false', () => {
     typed: { connectTimeout: 10_000 },
   })
   expect(typedKeys('rediss://:a@h?commandTimeout=0')).toEqual({ address: 'rediss://:a@h', typed: {} })
+})
+
+it.each([
+  ['answers', () => Promise.resolve('PONG'), 0],
+  ['refuses', () => Promise.reject(new Error('NOPERM')), 0],
+  ['ignores', () => new Promise(() => undefined), 1],
+])('asks on the connection for notices every 5 s, and the server %s', async (_, answer, losses) => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const [ping, lost] = [vi.fn(answer), vi.fn()]
+  const check = checkOf({ ping }, lost)
+  for (let second = 1; second <= 10; second++) {
+    await vi.advanceTimersByTimeAsync(1000)
+    expect(check(second)).toBe(second)
+  }
+  expect([ping.mock.calls.length, lost.mock.calls.length]).toEqual([2 - losses, losses])
 })

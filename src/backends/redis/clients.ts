@@ -42,6 +42,7 @@ interface Client {
   disconnect?(): unknown
   destroy?(): unknown
   on(event: string, listener: (...args: never[]) => void): unknown
+  ping(): Promise<unknown>
 }
 interface IoRedisClient extends Client {
   readonly isCluster?: boolean
@@ -79,7 +80,7 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   signal.addEventListener('abort', giveUp)
   try {
     const isIoRedis = typeof database === 'string' || 'defineCommand' in database
-    const run = await (isIoRedis
+    const { run, ears } = await (isIoRedis
       ? overIoRedis(database, open, options)
       : overNodeRedis(database, open, options))
     const refused = (error: unknown): never => {
@@ -91,12 +92,34 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
         throw new Error('the cluster still names a master that is gone, or moves the keys')
       throw error
     }
-    return { run: (...request) => run(...request).catch(refused), close }
+    const check = checkOf(ears, lost)
+    return { run: (...request) => run(...request).then(check, refused), close }
   } catch (error) {
     await close()
     throw signal.aborted ? signal.reason : error
   } finally {
     signal.removeEventListener('abort', giveUp)
+  }
+}
+
+/** The least time between two checks of the connection for notices. */
+const CHECK_MS = 5000
+
+/**
+ * A proxy may drop a connection that is idle, and tell neither side. The result is called with each answer of the other
+ * connection. A refusal of PING is an answer, too.
+ */
+export function checkOf(ears: Pick<Client, 'ping'>, lost: () => void): <T>(answer: T) => T {
+  let askedMs = performance.now()
+  let isAnswered = true
+  const answered = (): void => void (isAnswered = true)
+  return (answer) => {
+    if (performance.now() - askedMs < CHECK_MS) return answer
+    askedMs = performance.now()
+    if (isAnswered) ears.ping().then(answered, answered)
+    else lost()
+    isAnswered = false
+    return answer
   }
 }
 
@@ -108,13 +131,19 @@ function isCluster(database: RedisDatabase): boolean {
 /** How long to wait for a silent server before a socket is destroyed. */
 const DISCONNECT_MS = 200
 
+interface Opened {
+  readonly run: Connection['run']
+  /** The connection for notices. */
+  readonly ears: Client
+}
+
 type Open = <G extends Client>(client: G) => Promise<G>
 
 async function overIoRedis(
   database: string | IoRedis,
   open: Open,
   { channel, heard }: ConnectOptions,
-): Promise<Connection['run']> {
+): Promise<Opened> {
   // The client must not reconnect by itself. It would repeat requests that are under way, and hide that notices were
   // missed.
   const own = {
@@ -141,7 +170,7 @@ async function overIoRedis(
   const ears = await open(node.duplicate(own))
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
-  return (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args)
+  return { ears, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
 }
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
@@ -177,7 +206,7 @@ async function overNodeRedis(
   database: NodeRedis,
   open: Open,
   { channel, heard }: ConnectOptions,
-): Promise<Connection['run']> {
+): Promise<Opened> {
   const given = database as unknown as NodeRedisClient
   // In the legacy mode of version 4, commands take callbacks.
   const commands = await open(given.duplicate(given.options?.legacyMode ? { legacyMode: false } : undefined))
@@ -187,7 +216,7 @@ async function overNodeRedis(
   await ears.subscribe(channel, heard)
   // The application may want its own answers as buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
-  return (script, keys, args) => plain.eval(script, { keys, arguments: args })
+  return { ears, run: (script, keys, args) => plain.eval(script, { keys, arguments: args }) }
 }
 
 /** Rejects at the first failure, because some clients try for ever. */

@@ -11,7 +11,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
   if (/WRONGPASS|NOAUTH|invalid password|invalid username/.test(message))
     return new MandateError('UNAUTHORIZED', `Redis refuses the login: ${message}`, { reason: message }, cause)
   if (/NOPERM|No permissions|can't run this command/i.test(message)) {
-    const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select`
+    const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
     return new MandateError(
       'FORBIDDEN',
       `${message}: give this user the rights \`${rights}\``,
