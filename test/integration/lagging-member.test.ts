@@ -1,5 +1,6 @@
-/** A member whose log or list does not name the Raft leader yet. */
-import { afterEach, it } from 'vitest'
+/** A member or a client whose log or list does not name the Raft leader yet. */
+import { afterEach, expect, it, onTestFinished } from 'vitest'
+import { createElection } from '../../src/index.ts'
 import { eventually, Loopback, peerTable } from './loopback.ts'
 
 let stage: Loopback
@@ -30,4 +31,28 @@ it('catches up although all peers that it knows were replaced while it was away'
 
   await stage.peer(first, 'c', { cluster })
   await eventuallyVote('c', 'cdef')
+})
+
+it('a client that is connected while the cluster grows outlives the only peer of its list', async () => {
+  stage = new Loopback()
+  const all = await peerTable('a', 'b', 'c')
+  const { b = '', c = '', ...first } = all
+  const client = stage.backend({ peers: first, cluster: 'billing' })
+  const { clusterId: cluster } = client
+  const a = await stage.peer(first, 'a', { cluster })
+  const election = createElection({ name: 'job', backend: client, logger: false })
+  onTestFinished(() => election.close())
+  await election.campaign()
+
+  const operator = stage.backend({ peers: all, cluster })
+  await operator.changeMembers({ add: { b, c } })
+  await Promise.all(['b', 'c'].map((id) => stage.peer(all, id, { cluster })))
+  await eventually('three voters', async () => {
+    const { answers } = await operator.status({ timeoutMs: 500 })
+    const sure = answers.filter(({ members }) => members?.isCommitted === true && members.voters.length === 3)
+    return sure.length === 3 || undefined
+  })
+  await a.close()
+  await election.leadership?.resign()
+  expect((await election.campaign()).isValid()).toBe(true)
 })

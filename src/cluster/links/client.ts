@@ -107,6 +107,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         message: (message) => {
           if (connection !== null && connection === this.#connection) this.#events.message(message)
         },
+        moved: (peers) => this.#moved(peers),
         closed: (reason) => {
           over = true
           if (connection !== null && connection === this.#connection) this.#lost(reason)
@@ -122,16 +123,19 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         this.#round = 0
         this.#mayLead = this.#options.role === 'candidate'
         this.#problems = []
-        if (made.peers !== undefined && this.#options.moved !== undefined) {
-          this.#options.moved(made.peers)
-          this.#order = shuffled(Object.keys(this.#options.peers), this.#options.random)
-        }
+        if (made.peers !== undefined) this.#moved(made.peers)
         this.#events.up()
       },
       (error: unknown) => {
         if (!this.#ended.signal.aborted) this.#failed(address, error)
       },
     )
+  }
+
+  #moved(now: Readonly<Record<string, string>>): void {
+    if (this.#options.moved === undefined) return
+    this.#options.moved(now)
+    this.#order = shuffled(Object.keys(this.#options.peers), this.#options.random)
   }
 
   #lost(reason: string): void {
