@@ -32,6 +32,8 @@ const STUCK_MS = 10_000
 /** With slow timing an election takes longer. */
 const STUCK_ELECTIONS = 4
 
+const NOT_LET_IN =
+  'it began without data, and no leader lets it vote. If the others have a leader, that one cannot connect to this peer: check its address in `mandate members`'
 const REPLACED = 'the folder of this peer was replaced by another one'
 
 interface ReturningMembersParts {
@@ -68,7 +70,7 @@ export class ReturningMembers {
     if (leader !== null) this.#ledAt = now
     const { electionTimeoutMs } = this.#parts.raft.raft.options
     if (now - this.#ledAt >= Math.max(STUCK_MS, STUCK_ELECTIONS * electionTimeoutMs[1])) {
-      host.startOver?.('this peer lost its folder, and no leader lets it vote again')
+      host.startOver?.(NOT_LET_IN)
       return
     }
     for (const peer of leader === null ? Object.keys(peers) : [leader])
