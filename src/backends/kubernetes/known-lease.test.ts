@@ -25,6 +25,13 @@ describe('the known state of a Lease', () => {
     expect(known.answered(null, askedAt)).toMatchObject({ version: '7' })
   })
 
+  it('does not go back if the answers to two reads arrive in the wrong order', () => {
+    const known = make()
+    const askedAt = known.news
+    known.answered(led(7, 'b', 2), askedAt)
+    expect(known.answered(led(6, 'a'), askedAt)).toMatchObject({ version: '7' })
+  })
+
   it('goes back if a later request gets an older state, as after a restore', () => {
     const known = make()
     known.pushed(led(1000, 'a'), 'changed')

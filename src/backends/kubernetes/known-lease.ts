@@ -61,6 +61,7 @@ export class KnownLease {
     } else if (state === undefined || this.#news === askedAt || numberOf(object) >= state.newest) {
       this.#adopt(object)
     }
+    if (this.version !== (state?.version ?? null)) this.#news++
     return this.seen()
   }
 

@@ -102,6 +102,23 @@ const ourRecord: LeaseRecord = {
   metadata: {},
 }
 
+it('tells watchers of a change that a read sees before the watch', async () => {
+  let object = held('5')
+  const { store } = await scripted((request, response) => {
+    if (request.url?.includes('watch=') !== true) json(response, 200, object)
+  })
+  await store.read('billing', call)
+  const told: unknown[] = []
+  const stop = new AbortController()
+  const watching = store.watch('billing', '5', (seen) => told.push(seen?.version), stop)
+  await store.read('billing', call)
+  object = lease('6', { holderIdentity: '' })
+  await store.read('billing', call)
+  expect(told).toEqual(['6'])
+  stop.abort()
+  await watching.catch(() => undefined)
+})
+
 describe('the token of a leadership', () => {
   it('is tokenBase plus the resourceVersion of the winning write, and stays through renewals', async () => {
     let version = 40

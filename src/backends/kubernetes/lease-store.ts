@@ -57,9 +57,14 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
 
   async read(election: string, { signal }: Call): Promise<LeaseSeen<LeaseVersion>> {
     const lease = this.#options.leaseOf(election)
-    const { known } = this.#lease(lease)
+    const { known, watchers } = this.#lease(lease)
     const askedAt = known.news
-    return known.answered(await this.#options.requests.get(lease, signal), askedAt)
+    const object = await this.#options.requests.get(lease, signal)
+    const before = known.version
+    const seen = known.answered(object, askedAt)
+    // This answer was faster than the watch, whose event will bring nothing new.
+    if (seen.version !== before) for (const changed of watchers) changed(seen)
+    return seen
   }
 
   async write(
