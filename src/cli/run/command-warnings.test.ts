@@ -5,10 +5,12 @@ it.each([
   ['su - app -c job', true],
   ['/sbin/runuser -l app -c job', true],
   ['sh -c su app --login -c job', true],
-  ['su app -c ls -l /', false],
+  ['su -s /bin/sh -c job - app', true],
+  ['runuser -c job app -l', true],
+  ['su app -c ls_-l_/', false],
   ['runuser -u app -- ls -l /', false],
   ['gosu app ls -l /', false],
 ])('%s escapes from its guard: %s', (line, escapes) => {
-  const [file = '', ...args] = line.split(' ')
+  const [file = '', ...args] = line.split(' ').map((word) => word.replaceAll('_', ' '))
   expect(commandWarnings({ file, args, env: {} })).toHaveLength(Number(escapes))
 })

@@ -6,9 +6,15 @@ const LOGIN_WARNING =
   'and may run twice: change the user with setpriv, or with runuser -u USER --'
 
 export function commandWarnings(command: CommandLine): readonly string[] {
-  const line = [command.file, ...command.args].join(' ')
-  const logsIn = /(^|[\s/])(su|runuser)( (?!-c |--? )\S+)* (-|-l|-lc|--login) /.test(line)
-  return [...changedTexts(command), ...(logsIn ? [LOGIN_WARNING] : [])]
+  return [...changedTexts(command), ...(logsIn(command) ? [LOGIN_WARNING] : [])]
+}
+
+function logsIn({ file, args }: CommandLine): boolean {
+  const line = [file, ...args].join(' ')
+  // The command of `-c` is one argument, and further options may follow it.
+  const options = args.filter((_, place) => args[place - 1] !== '-c' && args[place] !== '-c')
+  const login = /(^|[\s/])(su|runuser)( (?!-c |--? )\S+)* (-|-l|-lc|--login) /
+  return login.test(line) || (/(^|\/)(su|runuser)$/.test(file) && login.test(`su ${options.join(' ')} `))
 }
 
 /** Node reads arguments and variables as UTF-8, and puts U+FFFD in place of other bytes. */
