@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events'
 import type { BackendCapabilities, BackendEnv, Guarantee } from '../backends/backend.ts'
 import { answerWithin, deferred } from '../backends/settled.ts'
 import { createElection } from '../election/election.ts'
@@ -219,8 +218,6 @@ class ElectedSchedule implements Schedule {
 
   async #lead({ name, backend }: ElectionOptions, carried: CarriedMemo | undefined): Promise<void> {
     const work = async (leadership: Leadership): Promise<void> => {
-      // All jobs that run share this signal.
-      setMaxListeners(0, leadership.signal)
       const lost = new Promise((resolve) =>
         leadership.signal.addEventListener('abort', resolve, { once: true }),
       )
