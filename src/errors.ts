@@ -105,6 +105,13 @@ export function isError(value: unknown): value is Error {
   )
 }
 
+/** The code of an error that shows that a store has answered. Undefined for an outage. */
+export function answerCode(error: unknown): MandateErrorCode | undefined {
+  return (['FORBIDDEN', 'UNAUTHORIZED', 'PROTOCOL_ERROR'] as const).find((code) =>
+    isMandateError(error, code),
+  )
+}
+
 /** The text of an error, also of a thrown object. Undefined if it has none. */
 export function textOfError(thrown: unknown): string | undefined {
   const { message, errors, code } = Object(thrown) as Readonly<Record<string, unknown>>

@@ -1,5 +1,5 @@
+import { answerCode } from '../errors.ts'
 import type { LeaderRecord, ObserveEvents } from './backend.ts'
-import { answerCode } from './session/failures.ts'
 import { wentBack } from './store-history.ts'
 
 /** Passes each state to an observer once. A token below an earlier one is reported as `unknown`. */

@@ -6,11 +6,10 @@ import type {
   ObserveEvents,
   Observer,
 } from '../backends/backend.ts'
-import { answerCode } from '../backends/session/failures.ts'
 import { AdvisoryLeader, Leader, type LeaderOf } from './leader.ts'
 import { Mailbox } from './mailbox.ts'
 import { backOffMs, cancelled, isTransient, linkSignals, pause } from './waiting.ts'
-import { isMandateError, MandateError } from '../errors.ts'
+import { answerCode, isMandateError, MandateError } from '../errors.ts'
 
 /** Delay before the next attempt to open an observer, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000

@@ -83,7 +83,7 @@ it.each([
 it('a pool cluster of mysql2 is refused only if it has callbacks', () => {
   for (const database of [createPoolCluster(), createPoolCluster().of('*')])
     expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
-  expect(() => mysql({ database: createPromiseCluster().of('*') as never })).not.toThrow()
+  expect(() => mysql({ database: createPromiseCluster().of('*') })).not.toThrow()
 })
 
 it("reports other programs' keys for TLS in the URL of PostgreSQL", () => {
