@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
+import { PEM_CERTIFICATE } from '../../cluster/tcp/certificate-expiry.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { bad, failed, good } from './check.ts'
@@ -24,7 +25,7 @@ async function checkFile(file: string, kind: 'chain' | 'bundle'): Promise<Check>
   const name = 'certificate'
   try {
     const text = decodeText(await readFile(file))
-    const all = text.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g) ?? []
+    const all = text.match(PEM_CERTIFICATE) ?? []
     if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
     const parsed = all.map((pem) => new X509Certificate(pem))
     const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]

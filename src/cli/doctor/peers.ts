@@ -27,7 +27,7 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
   const allSay = (words: RegExp): boolean =>
     silent.length > 0 && silent.every(({ reason }) => words.test(reason))
   if (allSay(/certificate there has expired/))
-    return bad('peers', missing.join('; '), 'renew the certificates of the peers')
+    return bad('peers', missing.join('; '), 'renew the certificates of the peers, or their authority')
   if (allSay(/secret|certificate/))
     return bad('peers', missing.join('; '), 'give this command the credentials of the peers')
   if (silent.length === 0 && waitIn(answers) !== '')

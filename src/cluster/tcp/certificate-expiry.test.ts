@@ -8,7 +8,19 @@ it('reports the near end of a certificate once, and its end once', () => {
   const { validFrom, validTo } = new X509Certificate(pem)
   const [fromMs, untilMs] = [Date.parse(validFrom), Date.parse(validTo)]
   const told: string[] = []
-  const check = expiryCheck('a.pem', pem, ({ error }) => told.push(error.message))
+  const check = expiryCheck('a.pem', 'chain', pem, ({ error }) => told.push(error.message))
   for (const share of [0, 0.9, 0.96, 0.99, 1.01, 1.02]) check(fromMs + share * (untilMs - fromMs))
   expect(told).toEqual([`a.pem: expires on ${validTo}; renew it`, `a.pem: expired on ${validTo}; renew it`])
+})
+
+it.each([
+  ['chain', Math.min],
+  ['bundle', Math.max],
+] as const)('chooses the certificate by which a %s ends', (kind, choose) => {
+  const pems = rootCertificates.slice(0, 5)
+  const endMs = choose(...pems.map((pem) => Date.parse(new X509Certificate(pem).validTo)))
+  const told: string[] = []
+  const check = expiryCheck('a.pem', kind, pems.join('\n'), ({ error }) => told.push(error.message))
+  for (const nowMs of [endMs - 1, endMs + 1]) check(nowMs)
+  expect(told).toEqual([expect.stringContaining('expires'), expect.stringContaining('expired')])
 })

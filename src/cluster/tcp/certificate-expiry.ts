@@ -5,9 +5,24 @@ import { unusable, type ReportUnusable } from './credential-files.ts'
 /** Tools renew a certificate far earlier. Of a year, this leaves 18 days. */
 const LAST_SHARE = 1 / 20
 
-/** Gives a function that reports once that the certificate expires soon, and once that it has expired. */
-export function expiryCheck(file: string, pem: string, report: ReportUnusable): (nowMs?: number) => void {
-  const { validFrom, validTo } = new X509Certificate(pem)
+export const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g
+
+/**
+ * Gives a function that reports once that the file expires soon, and once that it has expired. A chain needs all its
+ * certificates. A bundle may hold authorities that are not in use.
+ */
+export function expiryCheck(
+  file: string,
+  kind: 'chain' | 'bundle',
+  pem: string,
+  report: ReportUnusable,
+): (nowMs?: number) => void {
+  const { validFrom, validTo } = [
+    new X509Certificate(pem),
+    ...(pem.match(PEM_CERTIFICATE) ?? []).flatMap(parsed),
+  ]
+    .toSorted((one, other) => Date.parse(one.validTo) - Date.parse(other.validTo))
+    .at(kind === 'chain' ? 0 : -1)!
   const untilMs = Date.parse(validTo)
   const soonMs = untilMs - (untilMs - Date.parse(validFrom)) * LAST_SHARE
   let reported: string | undefined
@@ -16,5 +31,14 @@ export function expiryCheck(file: string, pem: string, report: ReportUnusable): 
     if (nowMs < soonMs || reported === problem) return
     reported = problem
     report({ during: 'checking the certificate of this process', error: unusable(file, problem) })
+  }
+}
+
+/** TLS works with a file whose later certificates are damaged. */
+function parsed(pem: string): readonly X509Certificate[] {
+  try {
+    return [new X509Certificate(pem)]
+  } catch {
+    return []
   }
 }

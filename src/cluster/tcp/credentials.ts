@@ -59,7 +59,10 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
       server: { ...texts, requestCert: true, rejectUnauthorized: false },
       // `identityOf` compares the names, because a peer is known by its id.
       client: { secureContext: createSecureContext(texts), checkServerIdentity: () => undefined },
-      checkExpiry: expiryCheck(certFile, cert ?? '', report),
+      expiryChecks: [
+        expiryCheck(certFile, 'chain', cert ?? '', report),
+        expiryCheck(caFile, 'bundle', ca ?? '', report),
+      ],
     }
   }
   const misspelt = new Set<string>()
@@ -78,7 +81,7 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
   const readFiles = fresh([certFile, keyFile, caFile], parse, report)
   const read = (): ReturnType<typeof parse> => {
     const content = readFiles()
-    content.checkExpiry()
+    for (const check of content.expiryChecks) check()
     return content
   }
   read()
@@ -108,7 +111,10 @@ function isListOfCertificates(text: string): boolean {
 function refusalOf(certificate: PeerCertificate, code: string): string {
   const { subject, valid_from: from, valid_to: to } = certificate
   const name = `the certificate of '${String(subject.CN)}'`
-  if (code === 'CERT_HAS_EXPIRED') return `${name} expired on ${to}; renew it`
+  if (code === 'CERT_HAS_EXPIRED')
+    return Date.parse(to) > Date.now()
+      ? `an authority above ${name} has expired; renew it in caFile, or in the chain of that certificate`
+      : `${name} expired on ${to}; renew it`
   if (code === 'UNABLE_TO_GET_ISSUER_CERT') return NO_ROOT
   if (code === 'INVALID_PURPOSE')
     return `${name} is not for clients; leave out its extended key usage, or add clientAuth`

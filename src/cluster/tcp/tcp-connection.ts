@@ -223,7 +223,7 @@ const tlsReasons: readonly (readonly [RegExp, string])[] = [
     /NO_SUITABLE_SIGNATURE_ALGORITHM|ALERT_HANDSHAKE_FAILURE/,
     'the two sides have no secret or certificate in common',
   ],
-  [/CERT_HAS_EXPIRED/, 'the certificate there has expired; renew it'],
+  [/CERT_HAS_EXPIRED/, 'the certificate there has expired, or its authority in caFile; renew it'],
   [/CERT_NOT_YET_VALID/, 'the certificate there is not valid yet; compare the clocks of both machines'],
   [/UNABLE_TO_GET_ISSUER_CERT$/, NO_ROOT],
   [/CERT|ISSUER|VERIFY/, 'the certificate there is not signed by the authority in caFile'],
