@@ -231,10 +231,16 @@ describe('a fence', () => {
   })
 })
 
-it('accepts a lower token of a new scope if the store does', async () => {
-  const guard = httpGuard({ store: { raise: () => Promise.resolve() } })
-  expect(await statusOf(guard.around(requestOf(fence(9n)), done))).toBe(200)
-  expect(await statusOf(guard.around(requestOf(fence(2n, { scope: 'new' })), done))).toBe(200)
+it('accepts a lower token of a new scope if the store does, after the requests of the old one', async () => {
+  const guard = httpGuard({ store: { raise: () => Promise.resolve() }, drainMs: 1 })
+  const [begun, ended] = [gate(), gate()]
+  const old = guard.around(requestOf(fence(9n)), () => (begun.open(), ended.opened.then(done)))
+  await begun.opened
+  const next = (): Promise<number> => statusOf(guard.around(requestOf(fence(2n, { scope: 'new' })), done))
+  expect(await next()).toBe(503)
+  ended.open()
+  await old
+  expect(await next()).toBe(200)
   expect(await statusOf(guard.around(requestOf(fence(1n, { scope: 'new' })), done))).toBe(412)
 })
 

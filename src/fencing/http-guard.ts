@@ -206,9 +206,11 @@ class AtWork {
   }
 
   /** Resolves with false if older requests are still running after `withinMs`. */
-  drained({ election, token }: Fence, withinMs: number): Promise<boolean> {
+  drained({ election, token, scope }: Fence, withinMs: number): Promise<boolean> {
     const isDrained = (): boolean =>
-      ![...this.#requests].some((each) => each.election === election && each.token < token)
+      ![...this.#requests].some(
+        (each) => each.election === election && (each.scope !== scope || each.token < token),
+      )
     if (isDrained()) return Promise.resolve(true)
     return new Promise((resolve) => {
       const look = (): void => void (isDrained() && settle(true))
