@@ -12,6 +12,7 @@ it('gives the times of a URL as numbers, and leaves out tls=false', () => {
 it.each([
   ['answers', () => Promise.resolve('PONG'), 0],
   ['refuses', () => Promise.reject(new Error('NOPERM')), 0],
+  ['is given up', () => Promise.reject(new Error('Command timed out')), 1],
   ['ignores', () => new Promise(() => undefined), 1],
 ])('asks on the connection for notices every 5 s, and the server %s', async (_, answer, losses) => {
   vi.useFakeTimers()

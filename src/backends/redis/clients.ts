@@ -113,10 +113,12 @@ export function checkOf(ears: Pick<Client, 'ping'>, lost: () => void): <T>(answe
   let askedMs = performance.now()
   let isAnswered = true
   const answered = (): void => void (isAnswered = true)
+  // The client may have a time limit of its own.
+  const refused = (error: unknown): void => void (isAnswered = !/timed? ?out/i.test(String(error)))
   return (answer) => {
     if (performance.now() - askedMs < CHECK_MS) return answer
     askedMs = performance.now()
-    if (isAnswered) ears.ping().then(answered, answered)
+    if (isAnswered) ears.ping().then(answered, refused)
     else lost()
     isAnswered = false
     return answer
