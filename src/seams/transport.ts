@@ -41,8 +41,6 @@ export interface Transport<PeerMessage, FromClient, ToClient> {
 /** The messages that a client gets from its peer. */
 export interface ClientEvents<ToClient> {
   message(message: ToClient): void
-  /** The cluster has new peers. These are all of today, id → address. */
-  moved?(peers: Readonly<Record<string, string>>): void
   /** Once, unless the client closed the connection itself. Nothing is called after it. */
   closed(reason: string): void
 }

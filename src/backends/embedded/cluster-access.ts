@@ -2,7 +2,7 @@
  * A process's way into an embedded cluster, the same for every engine: it owns the peer of this process, if it is one, and
  * connects sessions, readers and questions for the status to it or, for a client, to any peer.
  */
-import { connectAsClient, type ClientOptions } from '../../cluster/links/client.ts'
+import { connectAsClient, type ClientOptions, type PeerRound } from '../../cluster/links/client.ts'
 import type { EmbeddedPeer } from '../../cluster/embedded-peer.ts'
 import type { Leaderships } from '../../cluster/founding.ts'
 import type { MemoField } from '../../cluster/fields.ts'
@@ -15,6 +15,7 @@ import type { Timer } from '../../seams/clock.ts'
 import type { Role } from '../../seams/connector.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
 import type { BackendEnv } from '../backend.ts'
+import { AddedPeers } from './added-peers.ts'
 import { askPeers, stoppedByItself, type ClusterView, type StatusRequest } from './cluster-view.ts'
 import { unreachableMessage } from './refusals.ts'
 import { deferred, settledOrAborted } from '../settled.ts'
@@ -46,12 +47,17 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   readonly #env: BackendEnv
   /** As this process was started. */
   readonly #listed: Readonly<Record<string, string>>
+  readonly #added: AddedPeers
+  /** Each `current()` opens a link, which begins with the peer that served the last one. */
+  readonly #forReaders: PeerRound = { order: [], position: 0 }
   #peer: EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null = null
 
   constructor(options: AccessOptions<ToPeer, FromHolder | AskStatus, ToHolder>, env: BackendEnv) {
     this.#options = options
     this.#listed = { ...options.peers }
     this.#env = env
+    const connect = this.#connectTo(options.peers, 'observer', () => undefined)
+    this.#added = new AddedPeers(options.peers, env.clock, connect)
   }
 
   async start(): Promise<void> {
@@ -69,6 +75,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   async close(): Promise<void> {
     const peer = this.#peer
     this.#peer = null
+    this.#added.close()
     await peer?.close()
   }
 
@@ -78,7 +85,18 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (peer === null) {
       if (this.#options.self !== undefined)
         throw new MandateError('CLOSED', 'this peer is not running', { what: 'peer' })
-      return this.#connectTo(this.#options.peers, role)
+      const round = role === 'observer' ? this.#forReaders : undefined
+      const connect = this.#connectTo(this.#options.peers, role, undefined, round)
+      return (events) =>
+        connect({
+          up: () => events.up(),
+          down: (reason) => events.down(reason),
+          gone: (error) => events.gone(error),
+          message: (message) => {
+            this.#added.heard(message)
+            events.message(message)
+          },
+        })
     }
     if (peer.failure !== undefined) throw stoppedError(peer.failure)
     return (events) => {
@@ -176,11 +194,12 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
         during: 'connecting to the cluster',
         error: new MandateError('BACKEND_UNAVAILABLE', unreachableMessage(tried), { tried }),
       }),
+    round?: PeerRound,
   ): ConnectGateway<FromHolder | AskStatus, ToHolder> {
     const { clock, random } = this.#env
     const { cluster, connectClient: connect } = this.#options
     const moved = (now: Readonly<Record<string, string>>): void => this.#learn(now)
-    const options = { peers, cluster, role, connect, clock, random, unreachable, moved }
+    const options = { peers, cluster, role, connect, clock, random, unreachable, moved, round }
     return (events) => connectAsClient(options, events)
   }
 }

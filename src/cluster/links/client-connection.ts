@@ -5,7 +5,7 @@ import type { Connector } from '../../seams/connector.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { dial, type DialFailure } from './dial.ts'
 import { maxGatewayBytes, maxClientBytes } from '../tcp/frame.ts'
-import { clientHello, messageIn, readAnswer } from './handshake.ts'
+import { clientHello, messageIn } from './handshake.ts'
 import type { Wire } from '../wire.ts'
 
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024
@@ -41,11 +41,7 @@ export function connectClientOf<FromHolder, ToHolder>(
           connection.handOver(
             {
               closed: (reason) => events.closed(reason),
-              frame: (frame) => {
-                const again = frame.type === 'welcome' ? readAnswer(frame) : undefined
-                if (again?.is === 'welcome') events.moved?.(again.welcome.peers ?? {})
-                else events.message(wire.toHolders.decode(messageIn(frame)))
-              },
+              frame: (frame) => events.message(wire.toHolders.decode(messageIn(frame))),
             },
             maxGatewayBytes,
           )

@@ -85,3 +85,27 @@ it('dials at least every 400 ms while it may lead, so that peers without data le
   expect(dialledAt.length).toBeGreaterThan(150)
   expect(Math.max(...dialledAt.slice(1).map((at, index) => at - dialledAt[index]!))).toBeLessThan(400)
 })
+
+it('links of one round begin with the peer that served last, and leave one that hangs or is cut off', async () => {
+  const clock = manualClock()
+  const round = { order: ['hangs', 'cut', 'sound'], position: 0 }
+  const peers = { sound: 'sound', cut: 'cut', hangs: 'hangs' }
+  const dialled: string[] = []
+  for (let read = 0; read < 5; read++) {
+    const link = connectAsClient(
+      {
+        ...{ peers, cluster: undefined, clock, random: seededRandom(read), round },
+        connect: ({ address: peer }) => {
+          dialled.push(peer)
+          const made = { peer, cluster: 'c', send: () => undefined, close: () => undefined }
+          return peer === 'hangs' ? new Promise<never>(() => undefined) : Promise.resolve(made)
+        },
+      },
+      { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
+    )
+    await clock.advanceAsync(10)
+    if (dialled.at(-1) === 'cut') link.change('no quorum')
+    link.close()
+  }
+  expect(dialled).toEqual(['hangs', 'cut', 'sound', 'sound', 'sound'])
+})

@@ -22,6 +22,16 @@ export interface ClientOptions<FromHolder, ToHolder> {
   unreachable?(problems: readonly PeerProblem[]): void
   /** Called when a peer answers that others are the peers today. Notes them in `peers`. */
   moved?(peers: Readonly<Record<string, string>>): void
+  /** Links that share one go on where the last one was. @default a new one */
+  readonly round?: PeerRound | undefined
+}
+
+/** The order in which peers are tried. */
+export interface PeerRound {
+  /** The ids of the peers. */
+  order: readonly string[]
+  /** Of the peer with which the next link begins: the one that answered, or the one after a failure. */
+  position: number
 }
 
 export interface PeerProblem {
@@ -53,10 +63,10 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   readonly beats = false
   readonly #options: ClientOptions<FromHolder, ToHolder>
   readonly #events: GatewayLinkEvents<ToHolder>
-  /** The ids of the peers. */
-  #order: readonly string[]
-  #position = 0
-  #round = 0
+  readonly #round: PeerRound
+  /** Of the peer to dial next. Other links change that of a shared round. */
+  #position: number
+  #failedRounds = 0
   #mayLead = false
   #problems: PeerProblem[] = []
   #connection: ClientConnection<FromHolder> | null = null
@@ -66,7 +76,8 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   constructor(options: ClientOptions<FromHolder, ToHolder>, events: GatewayLinkEvents<ToHolder>) {
     this.#options = options
     this.#events = events
-    this.#order = shuffled(Object.keys(options.peers), options.random)
+    this.#round = options.round ?? { order: [], position: 0 }
+    this.#position = this.#round.position
   }
 
   start(): void {
@@ -78,7 +89,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   change(reason: string): void {
-    if (this.#connection === null || this.#order.length === 1) return
+    if (this.#connection === null || Object.keys(this.#options.peers).length === 1) return
     const connection = this.#connection
     this.#lost(reason)
     connection.close()
@@ -92,9 +103,12 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   #dial(): void {
-    const id = this.#order[this.#position % this.#order.length] as string
+    this.#followPeers()
+    const round = this.#round
+    const id = round.order[this.#position % round.order.length] as string
     const address = this.#options.peers[id] as string
-    this.#position++
+    // Also if this link is closed before there is an answer.
+    round.position = ++this.#position
     /** Set if the connection closes while it is being reported. */
     let over = false
     let connection: ClientConnection<FromHolder> | null = null
@@ -107,7 +121,6 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         message: (message) => {
           if (connection !== null && connection === this.#connection) this.#events.message(message)
         },
-        moved: (peers) => this.#moved(peers),
         closed: (reason) => {
           over = true
           if (connection !== null && connection === this.#connection) this.#lost(reason)
@@ -120,10 +133,13 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         if (over) return this.#failed(address, new Error('the connection closed at once'))
         connection = made
         this.#connection = made
-        this.#round = 0
+        this.#failedRounds = 0
         this.#mayLead = this.#options.role === 'candidate'
         this.#problems = []
-        if (made.peers !== undefined) this.#moved(made.peers)
+        if (made.peers !== undefined) this.#options.moved?.(made.peers)
+        this.#followPeers()
+        round.position = round.order.indexOf(id)
+        this.#position = round.position + 1
         this.#events.up()
       },
       (error: unknown) => {
@@ -132,14 +148,18 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     )
   }
 
-  #moved(now: Readonly<Record<string, string>>): void {
-    if (this.#options.moved === undefined) return
-    this.#options.moved(now)
-    this.#order = shuffled(Object.keys(this.#options.peers), this.#options.random)
+  /** New peers come last, because some of them may not run yet. */
+  #followPeers(): void {
+    const { peers, random } = this.#options
+    const { order } = this.#round
+    const kept = order.filter((id) => Object.hasOwn(peers, id))
+    const added = Object.keys(peers).filter((id) => !order.includes(id))
+    this.#round.order = [...kept, ...shuffled(added, random)]
   }
 
   #lost(reason: string): void {
     this.#connection = null
+    this.#round.position = this.#position
     this.#events.down(reason)
     this.#timer = this.#options.clock.setTimer(0, () => this.#dial())
   }
@@ -148,7 +168,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     const reason = messageOf(error)
     const code = isMandateError(error) ? error.code : 'BACKEND_UNAVAILABLE'
     this.#problems.push({ target, reason, code })
-    if (this.#problems.length < this.#order.length) {
+    if (this.#problems.length < this.#round.order.length) {
       this.#dial()
       return
     }
@@ -166,8 +186,8 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     // The callback may have closed this client.
     if (this.#ended.signal.aborted) return
     const [min, max] = this.#mayLead ? leaderBackOffMs : backOffMs
-    const delayMs = Math.min(max, min * 2 ** this.#round) * (0.5 + this.#options.random.next())
-    this.#round++
+    const delayMs = Math.min(max, min * 2 ** this.#failedRounds) * (0.5 + this.#options.random.next())
+    this.#failedRounds++
     this.#timer = this.#options.clock.setTimer(delayMs, () => this.#dial())
   }
 }

@@ -25,8 +25,6 @@ export class InboundClients<FromHolder, ToHolder> {
   readonly #options: InboundClientsOptions<FromHolder, ToHolder>
   readonly #connections = new Map<ClientId, Connection>()
   #lastClient = 0
-  /** The peers that all clients know. */
-  #told: readonly string[] = []
 
   constructor(options: InboundClientsOptions<FromHolder, ToHolder>) {
     this.#options = options
@@ -75,18 +73,6 @@ export class InboundClients<FromHolder, ToHolder> {
     if (payload.length > maxGatewayBytes)
       return failures.tooLarge('an answer to a client', payload.length, maxGatewayBytes)
     if (!connection.send({ type: 'message', payload })) failures.dropped()
-  }
-
-  /**
-   * Repeats the welcome if `peers` has a new one, because the clients may outlive all peers that they know. An older client
-   * ends its connection at that, and gets the welcome when it connects again.
-   */
-  tellOf(peers: readonly string[]): void {
-    const isNews = peers.some((peer) => !this.#told.includes(peer))
-    this.#told = peers
-    if (!isNews) return
-    const welcome = this.#options.welcome()
-    for (const connection of this.#connections.values()) connection.send(welcome)
   }
 
   /** The clients connect again, and repeat their requests. */

@@ -167,7 +167,6 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
       this.#links.set(peer, link)
       if (this.#silenceCheck !== undefined) link.start()
     }
-    this.#clients.tellOf([...this.#links.keys()])
   }
 
   reconnect(): void {

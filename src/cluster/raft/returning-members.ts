@@ -33,7 +33,7 @@ const STUCK_MS = 10_000
 const STUCK_ELECTIONS = 4
 
 const NOT_LET_IN =
-  'it began without data, and no leader lets it vote. If the others have a leader, that one cannot connect to this peer: check its address in `mandate members`'
+  'it has no data, and no leader has let it vote. Check that the others can reach the address that `mandate members` shows for it'
 const REPLACED = 'the folder of this peer was replaced by another one'
 
 interface ReturningMembersParts {

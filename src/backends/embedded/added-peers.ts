@@ -1,0 +1,52 @@
+/**
+ * Lets a client that stays connected learn of peers that were added, because it may outlive all peers of its list. Only
+ * a handshake shows their addresses. So the client opens another connection when a message names an unknown voter.
+ */
+import type { ConnectGateway } from '../../cluster/gateway-link.ts'
+import type { GatewayMessage } from '../../cluster/messages.ts'
+import type { Clock } from '../../seams/clock.ts'
+
+/** The peer that answers may not know the voter yet. The pause before the next question doubles. */
+const FIRST_PAUSE_MS = 1000
+
+export class AddedPeers {
+  readonly #peers: Readonly<Record<string, string>>
+  readonly #clock: Pick<Clock, 'monotonicMs'>
+  readonly #connect: ConnectGateway<never, unknown>
+  #link: { close(): void } | undefined
+  #asked = { voter: '', times: 0, againMs: -Infinity }
+
+  /** A handshake of `connect` adds to `peers`. */
+  constructor(
+    peers: Readonly<Record<string, string>>,
+    clock: Pick<Clock, 'monotonicMs'>,
+    connect: ConnectGateway<never, unknown>,
+  ) {
+    this.#peers = peers
+    this.#clock = clock
+    this.#connect = connect
+  }
+
+  /** Takes each message of a peer. Only those of Raft name voters. */
+  heard(message: { readonly type: string }): void {
+    const voter = votersIn(message as GatewayMessage)?.find((id) => !Object.hasOwn(this.#peers, id))
+    if (voter === undefined) return
+    const now = this.#clock.monotonicMs()
+    if (now < this.#asked.againMs && voter === this.#asked.voter) return
+    const times = voter === this.#asked.voter ? this.#asked.times + 1 : 0
+    this.#asked = { voter, times, againMs: now + FIRST_PAUSE_MS * 2 ** times }
+    const close = (): void => this.close()
+    this.#link ??= this.#connect({ up: close, down: close, gone: close, message: () => undefined })
+  }
+
+  close(): void {
+    this.#link?.close()
+    this.#link = undefined
+  }
+}
+
+function votersIn(message: GatewayMessage): readonly string[] | undefined {
+  if (message.type === 'status') return message.status.members?.voters
+  if (message.type !== 'support' || message.message.type !== 'keepalive-ack') return undefined
+  return message.message.configuration?.voters
+}
