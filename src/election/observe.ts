@@ -13,7 +13,7 @@ import { answerCode, isMandateError, MandateError } from '../errors.ts'
 
 /** Delay before the next attempt to open an observer, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
-const RETRY_MAX_MS = 30_000
+const RETRY_MAX_MS = 4000
 
 export type ElectionState<G extends Guarantee = 'linearizable'> =
   | { readonly type: 'led'; readonly leader: LeaderOf<G> }
