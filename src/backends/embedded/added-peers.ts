@@ -10,6 +10,8 @@ import type { Clock } from '../../seams/clock.ts'
 const FIRST_PAUSE_MS = 1000
 
 export class AddedPeers {
+  /** As a peer named them last. */
+  voters: readonly string[] | undefined
   readonly #peers: Readonly<Record<string, string>>
   readonly #clock: Pick<Clock, 'monotonicMs'>
   readonly #connect: ConnectGateway<never, unknown>
@@ -29,7 +31,9 @@ export class AddedPeers {
 
   /** Takes each message of a peer. Only those of Raft name voters. */
   heard(message: { readonly type: string }): void {
-    const voter = votersIn(message as GatewayMessage)?.find((id) => !Object.hasOwn(this.#peers, id))
+    const named = votersIn(message as GatewayMessage)
+    this.voters = named ?? this.voters
+    const voter = named?.find((id) => !Object.hasOwn(this.#peers, id))
     if (voter === undefined) return
     const now = this.#clock.monotonicMs()
     if (now < this.#asked.againMs && voter === this.#asked.voter) return

@@ -199,7 +199,8 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     const { clock, random } = this.#env
     const { cluster, connectClient: connect } = this.#options
     const moved = (now: Readonly<Record<string, string>>): void => this.#learn(now)
-    const options = { peers, cluster, role, connect, clock, random, unreachable, moved, round }
+    const voters = (): readonly string[] | undefined => this.#added.voters
+    const options = { peers, cluster, role, connect, clock, random, unreachable, moved, round, voters }
     return (events) => connectAsClient(options, events)
   }
 }

@@ -109,3 +109,34 @@ it('links of one round begin with the peer that served last, and leave one that 
   }
   expect(dialled).toEqual(['hangs', 'cut', 'sound', 'sound', 'sound'])
 })
+
+it.each([
+  [10_000, 'b'],
+  // The peer may be cut off, and name voters of long ago.
+  [100, 'removed'],
+])('after a connection of %i ms, dials %s', async (lastedMs, next) => {
+  const clock = manualClock()
+  const dialled: string[] = []
+  const link = connectAsClient(
+    {
+      ...{
+        peers: { a: 'a', removed: 'removed', b: 'b' },
+        cluster: undefined,
+        clock,
+        random: seededRandom(1),
+      },
+      round: { order: ['a', 'removed', 'b'], position: 0 },
+      voters: () => ['a', 'b'],
+      connect: ({ address: peer }) => {
+        dialled.push(peer)
+        return Promise.resolve({ peer, cluster: 'c', send: () => undefined, close: () => undefined })
+      },
+    },
+    { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
+  )
+  await clock.advanceAsync(lastedMs)
+  link.change('no answer')
+  await clock.advanceAsync(10)
+  link.close()
+  expect(dialled).toEqual(['a', next])
+})

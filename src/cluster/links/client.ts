@@ -24,6 +24,8 @@ export interface ClientOptions<FromHolder, ToHolder> {
   moved?(peers: Readonly<Record<string, string>>): void
   /** Links that share one go on where the last one was. @default a new one */
   readonly round?: PeerRound | undefined
+  /** The voters that a peer named last. Undefined: none did. */
+  voters?(): readonly string[] | undefined
 }
 
 /** The order in which peers are tried. */
@@ -49,6 +51,9 @@ const backOffMs = [50, 1000] as const
  */
 const leaderBackOffMs = [50, 250] as const
 
+/** After a connection that lasted this long, in ms, the voters that its peer named are trusted for one dial. */
+const STEADY_MS = 3000
+
 export function connectAsClient<FromHolder, ToHolder>(
   options: ClientOptions<FromHolder, ToHolder>,
   events: GatewayLinkEvents<ToHolder>,
@@ -68,6 +73,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   #position: number
   #failedRounds = 0
   #mayLead = false
+  #connectedMs = 0
   #problems: PeerProblem[] = []
   #connection: ClientConnection<FromHolder> | null = null
   #timer: Timer | null = null
@@ -133,6 +139,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         if (over) return this.#failed(address, new Error('the connection closed at once'))
         connection = made
         this.#connection = made
+        this.#connectedMs = this.#options.clock.monotonicMs()
         this.#failedRounds = 0
         this.#mayLead = this.#options.role === 'candidate'
         this.#problems = []
@@ -157,8 +164,21 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     this.#round.order = [...kept, ...shuffled(added, random)]
   }
 
+  /** The machine of a removed peer may be off. A dial there could cost a leader its lease. */
+  #skipRemoved(): void {
+    this.#followPeers()
+    const { order } = this.#round
+    const voters = this.#options.voters?.() ?? order
+    const others = order.slice(1).map((_, step) => order[(this.#position + step) % order.length]!)
+    this.#position += Math.max(
+      0,
+      others.findIndex((id) => voters.includes(id)),
+    )
+  }
+
   #lost(reason: string): void {
     this.#connection = null
+    if (this.#options.clock.monotonicMs() - this.#connectedMs >= STEADY_MS) this.#skipRemoved()
     this.#round.position = this.#position
     this.#events.down(reason)
     this.#timer = this.#options.clock.setTimer(0, () => this.#dial())
