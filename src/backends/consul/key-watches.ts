@@ -11,6 +11,7 @@ import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../backend.ts'
 import { isForbidden } from '../session/failures.ts'
 import { pause } from '../settled.ts'
+import { KeyReads } from './key-reads.ts'
 
 /** The state of one key, by a linearizable read. */
 export interface KeyState {
@@ -58,6 +59,7 @@ interface Follower {
 }
 
 export class KeyWatches {
+  readonly reads: KeyReads
   readonly #options: KeyWatchesOptions
   readonly #followers = new Map<string, Set<Follower>>()
   /** By key; '' is the query for everything. */
@@ -69,6 +71,9 @@ export class KeyWatches {
 
   constructor(options: KeyWatchesOptions) {
     this.#options = options
+    this.reads = new KeyReads((key) =>
+      options.api.getKey(key, { timeoutMs: ANSWER_MS, signal: this.#over.signal }),
+    )
     this.#mayList = options.root !== ''
     setMaxListeners(0, this.#over.signal)
   }
@@ -109,12 +114,12 @@ export class KeyWatches {
   }
 
   async #readAnew(key: string, follower: Follower): Promise<void> {
-    const { api, env } = this.#options
+    const { env } = this.#options
     const isOpen = (): boolean => this.#followers.get(key)?.has(follower) === true
     // A list leaves out what the ACL token may not read. A query for the single key returns the error.
     while (this.#queries.has('') && isOpen()) {
       try {
-        await api.getKey(key, { timeoutMs: ANSWER_MS, signal: this.#over.signal })
+        await this.reads.read(key)
         break
       } catch (error) {
         if (this.#over.signal.aborted) return

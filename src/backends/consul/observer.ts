@@ -4,13 +4,14 @@ import type { ConsulApi } from '../../clients/consul/api.ts'
 import { keyOf } from '../../clients/consul/layout.ts'
 import { foreignUse, ownLeaderIn } from '../../clients/consul/lock-value.ts'
 import { MandateError } from '../../errors.ts'
-import type { LeaderRecord, ObserveEvents } from '../backend.ts'
+import type { BackendEnv, LeaderRecord, ObserveEvents } from '../backend.ts'
 import { LeaderNews } from '../leader-news.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 import type { ConsulSettings } from './options.ts'
 
 export interface ObserverHost {
   readonly api: ConsulApi
+  readonly env: BackendEnv
   readonly settings: ConsulSettings
   readonly watches: KeyWatches
 }
@@ -18,9 +19,14 @@ export interface ObserverHost {
 /** How long to look for the name of a foreign session. Without a name the leader is shown by its session id. */
 const INFO_MS = 3000
 
-/** Shows the leader by the key of the election. The session in it may belong to another tool. */
+/**
+ * Shows the leader by the key of the election. The session in it may belong to another tool.
+ *
+ * The first state is a plain read, and `current()` ends after it. Following the key cancels a blocking query, and the
+ * agent counts that connection until the wait of the query is over.
+ */
 export function observeKey(
-  { api, settings, watches }: ObserverHost,
+  { api, env, settings, watches }: ObserverHost,
   election: string,
   on: ObserveEvents,
 ): { close(): void } {
@@ -32,7 +38,7 @@ export function observeKey(
   let lookedUp: bigint | undefined
   const led = ({ token, ...leader }: LeaderRecord): void =>
     news.led({ ...leader, token: token + settings.tokenBase })
-  const state = ({ entry }: KeyState): void => {
+  const show = async (entry: KvEntry | undefined): Promise<void> => {
     if (entry !== undefined && entry.modifyIndex === lookedUp) return
     lookedUp = undefined
     const reason = entry && foreignUse(entry.flags)
@@ -44,21 +50,33 @@ export function observeKey(
     const own = ownLeaderIn(entry)
     if (own !== undefined) return led(own)
     lookedUp = entry.modifyIndex
-    void foreignLeader(api, entry, entry.session).then((leader) => {
-      // The entry may have changed meanwhile.
-      if (lookedUp === leader.token) led(leader)
-    })
+    const leader = await foreignLeader(api, entry, entry.session)
+    // The entry may have changed meanwhile.
+    if (lookedUp === leader.token) led(leader)
   }
   const failed = (error: unknown): void => {
     lookedUp = undefined
     news.unknown(error)
   }
-  try {
-    return watches.follow(keyOf(election, settings), { state, failed }, { isFresh: true })
-  } catch (error) {
-    // The name cannot be a key here, so the election never has a leader.
-    queueMicrotask(() => news.unknown(error))
-    return { close: () => undefined }
+  let isOpen = true
+  let following: { close(): void } | undefined
+  const begin = async (): Promise<void> => {
+    const key = keyOf(election, settings)
+    await watches.reads.read(key).then(
+      (entry) => (isOpen ? show(entry) : undefined),
+      (error: unknown) => (isOpen ? failed(error) : undefined),
+    )
+    await new Promise<void>((resolve) => void env.clock.afterPoll(resolve))
+    const state = ({ entry }: KeyState): void => void show(entry)
+    if (isOpen) following = watches.follow(key, { state, failed }, { isFresh: true })
+  }
+  // The name cannot be a key here, or this process follows too many keys.
+  begin().catch(failed)
+  return {
+    close: () => {
+      isOpen = false
+      following?.close()
+    },
   }
 }
 
