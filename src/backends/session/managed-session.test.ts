@@ -89,6 +89,15 @@ function alone(replaced: Partial<SessionDriver>) {
   return { clock, session, heard, enter }
 }
 
+it('a campaign reports an outage once, and then the refusal that follows it', async () => {
+  const texts = ['it does not answer: reset', 'it does not answer: refused', 'it only reads']
+  const acquire = (): Promise<never> => Promise.reject(new Error(texts.shift() ?? 'it only reads'))
+  const { clock, work, reports } = stage(() => sessionWith({ acquire }))
+  work('e')
+  await clock.advanceAsync(10_000)
+  expect(reports).toEqual([expect.stringContaining('reset'), expect.stringContaining('it only reads')])
+})
+
 describe('the next session', () => {
   it('is opened at once when the store ended this one, and work goes on', async () => {
     let events!: SessionEvents
