@@ -88,15 +88,16 @@ it('dials at least every 400 ms while it may lead, so that peers without data le
 
 it('links of one round begin with the peer that served last, and leave one that hangs or is cut off', async () => {
   const clock = manualClock()
-  const round = { order: ['hangs', 'cut', 'sound'], position: 0 }
-  const peers = { sound: 'sound', cut: 'cut', hangs: 'hangs' }
+  const round = { order: ['hangs', 'mute', 'cut', 'sound'], position: 0 }
+  const peers = { sound: 'sound', cut: 'cut', mute: 'mute', hangs: 'hangs' }
   const dialled: string[] = []
-  for (let read = 0; read < 5; read++) {
+  for (let read = 0; read < 6; read++) {
     const link = connectAsClient(
       {
         ...{ peers, cluster: undefined, clock, random: seededRandom(read), round },
-        connect: ({ address: peer }) => {
+        connect: ({ address: peer, events }) => {
           dialled.push(peer)
+          if (peer !== 'mute') clock.setTimer(5, () => events.message('a state'))
           const made = { peer, cluster: 'c', send: () => undefined, close: () => undefined }
           return peer === 'hangs' ? new Promise<never>(() => undefined) : Promise.resolve(made)
         },
@@ -107,7 +108,7 @@ it('links of one round begin with the peer that served last, and leave one that 
     if (dialled.at(-1) === 'cut') link.change('no quorum')
     link.close()
   }
-  expect(dialled).toEqual(['hangs', 'cut', 'sound', 'sound', 'sound'])
+  expect(dialled).toEqual(['hangs', 'mute', 'cut', 'sound', 'sound', 'sound'])
 })
 
 it.each([

@@ -74,6 +74,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   #failedRounds = 0
   #mayLead = false
   #connectedMs = 0
+  #hasSkipped = false
   #problems: PeerProblem[] = []
   #connection: ClientConnection<FromHolder> | null = null
   #timer: Timer | null = null
@@ -125,7 +126,10 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
       signal: this.#ended.signal,
       events: {
         message: (message) => {
-          if (connection !== null && connection === this.#connection) this.#events.message(message)
+          if (connection === null || connection !== this.#connection) return
+          // A handshake does not count, because a peer that is cut off may say nothing after it.
+          round.position = round.order.indexOf(id)
+          this.#events.message(message)
         },
         closed: (reason) => {
           over = true
@@ -145,8 +149,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         this.#problems = []
         if (made.peers !== undefined) this.#options.moved?.(made.peers)
         this.#followPeers()
-        round.position = round.order.indexOf(id)
-        this.#position = round.position + 1
+        this.#position = round.order.indexOf(id) + 1
         this.#events.up()
       },
       (error: unknown) => {
@@ -164,16 +167,19 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     this.#round.order = [...kept, ...shuffled(added, random)]
   }
 
-  /** The machine of a removed peer may be off. A dial there could cost a leader its lease. */
+  /**
+   * The machine of a removed peer may be off. A dial there could cost a leader its lease. Every second time it is dialled
+   * all the same, because the known voters may be outdated.
+   */
   #skipRemoved(): void {
     this.#followPeers()
     const { order } = this.#round
     const voters = this.#options.voters?.() ?? order
     const others = order.slice(1).map((_, step) => order[(this.#position + step) % order.length]!)
-    this.#position += Math.max(
-      0,
-      others.findIndex((id) => voters.includes(id)),
-    )
+    const skipped = others.findIndex((id) => voters.includes(id))
+    if (skipped <= 0) return
+    this.#hasSkipped = !this.#hasSkipped
+    if (this.#hasSkipped) this.#position += skipped
   }
 
   #lost(reason: string): void {
