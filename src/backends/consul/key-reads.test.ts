@@ -1,10 +1,11 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
+import { manualClock } from '../../testing/manual-clock.ts'
 import { KeyReads } from './key-reads.ts'
 
 it('sends one read of a key at a time, and gives later callers a later one', async () => {
   const sent: ((error: Error) => void)[] = []
-  const reads = new KeyReads(() => new Promise((_, reject) => sent.push(reject)))
+  const reads = new KeyReads(manualClock(), () => new Promise((_, reject) => sent.push(reject)))
   const read = (): Promise<unknown> => reads.read('job').catch((error: Error) => error.message)
   const first = read()
   await setImmediate()
@@ -15,4 +16,17 @@ it('sends one read of a key at a time, and gives later callers a later one', asy
   await setImmediate()
   sent[1]?.(new Error('second'))
   expect(await Promise.all([first, ...later])).toEqual(['first', 'second', 'second'])
+})
+
+it('does not wait for a read that gets no answer', async () => {
+  const clock = manualClock()
+  let sent = 0
+  const reads = new KeyReads(clock, () =>
+    ++sent === 1 ? new Promise(() => undefined) : Promise.resolve(undefined),
+  )
+  void reads.read('job')
+  await setImmediate()
+  const second = reads.read('job')
+  await clock.advanceAsync(250)
+  expect([await second, sent]).toEqual([undefined, 2])
 })

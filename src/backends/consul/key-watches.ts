@@ -71,7 +71,7 @@ export class KeyWatches {
 
   constructor(options: KeyWatchesOptions) {
     this.#options = options
-    this.reads = new KeyReads((key) =>
+    this.reads = new KeyReads(options.env.clock, (key) =>
       options.api.getKey(key, { timeoutMs: ANSWER_MS, signal: this.#over.signal }),
     )
     this.#mayList = options.root !== ''
