@@ -244,6 +244,17 @@ it('accepts a lower token of a new scope if the store does, after the requests o
   expect(await statusOf(guard.around(requestOf(fence(1n, { scope: 'new' })), done))).toBe(412)
 })
 
+it('refuses a request of the old scope if the store answered one of the new scope first', async () => {
+  const late = gate()
+  const guard = httpGuard({
+    store: { raise: ({ scope }) => (scope === 's' ? late.opened : Promise.resolve()) },
+  })
+  const old = guard.around(requestOf(fence(5n)), done)
+  expect(await statusOf(guard.around(requestOf(fence(2n, { scope: 'new' })), done))).toBe(200)
+  late.open()
+  expect(await statusOf(old)).toBe(412)
+})
+
 it('takes false from a store for a refusal', async () => {
   const guard = httpGuard({ store: { raise: () => Promise.resolve(false as never) } })
   expect((await guard.around(requestOf(fence(4n)), done)).status).toBe(412)

@@ -88,9 +88,10 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
     if (election !== undefined && fence.election !== election)
       return refusal(403, 'FORBIDDEN', `only the leader of election '${election}' writes here`)
     try {
+      const arrival = atWork.arrive()
       // A store in JavaScript may answer in place of throwing.
       if (((await store.raise(fence)) as unknown) === false) throw staleToken(fence)
-      const leave = atWork.begin(fence)
+      const leave = atWork.begin(fence, arrival)
       if (leave === undefined) throw staleToken(fence)
       if (await atWork.drained(fence, drainMs)) return { fence, leave }
       leave()
@@ -184,19 +185,25 @@ function responseOf({ status, body }: Refusal): Response {
 /** Accepted requests that are not answered yet. */
 class AtWork {
   readonly #requests = new Set<Fence>()
-  /** By election. The store decides between scopes. */
-  readonly #newest = new Map<string, Fence>()
+  /** By election. Of two scopes, the store has accepted that of the later arrival last. */
+  readonly #newest = new Map<string, Fence & { readonly arrival: number }>()
   readonly #waiting = new Set<() => void>()
+  #arrivals = 0
+
+  /** Numbers a request before the store is asked. */
+  arrive(): number {
+    return ++this.#arrivals
+  }
 
   /**
    * Returns a function that ends the request. Undefined: a request with a newer token has begun. The store's answers
    * may arrive in another order than its checks, so this order counts: a newer request looks for older ones after it
    * has begun.
    */
-  begin({ election, token, scope }: Fence): (() => void) | undefined {
+  begin({ election, token, scope }: Fence, arrival: number): (() => void) | undefined {
     const newest = this.#newest.get(election)
-    if (newest?.scope === scope && newest.token > token) return undefined
-    const request = { election, token, scope }
+    if (newest && (newest.scope === scope ? newest.token > token : newest.arrival > arrival)) return undefined
+    const request = { election, token, scope, arrival }
     this.#newest.set(election, request)
     this.#requests.add(request)
     return () => {
