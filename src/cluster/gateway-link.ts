@@ -32,6 +32,8 @@ export interface GatewayLink<FromHolder = HolderMessage> {
   send(message: FromHolder): void
   /** The peer answers, but its cluster does not. Tries another peer if there is one. */
   change(reason: string): void
+  /** The cluster has answered through this peer, so the next reader may begin there. */
+  served?(): void
   /** No event follows. Idempotent. */
   close(): void
 }

@@ -118,7 +118,10 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
 
   #tell(election: string, state: ObservedState): void {
     if (state.is === 'unknown') this.#unknown.add(election)
-    else this.#unknown.delete(election)
+    else {
+      this.#unknown.delete(election)
+      this.#link.served?.()
+    }
     this.#observers.tell(election, state)
   }
 

@@ -130,6 +130,7 @@ export class RaftObserver implements ClusterObserver {
       if (state.token < observed.newest) return
       observed.newest = state.token
     }
+    if (state.is !== 'unknown') this.#link.served?.()
     this.#tell(observed, state)
     // Another gateway may know more.
     if (state.is === 'unknown') this.#link.change(state.reason)

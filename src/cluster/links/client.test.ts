@@ -95,9 +95,8 @@ it('links of one round begin with the peer that served last, and leave one that 
     const link = connectAsClient(
       {
         ...{ peers, cluster: undefined, clock, random: seededRandom(read), round },
-        connect: ({ address: peer, events }) => {
+        connect: ({ address: peer }) => {
           dialled.push(peer)
-          if (peer !== 'mute') clock.setTimer(5, () => events.message('a state'))
           const made = { peer, cluster: 'c', send: () => undefined, close: () => undefined }
           return peer === 'hangs' ? new Promise<never>(() => undefined) : Promise.resolve(made)
         },
@@ -106,6 +105,7 @@ it('links of one round begin with the peer that served last, and leave one that 
     )
     await clock.advanceAsync(10)
     if (dialled.at(-1) === 'cut') link.change('no quorum')
+    if (dialled.at(-1) === 'sound') link.served?.()
     link.close()
   }
   expect(dialled).toEqual(['hangs', 'mute', 'cut', 'sound', 'sound', 'sound'])

@@ -32,7 +32,7 @@ export interface ClientOptions<FromHolder, ToHolder> {
 export interface PeerRound {
   /** The ids of the peers. */
   order: readonly string[]
-  /** Of the peer with which the next link begins: the one that answered, or the one after a failure. */
+  /** Of the peer with which the next link begins: the one that served last, or else the one after it. */
   position: number
 }
 
@@ -102,6 +102,10 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     connection.close()
   }
 
+  served(): void {
+    if (this.#connection !== null) this.#round.position = this.#position - 1
+  }
+
   close(): void {
     this.#ended.abort()
     this.#timer?.cancel()
@@ -126,10 +130,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
       signal: this.#ended.signal,
       events: {
         message: (message) => {
-          if (connection === null || connection !== this.#connection) return
-          // A handshake does not count, because a peer that is cut off may say nothing after it.
-          round.position = round.order.indexOf(id)
-          this.#events.message(message)
+          if (connection !== null && connection === this.#connection) this.#events.message(message)
         },
         closed: (reason) => {
           over = true
