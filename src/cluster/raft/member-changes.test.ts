@@ -40,7 +40,7 @@ function leader(listed: string, members?: Members) {
     const [change] = asked
     return change?.type === 'change-members' ? Object.keys(change.members.wanted ?? {}).join('') : undefined
   }
-  return { changes, wanted }
+  return { changes, wanted, raft }
 }
 
 it('a new list counts once most voters were started with it', () => {
@@ -101,4 +101,14 @@ it('a new list counts although the leader was started with the former one', () =
   for (const peer of ['b', 'c']) changes.startedWith(peer, recordOf('bc'))
   changes.adoptList()
   expect(wanted()).toBe('bc')
+})
+
+it('a list brings no peer back that commands have added and removed', () => {
+  const voters = ['a', 'b', 'c']
+  const { changes, wanted, raft } = leader('abcd', { voters, wanted: recordOf('abcd') })
+  changes.adoptList()
+  Object.assign(raft, leader('abcd', { voters, wanted: recordOf('abc') }).raft)
+  changes.startedWith('b', recordOf('abcd'))
+  changes.adoptList()
+  expect(wanted()).toBe('abc')
 })

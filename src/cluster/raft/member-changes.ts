@@ -34,6 +34,8 @@ export class MemberChanges {
   /** Lists that the log does not have, as other peers were started with them. */
   #toldAt = -Infinity
   readonly #lists = new Map<PeerId, Readonly<Record<PeerId, string>>>()
+  /** Peers that this process has seen as added by a command. A list that names one does not bring it back. */
+  readonly #addedByCommand = new Set<PeerId>()
 
   /** `first`: the voters with which the cluster began. */
   constructor(
@@ -101,6 +103,11 @@ export class MemberChanges {
     return membersOf(this.#raft.raft).list ?? this.#first
   }
 
+  #noteAdded(): void {
+    const { wanted = {} } = membersOf(this.#raft.raft)
+    for (const peer of Object.keys(wanted)) if (!this.#list.includes(peer)) this.#addedByCommand.add(peer)
+  }
+
   /** With which peers this process was started, if the log has another list. */
   get #newList(): Readonly<Record<PeerId, string>> | undefined {
     const { listed } = this.#options
@@ -109,6 +116,7 @@ export class MemberChanges {
 
   /** Tells the leader with which peers this process was started, until the log has that list. */
   tellLeader(leader: PeerId, sender: PiggybackSender, now: number): void {
+    this.#noteAdded()
     const peers = this.#newList
     if (peers === undefined || now - this.#toldAt < TELL_MS) return
     this.#toldAt = now
@@ -123,6 +131,7 @@ export class MemberChanges {
 
   /** Once most voters were started with a new list, it counts, also if this peer was not. */
   adoptList(): void {
+    this.#noteAdded()
     const { raft } = this.#raft
     const { voters } = membersOf(raft)
     const others = voters.filter((peer) => peer !== raft.self).map((peer) => this.#lists.get(peer))
@@ -139,7 +148,7 @@ export class MemberChanges {
     // Only what is new in the list counts. An operator may have removed some of the others since.
     const [wanted, before] = [this.#wanted, this.#list]
     const add = Object.entries(newList).filter(
-      ([peer]) => wanted[peer] !== undefined || !before.includes(peer),
+      ([peer]) => wanted[peer] !== undefined || !(before.includes(peer) || this.#addedByCommand.has(peer)),
     )
     const remove = before.filter((peer) => newList[peer] === undefined)
     try {
