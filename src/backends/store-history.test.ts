@@ -61,7 +61,7 @@ it('a store that loses its mark, or returns to an older one, gets a new mark', a
   expect(new Set([undefined, first, await goBack(undefined), await goBack(first)]).size).toBe(4)
 })
 
-it('advises a token base above the old tokens, which had a base already', () => {
+it('adds the present tokenBase to the one that it advises', () => {
   expect(wentBack('the revision', 32n, 1n, 1000n).message).toContain('tokenBase to at least 1032')
 })
 

@@ -17,7 +17,7 @@ export class StoreHistory {
   revision = 0n
   /** How often the store went back to an older one. */
   timesBack = 0
-  /** The marks of the store's lives so far. Its first life has none. */
+  /** All marks that this process has read. Undefined stands for a store without a mark. */
   readonly marks = new Set<string | undefined>([undefined])
   /** How many of the `timesBack` the newest mark covers. */
   marked = 0

@@ -67,7 +67,7 @@ export interface EtcdCondition {
 }
 
 const ATTEMPT_MS = 5000
-/** If the caller gives up after this time without an answer, the next request goes to the next endpoint. */
+/** An endpoint counts as failed if it was silent for this long when the caller aborted. */
 const SILENT_MS = 200
 /** The keys of so many fences are remembered: those of the elections that one process leads. */
 const KNOWN_MAX = 1000

@@ -185,12 +185,12 @@ function responseOf({ status, body }: Refusal): Response {
 /** Accepted requests that are not answered yet. */
 class AtWork {
   readonly #requests = new Set<Fence>()
-  /** By election. Of two scopes, the store has accepted that of the later arrival last. */
+  /** The newest request of each election. Between two scopes, the later arrival counts as newer. */
   readonly #newest = new Map<string, Fence & { readonly arrival: number }>()
   readonly #waiting = new Set<() => void>()
   #arrivals = 0
 
-  /** Numbers a request before the store is asked. */
+  /** Returns the number of a request in the order of arrival. The guard calls it before it asks the store. */
   arrive(): number {
     return ++this.#arrivals
   }

@@ -70,7 +70,7 @@ interface Line {
 interface Held {
   readonly leadership: Leadership
   readonly exclusivity: Exclusivity
-  /** The watched election through which it was won. */
+  /** The watched election that won this leadership. It distinguishes two processes with one id. */
   readonly through: Election | undefined
 }
 

@@ -1,4 +1,4 @@
-/** A member or a client whose log or list does not name the Raft leader yet. */
+/** Members and clients that do not know the present Raft leader, because it was added later. */
 import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { createElection } from '../../src/index.ts'
 import { eventually, Loopback, peerTable } from './loopback.ts'

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { KeyReads } from './key-reads.ts'
 
-it('sends one read of a key at a time, and gives later callers a later one', async () => {
+it('lets callers share the next read of a key while one is under way', async () => {
   const sent: ((error: Error) => void)[] = []
   const reads = new KeyReads(manualClock(), () => new Promise((_, reject) => sent.push(reject)))
   const read = (): Promise<unknown> => reads.read('job').catch((error: Error) => error.message)

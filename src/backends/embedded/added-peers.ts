@@ -10,7 +10,7 @@ import type { Clock } from '../../seams/clock.ts'
 const FIRST_PAUSE_MS = 1000
 
 export class AddedPeers {
-  /** As a peer named them last. */
+  /** The voters in the last message that named any. */
   voters: readonly string[] | undefined
   readonly #peers: Readonly<Record<string, string>>
   readonly #clock: Pick<Clock, 'monotonicMs'>

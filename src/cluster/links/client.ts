@@ -22,7 +22,7 @@ export interface ClientOptions<FromHolder, ToHolder> {
   unreachable?(problems: readonly PeerProblem[]): void
   /** Called when a peer answers that others are the peers today. Notes them in `peers`. */
   moved?(peers: Readonly<Record<string, string>>): void
-  /** Links that share one go on where the last one was. @default a new one */
+  /** Links that share a round continue at the peer where the last link ended. @default a new round */
   readonly round?: PeerRound | undefined
   /** The voters that a peer named last. Undefined: none did. */
   voters?(): readonly string[] | undefined
@@ -32,7 +32,7 @@ export interface ClientOptions<FromHolder, ToHolder> {
 export interface PeerRound {
   /** The ids of the peers. */
   order: readonly string[]
-  /** Of the peer with which the next link begins: the one that served last, or else the one after it. */
+  /** The index of the first peer that the next link dials. It moves on unless that peer has served a reader. */
   position: number
 }
 
@@ -69,7 +69,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   readonly #options: ClientOptions<FromHolder, ToHolder>
   readonly #events: GatewayLinkEvents<ToHolder>
   readonly #round: PeerRound
-  /** Of the peer to dial next. Other links change that of a shared round. */
+  /** The index of the peer to dial next. Each link has its own, because other links move a shared round. */
   #position: number
   #failedRounds = 0
   #mayLead = false
@@ -169,8 +169,8 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   /**
-   * The machine of a removed peer may be off. A dial there could cost a leader its lease. Every second time it is dialled
-   * all the same, because the known voters may be outdated.
+   * The machine of a removed peer may be off. A dial there could cost a leader its lease. The client skips such a peer
+   * only every second time, because its list of voters may be outdated.
    */
   #skipRemoved(): void {
     this.#followPeers()
