@@ -143,7 +143,7 @@ export interface EngineHost<ToPeer, ToHolder> {
   status(): PeerStatus
   /** It answers questions for the status. */
   readonly memos: Pick<Memos, 'answer'>
-  readonly transport: Pick<Transport<ToPeer, never, ToHolder>, 'send' | 'problem'>
+  readonly transport: Pick<Transport<ToPeer, never, ToHolder>, 'send' | 'problem' | 'disconnectClients'>
   readonly timers: NamedTimers
   readonly disk: DiskQueue<LogRecord>
   readonly stopped: boolean

@@ -32,6 +32,8 @@ export interface Transport<PeerMessage, FromClient, ToClient> {
   receivesFrom?(peer: string): boolean
   /** Other peers are the members: connects to the new ones, and refuses those that are gone. */
   followPeers?(): void
+  /** Ends the connections of all clients. They go on at the next peer. */
+  disconnectClients?(): void
   /** The handshake of this peer has changed, so it connects to every peer again. */
   reconnect?(): void
   /** Ends every connection and the listener. Idempotent. */

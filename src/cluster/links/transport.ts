@@ -169,6 +169,10 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
     }
   }
 
+  disconnectClients(): void {
+    this.#clients.disconnect()
+  }
+
   reconnect(): void {
     if (this.#closing !== undefined) return
     this.#peers.disconnect()

@@ -1,5 +1,5 @@
 /** A member shows its peers to blank ones if its log names other members than the first ones. */
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { createRaft } from '../../protocols/raft/state.ts'
 import type { Members as Named } from '../../protocols/raft/types.ts'
 import type { Command } from '../../registry/types.ts'
@@ -39,4 +39,14 @@ it.each<[string, Named, boolean, boolean]>([
   expect(followed).toEqual(showsPeers ? [peers] : [])
   expect(members.movedPeers()).toEqual(showsPeers ? peers : undefined)
   expect(members.mayHaveOtherVoters()).toBe(mayHaveOtherVoters)
+})
+
+it.each<[string, Named, number]>([
+  ['a peer that is being removed lets its clients go', { voters: first, wanted: { b: 'b:1', c: 'c:1' } }, 1],
+  ['a peer that stays keeps its clients', { voters: first, wanted: { a: 'a:1', b: 'b:1' } }, 0],
+  ['a peer whose folder is being replaced keeps its clients', { voters: ['b', 'c'] }, 0],
+])('%s', (_, named, times) => {
+  const disconnectClients = vi.fn()
+  membersAt(named, { transport: { disconnectClients } })
+  expect(disconnectClients).toHaveBeenCalledTimes(times)
 })

@@ -40,12 +40,19 @@ export class LogMembers implements EngineMembers {
 
   /** The log names other members. */
   follow(): void {
-    const { members, raft } = this.#parts
+    const { host, members, raft } = this.#parts
     const named = this.#named
     members.changed(named, named.learners)
     members.isJoining = isJoining(raft.raft)
     members.areNamed = named.since.index > 0
     this.#followPeers(named.wanted)
+    // The others will close their links to this peer, and the keepalives of its clients would reach nobody.
+    if (this.#isUnwanted) host.transport.disconnectClients?.()
+  }
+
+  get #isUnwanted(): boolean {
+    const { wanted } = this.#named
+    return wanted !== undefined && wanted[this.#options.self] === undefined
   }
 
   /** The list of this process may leave out a peer that still votes. That one dials this peer, so it must be known. */
@@ -90,8 +97,7 @@ export class LogMembers implements EngineMembers {
   }
 
   isRemoved(): boolean {
-    const { wanted } = this.#named
-    return this.#parts.leader() === null && wanted !== undefined && wanted[this.#options.self] === undefined
+    return this.#parts.leader() === null && this.#isUnwanted
   }
 
   remembersVoters(): boolean {
