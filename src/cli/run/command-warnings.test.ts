@@ -7,6 +7,7 @@ it.each([
   ['sh -c su app --login -c job', true],
   ['su -s /bin/sh -c job - app', true],
   ['runuser -c job app -l', true],
+  ['sudo su -c job - app', true],
   ['su app -c ls_-l_/', false],
   ['runuser -u app -- ls -l /', false],
   ['gosu app ls -l /', false],

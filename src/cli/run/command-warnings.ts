@@ -10,11 +10,11 @@ export function commandWarnings(command: CommandLine): readonly string[] {
 }
 
 function logsIn({ file, args }: CommandLine): boolean {
-  const line = [file, ...args].join(' ')
+  const words = [file, ...args]
   // The command of `-c` is one argument, and further options may follow it.
-  const options = args.filter((_, place) => args[place - 1] !== '-c' && args[place] !== '-c')
+  const options = words.filter((word, place) => word !== '-c' && words[place - 1] !== '-c')
   const login = /(^|[\s/])(su|runuser)( (?!-c |--? )\S+)* (-|-l|-lc|--login) /
-  return login.test(line) || (/(^|\/)(su|runuser)$/.test(file) && login.test(`su ${options.join(' ')} `))
+  return login.test(words.join(' ')) || login.test(`${options.join(' ')} `)
 }
 
 /** Node reads arguments and variables as UTF-8, and puts U+FFFD in place of other bytes. */
