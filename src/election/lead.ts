@@ -10,7 +10,7 @@ import { isError, isMandateError, MandateError, messageOf, shown } from '../erro
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
 const RETRY_MAX_MS = 30_000
-/** The maximum while the arbiter cannot be reached. Nobody may lead for this long after an outage. */
+/** The longest delay while the arbiter cannot be reached. After an outage, a leader may be missing for this long. */
 const RECONNECT_MAX_MS = 4000
 
 /** An error that is the same as the last one is reported again only if the work ran for this long. */

@@ -106,8 +106,8 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
 const CHECK_MS = 5000
 
 /**
- * A proxy may drop a connection that is idle, and tell neither side. The result is called with each answer of the other
- * connection. A refusal of PING is an answer, too.
+ * Checks the connection for notices with PING, because a proxy may drop an idle connection and tell neither side. Pass
+ * each answer of the connection for commands through the returned function. A refused PING counts as answered.
  */
 export function checkOf(ears: Pick<Client, 'ping'>, lost: () => void): <T>(answer: T) => T {
   let askedMs = performance.now()

@@ -72,7 +72,7 @@ async function backendChecks(
       if (dataDir === undefined) return checks
       const peer =
         isEmbedded(description) && description.discover === undefined ? description.self : undefined
-      // The log has the id of a cluster without a name without its `~`.
+      // The id of an unnamed cluster begins with `~`. The log leaves that out.
       const cluster = String(Reflect.get(backend, 'clusterId')).replace(/^~/, '')
       const disk = [
         await diskSpace(dataDir),
