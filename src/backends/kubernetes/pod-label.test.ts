@@ -99,14 +99,27 @@ describe('the label of the pod', () => {
     expect(values()).toEqual(['leader', 'leader', null])
   })
 
-  it('is not repeated without the right to it, and the error names that right', async () => {
-    const { clock, label, asked, failures, last } = stage()
+  it('is repeated until the right to it is given, and one error names that right', async () => {
+    const { clock, label, values, failures, last } = stage()
     label.add({})
     await clock.advanceAsync(0)
-    last().answer(new ApiFailure(403, 'no'))
-    await clock.advanceAsync(600_000)
-    expect(asked).toHaveLength(1)
+    for (const pauseMs of [1000, 2000]) {
+      last().answer(new ApiFailure(403, 'no'))
+      await clock.advanceAsync(pauseMs)
+    }
+    expect(values()).toEqual(['leader', 'leader', 'leader'])
+    expect(failures).toHaveLength(1)
     expect(String(failures[0]?.error)).toContain("resources: ['pods/status'], verbs: ['patch']")
+  })
+
+  it('does not delay the end without the right to remove it, and may stay', async () => {
+    const { clock, label, failures, last } = stage()
+    label.clear()
+    const closed = label.close(2000)
+    await clock.advanceAsync(0)
+    last().answer(new ApiFailure(403, 'no'))
+    await closed
+    expect(String(failures[0]?.error)).toContain('may still have the label')
   })
 
   it('is removed at the end, within the given time', async () => {

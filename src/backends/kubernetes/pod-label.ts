@@ -37,6 +37,7 @@ export class PodLabel {
   #written: string | null | undefined
   #writing: Promise<void> | undefined
   #isUsed = false
+  #isClosing = false
   /** Ends the pause between two attempts when the wanted label changes. */
   #wake = new AbortController()
 
@@ -62,6 +63,7 @@ export class PodLabel {
   /** Removes the label, or gives up after `limitMs`. */
   async close(limitMs: number): Promise<void> {
     if (!this.#isUsed) return
+    this.#isClosing = true
     this.#held.clear()
     this.#write()
     const { clock } = this.#options.env
@@ -84,6 +86,8 @@ export class PodLabel {
     const { env, pod } = this.#options
     const { signal } = this.#closed
     let againMs = AGAIN_FIRST_MS
+    /** The last write that the server forbade. It is reported once. */
+    let forbidden: string | null | undefined
     while (this.#written !== this.#wanted && !signal.aborted) {
       const wanted = this.#wanted
       try {
@@ -94,10 +98,13 @@ export class PodLabel {
         if (signal.aborted) return
         // The request may have taken effect all the same.
         this.#written = undefined
-        env.report({ during: `label of pod '${pod}'`, error: this.#told(error) })
+        const status = error instanceof ApiFailure ? error.status : 0
+        if (status !== 403 || forbidden !== wanted)
+          env.report({ during: `label of pod '${pod}'`, error: this.#told(error, wanted) })
+        if (status === 403) forbidden = wanted
         if (wanted !== this.#wanted) continue
-        // Repeating the request helps only after an operator changed something. The next leadership tries again.
-        if (error instanceof ApiFailure && [400, 403, 404, 422].includes(error.status)) return
+        // A right may come back, but a wrong name or label stays wrong.
+        if ([400, 404, 422].includes(status) || (status === 403 && this.#isClosing)) return
         this.#wake = new AbortController()
         const either = AbortSignal.any([this.#wake.signal, signal])
         await pause(env.clock, between(env.random, againMs / 2, againMs), either).catch(() => undefined)
@@ -115,7 +122,7 @@ export class PodLabel {
     return requestWithin(env.clock, limits, (signal) => client.call({ method: 'PATCH', path, body, signal }))
   }
 
-  #told(cause: unknown): Error {
+  #told(cause: unknown, wanted: string | null): Error {
     const { namespace, pod } = this.#options
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
@@ -123,6 +130,7 @@ export class PodLabel {
       404: '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',
     }
     const hint = cause instanceof ApiFailure ? (hints[cause.status] ?? '') : ''
-    return new Error(`pod ${namespace}/${pod} is not labelled: ${why}${hint}`, { cause })
+    const state = wanted === null ? 'may still have the label' : 'is not labelled'
+    return new Error(`pod ${namespace}/${pod} ${state}: ${why}${hint}`, { cause })
   }
 }
