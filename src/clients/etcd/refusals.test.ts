@@ -16,6 +16,7 @@ it.each([
 
 it.each([
   ['etcdserver: authentication failed, invalid user ID or password', 'UNAUTHORIZED'],
+  ['CommonName of client sending a request against gateway will be ignored', 'UNAUTHORIZED'],
   ['etcdserver: permission denied', 'FORBIDDEN'],
   ['etcdserver: too many operations in txn request', 'LIMIT_EXCEEDED'],
   ['etcdserver: request is too large', 'LIMIT_EXCEEDED'],

@@ -27,6 +27,7 @@ const table: readonly (readonly [words: RegExp, meaning: (said: string) => EtcdR
   [/authentication is not enabled/, () => ({ is: 'no-users' })],
   [/lease not found/, () => ({ is: 'lease-gone' })],
   [/authentication failed|auth.*invalid user/, (said) => final(unauthorized(said))],
+  [/CommonName of client/, (said) => final(namedCertificate(said))],
   [/permission denied/, (said) => final(forbidden(said))],
   [/too many operations|request is too large|message larger than max/, (said) => final(tooLarge(said))],
   [/duplicate key|key is not provided/, (said) => final(malformed(said))],
@@ -46,6 +47,12 @@ export function refusalOf(said: string): EtcdRefusal | undefined {
 export function unauthorized(said: string): MandateError<'UNAUTHORIZED'> {
   const fix = 'give `user` and `password` (on the command line: user=… in the URL and MANDATE_ETCD_PASSWORD)'
   return new MandateError('UNAUTHORIZED', `etcd takes no call: ${said}; ${fix}`, { reason: said })
+}
+
+function namedCertificate(said: string): MandateError<'UNAUTHORIZED'> {
+  const message =
+    'with access control, the JSON gateway of etcd refuses a certificate that has a common name: give the guard a certificate without one, and `user` and `password`'
+  return new MandateError('UNAUTHORIZED', message, { reason: said })
 }
 
 function forbidden(said: string): MandateError<'FORBIDDEN'> {
