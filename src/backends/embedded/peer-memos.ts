@@ -74,7 +74,7 @@ export class PeerMemos implements Memo {
       if (heard() >= majoritySize(voters.length)) resolve([...answers.values()])
     })
     void Promise.allSettled(asked).then(() => {
-      const reason = `${heard()} of ${voters.length} peers answer, and ${majoritySize(voters.length)} are needed`
+      const reason = `${heard()} of ${voters.length} peers answer, and ${majoritySize(voters.length)} are needed; a peer does not answer while it cannot write its file 'memos'`
       reject(new MandateError('BACKEND_UNAVAILABLE', reason, {}))
     })
     return promise
