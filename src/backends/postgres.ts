@@ -3,6 +3,7 @@
  *
  * @module
  */
+import { checkSslKey } from './database/database-url.ts'
 import type { Backend, BackendCapabilities } from './backend.ts'
 import {
   checkDatabase,
@@ -56,6 +57,7 @@ const RULES = {
 export function postgres(options: PostgresOptions): Backend {
   checkDatabase(options, RULES)
   const { database, prefix = 'mandate' } = options
+  if (typeof database === 'string') checkSslKey(database)
   const statements = statementsFor(prefix, prefix)
   const create = (o: TableEnv): PostgresTable => {
     const source = sourceOf(database, o.connectMs)

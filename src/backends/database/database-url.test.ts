@@ -91,3 +91,16 @@ it("reports other programs' keys for TLS in the URL of PostgreSQL", () => {
     expect(String(ignoredKeys({ database: `postgres://h/shop?${key}` }))).toContain('write sslmode=')
   expect(ignoredKeys({ database: 'postgres://h/shop?tls=true&sslmode=require' })).toEqual([])
 })
+
+it.each(['require', 'prefer', 'false', 'disable'])(
+  'refuses ssl=%s, at which pg would end the process',
+  (value) => {
+    expect(() => postgres({ database: `postgres://h/shop?ssl=${value}` })).toThrow(
+      'write sslmode=verify-full',
+    )
+  },
+)
+
+it.each(['ssl=true', 'ssl=0', 'ssl=no-verify', 'ssl=require&sslmode=require'])('accepts %s', (query) => {
+  expect(() => postgres({ database: `postgres://h/shop?${query}` })).not.toThrow()
+})

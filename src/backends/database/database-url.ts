@@ -1,4 +1,4 @@
-import { MandateError } from '../../errors.ts'
+import { MandateError, shown } from '../../errors.ts'
 
 /** For errors that hide the password, which may be what is wrong. */
 export const PASSWORD_HINT =
@@ -30,6 +30,20 @@ export function mistakeIn(text: string): string {
   const [scheme] = /^[a-z][\w+:]{0,30}:\/\//i.exec(text) ?? []
   if (scheme === undefined) return 'this text has no scheme'
   return isDatabaseUrl(text) ? `this text begins with ${scheme}` : PASSWORD_HINT
+}
+
+/**
+ * Other clients of PostgreSQL read `ssl=require`. `pg` throws for it in a socket's event, which ends the process.
+ * @throws INVALID_OPTIONS
+ */
+export function checkSslKey(url: string): void {
+  const keys = new URLSearchParams(url.split('?')[1])
+  const value = keys.getAll('ssl').at(-1) ?? ''
+  if (['', '0', '1', 'true', 'no-verify'].includes(value)) return
+  if (['sslmode', 'sslcert', 'sslkey', 'sslrootcert'].some((key) => keys.get(key))) return
+  const expected = 'sslmode=verify-full, sslmode=no-verify (TLS without a check) or sslmode=disable'
+  const message = `the client of PostgreSQL cannot read ssl=${shown(value)} in the URL: write ${expected}`
+  throw new MandateError('INVALID_OPTIONS', message, { option: 'database', expected })
 }
 
 /**

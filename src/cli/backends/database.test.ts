@@ -51,6 +51,7 @@ describe('the URL of a database', () => {
       expect(() => parse(url)).toThrow(`'${url}' names no absolute folder`)
     for (const url of ['local:///tmp/100%', 'local:///tmp/a#b'])
       expect(() => parse(url)).toThrow('write # as %23, and % as %25')
+    expect(() => parse('local:///run/f&lease=5s')).toThrow("write '?' before the first key")
     for (const url of ['local:///run/f', 'local://localhost/run/f'])
       expect(parse(url)).toEqual({ type: 'local', url })
   })

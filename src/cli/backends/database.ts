@@ -58,6 +58,8 @@ function databaseKind(
         fields.problem(`'${url}' names no absolute folder: write three slashes, as in local:///run/billing`)
       else if (type === 'local' && /#|%(?![\da-f]{2})/i.test(url))
         fields.problem(`'${url}' has a # or % in its folder: write # as %23, and % as %25`)
+      else if (type === 'local' && /^[^?]*&[\w-]+=/.test(url))
+        fields.problem(`'${url}' has a key in its folder: write '?' before the first key, or & as %26`)
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,
@@ -74,7 +76,7 @@ function databaseKind(
 const TLS_HINTS = {
   postgres: 'for TLS write sslmode=verify-full&sslrootcert=FILE',
   mysql: 'for TLS write ssl={"verifyIdentity":true}',
-  redis: 'for TLS write rediss://',
+  redis: 'for TLS write rediss://, and name a private authority in the variable NODE_EXTRA_CA_CERTS',
   local: 'there is no connection',
 }
 
