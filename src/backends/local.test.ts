@@ -206,6 +206,20 @@ describe('local', () => {
     await backend.close()
   })
 
+  it('can be used by a root that may not change the owner of files', async () => {
+    // A user who is not root gets EPERM for the same call.
+    const geteuid = vi.spyOn(process as Required<NodeJS.Process>, 'geteuid').mockReturnValue(0)
+    const isRoot = process.getuid?.() === 0
+    chmodSync(folder, 0o777)
+    if (isRoot) process.seteuid?.(65_534)
+    try {
+      expect(new Folder(folder).prepare()).toContain('local:')
+    } finally {
+      if (isRoot) process.seteuid?.(0)
+      geteuid.mockRestore()
+    }
+  })
+
   it('refuses a folder that other machines may share', () => {
     const nfs = 0x6969
     expect(() => checkDisk('/srv/shared', nfs)).toThrow(

@@ -2,7 +2,7 @@
  * Folders with missing parents. `mkdirSync` with `recursive` never returns on a file system that refuses new folders, such
  * as /proc.
  */
-import { existsSync, mkdirSync, statSync } from 'node:fs'
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 
 /** The folder and its parents, as far as they are missing. The topmost comes first. */
@@ -26,4 +26,14 @@ export function makeFolders(folder: string, mode = 0o777): readonly string[] {
   // Refuses a file with this name.
   statSync(`${folder}/.`)
   return missing
+}
+
+/** A new name in a folder is durable only after an fsync of the folder. */
+export function syncFolder(folder: string): void {
+  const fd = openSync(folder, 'r')
+  try {
+    fsyncSync(fd)
+  } finally {
+    closeSync(fd)
+  }
 }

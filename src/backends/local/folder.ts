@@ -16,7 +16,7 @@ import * as fs from 'node:fs'
 import { hostname } from 'node:os'
 import { dirname, join } from 'node:path'
 import { MandateError } from '../../errors.ts'
-import { makeFolders, missingFolders } from '../../system/make-folders.ts'
+import { makeFolders, missingFolders, syncFolder } from '../../system/make-folders.ts'
 import type { Metadata } from '../backend.ts'
 
 /** A leadership, as it is stored. */
@@ -161,20 +161,22 @@ export class Folder {
   /** Only a leader writes, and a stopped process keeps its election, so no write comes late. */
   writeMemo(place: string, text: string): void {
     const [draft, file] = [this.at(`${place}.memo.new`), this.at(`${place}.memo`)]
-    this.put(draft, text)
+    this.put(draft, text, { flush: true })
     fs.renameSync(draft, file)
+    syncFolder(dirname(file))
   }
 
   /** Writes a file that every user of the folder can read. */
-  put(path: string, text: string): void {
-    fs.writeFileSync(path, text)
+  put(path: string, text: string, options?: fs.WriteFileOptions): void {
+    fs.writeFileSync(path, text, options)
     this.#share(path, 0o666)
   }
 
   /** Every user of the folder must be able to remove the files of the others, including those of root. */
   #share(path: string, mask: number): void {
     const { mode, uid, gid } = this.#rights
-    if (process.geteuid?.() === 0) fs.chownSync(path, uid, gid)
+    // In a container, root may lack that right, or the owner may be unknown. The mode is enough for most folders.
+    if (process.geteuid?.() === 0) unless(['EPERM', 'EINVAL'], () => fs.chownSync(path, uid, gid))
     fs.chmodSync(path, mode & mask)
   }
 }

@@ -1,21 +1,11 @@
 /** The steps on the file system that opening a log takes. */
-import { closeSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs'
+import { openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { makeFolders } from '../../system/make-folders.ts'
+import { makeFolders, syncFolder } from '../../system/make-folders.ts'
 import type { LogContents } from './log-recovery.ts'
 
 export function makeFolder(folder: string): void {
   for (const each of makeFolders(folder, 0o700)) syncFolder(dirname(each))
-}
-
-/** A new name in a folder is durable only after an fsync of the folder. */
-export function syncFolder(folder: string): void {
-  const fd = openSync(folder, 'r')
-  try {
-    fsyncSync(fd)
-  } finally {
-    closeSync(fd)
-  }
 }
 
 export function openLog(path: string): number | undefined {
