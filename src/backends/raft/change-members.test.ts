@@ -119,6 +119,18 @@ it('an older peer is named, because it could not read the change', async () => {
   })
 })
 
+it('a member that has no data yet is not taken for an older one', async () => {
+  const members = { voters: ['a', 'b', 'c'], learners: [], wanted: { a: 'a:1', b: 'b:1', c: 'c:1' } }
+  const leader = { peer: 'b', quorum: true, role: 'leader', term: 1, members } as unknown as PeerStatus
+  const blank = { peer: 'a', quorum: false, role: 'follower', term: 0 } as unknown as PeerStatus
+  const access = {
+    ...{ clock: withBothNames(manualClock()), pauseMs: 1 },
+    status: () => Promise.resolve({ answers: [blank, leader], silent: [] }),
+    ask: () => Promise.resolve(null),
+  }
+  await expect(changeMembers({ remove: ['c'] }, access, {})).resolves.toBeUndefined()
+})
+
 it('a peer that was removed already is not taken for an older one', async () => {
   const members = { voters: ['b'], learners: [], wanted: { b: 'b:1' } }
   const leader = { peer: 'b', quorum: true, role: 'leader', members } as unknown as PeerStatus

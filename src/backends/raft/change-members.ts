@@ -60,11 +60,11 @@ export function checkAdded({ add = {}, remove = [] }: MembersChange): void {
   }
 }
 
-/** A peer that was removed already names no members either. */
+/** A peer that was removed already names no members either. Nor does one without data, whose term is 0. */
 function refuseOldPeers(answers: readonly PeerStatus[], leader: PeerStatus | undefined): void {
   const { voters, learners = [] } = leader?.members ?? {}
   const isMember = (peer: string): boolean => voters === undefined || [...voters, ...learners].includes(peer)
-  const old = answers.find(({ peer, members }) => members === undefined && isMember(peer))
+  const old = answers.find(({ peer, members, term }) => members === undefined && term !== 0 && isMember(peer))
   if (old === undefined) return
   const message = `peer '${old.peer}' runs version ${old.version}, whose members are fixed: upgrade all peers first`
   throw new MandateError('UNSUPPORTED', message, { feature: 'members' })
