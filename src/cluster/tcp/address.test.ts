@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { cachedNames, isLoopback, parseAddress, type Lookup } from './address.ts'
+import { cachedNames, isLoopback, parseAddress, sharedLookup, type Lookup } from './address.ts'
 
 describe('parseAddress', () => {
   it('reads names, IPv4 and bracketed IPv6', () => {
@@ -35,7 +35,7 @@ describe('isLoopback', () => {
 describe('cachedNames', () => {
   it('resolves once for many callers, keeps an answer that cannot be renewed, and follows a move', () => {
     const asked: Parameters<Lookup>[] = []
-    const names = cachedNames((...question) => asked.push(question))
+    const names = cachedNames(sharedLookup((...question) => asked.push(question)))
     const told: (string | undefined)[] = []
     const answer = (error: Error | null, ip: string) => asked.shift()?.[1](error, [ip])
 

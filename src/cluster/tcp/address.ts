@@ -44,23 +44,39 @@ export interface Names {
   isGuessed(host: string): boolean
   /** This address was silent. The other family comes first, unless `host` has accepted a connection before. */
   passOver(host: string, ip: string): void
-  /** Resolves `host` in the background. `done` gets the reason if that fails. Only one look-up runs at a time. */
+  /** Resolves `host` in the background. `done` gets the reason if that fails. */
   refresh(host: string, done?: (problem?: string) => void): void
 }
 
 export type Lookup = (host: string, done: (error: Error | null, ips: readonly string[]) => void) => void
 
-const systemLookup: Lookup = (host, done) =>
+/** Lets all callers that ask for one name at the same time share one look-up. */
+export function sharedLookup(resolve: Lookup): Lookup {
+  const waiting = new Map<string, Parameters<Lookup>[1][]>()
+  return (host, done) => {
+    const others = waiting.get(host)
+    if (others !== undefined) return void others.push(done)
+    const all = [done]
+    waiting.set(host, all)
+    resolve(host, (error, ips) => {
+      waiting.delete(host)
+      for (const tell of all) tell(error, ips)
+    })
+  }
+}
+
+/** libuv runs two look-ups at a time. Those of one name that fails slowly would hold up all others of the process. */
+const systemLookup = sharedLookup((host, done) =>
   lookup(host, { all: true }, (error, all) =>
     done(error, error === null ? all.map(({ address }) => address) : []),
-  )
+  ),
+)
 
 export function cachedNames(resolve: Lookup = systemLookup): Names {
   const known = new Map<string, readonly string[]>()
   const families = new Map<string, number>()
   /** The family to try first for a name that was never reached. */
   const guesses = new Map<string, number>()
-  const waiting = new Map<string, ((problem?: string) => void)[]>()
   return {
     ips(host): readonly string[] {
       const all = isIP(host) === 0 ? (known.get(host) ?? []) : [host]
@@ -70,22 +86,11 @@ export function cachedNames(resolve: Lookup = systemLookup): Names {
     prefer: (host, ip) => void (known.has(host) && families.set(host, isIP(ip))),
     isGuessed: (host) => guesses.has(host) && !families.has(host),
     passOver: (host, ip) => void (known.has(host) && guesses.set(host, isIP(ip) === 4 ? 6 : 4)),
-    refresh(host, done): void {
-      const others = waiting.get(host)
-      if (others !== undefined) {
-        if (done !== undefined) others.push(done)
-        return
-      }
-      waiting.set(host, done === undefined ? [] : [done])
+    refresh: (host, done) =>
       resolve(host, (error, ips) => {
         if (error === null) known.set(host, ips)
-        const all = waiting.get(host) ?? []
-        waiting.delete(host)
         // A name that was resolved once can be used while the name server is down.
-        const problem =
-          error === null || known.has(host) ? undefined : `cannot resolve ${host}: ${error.message}`
-        for (const tell of all) tell(problem)
-      })
-    },
+        done?.(error === null || known.has(host) ? undefined : `cannot resolve ${host}: ${error.message}`)
+      }),
   }
 }
