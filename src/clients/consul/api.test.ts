@@ -1,5 +1,5 @@
 /** The requests that follow certain answers of the agent. */
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { pause } from '../../backends/settled.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { ConsulApi } from './api.ts'
@@ -74,4 +74,24 @@ it("a session for another datacentre than the agent's is refused with both names
 it('the page of a proxy is no applied transaction', async () => {
   const { api } = apiWith(() => [200, '<html>maintenance</html>'])
   await expect(api.transact([{ Verb: 'delete', Key: 'a' }], call)).rejects.toThrow('is no JSON')
+})
+
+it('a token that has worked is unknown only after 45 s, because a server may have restarted', async () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  onTestFinished(() => now.mockRestore())
+  let answer: Answer = [403, 'ACL not found']
+  const { api } = apiWith(() => answer)
+  const read = () => api.getKey('job', call)
+  await expect(read()).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
+  for (const atMs of [0, 100_000]) {
+    answer = [200, '[]']
+    await read().catch(() => undefined)
+    answer = [403, 'ACL not found']
+    for (const laterMs of [0, 44_000]) {
+      now.mockReturnValue(atMs + laterMs)
+      await expect(read()).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+    }
+  }
+  now.mockReturnValue(145_000)
+  await expect(read()).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
 })

@@ -97,7 +97,20 @@ const table: readonly (readonly [status: RegExp, words: RegExp, meaning: Meaning
 /** Returns undefined for a transaction that was refused because of the state of its keys. */
 export function consulRefusal({ status, text }: Answer, facts: ConsulRequestFacts): MandateError | undefined {
   const said = text.trim().slice(0, 300)
-  const entry = table.find(([statuses, words]) => statuses.test(String(status)) && words.test(said))
+  const meaning = meaningOf(status, said)
   const isPlain = said !== '' && (status === 403 || status === 409)
-  return entry?.[2](isPlain ? said : [`HTTP ${status}`, said].filter(Boolean).join(': '), facts)
+  return meaning?.(isPlain ? said : [`HTTP ${status}`, said].filter(Boolean).join(': '), facts)
+}
+
+export function isUnknownToken({ status, text }: Answer): boolean {
+  return meaningOf(status, text) === unauthorized
+}
+
+export function tokenNotKnownYet(facts: ConsulRequestFacts): MandateError {
+  const causes = ': a server has just restarted, or the ACL token was deleted'
+  return unavailable(causes)('ACL not found', facts)
+}
+
+function meaningOf(status: number, said: string): Meaning | undefined {
+  return table.find(([statuses, words]) => statuses.test(String(status)) && words.test(said))?.[2]
 }

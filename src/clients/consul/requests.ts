@@ -1,6 +1,6 @@
 /** Sends requests to one agent of Consul, and makes errors of its refusals. */
 import { malformed, stringifyExact } from './exact-json.ts'
-import { consulRefusal } from './refusals.ts'
+import { consulRefusal, isUnknownToken, tokenNotKnownYet } from './refusals.ts'
 
 export interface Call {
   readonly timeoutMs: number
@@ -51,9 +51,17 @@ export interface Asked {
 export const LEADER: Asked = { what: 'its leader', rule: 'no rule' }
 
 const DENIED_RETRY_MS = 250
+/**
+ * A server that has restarted does not know an ACL token until it has applied its log, and agents remember that answer
+ * for 30 s. So a token that has worked counts as unknown only after this time.
+ */
+const UNKNOWN_TOKEN_MS = 45_000
 
 export class ConsulRequests {
   readonly #agent: ConsulTransport
+  #hasTokenWorked = false
+  /** The first refusal of the ACL token since it worked, by `performance.now()`. */
+  #unknownSinceMs: number | undefined
 
   constructor(agent: ConsulTransport) {
     this.#agent = agent
@@ -101,7 +109,19 @@ export class ConsulRequests {
       leftMs -= DENIED_RETRY_MS
       reply = await send()
     }
+    if (this.#mayKnowTokenSoon(request, reply)) throw tokenNotKnownYet({ what, rule, target })
     if (reply.status === 200 || accepts?.(reply) === true) return reply
     throw consulRefusal(reply, { what, rule, target }) ?? malformed(reply.text)
+  }
+
+  #mayKnowTokenSoon({ path }: ConsulRequest, reply: ConsulReply): boolean {
+    // Consul checks no token for its status.
+    if (reply.status === 200 && !path.startsWith('/v1/status/')) {
+      this.#hasTokenWorked = true
+      this.#unknownSinceMs = undefined
+    }
+    if (!this.#hasTokenWorked || !isUnknownToken(reply)) return false
+    this.#unknownSinceMs ??= performance.now()
+    return performance.now() - this.#unknownSinceMs < UNKNOWN_TOKEN_MS
   }
 }
