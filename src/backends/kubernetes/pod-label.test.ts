@@ -112,6 +112,23 @@ describe('the label of the pod', () => {
     expect(String(failures[0]?.error)).toContain("resources: ['pods/status'], verbs: ['patch']")
   })
 
+  it('is written again while the process leads, because another one may remove it', async () => {
+    const { clock, label, values, last } = stage()
+    const holder = {}
+    label.add(holder)
+    await clock.advanceAsync(0)
+    last().answer()
+    await clock.advanceAsync(30_000)
+    last().answer()
+    await clock.advanceAsync(0)
+    label.remove(holder)
+    await clock.advanceAsync(0)
+    last().answer()
+    await clock.advanceAsync(0)
+    expect(values()).toEqual(['leader', 'leader', null])
+    expect(clock.pendingTimers()).toBe(0)
+  })
+
   it('does not delay the end without the right to remove it, and may stay', async () => {
     const { clock, label, failures, last } = stage()
     label.clear()

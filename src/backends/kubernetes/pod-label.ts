@@ -6,6 +6,7 @@
  * This is the smallest right that can label a pod.
  */
 import { messageOf } from '../../errors.ts'
+import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../backend.ts'
 import { requestWithin } from '../request-within.ts'
@@ -27,6 +28,8 @@ export interface PodLabelOptions {
 const ATTEMPT_MS = 5000
 const AGAIN_FIRST_MS = 1000
 const AGAIN_MAX_MS = 30_000
+/** A leader writes its label again this often, because another process of its pod may have removed it. */
+const REWRITE_MS = 30_000
 
 export class PodLabel {
   readonly #options: PodLabelOptions
@@ -36,6 +39,7 @@ export class PodLabel {
   /** The present label of the pod. Null: none. Undefined: unknown. */
   #written: string | null | undefined
   #writing: Promise<void> | undefined
+  #rewrite: Timer | undefined
   #isUsed = false
   #isClosing = false
   /** Ends the pause between two attempts when the wanted label changes. */
@@ -78,6 +82,7 @@ export class PodLabel {
   #write(): void {
     this.#isUsed = true
     this.#wake.abort()
+    if (this.#wanted === null) this.#rewrite?.cancel()
     this.#writing ??= this.#writeUntilDone().finally(() => (this.#writing = undefined))
   }
 
@@ -94,6 +99,7 @@ export class PodLabel {
         await this.#patch(wanted)
         this.#written = wanted
         againMs = AGAIN_FIRST_MS
+        this.#rewriteLater()
       } catch (error) {
         if (signal.aborted) return
         // The request may have taken effect all the same.
@@ -111,6 +117,15 @@ export class PodLabel {
         againMs = Math.min(AGAIN_MAX_MS, againMs * 2)
       }
     }
+  }
+
+  #rewriteLater(): void {
+    this.#rewrite?.cancel()
+    if (this.#wanted === null) return
+    this.#rewrite = this.#options.env.clock.setTimer(REWRITE_MS, () => {
+      this.#written = undefined
+      this.#write()
+    })
   }
 
   #patch(value: string | null): Promise<unknown> {
