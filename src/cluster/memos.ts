@@ -1,6 +1,6 @@
 /**
  * What this peer remembers for the clients of its cluster: a memo for each election (`Backend.memo`). No engine knows of it. Clients ask
- * a majority of the peers, and give a peer the newest version if it lacks that.
+ * a majority of the peers, and give a peer the newest version if it lacks that. So does each peer that connects to it.
  */
 import { MandateError, messageOf } from '../errors.ts'
 import type { StoredFile } from '../seams/storage.ts'
@@ -97,6 +97,11 @@ export class Memos {
         ),
       (error: unknown) => this.#host.report({ during: 'writing the memos of elections', error }),
     )
+  }
+
+  /** By election, the one that was written last first. */
+  get all(): readonly (readonly [string, MemoVersion])[] {
+    return [...this.#memos].toReversed()
   }
 
   /** Waits for the last write. */

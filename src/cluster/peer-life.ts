@@ -145,6 +145,7 @@ export function linkEvents<ToPeer, FromHolder, ToHolder>(
   clock: Clock,
   engine: () => PeerEngine<ToPeer, FromHolder, ToHolder> | null,
   blankStatus: () => PeerStatus | string | undefined,
+  onPeerUp: (peer: PeerId) => void,
 ): TransportEvents<ToPeer, FromHolder> {
   const linkOf = (client: ClientId): Link<ToHolder> => {
     const known = clients.get(client)
@@ -157,6 +158,7 @@ export function linkEvents<ToPeer, FromHolder, ToHolder>(
       enqueue(() => {
         const gone = contacts.up(peer, incarnation)
         engine()?.peerUp(peer, gone)
+        onPeerUp(peer)
       }),
     peerDown: (peer) => enqueue(() => contacts.down(peer)),
     peerRefused: (peer) =>

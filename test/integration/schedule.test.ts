@@ -1,10 +1,12 @@
 /** What a schedule remembers in the folders of real peers. The cases run side by side, because they mostly wait. */
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { it } from 'vitest'
 import { bully } from '../../src/backends/bully.ts'
 import { paxos } from '../../src/backends/paxos.ts'
 import { raft } from '../../src/backends/raft.ts'
 import { createSchedule } from '../../src/schedule/schedule.ts'
-import { Loopback, peerTable } from './loopback.ts'
+import { eventually, Loopback, peerTable, raftLeader } from './loopback.ts'
 
 it.concurrent.for([
   { name: 'raft', start: raft },
@@ -40,3 +42,21 @@ it.concurrent.for([
     expect(runs).toEqual([...new Set(runs)])
   },
 )
+
+it.concurrent('raft: peers that are added get the record of ticks', async ({ expect, onTestFinished }) => {
+  const stage = new Loopback()
+  onTestFinished(() => stage.close())
+  const all = await peerTable('a', 'b', 'c')
+  const { b = '', c = '', ...first } = all
+  const a = await stage.peer(first, 'a', { cluster: 'billing' })
+  const { clusterId: cluster } = a
+  await raftLeader(a)
+  const { signal } = new AbortController()
+  await a.memo?.write('jobs', { from: null, to: 'ticks', token: 1n }, { signal })
+  await a.changeMembers({ add: { b, c } })
+  await Promise.all(['b', 'c'].map((id) => stage.peer(all, id, { cluster })))
+  for (const id of ['b', 'c']) {
+    const file = join(stage.dataDir(id), 'memos')
+    expect(await eventually(file, () => readFile(file, 'utf8').catch(() => undefined))).toContain('ticks')
+  }
+})

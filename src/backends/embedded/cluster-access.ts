@@ -60,8 +60,9 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     this.#added = new AddedPeers(options.peers, env.clock, connect)
   }
 
-  async start(): Promise<void> {
+  async start(onPeerUp?: EmbeddedPeer<never, never, never>['onPeerUp']): Promise<void> {
     this.#peer = (await this.#options.startPeer?.()) ?? null
+    if (this.#peer !== null) this.#peer.onPeerUp = onPeerUp
   }
 
   get leaderships(): Leaderships | undefined {

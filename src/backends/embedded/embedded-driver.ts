@@ -88,7 +88,7 @@ export abstract class EmbeddedDriver<
   abstract releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
 
   start(): Promise<void> {
-    return this.#access.start()
+    return this.#access.start((peer, memos) => void this.memo.passOn(peer, memos, this.env.clock))
   }
 
   close(): Promise<void> {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { Memos, type AskStatus, type TellStatus } from '../../cluster/memos.ts'
 import type { PeerStatus } from '../../cluster/messages.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
 import { PeerMemos } from './peer-memos.ts'
 
 const { signal } = new AbortController()
@@ -83,4 +84,26 @@ it('peers that do not vote any more need not answer', async () => {
   const memo = { newest: { token: 1n, number: 1, text: 'one' } }
   const later = client('c', () => ({ type: 'status', id: 1, status: { ...status, members }, memo }))
   expect(await later.read('jobs', { signal })).toBe('one')
+})
+
+it('a peer passes its memos on to another one, also if that one answers only later', async () => {
+  const clock = manualClock()
+  const taken: unknown[] = []
+  let isUp = false
+  const memos = new PeerMemos({}, async (peer, { election, memo = {} }) => {
+    if (!isUp) return 'no answer'
+    taken.push([peer, election, memo.newest?.text])
+    return { type: 'status', id: 1, status, memo }
+  })
+  const all = ['jobs', 'mails'].map((name) => [name, { token: 1n, number: 1, text: `of ${name}` }] as const)
+  // The second call replaces the first.
+  const calls = [memos.passOn('b', [...all], clock), memos.passOn('b', all, clock)]
+  await clock.advanceAsync(1000)
+  isUp = true
+  await clock.advanceAsync(1000)
+  await Promise.all(calls)
+  expect(taken).toEqual([
+    ['b', 'jobs', 'of jobs'],
+    ['b', 'mails', 'of mails'],
+  ])
 })

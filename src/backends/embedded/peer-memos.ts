@@ -4,16 +4,20 @@
  */
 import { setMaxListeners } from 'node:events'
 import type { MemoVersion } from '../../cluster/fields.ts'
-import { newerOf, type TellStatus } from '../../cluster/memos.ts'
+import { newerOf, type Memos, type TellStatus } from '../../cluster/memos.ts'
 import { MandateError } from '../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
+import type { Clock } from '../../seams/clock.ts'
 import type { Cancellable, Memo, MemoChange } from '../backend.ts'
 import { SHOWN_MEMO } from '../memo.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import { deferred, pause, settledOrAborted } from '../settled.ts'
 import type { ClusterAccess } from './cluster-access.ts'
 
 /** A question may wait for an election among the peers. */
 const ANSWER_MS = 4000
+/** The pause after a peer has not taken a memo. It doubles. */
+const PASS_PAUSE_MS = 250
+const PASS_TRIES = 8
 
 type Answers = readonly (MemoVersion | undefined)[]
 
@@ -22,6 +26,8 @@ export class PeerMemos implements Memo {
   readonly #ask: ClusterAccess<never, never, never>['ask']
   /** By election, the newest version that this process has seen or written. */
   readonly #known = new Map<string, MemoVersion>()
+  /** By peer, what the latest `passOn` gives to it. */
+  readonly #passing = new Map<string, Memos['all']>()
   readonly #closed = new AbortController()
 
   constructor(peers: Readonly<Record<string, string>>, ask: ClusterAccess<never, never, never>['ask']) {
@@ -48,6 +54,28 @@ export class PeerMemos implements Memo {
     const next = { token, number: (known?.number ?? 0) + 1, text: to }
     this.#known.set(election, next)
     await settledOrAborted(this.#exchange(election, next), signal)
+  }
+
+  /**
+   * Gives the memos of this process's peer to another one, which may be new or may have been away. Otherwise a majority
+   * could come to consist of peers that never had them. Never rejects.
+   */
+  async passOn(peer: string, memos: Memos['all'], clock: Clock): Promise<void> {
+    const { signal } = this.#closed
+    this.#passing.set(peer, memos)
+    try {
+      for (let next = 0, failures = 0; next < memos.length && failures < PASS_TRIES;) {
+        const [election, newest] = memos[next]!
+        const answer = await this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } })
+        if (typeof answer !== 'string' && counts(answer)) next++
+        else await pause(clock, PASS_PAUSE_MS * 2 ** failures++, signal)
+        // The peer has connected again, and another call has begun.
+        if (this.#passing.get(peer) !== memos) return
+      }
+    } catch {
+      // This process closes.
+    }
+    this.#passing.delete(peer)
   }
 
   close(): void {
