@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { cachedNames, isLoopback, parseAddress, sharedLookup, type Lookup } from './address.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
+import { cachedNames, freshOrLast, isLoopback, parseAddress, sharedLookup, type Lookup } from './address.ts'
 
 describe('parseAddress', () => {
   it('reads names, IPv4 and bracketed IPv6', () => {
@@ -72,4 +73,23 @@ it('tries the other family after silence, until an address has answered', () => 
   names.passOver('db', '127.0.0.1')
   expect(names.isGuessed('db')).toBe(false)
   expect(names.ips('db')).toEqual(['127.0.0.1', '::1'])
+})
+
+it('a client uses the last address while the name server is slow or down, but not for a name that is gone', () => {
+  const clock = manualClock()
+  const asked: Parameters<Lookup>[1][] = []
+  const lookup = freshOrLast(clock, (_host, done) => asked.push(done))
+  const told: unknown[] = []
+  const ask = (afterMs: number, code: string | null, ...ips: string[]): void => {
+    lookup('db', (error, found) => told.push(error?.code ?? found[0]))
+    clock.advance(afterMs)
+    asked.shift()?.(code === null ? null : Object.assign(new Error(code), { code }), ips)
+  }
+  ask(5000, null, '10.0.0.1')
+  ask(0, 'EAI_AGAIN')
+  ask(5000, null, '10.0.0.2')
+  ask(5000, 'EAI_AGAIN')
+  ask(0, 'ENOTFOUND')
+  ask(5000, 'EAI_AGAIN')
+  expect(told).toEqual(['10.0.0.1', '10.0.0.1', '10.0.0.1', '10.0.0.2', 'ENOTFOUND', 'EAI_AGAIN'])
 })

@@ -2,6 +2,7 @@
 import { lookup } from 'node:dns'
 import { isIP } from 'node:net'
 import { MandateError } from '../../errors.ts'
+import type { Clock } from '../../seams/clock.ts'
 
 export interface Address {
   readonly host: string
@@ -48,7 +49,10 @@ export interface Names {
   refresh(host: string, done?: (problem?: string) => void): void
 }
 
-export type Lookup = (host: string, done: (error: Error | null, ips: readonly string[]) => void) => void
+export type Lookup = (
+  host: string,
+  done: (error: NodeJS.ErrnoException | null, ips: readonly string[]) => void,
+) => void
 
 /** Lets all callers that ask for one name at the same time share one look-up. */
 export function sharedLookup(resolve: Lookup): Lookup {
@@ -71,6 +75,33 @@ const systemLookup = sharedLookup((host, done) =>
     done(error, error === null ? all.map(({ address }) => address) : []),
   ),
 )
+
+/** After this time without an answer of the name server, a client uses the last one. */
+const LOOKUP_MS = 200
+
+/** Asks the name server each time. If that is slow or down, gives its last answer. */
+export function freshOrLast(clock: Clock, resolve: Lookup = systemLookup): Lookup {
+  const answers = new Map<string, readonly string[]>()
+  return (host, done) => {
+    const last = answers.get(host)
+    let isLate = false
+    const timer =
+      last &&
+      clock.setTimer(LOOKUP_MS, () => {
+        isLate = true
+        done(null, last)
+      })
+    resolve(host, (error, ips) => {
+      timer?.cancel()
+      const isDown = error?.code === 'EAI_AGAIN'
+      if (error === null) answers.set(host, ips)
+      else if (!isDown) answers.delete(host)
+      if (isLate) return
+      if (isDown && last !== undefined) done(null, last)
+      else done(error, ips)
+    })
+  }
+}
 
 export function cachedNames(resolve: Lookup = systemLookup): Names {
   const known = new Map<string, readonly string[]>()

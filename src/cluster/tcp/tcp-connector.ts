@@ -22,7 +22,7 @@ export interface TcpConnectorOptions {
   readonly credentials?: Credentials | undefined
   /** Addresses whose names are resolved at once, so that no connection waits for that. */
   readonly known?: readonly string[]
-  /** Replaces the resolver in tests. */
+  /** @default the system's resolver */
   readonly lookup?: Lookup
 }
 

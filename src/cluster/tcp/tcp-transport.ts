@@ -4,6 +4,7 @@ import type { ConnectClient } from '../../seams/transport.ts'
 import { connectClientOf } from '../links/client-connection.ts'
 import { peerTransport, type PeerTransport, type PeerTransportOptions } from '../links/transport.ts'
 import type { Wire } from '../wire.ts'
+import { freshOrLast } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import { tcpConnector } from './tcp-connector.ts'
 
@@ -28,6 +29,7 @@ export function tcpClient<FromHolder, ToHolder>(
   clock: Clock,
   credentials?: Credentials,
 ): ConnectClient<FromHolder, ToHolder> {
-  // Each connection resolves its name again, because a client lives long and dials seldom.
-  return connectClientOf(wire, clock, () => tcpConnector({ clock, credentials }))
+  // Each connection resolves its name again, because a client may dial seldom, and a peer may have moved.
+  const lookup = freshOrLast(clock)
+  return connectClientOf(wire, clock, () => tcpConnector({ clock, credentials, lookup }))
 }
