@@ -11,7 +11,7 @@ app.get('/health', (_request, response) => response.json({ healthy: true, leads:
 // For what only the leader may answer. Others tell who leads.
 app.get('/leader-only', async (_request, response) => {
   if (election.isLeader) return response.json({ answer: 42 })
-  const { leader } = await election.current()
+  const { leader } = await election.current().catch(() => ({ leader: null }))
   return response.status(503).json({ leader: leader?.id ?? null })
 })
 

@@ -18,7 +18,8 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
   DATA_DIR_IN_USE:
     'end that process, or give this one its own --data; a second job or an observer beside a peer needs neither --self nor --data',
   DISK_FULL: 'free some space, then start this again; if this is a peer, the others go on without it',
-  BACKEND_UNAVAILABLE: 'start what --backend names, and check that its addresses can be reached from here',
+  BACKEND_UNAVAILABLE:
+    'check that what --backend names runs, can be reached from here, and has the TLS settings of the URL',
   TIMEOUT:
     'check that a majority of the peers runs (mandate status), or that the store is not locked or overloaded',
   UNAUTHORIZED: 'check the credentials this backend reads from its variables or files',

@@ -285,7 +285,7 @@ function unavailable(failures: ReadonlyMap<string, Failure>): MandateError<'BACK
   const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
   const isSilent = [...failures.values()].every(({ is }) => is === 'broken')
   const message = isSilent
-    ? `no etcd endpoint answers: ${reasons}; check the addresses, and that a majority of the servers runs`
+    ? `no etcd endpoint answers: ${reasons}; check the addresses, the TLS settings, and that a majority of the servers runs`
     : `etcd cannot serve just now: ${reasons}`
   return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
 }
