@@ -8,17 +8,17 @@ import type { Leaderships } from '../../cluster/founding.ts'
 import type { MemoField } from '../../cluster/fields.ts'
 import type { AskStatus, TellStatus } from '../../cluster/memos.ts'
 import type { PeerStatus } from '../../cluster/messages.ts'
-import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
+import type { ConnectGateway } from '../../cluster/gateway-link.ts'
 import { stoppedError } from '../../cluster/stopped-error.ts'
 import { MandateError } from '../../errors.ts'
-import type { Timer } from '../../seams/clock.ts'
 import type { Role } from '../../seams/connector.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
 import type { BackendEnv } from '../backend.ts'
 import { AddedPeers } from './added-peers.ts'
 import { askPeers, stoppedByItself, type ClusterView, type StatusRequest } from './cluster-view.ts'
+import { PeerQuestions } from './peer-questions.ts'
 import { unreachableMessage } from './refusals.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import { deferred } from '../settled.ts'
 
 export type { ClusterView, StatusRequest } from './cluster-view.ts'
 
@@ -50,6 +50,8 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   readonly #added: AddedPeers
   /** Each `current()` opens a link, which begins with the peer that served the last one. */
   readonly #forReaders: PeerRound = { order: [], position: 0 }
+  /** By peer, the link for the next question about a memo. */
+  readonly #memoQuestions = new Map<string, PeerQuestions>()
   #peer: EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null = null
 
   constructor(options: AccessOptions<ToPeer, FromHolder | AskStatus, ToHolder>, env: BackendEnv) {
@@ -157,34 +159,26 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     const status = isOwn ? this.#peer?.blankStatus : undefined
     if (typeof status === 'string') return status
     if (status !== undefined) return { type: 'status', id: 1, status }
-    const { promise: answer, resolve: settle } = deferred<TellStatus | string>()
-    const role = memo === undefined ? 'observer' : 'candidate'
-    const connect = this.connectTo(peer, role, ([tried]) => settle(tried?.reason ?? 'no answer'))
-    let timer: Timer | undefined
-    const wait = (ms: number): void => {
-      timer?.cancel()
-      timer = this.#env.clock.setTimer(ms, () => settle(`no answer within ${ms} ms`))
-    }
-    wait(timeoutMs ?? this.#answerMs)
-    let mayWaitLonger = timeoutMs === undefined && memo === undefined
-    const link: GatewayLink<FromHolder | AskStatus> = connect({
-      up: () => {
-        if (mayWaitLonger) wait(Math.max(this.#answerMs, CONNECTED_ANSWER_MS))
-        mayWaitLonger = false
-        link.send({ type: 'status', id: 1, election: election ?? null, ...(memo && { memo }) })
-      },
-      down: () => undefined,
-      gone: (error) => settle(error.message),
-      message: (message) => {
-        if (isStatus(message)) settle(message)
-      },
+    const mayWaitLonger = timeoutMs === undefined && memo === undefined
+    return (memo === undefined ? this.#questionsTo(peer, 'observer') : this.#memoQuestionsTo(peer)).ask({
+      ...{ election: election ?? null, memo, signal, timeoutMs: timeoutMs ?? this.#answerMs },
+      connectedMs: mayWaitLonger ? Math.max(this.#answerMs, CONNECTED_ANSWER_MS) : undefined,
     })
-    try {
-      return await settledOrAborted(answer, signal)
-    } finally {
-      timer?.cancel()
-      link.close()
-    }
+  }
+
+  /** Many schedules may be due together, and a handshake for each question would cost them their leases. */
+  #memoQuestionsTo(peer: string): PeerQuestions {
+    const shared = this.#memoQuestions.get(peer)
+    const questions = shared?.hasRoom === true ? shared : this.#questionsTo(peer, 'candidate')
+    this.#memoQuestions.set(peer, questions)
+    return questions
+  }
+
+  #questionsTo(peer: string, role: Role): PeerQuestions {
+    return new PeerQuestions(
+      (unreachable) => this.connectTo(peer, role, ([tried]) => unreachable(tried?.reason ?? 'no answer')),
+      this.#env.clock,
+    )
   }
 
   #connectTo(
@@ -204,8 +198,4 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     const options = { peers, cluster, role, connect, clock, random, unreachable, moved, round, voters }
     return (events) => connectAsClient(options, events)
   }
-}
-
-function isStatus(message: { readonly type: string }): message is TellStatus {
-  return message.type === 'status'
 }

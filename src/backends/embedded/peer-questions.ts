@@ -1,0 +1,100 @@
+/** Asks one peer for its status. Questions that overlap can share the link, which closes after the last answer. */
+import type { MemoField } from '../../cluster/fields.ts'
+import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
+import type { AskStatus, TellStatus } from '../../cluster/memos.ts'
+import type { Clock, Timer } from '../../seams/clock.ts'
+import { deferred, settledOrAborted } from '../settled.ts'
+
+/** So many memos of the largest size fit into the queue of a connection. */
+const OPEN_MAX = 32
+
+export interface PeerQuestion {
+  readonly election: string | null
+  readonly memo: MemoField | undefined
+  readonly signal: AbortSignal | undefined
+  readonly timeoutMs: number
+  /** Replaces `timeoutMs` when the peer accepts the connection. */
+  readonly connectedMs: number | undefined
+}
+
+interface OpenQuestion {
+  send(): void
+  settle(answer: TellStatus | string): void
+}
+
+export class PeerQuestions {
+  readonly #clock: Clock
+  readonly #link: GatewayLink<AskStatus>
+  /** By the id of the message. */
+  readonly #open = new Map<number, OpenQuestion>()
+  #lastId = 0
+  #isUp = false
+  /** The link has failed a question, or is closed. */
+  #isSpent = false
+
+  /** `connect` calls `unreachable` when it cannot reach the peer. */
+  constructor(
+    connect: (unreachable: (reason: string) => void) => ConnectGateway<AskStatus, { readonly type: string }>,
+    clock: Clock,
+  ) {
+    this.#clock = clock
+    this.#link = connect((reason) => this.#fail(reason))({
+      up: () => {
+        this.#isUp = true
+        for (const question of this.#open.values()) question.send()
+      },
+      down: () => void (this.#isUp = false),
+      gone: (error) => this.#fail(error.message),
+      message: (message) => {
+        if (isStatus(message)) this.#open.get(message.id)?.settle(message)
+      },
+    })
+  }
+
+  /** False: the next question needs a link of its own. */
+  get hasRoom(): boolean {
+    return !this.#isSpent && this.#open.size < OPEN_MAX
+  }
+
+  /** The answer, or why there is none. */
+  async ask({ election, memo, signal, timeoutMs, connectedMs }: PeerQuestion): Promise<TellStatus | string> {
+    const { promise: answer, resolve: settle } = deferred<TellStatus | string>()
+    let timer: Timer | undefined
+    const wait = (ms: number): void => {
+      timer?.cancel()
+      timer = this.#clock.setTimer(ms, () => {
+        this.#isSpent = true
+        settle(`no answer within ${ms} ms`)
+      })
+    }
+    wait(timeoutMs)
+    const id = ++this.#lastId
+    let longerMs = connectedMs
+    const send = (): void => {
+      if (longerMs !== undefined) wait(longerMs)
+      longerMs = undefined
+      this.#link.send({ type: 'status', id, election, ...(memo && { memo }) })
+    }
+    this.#open.set(id, { send, settle })
+    try {
+      if (this.#isUp) send()
+      return await settledOrAborted(answer, signal)
+    } finally {
+      timer?.cancel()
+      this.#open.delete(id)
+      if (this.#open.size === 0) {
+        this.#isSpent = true
+        this.#link.close()
+      }
+    }
+  }
+
+  #fail(reason: string): void {
+    this.#isSpent = true
+    for (const question of this.#open.values()) question.settle(reason)
+  }
+}
+
+function isStatus(message: { readonly type: string }): message is TellStatus {
+  return message.type === 'status'
+}
