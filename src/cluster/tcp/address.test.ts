@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { cachedNames, freshOrLast, isLoopback, parseAddress, sharedLookup, type Lookup } from './address.ts'
+import {
+  cachedNames,
+  freshOrLast,
+  isLoopback,
+  parseAddress,
+  sharedLookup,
+  slowOnesInTurn,
+  type Lookup,
+} from './address.ts'
 
 describe('parseAddress', () => {
   it('reads names, IPv4 and bracketed IPv6', () => {
@@ -92,4 +100,26 @@ it('a client uses the last address while the name server is slow or down, but no
   ask(0, 'ENOTFOUND')
   ask(5000, 'EAI_AGAIN')
   expect(told).toEqual(['10.0.0.1', '10.0.0.1', '10.0.0.1', '10.0.0.2', 'ENOTFOUND', 'EAI_AGAIN'])
+})
+
+it('names that failed slowly are looked up one after the other, and others at once', async () => {
+  const clock = manualClock()
+  const running = new Set<string>()
+  const lookup = slowOnesInTurn(
+    (host, done) => {
+      running.add(host)
+      clock.setTimer(5000, () => {
+        running.delete(host)
+        done(new Error('EAI_AGAIN'), [])
+      })
+    },
+    () => clock.monotonicMs(),
+  )
+  for (const host of ['b', 'c']) lookup(host, () => undefined)
+  await clock.advanceAsync(5000)
+  for (const host of ['a', 'b', 'c']) lookup(host, () => undefined)
+  await clock.advanceAsync(0)
+  expect([...running]).toEqual(['a', 'b'])
+  await clock.advanceAsync(5000)
+  expect([...running]).toEqual(['c'])
 })

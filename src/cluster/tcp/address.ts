@@ -69,10 +69,38 @@ export function sharedLookup(resolve: Lookup): Lookup {
   }
 }
 
-/** libuv runs two look-ups at a time. Those of one name that fails slowly would hold up all others of the process. */
-const systemLookup = sharedLookup((host, done) =>
-  lookup(host, { all: true }, (error, all) =>
-    done(error, error === null ? all.map(({ address }) => address) : []),
+/** A look-up that takes this long has waited for a name server that does not answer. */
+const SLOW_MS = 1000
+
+/** Looks up one name at a time of those whose last look-up failed slowly. */
+export function slowOnesInTurn(resolve: Lookup, nowMs = () => performance.now()): Lookup {
+  const slow = new Set<string>()
+  let turn = Promise.resolve()
+  const timed: Lookup = (host, done) => {
+    const startMs = nowMs()
+    resolve(host, (error, ips) => {
+      if (error !== null && nowMs() - startMs >= SLOW_MS) slow.add(host)
+      else slow.delete(host)
+      done(error, ips)
+    })
+  }
+  return (host, done) => {
+    if (!slow.has(host)) return timed(host, done)
+    const lookUp = (next: () => void): void =>
+      timed(host, (error, ips) => {
+        next()
+        done(error, ips)
+      })
+    turn = turn.then(() => new Promise(lookUp))
+  }
+}
+
+/** libuv runs two look-ups at a time. Those of dead peers must leave one place to the application and to live peers. */
+const systemLookup = sharedLookup(
+  slowOnesInTurn((host, done) =>
+    lookup(host, { all: true }, (error, all) =>
+      done(error, error === null ? all.map(({ address }) => address) : []),
+    ),
   ),
 )
 
