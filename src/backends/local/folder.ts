@@ -175,8 +175,10 @@ export class Folder {
   /** Every user of the folder must be able to remove the files of the others, including those of root. */
   #share(path: string, mask: number): void {
     const { mode, uid, gid } = this.#rights
-    // In a container, root may lack that right, or the owner may be unknown. The mode is enough for most folders.
-    if (process.geteuid?.() === 0) unless(['EPERM', 'EINVAL'], () => fs.chownSync(path, uid, gid))
+    // In a container, root may be unable to change the owner. That does no harm if the mode lets the others in.
+    const isOpen = (mode & 0o002) !== 0 || (mode & 0o2020) === 0o2020
+    if (process.geteuid?.() === 0)
+      unless(isOpen ? ['EPERM', 'EINVAL'] : [], () => fs.chownSync(path, uid, gid))
     fs.chmodSync(path, mode & mask)
   }
 }
