@@ -99,9 +99,9 @@ export class Memos {
     )
   }
 
-  /** By election, the one that was written last first. */
+  /** By election, the oldest first. */
   get all(): readonly (readonly [string, MemoVersion])[] {
-    return [...this.#memos].toReversed()
+    return [...this.#memos]
   }
 
   /** Waits for the last write. */

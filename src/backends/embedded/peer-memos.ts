@@ -18,6 +18,8 @@ const ANSWER_MS = 4000
 /** The pause after a peer has not taken a memo. It doubles. */
 const PASS_PAUSE_MS = 250
 const PASS_TRIES = 8
+/** These share one connection. */
+const PASS_AT_ONCE = 16
 
 type Answers = readonly (MemoVersion | undefined)[]
 
@@ -63,11 +65,14 @@ export class PeerMemos implements Memo {
   async passOn(peer: string, memos: Memos['all'], clock: Clock): Promise<void> {
     const { signal } = this.#closed
     this.#passing.set(peer, memos)
+    const give = async ([election, newest]: Memos['all'][number]): Promise<boolean> => {
+      const answer = await this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } })
+      return typeof answer !== 'string' && counts(answer)
+    }
     try {
       for (let next = 0, failures = 0; next < memos.length && failures < PASS_TRIES;) {
-        const [election, newest] = memos[next]!
-        const answer = await this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } })
-        if (typeof answer !== 'string' && counts(answer)) next++
+        const taken = await Promise.all(memos.slice(next, next + PASS_AT_ONCE).map(give))
+        if (taken.every(Boolean)) next += PASS_AT_ONCE
         else await pause(clock, PASS_PAUSE_MS * 2 ** failures++, signal)
         // The peer has connected again, and another call has begun.
         if (this.#passing.get(peer) !== memos) return
