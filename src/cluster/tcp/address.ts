@@ -1,8 +1,7 @@
 /** Addresses as `host:port`, and names resolved once so that a dial never waits for the thread pool of libuv. */
-import { lookup } from 'node:dns'
 import { isIP } from 'node:net'
 import { MandateError } from '../../errors.ts'
-import type { Clock } from '../../seams/clock.ts'
+import { systemLookup, type Lookup } from './resolver.ts'
 
 export interface Address {
   readonly host: string
@@ -47,88 +46,6 @@ export interface Names {
   passOver(host: string, ip: string): void
   /** Resolves `host` in the background. `done` gets the reason if that fails. */
   refresh(host: string, done?: (problem?: string) => void): void
-}
-
-export type Lookup = (
-  host: string,
-  done: (error: NodeJS.ErrnoException | null, ips: readonly string[]) => void,
-) => void
-
-/** Lets all callers that ask for one name at the same time share one look-up. */
-export function sharedLookup(resolve: Lookup): Lookup {
-  const waiting = new Map<string, Parameters<Lookup>[1][]>()
-  return (host, done) => {
-    const others = waiting.get(host)
-    if (others !== undefined) return void others.push(done)
-    const all = [done]
-    waiting.set(host, all)
-    resolve(host, (error, ips) => {
-      waiting.delete(host)
-      for (const tell of all) tell(error, ips)
-    })
-  }
-}
-
-/** A look-up that takes this long has waited for a name server that does not answer. */
-const SLOW_MS = 1000
-
-/** Looks up one name at a time of those whose last look-up failed slowly. */
-export function slowOnesInTurn(resolve: Lookup, nowMs = () => performance.now()): Lookup {
-  const slow = new Set<string>()
-  let turn = Promise.resolve()
-  const timed: Lookup = (host, done) => {
-    const startMs = nowMs()
-    resolve(host, (error, ips) => {
-      if (error !== null && nowMs() - startMs >= SLOW_MS) slow.add(host)
-      else slow.delete(host)
-      done(error, ips)
-    })
-  }
-  return (host, done) => {
-    if (!slow.has(host)) return timed(host, done)
-    const lookUp = (next: () => void): void =>
-      timed(host, (error, ips) => {
-        next()
-        done(error, ips)
-      })
-    turn = turn.then(() => new Promise(lookUp))
-  }
-}
-
-/** libuv runs two look-ups at a time. Those of dead peers must leave one place to the application and to live peers. */
-const systemLookup = sharedLookup(
-  slowOnesInTurn((host, done) =>
-    lookup(host, { all: true }, (error, all) =>
-      done(error, error === null ? all.map(({ address }) => address) : []),
-    ),
-  ),
-)
-
-/** After this time without an answer of the name server, a client uses the last one. */
-const LOOKUP_MS = 200
-
-/** Asks the name server each time. If that is slow or down, gives its last answer. */
-export function freshOrLast(clock: Clock, resolve: Lookup = systemLookup): Lookup {
-  const answers = new Map<string, readonly string[]>()
-  return (host, done) => {
-    const last = answers.get(host)
-    let isLate = false
-    const timer =
-      last &&
-      clock.setTimer(LOOKUP_MS, () => {
-        isLate = true
-        done(null, last)
-      })
-    resolve(host, (error, ips) => {
-      timer?.cancel()
-      const isDown = error?.code === 'EAI_AGAIN'
-      if (error === null) answers.set(host, ips)
-      else if (!isDown) answers.delete(host)
-      if (isLate) return
-      if (isDown && last !== undefined) done(null, last)
-      else done(error, ips)
-    })
-  }
 }
 
 export function cachedNames(resolve: Lookup = systemLookup): Names {

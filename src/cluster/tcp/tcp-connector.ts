@@ -4,8 +4,9 @@ import { connect as connectTls, createServer as createTlsServer, TLSSocket } fro
 import { MandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../seams/connector.ts'
-import { addressIn, cachedNames, isLoopback, parseAddress, type Lookup } from './address.ts'
+import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
+import type { Lookup } from './resolver.ts'
 import { reasonOf, TcpConnection } from './tcp-connection.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024

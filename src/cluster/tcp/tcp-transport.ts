@@ -4,8 +4,8 @@ import type { ConnectClient } from '../../seams/transport.ts'
 import { connectClientOf } from '../links/client-connection.ts'
 import { peerTransport, type PeerTransport, type PeerTransportOptions } from '../links/transport.ts'
 import type { Wire } from '../wire.ts'
-import { freshOrLast } from './address.ts'
 import type { Credentials } from './credentials.ts'
+import { freshOrLast } from './resolver.ts'
 import { tcpConnector } from './tcp-connector.ts'
 
 export interface TcpTransportOptions extends Omit<PeerTransportOptions, 'connector'> {

@@ -1,0 +1,101 @@
+/**
+ * The look-ups of host names, for the whole process. libuv runs two at a time, so those of dead peers must leave one
+ * place to the application and to live peers.
+ */
+import { lookup } from 'node:dns'
+import type { Clock } from '../../seams/clock.ts'
+
+export type Lookup = (
+  host: string,
+  done: (error: NodeJS.ErrnoException | null, ips: readonly string[]) => void,
+) => void
+
+/** Lets all callers that ask for one name at the same time share one look-up. */
+export function sharedLookup(resolve: Lookup): Lookup {
+  const waiting = new Map<string, Parameters<Lookup>[1][]>()
+  return (host, done) => {
+    const others = waiting.get(host)
+    if (others !== undefined) return void others.push(done)
+    const all = [done]
+    waiting.set(host, all)
+    resolve(host, (error, ips) => {
+      waiting.delete(host)
+      for (const tell of all) tell(error, ips)
+    })
+  }
+}
+
+/** A look-up that takes this long has waited for a name server that does not answer. */
+const SLOW_MS = 1000
+
+/** Looks up one name at a time of those whose last look-up failed slowly. */
+export function slowOnesInTurn(resolve: Lookup, nowMs = () => performance.now()): Lookup {
+  const slow = new Set<string>()
+  let turn = Promise.resolve()
+  const timed: Lookup = (host, done) => {
+    const startMs = nowMs()
+    resolve(host, (error, ips) => {
+      if (error !== null && nowMs() - startMs >= SLOW_MS) slow.add(host)
+      else slow.delete(host)
+      done(error, ips)
+    })
+  }
+  return (host, done) => {
+    if (!slow.has(host)) return timed(host, done)
+    const lookUp = (next: () => void): void =>
+      timed(host, (error, ips) => {
+        next()
+        done(error, ips)
+      })
+    turn = turn.then(() => new Promise(lookUp))
+  }
+}
+
+interface Remembering {
+  readonly lookup: Lookup
+  /** The last answer for each name, unless the name server has said since that the name is gone. */
+  readonly answers: ReadonlyMap<string, readonly string[]>
+}
+
+export function remembering(resolve: Lookup): Remembering {
+  const answers = new Map<string, readonly string[]>()
+  const remember: Lookup = (host, done) =>
+    resolve(host, (error, ips) => {
+      if (error === null) answers.set(host, ips)
+      else if (!isServerDown(error)) answers.delete(host)
+      done(error, ips)
+    })
+  return { lookup: remember, answers }
+}
+
+const isServerDown = (error: NodeJS.ErrnoException | null): boolean => error?.code === 'EAI_AGAIN'
+
+const getAddresses: Lookup = (host, done) =>
+  lookup(host, { all: true }, (error, all) =>
+    done(error, error === null ? all.map(({ address }) => address) : []),
+  )
+
+const system = remembering(sharedLookup(slowOnesInTurn(getAddresses)))
+export const systemLookup = system.lookup
+
+/** After this time without an answer of the name server, a client uses the last one. */
+const LOOKUP_MS = 200
+
+/** Asks the name server each time. If that is slow or down, gives its last answer to this process. */
+export function freshOrLast(clock: Clock, { lookup: resolve, answers } = system): Lookup {
+  return (host, done) => {
+    const last = answers.get(host)
+    if (last === undefined) return resolve(host, done)
+    let isLate = false
+    const timer = clock.setTimer(LOOKUP_MS, () => {
+      isLate = true
+      done(null, last)
+    })
+    resolve(host, (error, ips) => {
+      timer.cancel()
+      if (isLate) return
+      if (isServerDown(error)) done(null, last)
+      else done(error, ips)
+    })
+  }
+}
