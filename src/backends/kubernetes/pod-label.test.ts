@@ -129,6 +129,23 @@ describe('the label of the pod', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
+  it.each([
+    ['is removed again after a 403 if this process has set it', undefined, ['leader', null, null]],
+    ['is not removed again if this process never had the right', new ApiFailure(403, 'no'), ['leader', null]],
+  ])('%s', async (_, answer, expected) => {
+    const { clock, label, values, last } = stage()
+    const holder = {}
+    label.add(holder)
+    await clock.advanceAsync(0)
+    last().answer(answer)
+    await clock.advanceAsync(0)
+    label.remove(holder)
+    await clock.advanceAsync(0)
+    last().answer(new ApiFailure(403, 'no'))
+    await clock.advanceAsync(1000)
+    expect(values()).toEqual(expected)
+  })
+
   it('does not delay the end without the right to remove it, and may stay', async () => {
     const { clock, label, failures, last } = stage()
     label.clear()

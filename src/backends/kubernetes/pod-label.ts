@@ -40,6 +40,8 @@ export class PodLabel {
   #written: string | null | undefined
   #writing: Promise<void> | undefined
   #rewrite: Timer | undefined
+  /** A request of this process may have put the label on the pod. */
+  #mayHaveSet = false
   #isUsed = false
   #isClosing = false
   /** Ends the pause between two attempts when the wanted label changes. */
@@ -98,6 +100,7 @@ export class PodLabel {
       try {
         await this.#patch(wanted)
         this.#written = wanted
+        this.#mayHaveSet = wanted !== null
         againMs = AGAIN_FIRST_MS
         this.#rewriteLater()
       } catch (error) {
@@ -108,9 +111,12 @@ export class PodLabel {
         if (status !== 403 || forbidden !== wanted)
           env.report({ during: `label of pod '${pod}'`, error: this.#told(error, wanted) })
         if (status === 403) forbidden = wanted
+        else if (wanted !== null) this.#mayHaveSet = true
         if (wanted !== this.#wanted) continue
         // A right may come back, but a wrong name or label stays wrong.
-        if ([400, 404, 422].includes(status) || (status === 403 && this.#isClosing)) return
+        if ([400, 404, 422].includes(status)) return
+        // Otherwise a program that never had the right could not end.
+        if (status === 403 && wanted === null && (this.#isClosing || !this.#mayHaveSet)) return
         this.#wake = new AbortController()
         const either = AbortSignal.any([this.#wake.signal, signal])
         await pause(env.clock, between(env.random, againMs / 2, againMs), either).catch(() => undefined)
@@ -145,7 +151,7 @@ export class PodLabel {
       404: '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',
     }
     const hint = cause instanceof ApiFailure ? (hints[cause.status] ?? '') : ''
-    const state = wanted === null ? 'may still have the label' : 'is not labelled'
+    const state = wanted === null ? 'may still have the label' : 'cannot be labelled'
     return new Error(`pod ${namespace}/${pod} ${state}: ${why}${hint}`, { cause })
   }
 }
