@@ -1,6 +1,7 @@
 /**
  * What this peer remembers for the clients of its cluster: a memo for each election (`Backend.memo`). No engine knows of it. Clients ask
- * a majority of the peers, and give a peer the newest version if it lacks that. So does each peer that connects to it.
+ * a majority of the peers, and give a peer the newest version if it lacks that.
+ * A peer gives its memos to each peer that it connects to.
  */
 import { MandateError, messageOf } from '../errors.ts'
 import type { StoredFile } from '../seams/storage.ts'
@@ -99,7 +100,7 @@ export class Memos {
     )
   }
 
-  /** By election, the oldest first. */
+  /** Each election with its memo, the oldest first. */
   get all(): readonly (readonly [string, MemoVersion])[] {
     return [...this.#memos]
   }

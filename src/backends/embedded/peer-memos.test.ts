@@ -42,7 +42,7 @@ it('a text that one peer has taken is seen by no reader, or by all who come late
   const { client, read } = threePeers()
   const writer = client('c')
   await expect(writer.write('jobs', { from: null, to: 'one', token: 1n }, { signal })).rejects.toThrow(
-    '1 of 3 peers answer, and 2 are needed',
+    '1 of 3 peers answer, and 2 are needed; a: no answer; b: no answer',
   )
   expect(await read('ab')).toBe(null)
   expect(await read('bc')).toBe('one')

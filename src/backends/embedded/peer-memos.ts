@@ -21,6 +21,8 @@ const PASS_TRIES = 8
 /** These share one connection. */
 const PASS_AT_ONCE = 16
 
+const DISK_HINT = "a peer that runs may be unable to write its file 'memos'"
+
 type Answers = readonly (MemoVersion | undefined)[]
 
 export class PeerMemos implements Memo {
@@ -93,6 +95,7 @@ export class PeerMemos implements Memo {
     // Those that this process knows, until a peer tells which of them still vote.
     let voters: readonly string[] = Object.keys(this.#peers)
     const answers = new Map<string, MemoVersion | undefined>()
+    const silent: string[] = []
     const heard = (): number => voters.filter((peer) => answers.has(peer)).length
     const question = {
       ...{ election, timeoutMs: ANSWER_MS, signal: this.#closed.signal },
@@ -100,15 +103,17 @@ export class PeerMemos implements Memo {
     }
     const asked = Object.keys(this.#peers).map(async (peer) => {
       const answer = await this.#ask(peer, question)
-      if (typeof answer === 'string' || !counts(answer)) return
+      if (typeof answer === 'string') return void silent.push(`${peer}: ${answer}`)
+      if (!counts(answer)) return
       answers.set(peer, versionIn(answer, election))
       const { quorum, members } = answer.status
       if (quorum && members !== undefined) voters = members.voters
       if (heard() >= majoritySize(voters.length)) resolve([...answers.values()])
     })
     void Promise.allSettled(asked).then(() => {
-      const reason = `${heard()} of ${voters.length} peers answer, and ${majoritySize(voters.length)} are needed; a peer does not answer while it cannot write its file 'memos'`
-      reject(new MandateError('BACKEND_UNAVAILABLE', reason, {}))
+      const reason = `${heard()} of ${voters.length} peers answer, and ${majoritySize(voters.length)} are needed`
+      const hint = silent.some((each) => each.includes('no answer within')) ? [DISK_HINT] : []
+      reject(new MandateError('BACKEND_UNAVAILABLE', [reason, ...silent, ...hint].join('; '), {}))
     })
     return promise
   }
