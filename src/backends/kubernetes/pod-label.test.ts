@@ -130,20 +130,21 @@ describe('the label of the pod', () => {
   })
 
   it.each([
-    ['is removed again after a 403 if this process has set it', undefined, ['leader', null, null]],
-    ['is not removed again if this process never had the right', new ApiFailure(403, 'no'), ['leader', null]],
-  ])('%s', async (_, answer, expected) => {
+    ['is removed until the right is back if this process has set it', undefined, 7],
+    ['is given up after a few removals if this process never had the right', new ApiFailure(403, 'no'), 4],
+  ])('%s', async (_, answer, removals) => {
     const { clock, label, values, last } = stage()
     const holder = {}
     label.add(holder)
     await clock.advanceAsync(0)
+    label.remove(holder)
     last().answer(answer)
     await clock.advanceAsync(0)
-    label.remove(holder)
-    await clock.advanceAsync(0)
-    last().answer(new ApiFailure(403, 'no'))
-    await clock.advanceAsync(1000)
-    expect(values()).toEqual(expected)
+    for (let seconds = 0; seconds < 600 && values().length < 8; seconds++) {
+      last().answer(new ApiFailure(403, 'no'))
+      await clock.advanceAsync(1000)
+    }
+    expect(values()).toEqual(['leader', ...Array<null>(removals).fill(null)])
   })
 
   it('does not delay the end without the right to remove it, and may stay', async () => {

@@ -28,6 +28,8 @@ export interface PodLabelOptions {
 const ATTEMPT_MS = 5000
 const AGAIN_FIRST_MS = 1000
 const AGAIN_MAX_MS = 30_000
+/** The longest pause for the label of an earlier process. Otherwise a program without the right could not end. */
+const LEFT_OVER_MAX_MS = 4000
 /** A leader writes its label again this often, because another process of its pod may have removed it. */
 const REWRITE_MS = 30_000
 
@@ -115,8 +117,8 @@ export class PodLabel {
         if (wanted !== this.#wanted) continue
         // A right may come back, but a wrong name or label stays wrong.
         if ([400, 404, 422].includes(status)) return
-        // Otherwise a program that never had the right could not end.
-        if (status === 403 && wanted === null && (this.#isClosing || !this.#mayHaveSet)) return
+        const givesUp = this.#isClosing || (!this.#mayHaveSet && againMs > LEFT_OVER_MAX_MS)
+        if (status === 403 && wanted === null && givesUp) return
         this.#wake = new AbortController()
         const either = AbortSignal.any([this.#wake.signal, signal])
         await pause(env.clock, between(env.random, againMs / 2, againMs), either).catch(() => undefined)
