@@ -7,6 +7,8 @@ import type { SessionHost } from '../registry/types.ts'
 import type { HolderMessage, GatewayMessage } from './messages.ts'
 
 export interface GatewayLinkEvents<ToHolder = GatewayMessage> {
+  /** Whether the link waits for the name server. */
+  resolving?(isResolving: boolean): void
   /**
    * The link is connected, for the first time or again. Every session must attach again. Never called inside `connect`.
    */

@@ -68,6 +68,8 @@ export interface ConnectRequest<ToClient> {
   readonly role?: Role | undefined
   readonly events: ClientEvents<ToClient>
   readonly signal?: AbortSignal | undefined
+  /** Called with true while the attempt waits for the name server, and then with false. */
+  resolving?(isResolving: boolean): void
 }
 
 /** @throws CANCELLED, BACKEND_UNAVAILABLE (nobody answers), CLUSTER_MISMATCH, PROTOCOL_ERROR, LIMIT_EXCEEDED */

@@ -59,3 +59,11 @@ it('open questions are repeated on a new connection, and end if there is none', 
   unreachable('refused')
   expect(await Promise.all(answers)).toEqual(['refused', 'refused'])
 })
+
+it('a slow name server is not taken for a silent peer', async () => {
+  const { clock, peer, ask } = stage()
+  const answer = ask('jobs')
+  peer.resolving?.(true)
+  await clock.advanceAsync(1000)
+  expect(await answer).toBe('its host name was not resolved within 1000 ms')
+})

@@ -29,6 +29,7 @@ export class PeerQuestions {
   readonly #open = new Map<number, OpenQuestion>()
   #lastId = 0
   #isUp = false
+  #isResolving = false
   /** The link has failed a question, or is closed. */
   #isSpent = false
 
@@ -39,6 +40,7 @@ export class PeerQuestions {
   ) {
     this.#clock = clock
     this.#link = connect((reason) => this.#fail(reason))({
+      resolving: (isResolving) => void (this.#isResolving = isResolving),
       up: () => {
         this.#isUp = true
         for (const question of this.#open.values()) question.send()
@@ -64,7 +66,7 @@ export class PeerQuestions {
       timer?.cancel()
       timer = this.#clock.setTimer(ms, () => {
         this.#isSpent = true
-        settle(`no answer within ${ms} ms`)
+        settle(`${this.#isResolving ? 'its host name was not resolved' : 'no answer'} within ${ms} ms`)
       })
     }
     wait(timeoutMs)

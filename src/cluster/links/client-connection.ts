@@ -31,7 +31,9 @@ export function connectClientOf<FromHolder, ToHolder>(
         clock,
         maxQueuedBytes: MAX_QUEUED_BYTES,
       }
+      request.resolving?.(true)
       const attempt = dial(connecting, {
+        connecting: () => request.resolving?.(false),
         failed: (failure) => {
           signal?.removeEventListener('abort', cancel)
           reject(failureOf(address, failure))

@@ -128,6 +128,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
       cluster: this.#options.cluster,
       role: this.#options.role,
       signal: this.#ended.signal,
+      resolving: (isResolving) => this.#events.resolving?.(isResolving),
       events: {
         message: (message) => {
           if (connection !== null && connection === this.#connection) this.#events.message(message)

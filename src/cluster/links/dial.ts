@@ -29,6 +29,8 @@ export interface DialFailure {
 }
 
 export interface DialOutcome {
+  /** The name of the address is resolved. */
+  connecting?(): void
   /** The caller must call `handOver` before this returns. */
   welcomed(connection: Connection, welcome: Welcome): void
   failed(failure: DialFailure): void
@@ -79,6 +81,7 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
 
   const attempt = connector.dial(address, maxQueuedBytes, {
     connecting: () => {
+      outcome.connecting?.()
       timer = clock.setTimer(CONNECT_MS, () =>
         fail(`no answer from ${address} in ${CONNECT_MS} ms`, 'unreachable'),
       )

@@ -28,7 +28,7 @@ export function sharedLookup(resolve: Lookup): Lookup {
 /** A look-up that takes this long has waited for a name server that does not answer. */
 const SLOW_MS = 1000
 
-/** Looks up one name at a time of those whose last look-up failed slowly. */
+/** Looks up one name at a time of those whose last look-up failed slowly. A peer that is back waits for its turn. */
 export function slowOnesInTurn(resolve: Lookup, nowMs = () => performance.now()): Lookup {
   const slow = new Set<string>()
   let turn = Promise.resolve()
