@@ -177,8 +177,12 @@ export class Folder {
     const { mode, uid, gid } = this.#rights
     // In a container, root may be unable to change the owner. That does no harm if the mode lets the others in.
     const isOpen = (mode & 0o002) !== 0 || (mode & 0o2020) === 0o2020
-    if (process.geteuid?.() === 0)
-      unless(isOpen ? ['EPERM', 'EINVAL'] : [], () => fs.chownSync(path, uid, gid))
+    const isRoot = process.geteuid?.() === 0
+    if (isRoot && !unless(['EPERM', 'EINVAL'], () => fs.chownSync(path, uid, gid)) && !isOpen) {
+      fs.rmSync(path, { recursive: true })
+      const message = `root may not change the owner of files in ${this.path}: run as the owner of the folder, or give it a common group and the mode 2770`
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'folder', value: this.path })
+    }
     fs.chmodSync(path, mode & mask)
   }
 }
