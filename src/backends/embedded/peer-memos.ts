@@ -21,7 +21,7 @@ const PASS_TRIES = 8
 /** These share one connection. */
 const PASS_AT_ONCE = 16
 
-const DISK_HINT = "a peer that runs may be unable to write its file 'memos'"
+const DISK_HINT = "if such a peer is running, check that it can write its file 'memos'"
 
 type Answers = readonly (MemoVersion | undefined)[]
 
@@ -113,7 +113,7 @@ export class PeerMemos implements Memo {
     void Promise.allSettled(asked).then(() => {
       const reason = `${heard()} of ${voters.length} peers answer, and ${majoritySize(voters.length)} are needed`
       const hint = silent.some((each) => each.includes('no answer within')) ? [DISK_HINT] : []
-      reject(new MandateError('BACKEND_UNAVAILABLE', [reason, ...silent, ...hint].join('; '), {}))
+      reject(new MandateError('BACKEND_UNAVAILABLE', [reason, ...silent.toSorted(), ...hint].join('; '), {}))
     })
     return promise
   }
