@@ -80,7 +80,14 @@ export class Folder {
   }
 
   make(path: string): void {
-    if (unless(['EEXIST'], () => fs.mkdirSync(path))) this.#share(path, 0o2777)
+    if (!unless(['EEXIST'], () => fs.mkdirSync(path))) return
+    try {
+      this.#share(path, 0o2777)
+    } catch (error) {
+      // It would lock the other users out.
+      unless(['ENOENT', 'ENOTEMPTY'], () => fs.rmdirSync(path))
+      throw error
+    }
   }
 
   /** False: another session holds the place. */
@@ -179,7 +186,6 @@ export class Folder {
     const isOpen = (mode & 0o002) !== 0 || (mode & 0o2020) === 0o2020
     const isRoot = process.geteuid?.() === 0
     if (isRoot && !unless(['EPERM', 'EINVAL'], () => fs.chownSync(path, uid, gid)) && !isOpen) {
-      fs.rmSync(path, { recursive: true })
       const message = `root may not change the owner of files in ${this.path}: run as the owner of the folder, or give it a common group and the mode 2770`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'folder', value: this.path })
     }
