@@ -6,7 +6,7 @@ interface Contact {
   isUp: boolean
   /** Its host has refused a connection since the last one. */
   isRefused: boolean
-  /** The newest start that answered; 0: none has. */
+  /** The start that answered last; 0: none has. */
   incarnation: number
   heardAt: number | null
 }
@@ -18,8 +18,8 @@ export class PeerContacts {
   up(peer: PeerId, incarnation: number): number | null {
     const contact = this.#of(peer)
     const isReplaced = contact.incarnation > 0 && incarnation > contact.incarnation
-    Object.assign(contact, { isUp: true, isRefused: false })
-    contact.incarnation = Math.max(contact.incarnation, incarnation)
+    // A new folder counts its starts from the clock of its machine, which may be behind that of the lost folder.
+    Object.assign(contact, { isUp: true, isRefused: false, incarnation })
     return isReplaced ? incarnation - 1 : null
   }
 
