@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { checkOf, typedKeys } from './clients.ts'
+import { checkOf, sentinelsAfter, typedKeys } from './clients.ts'
 
 it('gives the times of a URL as numbers, and leaves out tls=false', () => {
   expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
@@ -24,4 +24,11 @@ it.each([
     expect(check(second)).toBe(second)
   }
   expect([ping.mock.calls.length, lost.mock.calls.length]).toEqual([2 - losses, losses])
+})
+
+it('begins with the next sentinel after each attempt that failed', () => {
+  const client = { options: { sentinels: ['a', 'b', 'c'] } }
+  expect(sentinelsAfter(0, client)).toEqual({ sentinels: ['a', 'b', 'c'] })
+  expect(sentinelsAfter(4, client)).toEqual({ sentinels: ['b', 'c', 'a'] })
+  expect(sentinelsAfter(1, { options: {} })).toEqual({})
 })

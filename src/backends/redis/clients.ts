@@ -4,6 +4,7 @@
  */
 import { isError } from '../../errors.ts'
 import { loadFailure } from '../database/load-client.ts'
+import { keySlot } from './key-slot.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -46,7 +47,9 @@ interface Client {
 }
 interface IoRedisClient extends Client {
   readonly isCluster?: boolean
-  readonly options?: object
+  readonly options?: { readonly host?: string | undefined; readonly port?: number | undefined }
+  /** By slot, `host:port` of its master and its replicas. */
+  readonly slots?: readonly (readonly string[] | undefined)[]
   nodes?(role: 'master'): IoRedisClient[]
   duplicate(...options: readonly object[]): IoRedisClient
   eval(script: string, keyCount: number, ...rest: readonly string[]): Promise<unknown>
@@ -54,6 +57,7 @@ interface IoRedisClient extends Client {
 }
 interface NodeRedisClient extends Client {
   readonly masters?: readonly object[]
+  readonly slots?: readonly ({ readonly master: object } | undefined)[]
   nodeClient?(node: object): Promise<NodeRedisClient>
   readonly options?: { readonly legacyMode?: boolean }
   duplicate(overrides?: object): NodeRedisClient
@@ -65,7 +69,10 @@ interface NodeRedisClient extends Client {
   subscribe(channel: string, heard: (message: string) => void): Promise<unknown>
 }
 
-/** Opens one connection for scripts and one for notices. In a cluster, every node gets all notices. */
+/**
+ * Opens one connection for scripts and one for notices. In a cluster both lead to the master of the keys, so the loss of
+ * another master changes nothing.
+ */
 export async function connect(options: ConnectOptions): Promise<Connection> {
   const { database, signal, lost } = options
   const ours: Client[] = []
@@ -161,18 +168,34 @@ async function overIoRedis(
     ...own,
   }
   const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions }
+  const failures = failuresOf.get(given ?? own) ?? 0
+  failuresOf.set(given ?? own, failures + 1)
   const commands = await open(
     given === undefined
       ? await byUrl(database as string, own)
       : given.isCluster === true
         ? given.duplicate([], ofCluster)
-        : given.duplicate(own),
+        : given.duplicate({ ...own, ...sentinelsAfter(failures, given) }),
   )
-  const [node = commands] = commands.nodes?.('master') ?? []
-  const ears = await open(node.duplicate(own))
+  const masters = commands.nodes?.('master') ?? []
+  const [owner] = commands.slots?.[keySlot(channel)] ?? []
+  const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
+  const ears = await open((node ?? commands).duplicate(own))
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
+  failuresOf.set(given ?? own, failures)
   return { ears, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
+}
+
+/** By client of the application, the attempts to connect that did not succeed. */
+const failuresOf = new WeakMap<object, number>()
+
+/** `ioredis` waits longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
+export function sentinelsAfter(failures: number, { options }: { readonly options?: object }): object {
+  const all: unknown = Reflect.get(options ?? {}, 'sentinels')
+  if (!Array.isArray(all)) return {}
+  const first = failures % all.length
+  return { sentinels: [...all.slice(first), ...all.slice(0, first)] }
 }
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
@@ -212,7 +235,7 @@ async function overNodeRedis(
   const given = database as unknown as NodeRedisClient
   // In the legacy mode of version 4, commands take callbacks.
   const commands = await open(given.duplicate(given.options?.legacyMode ? { legacyMode: false } : undefined))
-  const [master] = commands.masters ?? []
+  const master = commands.slots?.[keySlot(channel)]?.master ?? commands.masters?.[0]
   const node = master === undefined ? commands : await commands.nodeClient?.(master)
   const ears = await open((node ?? commands).duplicate())
   await ears.subscribe(channel, heard)
