@@ -224,6 +224,19 @@ describe('B4: a late COORDINATOR is ignored', () => {
   })
 })
 
+test('a peer is heard again with its own folder, after it ran with one that counts its starts higher', () => {
+  const world = settled(2)
+  for (const run of [1000, 1]) {
+    world.crash('p02')
+    world.run(1_000)
+    world.peer('p02').run = run
+    world.start('p02')
+    world.run(settledMs)
+    expect(world.leaders()).toHaveLength(1)
+    expect(world.followed('p02')).toBe(world.followed('p01'))
+  }
+})
+
 test('B5: of two processes with one candidate id one is refused, even if they start together', () => {
   const world = new ClassicWorld({ peers: 3 })
   world.run(400)

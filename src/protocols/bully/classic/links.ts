@@ -11,14 +11,22 @@ const ECHO_HEARTBEATS = 2
 
 /** False: the message is of an earlier process of that peer, and must be ignored. */
 export function noteStamp(classic: Classic, contact: Contact, stamp: Stamp): boolean {
-  if (stamp.incarnation < contact.incarnation) return false
-  if (stamp.incarnation > contact.incarnation) noteRestart(classic, contact, stamp.incarnation)
+  if (stamp.incarnation < contact.incarnation && !hasOutlived(classic, contact, stamp)) return false
+  if (stamp.incarnation !== contact.incarnation) noteRestart(classic, contact, stamp.incarnation)
   contact.receivedAt = classic.now
   contact.stampedAt = Math.max(contact.stampedAt ?? -Infinity, stamp.at)
   const { echo } = stamp
   if (echo?.incarnation === classic.options.incarnation && echo.at <= classic.now && echo.at > contact.deadAt)
     contact.echoedAt = Math.max(contact.echoedAt, echo.at)
   return true
+}
+
+/**
+ * True if the sender ran after the last message of the known process. A process with a lower number may be the later
+ * one, because each folder counts its own starts.
+ */
+function hasOutlived({ options }: Classic, { receivedAt, deadAt }: Contact, { echo }: Stamp): boolean {
+  return echo?.incarnation === options.incarnation && echo.at > Math.max(receivedAt, deadAt)
 }
 
 /** The new process has none of the leaderships of the earlier one. */
