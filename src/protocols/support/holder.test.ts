@@ -145,6 +145,15 @@ describe('voters that change (A8)', () => {
     }
   }
 
+  it('count for a voter with a new disk, although its clock gave it a lower incarnation', () => {
+    const holder = holderOf(['a', 'b', 'c'])
+    const configuration = { term: 1, index: 9, voters: ['a', 'b', 'c'], disks: { c: 'new' } }
+    send(holder, 'one', 'two')
+    acknowledged(holder, { voter: 'c', voterIncarnation: 1000, epoch: 1, sequence: 1 })
+    answer(holder, 'ac', configuration)
+    expect(supportedSince(holder)).toBe('two')
+  })
+
   it('need a majority of each set that is named', () => {
     const holder = holderOf(['a', 'b', 'c'])
     send(holder, 'one')

@@ -83,7 +83,8 @@ export function acknowledged<Instant>(
 ): boolean {
   if (holder.isVoid || epoch !== holder.epoch || sequence > holder.lastSequence) return false
   // The voter has restarted since. Whether it still has its disk is unknown, so only its newest process counts.
-  if (voterIncarnation < (holder.incarnations.get(voter) ?? voterIncarnation)) return false
+  const isEarlier = voterIncarnation < (holder.incarnations.get(voter) ?? voterIncarnation)
+  if (isEarlier && !namesNewDisk(holder, voter, configuration)) return false
   holder.incarnations.set(voter, voterIncarnation)
   if (sequence <= (holder.acknowledged.get(voter) ?? 0)) return false
   if (!names(holder, voter, configuration)) return false
@@ -145,6 +146,13 @@ export function isEndangered<Instant>(holder: Holder<Instant>): boolean {
 export function voidSupport<Instant>(holder: Holder<Instant>): void {
   holder.isVoid = true
   holder.sent.clear()
+}
+
+/** A new disk counts its starts from the clock of its machine, which may be behind. */
+function namesNewDisk(holder: Holder<unknown>, voter: PeerId, id: KeepaliveAck['configuration']): boolean {
+  if (id === undefined) return false
+  const before = holder.named.get(voter) ?? holder.unnamed
+  return isNewer(id, before) && (knownAs(holder, id) ?? id).disks?.[voter] !== before.disks?.[voter]
 }
 
 /** False: the holder has forgotten these voters since it sent the keepalive. The next answer lists them. */
