@@ -18,6 +18,7 @@ import { clusterChecks, elects, storeChecks } from './backend.ts'
 import { certificates } from './certificates.ts'
 import { failed } from './check.ts'
 import type { Check } from './check.ts'
+import { etcdEndpoints } from './etcd-endpoints.ts'
 import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
 import { electionToRead, forDoctor } from './test-election.ts'
 
@@ -30,6 +31,7 @@ export async function doctor(context: CommandContext): Promise<number> {
     descriptors(),
     certificates(description),
     storeChecks(description),
+    etcdEndpoints(description),
     backendChecks(context, description, name),
   ])
   const checks = [drained(context.env), ...found.flat().filter((check) => check !== undefined)]

@@ -1,6 +1,6 @@
 /** The commands with a real etcd, as a user types them. */
 import { constants } from 'node:fs'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { eventually } from '../../integration/loopback.ts'
 import { Stage, job, until, type Mandate } from '../../cli/processes.ts'
 import { EtcdEnsemble } from '../etcd.ts'
@@ -109,6 +109,15 @@ it('doctor finds no problem, and prints the version', async () => {
   expect(stdout).toMatch(/^version +ok +etcd 3\./m)
   expect(stdout).toMatch(/^store clock +ok/m)
   expect(code).toBe(0)
+})
+
+it('doctor names endpoints of different clusters', async () => {
+  const other = await EtcdEnsemble.start({ folder: 'memory' })
+  onTestFinished(() => other.close())
+  const mixed = `etcd://${servers.addresses[0]},${other.addresses[0]}/cli`
+  const { code, stdout } = await stage.finish(['doctor'], { MANDATE_BACKEND: mixed })
+  expect(stdout).toMatch(/^endpoints +PROBLEM +they belong to different clusters/m)
+  expect(code).toBe(1)
 })
 
 it.runIf(process.platform === 'linux')('leaves the descriptors of its command blocking', async () => {
