@@ -41,7 +41,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
 ): PeerEdges<ToPeer, FromHolder, ToHolder> {
   const { self, peers, dataDir, insecure = false } = options
   const credentials = credentialsOf(options, self, (failure) => env.report(failure))
-  const dial = tcpClient(wire, env.clock, credentials)
+  const dial = tcpClient(wire, env.clock, credentials, Object.values(peers))
   const connectClient: ConnectClient<FromHolder, ToHolder> = (request) => dial({ ...request, cluster })
   if (self === undefined || dataDir === undefined) return { peer: null, connectClient }
   // This is not a failure, so a program that listens for failures is not notified.

@@ -4,6 +4,7 @@ import type { ConnectClient } from '../../seams/transport.ts'
 import { connectClientOf } from '../links/client-connection.ts'
 import { peerTransport, type PeerTransport, type PeerTransportOptions } from '../links/transport.ts'
 import type { Wire } from '../wire.ts'
+import { parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import { freshOrLast } from './resolver.ts'
 import { tcpConnector } from './tcp-connector.ts'
@@ -24,12 +25,22 @@ export function tcpTransport<ToPeer, FromHolder, ToHolder>(
   return peerTransport(wire, { ...options, connector })
 }
 
+/** `known`: the addresses of all peers. Their names are resolved when a candidate first connects. */
 export function tcpClient<FromHolder, ToHolder>(
   wire: Wire<unknown, FromHolder, ToHolder>,
   clock: Clock,
   credentials?: Credentials,
+  known: readonly string[] = [],
 ): ConnectClient<FromHolder, ToHolder> {
   // Each connection resolves its name again, because a client may dial seldom, and a peer may have moved.
   const lookup = freshOrLast(clock)
-  return connectClientOf(wire, clock, () => tcpConnector({ clock, credentials, lookup }))
+  const connect = connectClientOf(wire, clock, () => tcpConnector({ clock, credentials, lookup }))
+  const unresolved = [...known]
+  return (request) => {
+    const connecting = connect(request)
+    // A leader that changes to another peer has no time to wait for a slow name server.
+    if (request.role === 'candidate')
+      for (const address of unresolved.splice(0)) lookup(parseAddress(address).host, () => undefined)
+    return connecting
+  }
 }
