@@ -107,3 +107,12 @@ it('a peer passes its memos on to another one, also if that one answers only lat
     ['b', 'mails', 'of mails'],
   ])
 })
+
+it('a leader whose token is below that of the memo is told why it cannot write', async () => {
+  const { client } = threePeers()
+  const writer = client('abc')
+  await writer.write('jobs', { from: null, to: 'one', token: 9n }, { signal })
+  await expect(writer.write('jobs', { from: 'one', to: 'two', token: 2n }, { signal })).rejects.toThrow(
+    "has the token 9, above this leader's 2",
+  )
+})

@@ -54,7 +54,8 @@ export class PeerMemos implements Memo {
 
   async write(election: string, { from, to, token }: MemoChange, { signal }: Cancellable): Promise<void> {
     const known = this.#known.get(election)
-    if ((known?.text ?? null) !== from || token < (known?.token ?? 0n)) return
+    if ((known?.text ?? null) !== from) return
+    if (known !== undefined && token < known.token) throw overtaken(token, known.token)
     const next = { token, number: (known?.number ?? 0) + 1, text: to }
     this.#known.set(election, next)
     await settledOrAborted(this.#exchange(election, next), signal)
@@ -117,6 +118,13 @@ export class PeerMemos implements Memo {
     })
     return promise
   }
+}
+
+function overtaken(token: bigint, newest: bigint): MandateError {
+  const message =
+    `the record of ticks has the token ${newest}, above this leader's ${token}. If this goes on, the cluster has started over ` +
+    "with a clock that was set back: stop all peers and replicas, and delete the file 'memos' in each data folder"
+  return new MandateError('BACKEND_UNAVAILABLE', message, {})
 }
 
 /** A peer of an earlier version keeps no memo, and neither does one that waits to take part in the cluster. */
