@@ -71,7 +71,7 @@ interface NodeRedisClient extends Client {
 
 /**
  * Opens one connection for scripts and one for notices. In a cluster both lead to the master of the keys, so the loss of
- * another master changes nothing.
+ * another master closes neither.
  */
 export async function connect(options: ConnectOptions): Promise<Connection> {
   const { database, signal, lost } = options
@@ -83,7 +83,11 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     await opened(client, lost)
     return client
   }
-  const giveUp = (): void => void close()
+  const before = failuresOf(database)
+  const giveUp = (): void => {
+    if (typeof database !== 'string') failures.set(database, before + 1)
+    void close()
+  }
   signal.addEventListener('abort', giveUp)
   try {
     const isIoRedis = typeof database === 'string' || 'defineCommand' in database
@@ -168,14 +172,12 @@ async function overIoRedis(
     ...own,
   }
   const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions }
-  const failures = failuresOf.get(given ?? own) ?? 0
-  failuresOf.set(given ?? own, failures + 1)
   const commands = await open(
     given === undefined
       ? await byUrl(database as string, own)
       : given.isCluster === true
         ? given.duplicate([], ofCluster)
-        : given.duplicate({ ...own, ...sentinelsAfter(failures, given) }),
+        : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
   )
   const masters = commands.nodes?.('master') ?? []
   const [owner] = commands.slots?.[keySlot(channel)] ?? []
@@ -183,18 +185,18 @@ async function overIoRedis(
   const ears = await open((node ?? commands).duplicate(own))
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
-  failuresOf.set(given ?? own, failures)
   return { ears, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
 }
 
-/** By client of the application, the attempts to connect that did not succeed. */
-const failuresOf = new WeakMap<object, number>()
+/** By client of the application, the attempts to connect that were given up. Those at the same time count once. */
+const failures = new WeakMap<object, number>()
+const failuresOf = (database: string | object): number => failures.get(Object(database) as object) ?? 0
 
 /** `ioredis` waits longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
-export function sentinelsAfter(failures: number, { options }: { readonly options?: object }): object {
+export function sentinelsAfter(attempts: number, { options }: { readonly options?: object }): object {
   const all: unknown = Reflect.get(options ?? {}, 'sentinels')
   if (!Array.isArray(all)) return {}
-  const first = failures % all.length
+  const first = attempts % all.length
   return { sentinels: [...all.slice(first), ...all.slice(0, first)] }
 }
 
