@@ -25,7 +25,13 @@ export function tcpTransport<ToPeer, FromHolder, ToHolder>(
   return peerTransport(wire, { ...options, connector })
 }
 
-/** `known`: the addresses of all peers. Their names are resolved when a candidate first connects. */
+/** A look-up cannot be cancelled, and must not delay the end of a short program. */
+const RESOLVE_AFTER_MS = 10_000
+
+/**
+ * `known`: the addresses of all peers. A candidate resolves their names one after the other in advance, because a leader
+ * that changes to another peer has no time to wait for a slow name server.
+ */
 export function tcpClient<FromHolder, ToHolder>(
   wire: Wire<unknown, FromHolder, ToHolder>,
   clock: Clock,
@@ -36,11 +42,13 @@ export function tcpClient<FromHolder, ToHolder>(
   const lookup = freshOrLast(clock)
   const connect = connectClientOf(wire, clock, () => tcpConnector({ clock, credentials, lookup }))
   const unresolved = [...known]
+  const resolveNext = (): void => {
+    const address = unresolved.shift()
+    if (address !== undefined) lookup(parseAddress(address).host, () => setTimeout(resolveNext).unref())
+  }
+  let timer: NodeJS.Timeout | undefined
   return (request) => {
-    const connecting = connect(request)
-    // A leader that changes to another peer has no time to wait for a slow name server.
-    if (request.role === 'candidate')
-      for (const address of unresolved.splice(0)) lookup(parseAddress(address).host, () => undefined)
-    return connecting
+    if (request.role === 'candidate') timer ??= setTimeout(resolveNext, RESOLVE_AFTER_MS).unref()
+    return connect(request)
   }
 }
