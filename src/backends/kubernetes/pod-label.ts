@@ -112,6 +112,7 @@ export class PodLabel {
         const status = error instanceof ApiFailure ? error.status : 0
         if (status !== 403 || forbidden !== wanted)
           env.report({ during: `label of pod '${pod}'`, error: this.#told(error, wanted) })
+        if (status === 403 && forbidden !== wanted) againMs = AGAIN_FIRST_MS
         if (status === 403) forbidden = wanted
         else if (wanted !== null) this.#mayHaveSet = true
         if (wanted !== this.#wanted) continue
