@@ -21,7 +21,7 @@ const PASS_TRIES = 8
 /** These share one connection. */
 const PASS_AT_ONCE = 16
 
-const DISK_HINT = "if such a peer is running, check that it can write its file 'memos'"
+const DISK_HINT = "if a peer that gave no answer is running, check that it can write its file 'memos'"
 
 type Answers = readonly (MemoVersion | undefined)[]
 
@@ -123,7 +123,7 @@ export class PeerMemos implements Memo {
 function overtaken(token: bigint, newest: bigint): MandateError {
   const message =
     `the record of ticks has the token ${newest}, above this leader's ${token}. If this goes on, the cluster has started over ` +
-    "with a clock that was set back: stop all peers and replicas, and delete the file 'memos' in each data folder"
+    "with a clock that was set back: stop all peers and replicas, and delete the file 'memos' in each data folder. The last tick of each job may then run again"
   return new MandateError('BACKEND_UNAVAILABLE', message, {})
 }
 
