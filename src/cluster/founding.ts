@@ -14,6 +14,17 @@ export interface Founding {
 /** Folders of a version without foundings are members of this one. */
 export const originalFounding: Founding = { id: '', tokenFloor: 0, members: {} }
 
+/** True if the peer took part in a later founding with another folder than `storageId`, which belongs to `own`. */
+export function supersedes(
+  other: Founding | null,
+  own: Founding | null,
+  peer: PeerId,
+  storageId: string,
+): boolean {
+  if (other === null || own === null || other.tokenFloor <= own.tokenFloor) return false
+  return (other.members[peer] ?? storageId) !== storageId
+}
+
 /** The leaderships in a cluster, as one peer knows them. */
 export interface Leaderships {
   /** No token of the cluster is above it. */

@@ -31,7 +31,7 @@ class List {
     options: Partial<MembershipOptions> = {},
     events: Partial<MembershipEvents> = {},
   ): Membership {
-    const storageId = `${self} ${this.#random.id()}`
+    const storageId = options.storageId ?? `${self} ${this.#random.id()}`
     this.storages.set(self, storageId)
     const peers = [...(options.peers ?? this.#ids)]
     const peer: Membership = new Membership(
@@ -450,6 +450,29 @@ describe('Membership', () => {
     list.meet('a', 'b', 'c')
     expect(new Set(list.startedOver)).toEqual(new Set(['a']))
     expect([...list.reasons]).toEqual([expect.stringContaining('a slow first start can found it twice')])
+  })
+
+  it('earlier folders that return after a start-over begin anew, although they are a majority', () => {
+    const list = new List('a', 'b', 'c')
+    const earlier = { id: 'earlier', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
+    const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1', b: 'b 1', c: 'c 1' } }
+    list.start('a', { founding: later, storageId: 'a 1' })
+    for (const id of ['b', 'c']) list.start(id, { founding: earlier, storageId: `${id} 0` })
+    for (const id of ['b', 'c']) list.dial(id, 'a')
+    expect(list.startedOver).toEqual([])
+    for (const id of ['b', 'c']) list.dial('a', id)
+    expect(list.startedOver).toEqual(['b', 'c'])
+    expect([...list.reasons][0]).toContain(`peer 'b' has an earlier folder again`)
+  })
+
+  it('a later founding that names the same folder, or none, does not end the cluster with the majority', () => {
+    const list = new List('a', 'b', 'c')
+    const first = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0' } }
+    for (const id of ['a', 'b']) list.start(id, { founding: first, storageId: `${id} 0` })
+    const founding = { id: 'second', tokenFloor: 9, members: { a: 'a 0', c: 'c 0' } }
+    list.start('c', { founding, storageId: 'c 0' })
+    list.meet('a', 'b', 'c')
+    expect(new Set(list.startedOver)).toEqual(new Set(['c']))
   })
 
   it('beside a peer of a version without foundings nobody founds a cluster or starts over', () => {

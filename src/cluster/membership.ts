@@ -7,6 +7,8 @@
  *    members become blank, too, and all found a cluster together; at most once a minute.
  * 3. Members become blank at once if so many others were lost that they will never be a majority again. Without a majority
  *    they do so after a while beside a peer that cannot join them: nobody else might come back.
+ * 4. A member becomes blank at once if a later founding names it with another folder. A majority of earlier folders would
+ *    elect a leader beside that of the later cluster, with lower tokens.
  *
  * The others treat a peer that becomes blank like a lost folder. A learner does not vote, and its log may name earlier members.
  * So only voters decide that a cluster is lost. A peer that left a cluster with other members founds none for a minute.
@@ -15,7 +17,7 @@ import { majoritySize } from '../protocols/quorum/majority.ts'
 import type { PeerId } from '../protocols/quorum/types.ts'
 import { isNewer } from '../protocols/raft/members.ts'
 import { BlankMembership } from './blank-membership.ts'
-import type { Founding, ShownMembership } from './founding.ts'
+import { supersedes, type Founding, type ShownMembership } from './founding.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
 import { SeenPeers, type Seen, type Shown } from './seen-peers.ts'
 import { startOverReason } from './start-over-reason.ts'
@@ -25,6 +27,7 @@ const START_OVER_PAUSE_MS = 60_000
 const STUCK_MS = 10_000
 /** `mandate recover` repeats its request to peers that had no data a moment ago. They may have founded a cluster since. */
 const REPEATED_RECOVERY_MS = 5000
+const EARLIER_FOLDER = 'has an earlier folder again, and the cluster has started over without that folder'
 
 export class Membership {
   /** What this peer does while it has no data. */
@@ -187,6 +190,13 @@ export class Membership {
   #metAsMember(peer: PeerId, seen: Seen, remembered: string | undefined): string | undefined {
     const mine = this.#founding as Founding
     if (this.#isStuck(seen)) this.#startOver('too few members are left to let another peer in')
+    if (supersedes(seen.founding, mine, this.#options.self, this.#options.storageId)) {
+      const reason = `peer '${this.#options.self}' ${EARLIER_FOLDER}`
+      this.#startOver(reason)
+      return reason
+    }
+    // This peer keeps its founding until the other one has seen it.
+    if (supersedes(mine, seen.founding, peer, seen.storageId)) return `peer '${peer}' ${EARLIER_FOLDER}`
     const known = remembered ?? mine.members[peer]
     const isKnown = known === seen.storageId
     const neverVoted = known === undefined && this.#events.remembersVoters?.() !== false

@@ -125,11 +125,10 @@ export class InboundPeers<ToPeer> {
     if (hello.membership?.founding === null && membership?.isVoter === false)
       return { code: 'BACKEND_UNAVAILABLE', message: `peer '${this.#options.self}' does not vote yet` }
     const message = this.#admit(from, hello, false)
-    if (wasBlank) {
-      // This peer answers with its own hello, so that the other one sees it, too.
-      if (isNews) this.#parts.seen(from, hello.run)
-      return { code: 'BACKEND_UNAVAILABLE', message: membership.reason }
-    }
+    // A refusal shows no founding. So this peer answers with its own hello, and the other one sees it, too.
+    const isOther = hello.membership?.founding?.id !== membership?.founding?.id
+    if (isNews && (wasBlank || (isOther && hello.membership?.founding))) this.#parts.seen(from, hello.run)
+    if (wasBlank) return { code: 'BACKEND_UNAVAILABLE', message: membership.reason }
     if (message !== undefined) return { code: 'DUPLICATE_ID', message, details: { id: from } }
     // Earlier connections of the same process stay open, because messages on them still count.
     this.#keepNewest(from, MAX_INBOUND - 1)
