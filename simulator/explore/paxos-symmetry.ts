@@ -75,7 +75,7 @@ function renamedProposer(process: ProposerProcess, order: Order): ProposerProces
     ...process,
     proposer: {
       ...proposer,
-      holder: { ...holder, acknowledged: keys(holder.acknowledged), incarnations: keys(holder.incarnations) },
+      holder: { ...holder, acknowledged: keys(holder.acknowledged) },
       campaigns: new Map([...renamed.values()].map((campaign) => [campaign.instance, campaign])),
       proposing: same(proposer.proposing),
       dirty: same(proposer.dirty),

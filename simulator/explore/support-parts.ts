@@ -205,7 +205,6 @@ export function cloneHolder(holder: Holder<number>): Holder<number> {
     ...holder,
     sent: new Map(holder.sent),
     acknowledged: new Map(holder.acknowledged),
-    incarnations: new Map(holder.incarnations),
     refusals: new Map(holder.refusals),
   }
 }

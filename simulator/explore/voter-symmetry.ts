@@ -101,7 +101,6 @@ function renamedHolder(process: HolderProcess, naming: Naming): HolderProcess {
   const copy: Holder<number> = {
     ...holder,
     acknowledged: renamed(holder.acknowledged),
-    incarnations: renamed(holder.incarnations),
     refusals: renamed(holder.refusals),
   }
   return { ...process, holder: copy }

@@ -31,3 +31,12 @@ it('reports what a majority says', () => {
   expect(hears('a', state, 10)).toEqual([])
   expect(hears('b', state, 20)).toEqual([{ type: 'observed', instance, state: { is: 'led', owner } }])
 })
+
+it('believes a lower life of an acceptor once the higher one is silent', () => {
+  const hears = watching()
+  for (const from of ['a', 'b'])
+    hears(from, { type: 'keepalive-ack', sequence: 1, told: 0, life: 1000, tie: 1 }, 10)
+  expect([hears('a', state, 20), hears('b', state, 20)]).toEqual([[], []])
+  hears('a', state, 600)
+  expect(hears('b', state, 600)).toEqual([{ type: 'observed', instance, state: { is: 'led', owner } }])
+})

@@ -109,7 +109,10 @@ export function heardFrom(
 function viewOf(observer: Observer, from: PeerId, { life, tie }: SupportEpoch, now: number): View | null {
   const known = observer.acceptors.get(from)
   if (known?.life === life && known.tie === tie) return known
-  if (known !== undefined && (life < known.life || (life === known.life && tie < known.tie))) return null
+  if (known?.life === life && tie < known.tie) return null
+  // A new disk counts its lives from the clock of its machine, which may be behind.
+  if (known !== undefined && life < known.life && now - known.heardAt <= observer.options.contactMs)
+    return null
   const view = { life, tie, news: 0, heardAt: now }
   observer.acceptors.set(from, view)
   return view

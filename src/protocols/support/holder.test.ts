@@ -89,14 +89,15 @@ describe('supportedSince (A3)', () => {
     expect(ack(holder, 'a', 1)).toBe(true)
   })
 
-  it('ignores an earlier life of a voter once it knows a later one', () => {
+  it('counts the answer to the newest keepalive, whichever life of the voter gave it', () => {
     const holder = holderOf(['a', 'b', 'c'])
     send(holder, 'one', 'two')
     ack(holder, 'a', 1, { life: 2 })
     ack(holder, 'b', 2)
-    expect(ack(holder, 'a', 2, { life: 1 })).toBe(false)
+    expect(ack(holder, 'a', 1, { life: 3 })).toBe(false)
     expect(supportedSince(holder)).toBe('one')
-    expect(ack(holder, 'a', 2, { life: 3 })).toBe(true)
+    expect(ack(holder, 'a', 2, { life: 1 })).toBe(true)
+    expect(supportedSince(holder)).toBe('two')
   })
 
   it('keeps a limited number of instants while no voter answers, and continues with the newest', () => {

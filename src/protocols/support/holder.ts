@@ -32,7 +32,6 @@ export interface Holder<Instant> {
   readonly sent: Map<number, Instant>
   /** By voter, the highest number that it acknowledged in the current epoch. */
   readonly acknowledged: Map<PeerId, number>
-  readonly incarnations: Map<PeerId, number>
   /** Voters that refuse the current epoch. */
   readonly refusals: Map<PeerId, KeepaliveRefusal['reason']>
   supported: { readonly sequence: number; readonly since: Instant } | null
@@ -52,7 +51,6 @@ export function createHolder<Instant>({ configuration, epoch }: HolderOptions): 
     lastSequence: 0,
     sent: new Map(),
     acknowledged: new Map(),
-    incarnations: new Map(),
     refusals: new Map(),
     supported: null,
     isVoid: false,
@@ -76,16 +74,15 @@ export function sent<Instant>(holder: Holder<Instant>, sequence: number, instant
   }
 }
 
-/** Returns true if the deadline moved. */
+/**
+ * Returns true if the deadline moved. The answer to the newest keepalive counts, whichever process of the voter gave it:
+ * a new disk counts its starts from the clock of its machine, which may be behind.
+ */
 export function acknowledged<Instant>(
   holder: Holder<Instant>,
-  { voter, voterIncarnation, epoch, sequence, configuration }: Omit<KeepaliveAck, 'type' | 'session'>,
+  { voter, epoch, sequence, configuration }: Omit<KeepaliveAck, 'type' | 'session'>,
 ): boolean {
   if (holder.isVoid || epoch !== holder.epoch || sequence > holder.lastSequence) return false
-  // The voter has restarted since. Whether it still has its disk is unknown, so only its newest process counts.
-  const isEarlier = voterIncarnation < (holder.incarnations.get(voter) ?? voterIncarnation)
-  if (isEarlier && !namesNewDisk(holder, voter, configuration)) return false
-  holder.incarnations.set(voter, voterIncarnation)
   if (sequence <= (holder.acknowledged.get(voter) ?? 0)) return false
   if (!names(holder, voter, configuration)) return false
   holder.acknowledged.set(voter, sequence)
@@ -146,13 +143,6 @@ export function isEndangered<Instant>(holder: Holder<Instant>): boolean {
 export function voidSupport<Instant>(holder: Holder<Instant>): void {
   holder.isVoid = true
   holder.sent.clear()
-}
-
-/** A new disk counts its starts from the clock of its machine, which may be behind. */
-function namesNewDisk(holder: Holder<unknown>, voter: PeerId, id: KeepaliveAck['configuration']): boolean {
-  if (id === undefined) return false
-  const before = holder.named.get(voter) ?? holder.unnamed
-  return isNewer(id, before) && (knownAs(holder, id) ?? id).disks?.[voter] !== before.disks?.[voter]
 }
 
 /** False: the holder has forgotten these voters since it sent the keepalive. The next answer lists them. */

@@ -57,6 +57,19 @@ describe('a proposer', () => {
     expect(cluster.isHeld('p')).toBe(false)
   })
 
+  it.each([
+    ['answer a newer keepalive, as new disks with a clock that is behind do', 2, true],
+    ['only repeat an answer', 1, false],
+  ])('acceptors with a lower life %s', (_, sequence, isHeld) => {
+    const cluster = unanswered()
+    const ack = { type: 'keepalive-ack', sequence: 1, told: 0, life: 1000, tie: 1 } as const
+    for (const name of ['a', 'b'] as const) cluster.reply('p', name, ack)
+    cluster.beat('p')
+    for (const reply of [{ ...ack, sequence, life: 1 }, promise, { ...accepted, sequence }])
+      for (const name of ['a', 'b'] as const) cluster.reply('p', name, reply)
+    expect(cluster.isHeld('p')).toBe(isHeld)
+  })
+
   it('wins only if the accepting majority has acknowledged keepalives as new as its deadline', () => {
     const cluster = new PaxosCluster()
     cluster.join('p')
