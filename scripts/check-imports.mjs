@@ -25,7 +25,7 @@ export const ROOMS = {
   channels: { imports: ['errors', 'seams'], node: true, packages: false },
   system: { imports: ['errors', 'seams'], node: true, packages: false },
   // Wire clients of stores for which no fit package exists, used by their backend and by their guard.
-  clients: { imports: ['errors', 'seams'], node: true, packages: false },
+  clients: { imports: ['errors', 'seams', 'system'], node: true, packages: false },
   fencing: { imports: [...BASE, 'clients', 'system'], node: true, packages: false },
   protocols: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },
   registry: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },

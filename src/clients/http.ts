@@ -7,6 +7,7 @@ import type { AgentOptions, IncomingMessage, RequestOptions } from 'node:http'
 import { Agent as SecureAgent } from 'node:https'
 import type { Socket } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
+import { storeLookup } from '../system/store-lookup.ts'
 
 /** A certificate or key in PEM, as options take it. */
 export type Pem = string | Uint8Array
@@ -20,7 +21,7 @@ export function pemOf(pem: Pem | undefined): string | Buffer | undefined {
 
 /** An agent that keeps connections for later requests. Without `tls` they are not encrypted. */
 export function agentWith(tls: ConnectionOptions | undefined, options: AgentOptions = {}): Agent {
-  const kept = { ...options, keepAlive: true }
+  const kept = { ...options, keepAlive: true, lookup: storeLookup }
   return tls === undefined ? new Agent(kept) : new SecureAgent({ ...kept, ...tls })
 }
 

@@ -6,6 +6,7 @@ import { connect } from 'node:http2'
 import type { ClientHttp2Session, ClientHttp2Stream, OutgoingHttpHeaders } from 'node:http2'
 import { connect as connectTcp, isIP, type Socket } from 'node:net'
 import { connect as connectTls, type ConnectionOptions } from 'node:tls'
+import { anyServerLookup as lookup } from '../../system/store-lookup.ts'
 
 export class Link {
   /** The name in gRPC requests. */
@@ -107,11 +108,11 @@ export class Link {
       protocol === 'https:'
         ? connectTls({
             ...tls,
-            ...{ host, port: Number(port === '' ? 443 : port), ALPNProtocols: ['h2'] },
+            ...{ host, lookup, port: Number(port === '' ? 443 : port), ALPNProtocols: ['h2'] },
             // A server chooses its certificate by a host name, never by an IP address.
             servername: tls.servername ?? (isIP(host) === 0 ? host : undefined),
           })
-        : connectTcp({ host, port: Number(port === '' ? 80 : port) })
+        : connectTcp({ host, lookup, port: Number(port === '' ? 80 : port) })
     return socket.setNoDelay(true)
   }
 }

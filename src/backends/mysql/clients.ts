@@ -3,6 +3,7 @@ import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
 import { namedExports } from '../../system/named-exports.ts'
+import { storeLookup as lookup } from '../../system/store-lookup.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
@@ -126,7 +127,9 @@ async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Con
   let socket: Socket | undefined
   // `mysql2` never destroys a socket. With a silent server it would keep this process alive.
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
-    (socket = socketPath ? connectTo(socketPath) : connectTo({ host, port, noDelay: true, keepAlive: true }))
+    (socket = socketPath
+      ? connectTo(socketPath)
+      : connectTo({ host, port, lookup, noDelay: true, keepAlive: true }))
   const giveUp = (): void => void socket?.destroy(signal.reason as Error)
   const closed = async (): Promise<void> => {
     if (socket?.closed === false) await new Promise((resolve) => socket?.once('close', resolve))

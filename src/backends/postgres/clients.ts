@@ -1,5 +1,6 @@
 /** Opens connections with the PostgreSQL client of the application. Only the members that are used are declared. */
 import { MandateError } from '../../errors.ts'
+import { storeSocket } from '../../system/store-lookup.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
@@ -99,6 +100,7 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
   const client = new pg.Client({
     connectionString: url,
     connectionTimeoutMillis: connectMs,
+    stream: storeSocket,
     keepAlive: true,
     application_name: 'mandate',
   })

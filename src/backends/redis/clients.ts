@@ -3,7 +3,9 @@
  * unchanged.
  */
 import { isError } from '../../errors.ts'
+import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
+import { Connector } from './connector.ts'
 import { keySlot } from './key-slot.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
@@ -203,7 +205,11 @@ export function sentinelsAfter(attempts: number, { options }: { readonly options
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
   const Redis = await loadIoRedis()
   const { address, typed } = typedKeys(url)
-  return new Redis(address, { ...typed, ...options })
+  const client = new Redis(address, { ...typed, ...options })
+  const { tls, path, sentinels } = client.options
+  if (path || sentinels) return client
+  const byName: object = tls ? { tls: { ...(tls as object), lookup: storeLookup } } : { Connector }
+  return client.duplicate(byName)
 }
 
 /** `ioredis` leaves the values of a query as text. It throws at a time as text, and takes 'false' for true. */
