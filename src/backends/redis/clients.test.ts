@@ -1,5 +1,7 @@
+import { EventEmitter } from 'node:events'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { checkOf, sentinelsAfter, typedKeys } from './clients.ts'
+import { messageOf } from '../../errors.ts'
+import { checkOf, connect, sentinelsAfter, typedKeys } from './clients.ts'
 
 it('gives the times of a URL as numbers, and leaves out tls=false', () => {
   expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
@@ -31,4 +33,25 @@ it('begins with the next sentinel after each attempt that failed', () => {
   expect(sentinelsAfter(0, client)).toEqual({ sentinels: ['a', 'b', 'c'] })
   expect(sentinelsAfter(4, client)).toEqual({ sentinels: ['b', 'c', 'a'] })
   expect(sentinelsAfter(1, { options: {} })).toEqual({})
+})
+
+it.each([
+  ['goes on to the next root node', true, 'open'],
+  ['names the error of the last root node', false, 'connect ECONNREFUSED'],
+])('a cluster of the package redis %s', async (_, isOneLeft, outcome) => {
+  const clientOf = (more: object = {}): object =>
+    Object.assign(new EventEmitter(), { connect: async () => undefined, subscribe: vi.fn() }, more)
+  const cluster = clientOf({
+    nodeClient: vi.fn(),
+    duplicate: clientOf,
+    async connect(this: EventEmitter) {
+      this.emit('error', new Error('connect ECONNREFUSED'))
+      if (!isOneLeft) throw new Error('All the root nodes are unavailable')
+    },
+  })
+  const [lost, { signal }] = [vi.fn(), new AbortController()]
+  const database = { evalSha: vi.fn(), duplicate: () => cluster }
+  const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), lost })
+  expect(await opening.then(() => 'open', messageOf)).toBe(outcome)
+  expect(lost).not.toHaveBeenCalled()
 })

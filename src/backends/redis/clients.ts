@@ -254,13 +254,19 @@ async function overNodeRedis(
 
 /** Rejects at the first failure, because some clients try for ever. */
 function opened(client: Client, lost: () => void): Promise<unknown> {
+  // A cluster of `redis` reports each root node that it skips, and gives up by itself.
+  let skipped: unknown[] | undefined = 'nodeClient' in client ? [] : undefined
   return new Promise((resolve, reject) => {
     for (const event of ['error', 'close', 'end', 'reconnecting'])
       client.on(event, (error?: unknown) => {
+        if (event === 'error' && skipped !== undefined) return void skipped.push(error)
         lost()
         reject(isError(error) ? error : new Error('the connection was closed'))
       })
-    client.connect().then(resolve, reject)
+    client
+      .connect()
+      .then(resolve, (error: unknown) => reject(skipped?.findLast(isError) ?? error))
+      .finally(() => (skipped = undefined))
   })
 }
 
