@@ -43,5 +43,5 @@ it('names that failed slowly are looked up one after the other, and others at on
   await clock.advanceAsync(0)
   expect([...running]).toEqual(['a', 'b'])
   await clock.advanceAsync(5000)
-  expect([...running]).toEqual(['c'])
+  await expect.poll(() => [...running], { timeout: 30_000 }).toEqual(['c'])
 })

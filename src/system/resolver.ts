@@ -44,7 +44,8 @@ export function slowOnesInTurn(resolve: Lookup, nowMs = () => performance.now())
     if (!slow.has(host)) return timed(host, done)
     const lookUp = (next: () => void): void =>
       timed(host, (error, ips) => {
-        next()
+        // The process may end between two turns, because a look-up that has begun cannot be cancelled.
+        setTimeout(next).unref()
         done(error, ips)
       })
     turn = turn.then(() => new Promise(lookUp))
