@@ -44,6 +44,7 @@ export function engineHost<ToPeer, FromHolder, ToHolder>(
       return isStopped() || life.isOver
     },
     followPeers: (peers) => followPeers(options, life, peers),
+    leaderless: () => membership?.leaderless(),
     startOver: (reason) => enqueue(() => startOver(reason)),
   }
 }

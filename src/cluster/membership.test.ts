@@ -465,6 +465,25 @@ describe('Membership', () => {
     expect([...list.reasons][0]).toContain(`peer 'b' has an earlier folder again`)
   })
 
+  it.each([
+    [['b', 'c'], ['a']],
+    [['b'], []],
+  ])('without a leader beside the replaced folders of %j, these start over: %j', (outdated, startedOver) => {
+    const list = new List('a', 'b', 'c')
+    const founding = { id: 'first', tokenFloor: 1, members: {} }
+    const a = list.start('a', { founding }, { isOutdated: (peer) => outdated.includes(peer) })
+    for (const id of ['b', 'c']) {
+      list.start(id, { founding })
+      list.connected.add(id)
+    }
+    list.meet('a', 'b', 'c')
+    a.leaderless()
+    expect(list.startedOver).toEqual([])
+    list.clock.advance(10_000)
+    a.leaderless()
+    expect(list.startedOver).toEqual(startedOver)
+  })
+
   it('a later founding that names the same folder, or none, does not end the cluster with the majority', () => {
     const list = new List('a', 'b', 'c')
     const first = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0' } }

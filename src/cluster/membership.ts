@@ -177,6 +177,22 @@ export class Membership {
       this.#events.startOver(`an operator has given up ${missing.join(' and ')}`)
   }
 
+  /**
+   * Only a leader tells a folder that it was replaced, and none is elected if such folders leave no majority. The wait is for
+   * a member whose log is behind, and takes the new folders for the replaced ones.
+   */
+  leaderless(): void {
+    const now = this.#options.clock.monotonicMs()
+    const voters = this.#voters
+    const outdated = voters.filter((peer) => {
+      const seen = this.#seen.get(peer)
+      if (seen === undefined || now - seen.at < STUCK_MS || !this.#events.isConnected(peer)) return false
+      return this.#events.isOutdated?.(peer, seen.storageId) === true
+    })
+    if (voters.length - outdated.length < majoritySize(voters.length))
+      this.#startOver(`${outdated.join(' and ')} came back with folders that were replaced`)
+  }
+
   isNews(peer: PeerId, shown: Shown): boolean {
     return this.#seen.isNews(peer, shown)
   }

@@ -155,6 +155,8 @@ export interface EngineHost<ToPeer, ToHolder> {
   followPeers?(peers: Readonly<Record<PeerId, string>>): void
   /** Forgets the cluster, and begins as a peer without data. To the other peers this is one more lost folder. */
   startOver?(reason: string): void
+  /** The engine has had no leader for longer than an election takes. */
+  leaderless?(): void
 }
 
 export interface HostOptions<ToPeer, FromHolder, ToHolder> {

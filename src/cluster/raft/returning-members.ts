@@ -41,7 +41,7 @@ interface ReturningMembersParts {
   readonly peers: Readonly<Record<PeerId, string>>
   readonly host: Pick<
     EngineHost<PeerMessage, never>,
-    'transport' | 'contacts' | 'storageId' | 'replacedBy' | 'allKnowSnapshots' | 'startOver'
+    'transport' | 'contacts' | 'storageId' | 'replacedBy' | 'allKnowSnapshots' | 'startOver' | 'leaderless'
   >
   readonly raft: RaftRunner
   readonly registry: Registry
@@ -66,13 +66,14 @@ export class ReturningMembers {
     const { self, peers, host } = this.#parts
     const { replacedBy: storageId } = host
     if (isRemoved(this.#parts.raft.raft)) return host.startOver?.(REPLACED)
-    if (storageId === undefined || this.isReplaced(self, storageId)) return
     if (leader !== null) this.#ledAt = now
     const { electionTimeoutMs } = this.#parts.raft.raft.options
-    if (now - this.#ledAt >= Math.max(STUCK_MS, STUCK_ELECTIONS * electionTimeoutMs[1])) {
-      host.startOver?.(NOT_LET_IN)
+    const isStuck = now - this.#ledAt >= Math.max(STUCK_MS, STUCK_ELECTIONS * electionTimeoutMs[1])
+    if (storageId === undefined || this.isReplaced(self, storageId)) {
+      if (isStuck) host.leaderless?.()
       return
     }
+    if (isStuck) return host.startOver?.(NOT_LET_IN)
     for (const peer of leader === null ? Object.keys(peers) : [leader])
       if (peer !== self) host.transport.send(peer, { kind: 'join', storageId }, 'urgent')
   }
