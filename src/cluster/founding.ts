@@ -14,15 +14,14 @@ export interface Founding {
 /** Folders of a version without foundings are members of this one. */
 export const originalFounding: Founding = { id: '', tokenFloor: 0, members: {} }
 
-/** True if the peer took part in a later founding with another folder than `storageId`, which belongs to `own`. */
-export function supersedes(
-  other: Founding | null,
-  own: Founding | null,
-  peer: PeerId,
-  storageId: string,
-): boolean {
-  if (other === null || own === null || other.tokenFloor <= own.tokenFloor) return false
-  return (other.members[peer] ?? storageId) !== storageId
+/**
+ * True if the cluster started over after `earlier`: a founder has another folder in `later`. Two foundings of one slow start
+ * name the same folders.
+ */
+export function supersedes(later: Founding | null, earlier: Founding | null): boolean {
+  if (later === null || earlier === null || later.tokenFloor <= earlier.tokenFloor) return false
+  if (earlier.id === originalFounding.id) return true
+  return Object.entries(later.members).some(([peer, folder]) => (earlier.members[peer] ?? folder) !== folder)
 }
 
 /** The leaderships in a cluster, as one peer knows them. */

@@ -452,10 +452,13 @@ describe('Membership', () => {
     expect([...list.reasons]).toEqual([expect.stringContaining('a slow first start can found it twice')])
   })
 
-  it('earlier folders that return after a start-over begin anew, although they are a majority', () => {
+  it.each([
+    ['founders', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }],
+    ['added peers', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0' } }],
+    ['a version without foundings', originalFounding],
+  ])('earlier folders of %s begin anew after a start-over, although they are a majority', (_, earlier) => {
     const list = new List('a', 'b', 'c')
-    const earlier = { id: 'earlier', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
-    const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1', b: 'b 1', c: 'c 1' } }
+    const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1' } }
     list.start('a', { founding: later, storageId: 'a 1' })
     for (const id of ['b', 'c']) list.start(id, { founding: earlier, storageId: `${id} 0` })
     for (const id of ['b', 'c']) list.dial(id, 'a')
@@ -484,7 +487,7 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual(startedOver)
   })
 
-  it('a later founding that names the same folder, or none, does not end the cluster with the majority', () => {
+  it('a later founding that names the same folders does not end the cluster with the majority', () => {
     const list = new List('a', 'b', 'c')
     const first = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0' } }
     for (const id of ['a', 'b']) list.start(id, { founding: first, storageId: `${id} 0` })

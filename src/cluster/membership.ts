@@ -7,8 +7,8 @@
  *    members become blank, too, and all found a cluster together; at most once a minute.
  * 3. Members become blank at once if so many others were lost that they will never be a majority again. Without a majority
  *    they do so after a while beside a peer that cannot join them: nobody else might come back.
- * 4. A member becomes blank at once if a later founding names it with another folder. A majority of earlier folders would
- *    elect a leader beside that of the later cluster, with lower tokens.
+ * 4. A member becomes blank at once if it sees that the cluster has started over since. A majority of earlier folders
+ *    would elect a leader beside that of the later cluster, with lower tokens.
  *
  * The others treat a peer that becomes blank like a lost folder. A learner does not vote, and its log may name earlier members.
  * So only voters decide that a cluster is lost. A peer that left a cluster with other members founds none for a minute.
@@ -206,13 +206,13 @@ export class Membership {
   #metAsMember(peer: PeerId, seen: Seen, remembered: string | undefined): string | undefined {
     const mine = this.#founding as Founding
     if (this.#isStuck(seen)) this.#startOver('too few members are left to let another peer in')
-    if (supersedes(seen.founding, mine, this.#options.self, this.#options.storageId)) {
+    if (supersedes(seen.founding, mine)) {
       const reason = `peer '${this.#options.self}' ${EARLIER_FOLDER}`
       this.#startOver(reason)
       return reason
     }
     // This peer keeps its founding until the other one has seen it.
-    if (supersedes(mine, seen.founding, peer, seen.storageId)) return `peer '${peer}' ${EARLIER_FOLDER}`
+    if (supersedes(mine, seen.founding)) return `peer '${peer}' ${EARLIER_FOLDER}`
     const known = remembered ?? mine.members[peer]
     const isKnown = known === seen.storageId
     const neverVoted = known === undefined && this.#events.remembersVoters?.() !== false
