@@ -1,53 +1,39 @@
-import dns from 'node:dns'
-import { once } from 'node:events'
-import { createServer, type AddressInfo, type LookupFunction } from 'node:net'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import type { LookupOptions } from 'node:dns'
+import { isIP, type LookupFunction } from 'node:net'
+import { expect, it } from 'vitest'
 import { seededRandom } from '../testing/seeded-random.ts'
-import type { Lookup } from './resolver.ts'
-import { socketLookup, storeSocket } from './store-lookup.ts'
+import { inAnyOrder, keepingSlowAnswers } from './store-lookup.ts'
 
-const known: Lookup = (_host, done) => done(null, ['10.0.0.1', 'fd00::1', '10.0.0.2'])
-
-function answerOf(lookup: LookupFunction, options: dns.LookupOptions): unknown {
-  let answer: unknown
-  lookup('db', options, (_error, found) => {
-    answer = typeof found === 'string' ? found : found.map(({ address }) => address).join(' ')
-  })
-  return answer
+function answerOf(lookup: LookupFunction, options: LookupOptions = {}): Promise<string> {
+  return new Promise((resolve) =>
+    lookup('db', options, (_error, found) =>
+      resolve(typeof found === 'string' ? found : found.map(({ address }) => address).join(' ')),
+    ),
+  )
 }
 
 it.each([
-  [{}, '10.0.0.1'],
-  [{ all: true }, '10.0.0.1 10.0.0.2 fd00::1'],
-  [{ family: 6 }, 'fd00::1'],
-  [{ family: 4, all: true }, '10.0.0.1 10.0.0.2'],
-])('answers %j as a socket expects', (options, expected) => {
-  expect(answerOf(socketLookup(known), options)).toBe(expected)
+  ['a slow answer serves the next attempt', 5000, 14_000, {}, '10.0.0.1'],
+  ['an old answer does not, because the store may have moved', 5000, 15_000, {}, '10.0.0.2'],
+  ['a fast answer is not kept', 900, 0, {}, '10.0.0.2'],
+  ['another family is asked for', 5000, 0, { family: 4 }, '10.0.0.2'],
+])('%s', async (_, takesMs, laterMs, options, second) => {
+  let [nowMs, asked] = [0, 0]
+  const lookup = keepingSlowAnswers(
+    (_host, _options, done) => {
+      nowMs += takesMs
+      done(null, `10.0.0.${++asked}`, 4)
+    },
+    () => nowMs,
+  )
+  expect(await answerOf(lookup)).toBe('10.0.0.1')
+  nowMs += laterMs
+  expect(await answerOf(lookup, options)).toBe(second)
 })
 
-it('begins with any server of a cluster, in the preferred family', () => {
-  const random = seededRandom(1)
-  const lookup = socketLookup(known, () => random)
-  const firsts = Array.from({ length: 20 }, () => answerOf(lookup, {}))
-  expect(new Set(firsts)).toEqual(new Set(['10.0.0.1', '10.0.0.2']))
-})
-
-it('connects with an answer that came too late for the attempt before', async () => {
-  const server = createServer((socket) => socket.end()).listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const asked: ((error: null, all: readonly dns.LookupAddress[]) => void)[] = []
-  const spy = vi.spyOn(dns, 'lookup').mockImplementation(((_host: string, _options: object, done: never) => {
-    asked.push(done)
-  }) as never)
-  onTestFinished(() => {
-    spy.mockRestore()
-    server.close()
-  })
-  const { port } = server.address() as AddressInfo
-  storeSocket().connect(port, 'store.test').destroy()
-  asked.shift()?.(null, [{ address: '127.0.0.1', family: 4 }])
-  const socket = storeSocket().connect(port, 'store.test')
-  await once(socket, 'connect')
-  socket.destroy()
-  expect(asked).toHaveLength(1)
+it('begins with any server of a cluster, in the preferred family', async () => {
+  const all = ['10.0.0.1', 'fd00::1', '10.0.0.2'].map((address) => ({ address, family: isIP(address) }))
+  const lookup = inAnyOrder((_host, _options, done) => done(null, all), seededRandom(1))
+  const orders = await Promise.all(Array.from({ length: 20 }, () => answerOf(lookup, { all: true })))
+  expect(new Set(orders)).toEqual(new Set(['10.0.0.1 10.0.0.2 fd00::1', '10.0.0.2 10.0.0.1 fd00::1']))
 })

@@ -217,7 +217,7 @@ export function typedKeys(url: string): { readonly address: string; readonly typ
   const [start = '', query = ''] = url.split(/\?(.*)/s)
   const typed: Record<string, number> = {}
   const rest = query.split('&').filter((pair) => {
-    const [, key, ms] = /^(\w+Timeout|keepAlive)=(\d+)$/.exec(pair) ?? []
+    const [, key, ms] = /^(\w+Timeout|keepAlive|family)=(\d+)$/.exec(pair) ?? []
     // People write 0 for no limit, and `ioredis` would give up at once.
     if (key !== undefined && !/^(command|socket)Timeout=0$/.test(pair)) typed[key] = Number(ms)
     return key === undefined && !/^(tls=(false|0))?$/.test(pair)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { cachedNames, isLoopback, parseAddress } from './address.ts'
-import { sharedLookup, type Lookup } from '../../system/resolver.ts'
+import { sharedLookup, type Lookup } from './resolver.ts'
 
 describe('parseAddress', () => {
   it('reads names, IPv4 and bracketed IPv6', () => {

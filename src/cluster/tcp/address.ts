@@ -1,7 +1,7 @@
 /** Addresses as `host:port`, and names resolved once so that a dial never waits for the thread pool of libuv. */
 import { isIP } from 'node:net'
 import { MandateError } from '../../errors.ts'
-import { systemLookup, type Lookup } from '../../system/resolver.ts'
+import { systemLookup, type Lookup } from './resolver.ts'
 
 export interface Address {
   readonly host: string

@@ -6,7 +6,7 @@ import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../seams/connector.ts'
 import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
-import type { Lookup } from '../../system/resolver.ts'
+import type { Lookup } from './resolver.ts'
 import { reasonOf, TcpConnection } from './tcp-connection.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024

@@ -6,7 +6,7 @@ import { peerTransport, type PeerTransport, type PeerTransportOptions } from '..
 import type { Wire } from '../wire.ts'
 import { parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
-import { freshOrLast } from '../../system/resolver.ts'
+import { freshOrLast } from './resolver.ts'
 import { tcpConnector } from './tcp-connector.ts'
 
 export interface TcpTransportOptions extends Omit<PeerTransportOptions, 'connector'> {

@@ -3,7 +3,7 @@
  * place to the application and to live peers.
  */
 import { lookup } from 'node:dns'
-import type { Clock } from '../seams/clock.ts'
+import type { Clock } from '../../seams/clock.ts'
 
 export type Lookup = (
   host: string,
