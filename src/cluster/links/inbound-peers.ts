@@ -52,6 +52,8 @@ export class InboundPeers<ToPeer> {
   readonly #options: InboundPeersOptions
   readonly #parts: InboundPeersParts<ToPeer>
   readonly #starts: ShownStarts
+  /** By peer, the last process that showed another founding. */
+  readonly #otherRuns = new Map<string, string>()
   readonly #identities: PeerIdentities
   /** False: other peers are the members than those with which this process was started. */
   areListed = true
@@ -126,8 +128,7 @@ export class InboundPeers<ToPeer> {
       return { code: 'BACKEND_UNAVAILABLE', message: `peer '${this.#options.self}' does not vote yet` }
     const message = this.#admit(from, hello, false)
     // A refusal shows no founding. So this peer answers with its own hello, and the other one sees it, too.
-    const isOther = hello.membership?.founding?.id !== membership?.founding?.id
-    if (isNews && (wasBlank || (isOther && hello.membership?.founding))) this.#parts.seen(from, hello.run)
+    if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)
     if (wasBlank) return { code: 'BACKEND_UNAVAILABLE', message: membership.reason }
     if (message !== undefined) return { code: 'DUPLICATE_ID', message, details: { id: from } }
     // Earlier connections of the same process stay open, because messages on them still count.
@@ -135,6 +136,15 @@ export class InboundPeers<ToPeer> {
     this.#receive(from, lane, connection)
     this.#parts.seen(from, hello.run)
     return undefined
+  }
+
+  /** True once for each process. It may be a stray one, and then the link to the true peer must not break again and again. */
+  #isNewOfOtherFounding({ from, run, membership }: PeerHello): boolean {
+    const other = membership?.founding?.id
+    if (other === undefined || other === this.#options.membership?.founding?.id) return false
+    if (this.#otherRuns.get(from) === run || this.#known(from).isLive) return false
+    this.#otherRuns.set(from, run)
+    return true
   }
 
   #receive(from: string, lane: Lane, connection: Connection): void {
