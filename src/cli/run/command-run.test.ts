@@ -65,5 +65,32 @@ test('a pause while the rest of the lease is read makes the command die earlier,
   }
 })
 
+test.each([
+  ['is renewed', leaseMs, 'start'],
+  ['ends', 0, 'too little of the lease was left'],
+])('a command waits if it was elected on the rest of a lease, which %s', async (_, laterMs, outcome) => {
+  const guard = new Guard()
+  let leftMs = 500
+  const run = new CommandRun({
+    leadership: {
+      token: 1n,
+      remainingMs: () => leftMs,
+      lost: new Promise(() => undefined),
+      resign,
+      transfer,
+    },
+    command: { file: 'true', args: [], env: {} },
+    ...{ guard, exclusivity: 'time', leaseMs, graceMs: 1000, marginMs, killSignal: 'SIGTERM' },
+    log: { event: () => undefined, lost: () => undefined },
+  })
+  let reason: string | undefined
+  const ended = run.run().then((end) => (reason = 'reason' in end ? end.reason : undefined))
+  expect(guard.heard).toEqual([])
+  leftMs = laterMs
+  await expect.poll(() => reason ?? guard.heard[0]?.type, { timeout: 30_000 }).toBe(outcome)
+  guard.tell({ type: 'gone' })
+  await ended
+})
+
 const resign = (): Promise<unknown> => Promise.resolve()
 const transfer = (): Promise<'done'> => Promise.resolve('done')

@@ -4,6 +4,7 @@
  * The guard kills the command at a deadline `marginMs` before the leadership ends. If the lease is not renewed, the command is
  * asked to stop `graceMs + marginMs` before that end, so that it has its grace and is dead in time.
  */
+import { setTimeout as delay } from 'node:timers/promises'
 import type { AdvisoryRank } from '../../backends/advisory-rank.ts'
 import type { Exclusivity, LossReason } from '../../backends/backend.ts'
 import { startFailure } from './start-failure.ts'
@@ -80,7 +81,8 @@ export class CommandRun {
       message: (message) => this.#receive(message),
       lost: (reason) => this.#end({ is: 'guard-lost', reason }),
     })
-    if (this.#renew() <= this.#stepDownMs) this.#loseUnstarted(TOO_LITTLE_LEFT)
+    if (this.#renew() <= this.#stepDownMs && !(await this.#isRenewedSoon()))
+      this.#loseUnstarted(TOO_LITTLE_LEFT)
     else if (this.#state === 'starting') {
       guard.send({ type: 'start', command, deadline: this.#kill.at(readClocks()) })
       this.#scheduleRenewal()
@@ -91,6 +93,18 @@ export class CommandRun {
     clearTimeout(this.#strays)
     guard.detach()
     return end
+  }
+
+  /** A candidate far back in ZooKeeper's queue proves no renewals, so it may win on the rest of an old lease. */
+  async #isRenewedSoon(): Promise<boolean> {
+    const { leadership, leaseMs } = this.#options
+    const untilMs = performance.now() + leaseMs / 2
+    const mayStart = (): boolean => this.#state === 'starting' && this.#stopping === undefined
+    while (leadership.remainingMs() > 0 && mayStart() && performance.now() < untilMs) {
+      await delay(10)
+      if (this.#renew() > this.#stepDownMs) return true
+    }
+    return false
   }
 
   /** Called when `run` was asked to stop. */
@@ -195,6 +209,7 @@ export class CommandRun {
   }
 
   #loseUnstarted(reason: string): void {
+    if (this.#state === 'over') return
     if (this.#lossReason === undefined) this.#logLoss(reason)
     this.#end({ is: 'lost', reason: this.#lossReason ?? reason })
   }
