@@ -163,3 +163,11 @@ test('a peer is missing if it is silent, has no quorum, or has no connection to 
     'b has not caught up with a quorum',
   ])
 })
+
+test('lists the peers, and misses them, if the only answer is of a peer that was let in and has no log', () => {
+  const members = { voters: [], learners: [], wanted: {} } as never
+  const view = { answers: [peerStatus('b', { members })], silent: [] }
+  const { cluster } = reportOf(backend, view, undefined, 7)
+  expect(cluster?.peers.map(({ id }) => id)).toEqual(['a', 'b', 'c'])
+  expect(cluster?.missing).toEqual(['b has not caught up with a quorum'])
+})

@@ -100,12 +100,17 @@ export function reportOf(
   }
 }
 
+/** A peer that was let in has no log yet, and knows no members. */
+function membersOf(best: PeerStatus | undefined): PeerStatus['members'] {
+  return best?.members?.voters.length === 0 ? undefined : best?.members
+}
+
 /** Without those that were removed from the cluster. */
 function peersOf(
   backend: EmbeddedBackend<Guarantee>,
   best: PeerStatus | undefined,
 ): readonly (readonly [id: string, address: string])[] {
-  const { voters = [], learners = [], wanted = backend.peers } = best?.members ?? {}
+  const { voters = [], learners = [], wanted = backend.peers } = membersOf(best) ?? {}
   return Object.entries({ ...wanted, ...backend.peers }).filter(
     ([id]) => wanted[id] !== undefined || voters.includes(id) || learners.includes(id),
   )
@@ -113,7 +118,7 @@ function peersOf(
 
 /** Of Raft they change (`mandate members`). */
 function votersOf(backend: EmbeddedBackend<Guarantee>, best: PeerStatus | undefined): readonly string[] {
-  return best?.members?.voters ?? Object.keys(backend.peers)
+  return membersOf(best)?.voters ?? Object.keys(backend.peers)
 }
 
 /**
@@ -123,7 +128,7 @@ function votersOf(backend: EmbeddedBackend<Guarantee>, best: PeerStatus | undefi
 function countOfParts({ answers }: ClusterView, best: PeerStatus | undefined): number {
   const isShutOut = (id: string): boolean =>
     best?.peers.some((peer) => peer.id === id && !peer.reachable && peer.problem !== null) === true
-  const voters = best?.members?.voters
+  const voters = membersOf(best)?.voters
   // With a wrong address one peer answers for two.
   const ids = new Set(answers.map(({ peer }) => peer))
   return [...ids].filter((peer) => !isShutOut(peer) && voters?.includes(peer) !== false).length
