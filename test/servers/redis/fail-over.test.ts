@@ -117,7 +117,9 @@ it('closes the connections that it opened with a sentinel of redis', async () =>
   const election = createElection({ name: 'billing', backend: redis({ database, leaseMs }) })
   const isConnected = async (): Promise<boolean> =>
     String(await master.operator.client('LIST')).includes('name=ours')
-  await election.campaign()
+  // On a busy machine the first attempt to connect may take too long, and only `lead()` tries again.
+  void election.lead(({ lost }) => lost)
+  await expect.poll(() => election.isLeader, { timeout: 60_000 }).toBe(true)
   expect(await isConnected()).toBe(true)
   await election.close()
   await master.process.until('left alone', async () => !(await isConnected()))
