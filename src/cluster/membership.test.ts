@@ -289,6 +289,17 @@ describe('Membership', () => {
     expect(list.reasons).toEqual(new Set(['an operator has given up b and c']))
   })
 
+  it('does not count a replaced folder before it gives up missing peers', () => {
+    const list = new List('a', 'b', 'c')
+    const founding = { id: 'first', tokenFloor: 1, members: {} }
+    const a = list.start('a', { founding }, { isOutdated: (peer) => peer === 'b' })
+    list.start('b', { founding })
+    list.connected.add('b')
+    list.meet('a', 'b')
+    a.recover()
+    expect(list.startedOver).toEqual(['a'])
+  })
+
   it('counts the voters, and not the list, before it gives up missing peers', () => {
     const list = new List('a', 'b', 'c', 'd', 'e')
     const founding = { id: 'first', tokenFloor: 1, members: {} }

@@ -172,7 +172,9 @@ export class Membership {
     }
     if (clock.monotonicMs() - this.#recoveredAt < REPEATED_RECOVERY_MS || this.#seen.hasOldVersion) return
     const voters = this.isVoter ? this.#voters : this.#options.peers
-    const missing = voters.filter((peer) => peer !== self && !this.#events.isConnected(peer))
+    const missing = voters.filter(
+      (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#isOutdated(peer)),
+    )
     if (voters.length - missing.length < majoritySize(voters.length))
       this.#events.startOver(`an operator has given up ${missing.join(' and ')}`)
   }
@@ -184,13 +186,20 @@ export class Membership {
   leaderless(): void {
     const now = this.#options.clock.monotonicMs()
     const voters = this.#voters
-    const outdated = voters.filter((peer) => {
-      const seen = this.#seen.get(peer)
-      if (seen === undefined || now - seen.at < STUCK_MS || !this.#events.isConnected(peer)) return false
-      return this.#events.isOutdated?.(peer, seen.storageId) === true
-    })
+    const outdated = voters.filter(
+      (peer) =>
+        this.#events.isConnected(peer) &&
+        this.#isOutdated(peer) &&
+        now - (this.#seen.get(peer)?.at ?? now) >= STUCK_MS,
+    )
     if (voters.length - outdated.length < majoritySize(voters.length))
       this.#startOver(`${outdated.join(' and ')} came back with folders that were replaced`)
+  }
+
+  /** The peer runs with a folder that was replaced. */
+  #isOutdated(peer: PeerId): boolean {
+    const seen = this.#seen.get(peer)
+    return seen !== undefined && this.#events.isOutdated?.(peer, seen.storageId) === true
   }
 
   isNews(peer: PeerId, shown: Shown): boolean {
