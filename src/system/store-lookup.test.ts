@@ -1,6 +1,7 @@
 import type { LookupOptions } from 'node:dns'
 import { isIP, type LookupFunction } from 'node:net'
 import { expect, it } from 'vitest'
+import { manualClock } from '../testing/manual-clock.ts'
 import { seededRandom } from '../testing/seeded-random.ts'
 import { inAnyOrder, keepingSlowAnswers } from './store-lookup.ts'
 
@@ -12,23 +13,46 @@ function answerOf(lookup: LookupFunction, options: LookupOptions = {}): Promise<
   )
 }
 
+/** Each look-up takes the next of these times, and gives the next address. */
+function nameServer(...takesMs: number[]) {
+  const clock = manualClock()
+  let asked = 0
+  const lookup = keepingSlowAnswers((_host, _options, done) => {
+    const address = `10.0.0.${++asked}`
+    clock.setTimer(takesMs.shift() ?? 0, () => done(null, address, 4))
+  }, clock)
+  return { clock, lookup, takesMs }
+}
+
 it.each([
-  ['a slow answer serves the next attempt', 5000, 14_000, {}, '10.0.0.1'],
-  ['an old answer does not, because the store may have moved', 5000, 15_000, {}, '10.0.0.2'],
-  ['a fast answer is not kept', 900, 0, {}, '10.0.0.2'],
-  ['another family is asked for', 5000, 0, { family: 4 }, '10.0.0.2'],
-])('%s', async (_, takesMs, laterMs, options, second) => {
-  let [nowMs, asked] = [0, 0]
-  const lookup = keepingSlowAnswers(
-    (_host, _options, done) => {
-      nowMs += takesMs
-      done(null, `10.0.0.${++asked}`, 4)
-    },
-    () => nowMs,
-  )
-  expect(await answerOf(lookup)).toBe('10.0.0.1')
-  nowMs += laterMs
-  expect(await answerOf(lookup, options)).toBe(second)
+  ['a slow answer serves the next attempt', 5000, 14_000, 5000, {}, '10.0.0.1'],
+  ['not if the name server is fast again', 5000, 0, 10, {}, '10.0.0.2'],
+  ['not if it is old, because the store may have moved', 5000, 15_000, 5000, {}, '10.0.0.2'],
+  ['not for another family', 5000, 0, 5000, { family: 4 }, '10.0.0.2'],
+  ['an answer that came in time is not kept', 1100, 0, 1100, {}, '10.0.0.2'],
+])('%s', async (_, firstMs, pauseMs, secondMs, options, expected) => {
+  const { clock, lookup } = nameServer(firstMs, secondMs)
+  const first = answerOf(lookup)
+  clock.advance(firstMs + pauseMs)
+  const second = answerOf(lookup, options)
+  clock.advance(secondMs)
+  expect([await first, await second]).toEqual(['10.0.0.1', expected])
+})
+
+it('attempts at the same time ask once, and get no old answer after a fast one', async () => {
+  const { clock, lookup, takesMs } = nameServer(5000, 5000, 10, 10)
+  const twoAnswers = (): Promise<string[]> => {
+    const answers = Promise.all([answerOf(lookup), answerOf(lookup)])
+    clock.advance(5000)
+    return answers
+  }
+  void answerOf(lookup)
+  clock.advance(5000)
+  expect([await twoAnswers(), takesMs]).toEqual([
+    ['10.0.0.1', '10.0.0.1'],
+    [10, 10],
+  ])
+  expect(await twoAnswers()).toEqual(['10.0.0.3', '10.0.0.4'])
 })
 
 it('begins with any server of a cluster, in the preferred family', async () => {

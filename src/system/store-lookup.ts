@@ -1,32 +1,53 @@
 /** The `lookup` of sockets to stores. A name server that takes 5 s would use up the time limit of every connection. */
 import dns, { type LookupAddress } from 'node:dns'
 import { Socket, type LookupFunction } from 'node:net'
+import type { Clock } from '../seams/clock.ts'
 import { shuffled, type Random } from '../seams/random.ts'
+import { systemClock } from './clock.ts'
 import { systemRandom } from './random.ts'
 
 /** An answer that took this long may have come too late for its attempt to connect. */
-const SLOW_MS = 1000
+const SLOW_MS = 1500
 /** Covers the pause before the next attempt. An older answer might lead to a store that has moved, and still runs. */
 const KEPT_MS = 15_000
+/** The next attempt waits so long for a new answer. */
+const PATIENCE_MS = 500
 
 interface Answer {
   readonly address: string | LookupAddress[]
   readonly family: number | undefined
   readonly atMs: number
+  /** Further look-ups would only queue up in the thread pool. */
+  isAskedAgain: boolean
 }
 
-/** Gives a slow answer to the next attempts, too. */
-export function keepingSlowAnswers(lookup: LookupFunction, nowMs = () => performance.now()): LookupFunction {
+/** Gives a slow answer to the next attempts, too, while the name server stays slow. */
+export function keepingSlowAnswers(lookup: LookupFunction, clock: Clock): LookupFunction {
   const slow = new Map<string, Answer>()
   return (host, options, done) => {
-    const [key, askedMs] = [JSON.stringify([host, options]), nowMs()]
-    const kept = slow.get(key)
-    if (kept !== undefined && askedMs - kept.atMs < KEPT_MS)
-      return process.nextTick(done, null, kept.address, kept.family)
+    const [key, askedMs] = [JSON.stringify([host, options]), clock.monotonicMs()]
+    const last = slow.get(key)
+    const kept = last !== undefined && askedMs - last.atMs < KEPT_MS ? last : undefined
+    let isTold = false
+    const tell: typeof done = (...answer) => {
+      if (!isTold) done(...answer)
+      isTold = true
+    }
+    // A look-up that runs may bring a newer answer meanwhile.
+    const useKept = (): void => {
+      const newest = slow.get(key)
+      if (newest === undefined) lookup(host, options, tell)
+      else tell(null, newest.address, newest.family)
+    }
+    const timer = kept && clock.setTimer(PATIENCE_MS, useKept)
+    if (kept?.isAskedAgain === true) return
+    if (kept !== undefined) kept.isAskedAgain = true
     lookup(host, options, (error, address, family) => {
-      if (!error && nowMs() - askedMs >= SLOW_MS) slow.set(key, { address, family, atMs: nowMs() })
+      const atMs = clock.monotonicMs()
+      if (!error && atMs - askedMs >= SLOW_MS) slow.set(key, { address, family, atMs, isAskedAgain: false })
       else slow.delete(key)
-      done(error, address, family)
+      timer?.cancel()
+      tell(error, address, family)
     })
   }
 }
@@ -42,7 +63,10 @@ export function inAnyOrder(lookup: LookupFunction, random: Random): LookupFuncti
 }
 
 /** Reads `dns.lookup` at each call, as `net.connect` does, because the application may have replaced it. */
-export const storeLookup = keepingSlowAnswers((host, options, done) => dns.lookup(host, options, done))
+export const storeLookup = keepingSlowAnswers(
+  (host, options, done) => dns.lookup(host, options, done),
+  systemClock(),
+)
 /** For a name that may stand for all servers of a cluster. The first one may accept connections and hang. */
 export const anyServerLookup = inAnyOrder(storeLookup, systemRandom())
 
