@@ -476,7 +476,7 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual([])
     for (const id of ['b', 'c']) list.dial('a', id)
     expect(list.startedOver).toEqual(['b', 'c'])
-    expect([...list.reasons][0]).toContain(`peer 'b' has an earlier folder again`)
+    expect([...list.reasons][0]).toContain(`peer 'b' has a folder from before the cluster was last founded`)
   })
 
   it.each([

@@ -27,7 +27,7 @@ const START_OVER_PAUSE_MS = 60_000
 const STUCK_MS = 10_000
 /** `mandate recover` repeats its request to peers that had no data a moment ago. They may have founded a cluster since. */
 const REPEATED_RECOVERY_MS = 5000
-const EARLIER_FOLDER = 'has an earlier folder again, and the cluster has started over without that folder'
+const EARLIER_FOLDER = 'has a folder from before the cluster was last founded'
 
 export class Membership {
   /** What this peer does while it has no data. */
@@ -221,7 +221,7 @@ export class Membership {
       return reason
     }
     // This peer keeps its founding until the other one has seen it.
-    if (supersedes(mine, seen.founding)) return `peer '${peer}' ${EARLIER_FOLDER}`
+    if (supersedes(mine, seen.founding) && !seen.isOldVersion) return `peer '${peer}' ${EARLIER_FOLDER}`
     const known = remembered ?? mine.members[peer]
     const isKnown = known === seen.storageId
     const neverVoted = known === undefined && this.#events.remembersVoters?.() !== false
