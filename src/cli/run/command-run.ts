@@ -102,7 +102,7 @@ export class CommandRun {
     const mayStart = (): boolean => this.#state === 'starting' && this.#stopping === undefined
     while (leadership.remainingMs() > 0 && mayStart() && performance.now() < untilMs) {
       await delay(10)
-      if (this.#renew() > this.#stepDownMs) return true
+      if (this.#renew() > this.#stepDownMs) return mayStart()
     }
     return false
   }
