@@ -10,15 +10,18 @@ const absent = serverNames.filter((name) => !required.includes(name) && findServ
 const long = [
   'src/backends/paxos/cost.test.ts',
   'src/cluster/discovery/replica.test.ts',
+  'src/cluster/founding-anew.test.ts',
+  'src/protocols/raft/random.test.ts',
   'simulator/bully/classic/run-classic.test.ts',
   'simulator/compare/simulated-row.test.ts',
   'simulator/core/{planted-bugs,run-core}.test.ts',
-  'simulator/{discovery,evaluations}.test.ts',
-  'simulator/explore/{paxos,support}-model.test.ts',
+  'simulator/{discovery,evaluations,run}.test.ts',
+  'simulator/explore/{paxos,raft,support}-model.test.ts',
   'simulator/mutants/score.test.ts',
   'simulator/paxos/{run-paxos,scale}.test.ts',
   'test/{bench,chaos,examples,integration,playground,servers}/**/*.test.ts',
-  'test/cli/!(run-contract|manifests|unreachable).test.ts',
+  'test/cli/!(run-contract|unreachable).test.ts',
+  'test/package/summary-reporter.test.ts',
 ]
 
 export default defineConfig({
