@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { connect, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -210,6 +210,24 @@ describe('the HTTP guard', () => {
     expect(await statusOf(newer)).toBe(200)
     expect(writes).toEqual(['old', 'new'])
     server.closeAllConnections()
+    await once(server.close(), 'close')
+  })
+
+  it.each([
+    ['its request', 1000],
+    ['the answer', 0],
+  ])('lets a newer token in beside a client that is frozen in the middle of %s', async (_, length) => {
+    const guard = httpGuard({ store: fileFenceStore(file), drainMs: 400 })
+    const server = createServer().listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    const client = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => undefined)
+    const headers = Object.entries({ ...fenceHeaders(fence(1n)), host: 'service', 'content-length': length })
+    client.write(`POST / HTTP/1.1\r\n${headers.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`)
+    const [request, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse]
+    await guard.node(request, response)
+    request.resume().once('close', () => response.end(Buffer.alloc(32 * 2 ** 20)))
+    await expect.poll(() => statusOf(guard.around(requestOf(fence(2n)), done)), { timeout: 30_000 }).toBe(200)
+    client.destroy()
     await once(server.close(), 'close')
   })
 })

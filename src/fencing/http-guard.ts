@@ -35,6 +35,7 @@ export interface HttpGuard {
   /**
    * For `node:http`. Resolves with undefined if the request was refused, which is then answered. An accepted request
    * counts as running until `response.end()`, and for at most `drainMs` after its connection has closed.
+   * If a newer token has waited for half of `drainMs`, an older request that waits for its client loses its connection.
    * As a middleware of Express, it calls `next` for an accepted request, and passes errors of the store to it.
    */
   node(
@@ -57,6 +58,9 @@ export function fenceHeaders(fence: Fence | FenceJson): Record<string, string> {
 }
 
 const LOOK_MS = 20
+
+/** Called when a newer token has waited for half of `drainMs`. Returns true if the request is not at work any more. */
+type Hurry = () => boolean
 
 interface Refusal {
   readonly status: number
@@ -82,6 +86,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
   /** Resolves when the request may continue. The caller calls the result after the answer. */
   const enter = async (
     headers: (name: string) => string | undefined,
+    hurry?: Hurry,
   ): Promise<{ fence: Fence; leave: () => void } | Refusal> => {
     const fence = fenceOfHeaders(headers)
     if ('status' in fence) return fence
@@ -91,7 +96,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       const arrival = atWork.arrive()
       // A store in JavaScript may answer in place of throwing.
       if (((await store.raise(fence)) as unknown) === false) throw staleToken(fence)
-      const leave = atWork.begin(fence, arrival)
+      const leave = atWork.begin(fence, arrival, hurry)
       if (leave === undefined) throw staleToken(fence)
       if (await atWork.drained(fence, drainMs)) return { fence, leave }
       leave()
@@ -120,9 +125,15 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       return undefined
     },
     async node(request, response) {
-      const entered = await enter((name) => {
+      const header = (name: string): string | undefined => {
         const value = request.headers[name]
         return typeof value === 'string' ? value : undefined
+      }
+      const entered = await enter(header, () => {
+        // A client that is frozen sends no more, reads no more, and leaves its connection open.
+        const waitsForClient = !request.complete || response.writableNeedDrain
+        if (waitsForClient && !response.writableEnded) response.destroy()
+        return response.writableEnded
       })
       if ('status' in entered) {
         response.writeHead(entered.status, { 'content-type': 'application/json' }).end(entered.body)
@@ -184,7 +195,7 @@ function responseOf({ status, body }: Refusal): Response {
 
 /** Accepted requests that are not answered yet. */
 class AtWork {
-  readonly #requests = new Set<Fence>()
+  readonly #requests = new Set<Fence & { hurry(): void }>()
   /** The newest request of each election. Between two scopes, the later arrival counts as newer. */
   readonly #newest = new Map<string, Fence & { readonly arrival: number }>()
   readonly #waiting = new Set<() => void>()
@@ -200,33 +211,37 @@ class AtWork {
    * may arrive in another order than its checks, so this order counts: a newer request looks for older ones after it
    * has begun.
    */
-  begin({ election, token, scope }: Fence, arrival: number): (() => void) | undefined {
+  begin({ election, token, scope }: Fence, arrival: number, hurry?: Hurry): (() => void) | undefined {
     const newest = this.#newest.get(election)
     if (newest && (newest.scope === scope ? newest.token > token : newest.arrival > arrival)) return undefined
-    const request = { election, token, scope, arrival }
-    this.#newest.set(election, request)
-    this.#requests.add(request)
-    return () => {
+    const leave = (): void => {
       this.#requests.delete(request)
       for (const look of this.#waiting) look()
     }
+    const request = { election, token, scope, hurry: () => void (hurry?.() === true && leave()) }
+    this.#newest.set(election, { election, token, scope, arrival })
+    this.#requests.add(request)
+    return leave
   }
 
   /** Resolves with false if older requests are still running after `withinMs`. */
   drained({ election, token, scope }: Fence, withinMs: number): Promise<boolean> {
-    const isDrained = (): boolean =>
-      ![...this.#requests].some(
+    const older = () =>
+      [...this.#requests].filter(
         (each) => each.election === election && (each.scope !== scope || each.token < token),
       )
+    const isDrained = (): boolean => older().length === 0
     if (isDrained()) return Promise.resolve(true)
     return new Promise((resolve) => {
       const look = (): void => void (isDrained() && settle(true))
       const settle = (is: boolean): void => {
         clearTimeout(timer)
+        clearTimeout(halfway)
         this.#waiting.delete(look)
         resolve(is)
       }
       const timer = setTimeout(() => settle(false), withinMs)
+      const halfway = setTimeout(() => older().forEach(({ hurry }) => hurry()), withinMs / 2)
       this.#waiting.add(look)
     })
   }
