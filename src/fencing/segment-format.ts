@@ -6,6 +6,7 @@
  *
  * A crash interrupts one write at most, the last one. Every other broken line was complete before, and is damage.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 
 /** The facts that a segment contains about all older segments. Readers rely only on them. */
@@ -35,6 +36,8 @@ export interface Segment {
 const NEWLINE = 0x0a
 const CRC_DIGITS = 8
 const SECTOR_BYTES = 512
+/** A leader that decodes a long ledger in one turn of the event loop misses its renewals. */
+const BYTES_A_TURN = 256 * 1024
 const SEAL_FORMAT = 'mandate-segment-1'
 
 export function encodeSeal({ token, follows, linesBefore }: Seal): Buffer {
@@ -56,7 +59,7 @@ export interface Damage {
 }
 
 /** Returns undefined while the seal is incomplete: its leader is writing it, or died meanwhile. */
-export function decodeSegment(bytes: Buffer, token: bigint): Segment | undefined {
+export async function decodeSegment(bytes: Buffer, token: bigint): Promise<Segment | undefined> {
   const first = unframe(bytes, 0)
   const seal = first === undefined ? undefined : decodeSeal(first.text)
   if (first === undefined || seal?.token !== token) return undefined
@@ -65,6 +68,7 @@ export function decodeSegment(bytes: Buffer, token: bigint): Segment | undefined
   for (let next = unframe(bytes, end); next !== undefined; next = unframe(bytes, end)) {
     const match = /^(\d+) ([^]*)$/.exec(next.text)
     if (match === null) break
+    if (Math.floor(next.end / BYTES_A_TURN) > Math.floor(end / BYTES_A_TURN)) await nextTurn()
     end = next.end
     lines.push({ number: Number(match[1]), text: match[2] ?? '', end })
   }

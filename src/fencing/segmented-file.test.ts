@@ -14,6 +14,7 @@ import { crc32 } from 'node:zlib'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { segmentFolder } from './segment-folder.ts'
+import { decodeSegment, encodeLine, encodeSeal } from './segment-format.ts'
 import { segmentedFile } from './segmented-file.ts'
 import type { AppendResult, SegmentedFile, SegmentWriter } from './segmented-file.ts'
 import { MemorySegments } from './testing/memory-segments.ts'
@@ -471,4 +472,12 @@ it.each(['deleted', 'replaced'])('confirms no line after its segment was %s', as
 
 it.each([true, 'always'])('refuses sync: %s, which would mean never', (sync) => {
   expect(() => segmentedFile('.', { sync: sync as never })).toThrow("expected 'every-write' or 'never'")
+})
+
+it('lets the event loop turn while it decodes a long segment', async () => {
+  const lines = Array.from({ length: 100 }, (_, index) => encodeLine(index + 1, 'x'.repeat(10_000)))
+  const bytes = Buffer.concat([encodeSeal({ token: 1n, follows: null, linesBefore: 0 }), ...lines])
+  let hasTurned = false
+  setImmediate(() => (hasTurned = true))
+  expect([(await decodeSegment(bytes, 1n))?.lines.length, hasTurned]).toEqual([100, true])
 })

@@ -246,7 +246,7 @@ async function tip(
     // Read before the segment, because its leader may be writing.
     const durable = (await segments.durableBytes?.(token)) ?? 0
     const bytes = await segments.read(token, purpose)
-    const segment = decodeSegment(bytes, token)
+    const segment = await decodeSegment(bytes, token)
     const damage = damageIn(bytes, segment)
     if (damage !== undefined) throw damaged(segments.pathOf(token), damage)
     const offset = segment?.end ?? 0
@@ -264,7 +264,7 @@ async function readSealed(
   segments: SegmentFolder,
   { token, bytes, lines: count }: NonNullable<Segment['seal']['follows']>,
 ): Promise<{ readonly segment: Segment; readonly lines: readonly SegmentLine[] }> {
-  const segment = decodeSegment((await segments.read(token, 'looking')).subarray(0, bytes), token)
+  const segment = await decodeSegment((await segments.read(token, 'looking')).subarray(0, bytes), token)
   if (segment?.end === bytes && segment.lines.length === count) return { segment, lines: segment.lines }
   const reason = `${count} lines in ${bytes} bytes were sealed, ${segment?.lines.length ?? 0} are whole`
   throw damaged(segments.pathOf(token), { offset: segment?.end ?? 0, reason })
@@ -276,7 +276,7 @@ function damaged(file: string, { offset, reason }: Damage): MandateError<'DATA_C
 }
 
 async function wholeLines(segments: SegmentFolder, token: bigint): Promise<number> {
-  return decodeSegment(await segments.read(token, 'looking'), token)?.lines.length ?? 0
+  return (await decodeSegment(await segments.read(token, 'looking'), token))?.lines.length ?? 0
 }
 
 async function newestOf(segments: SegmentFolder): Promise<bigint | undefined> {
