@@ -88,6 +88,9 @@ export abstract class SqlTable<
   protected readonly options: SqlTableOptions<Open, Statements>
   readonly #server: SqlServer
   #hadTables = false
+  #wasWritable = false
+  /** When a read last left a server that had become read-only, by `performance.now()`. */
+  #leftAtMs = -Infinity
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
     this.options = options
@@ -181,11 +184,17 @@ export abstract class SqlTable<
     const { link, statements } = this.options
     try {
       return await link.run(signal, (open, abandon) =>
-        open.query(text, values).catch((error: unknown) => {
-          // A new connection to the same address may reach the new primary.
-          if (this.#server.codes.readOnly.test(codeOf(error))) abandon()
-          throw error
-        }),
+        // A new connection to the same address may reach the new primary.
+        open.query(text, values).then(
+          (rows) => {
+            if (this.#isDemoted(rows[0]?.['read_only'])) abandon()
+            return rows
+          },
+          (error: unknown) => {
+            if (this.#server.codes.readOnly.test(codeOf(error))) abandon()
+            throw error
+          },
+        ),
       )
     } catch (error) {
       if (!this.#hadTables || !this.#server.codes.missing.test(codeOf(error)))
@@ -193,6 +202,17 @@ export abstract class SqlTable<
       const reason = `${(error as Error).message}: ${TABLE_DROPPED}`
       throw new MandateError('FORBIDDEN', reason, { reason }, { cause: error })
     }
+  }
+
+  /** An observer writes nothing that could be refused. True at most once a lease, and never for a replica from the start. */
+  #isDemoted(readOnly: unknown): boolean {
+    if (readOnly === undefined) return false
+    const isWritable = ['0', 'OFF'].includes(String(readOnly as string))
+    this.#wasWritable ||= isWritable
+    if (isWritable || !this.#wasWritable || performance.now() - this.#leftAtMs < this.options.leaseMs)
+      return false
+    this.#leftAtMs = performance.now()
+    return true
   }
 }
 

@@ -58,7 +58,7 @@ WHERE id = $1 AND expires_at > ${NOW}`,
     leave: `DELETE FROM ${session} WHERE id = $1`,
     read: `SELECT e.token, e.session, e.holder, e.metadata, o.server <> ${SERVER} AS is_moved, s.expires_at > ${NOW} AS is_held,
   ${leftMs('greatest(coalesce(s.expires_at, o.quiet_until), o.quiet_until)')} AS free_in_ms,
-  is_used_lock(coalesce(e.session, '-')) <> connection_id() AS can_hear
+  is_used_lock(coalesce(e.session, '-')) <> connection_id() AS can_hear, @@global.read_only AS read_only
 FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON s.id = e.session`,
     make: `INSERT IGNORE INTO ${election} (name, token) VALUES ($1, 0)`,
     // $1: election, $2: the token that was read. No row: it has changed, or a transaction holds it.

@@ -42,7 +42,7 @@ async function copy(from: Connection, to: Connection, table: string): Promise<vo
   await to.query(made?.['Create Table'] ?? '')
   const sql = `SELECT * FROM ${table}`
   const [rows] = await from.query({ sql, rowsAsArray: true, typeCast: (field) => field.string() })
-  await to.query(`INSERT INTO ${table} VALUES ?`, [rows])
+  if ((rows as unknown[]).length > 0) await to.query(`INSERT INTO ${table} VALUES ?`, [rows])
 }
 
 it('a promoted replica elects no leader for one lease, and the leader that it knows goes on', async () => {
@@ -87,4 +87,16 @@ it('frees a released election if the promoted replica lacks the release', async 
   const next = candidate('released')
   expect((await next.campaign()).token).toBeGreaterThan(leadership?.token ?? 0n)
   await Promise.all([kept?.close(), released?.close(), next.close()])
+})
+
+it('an observer leaves a primary that was made read-only, although it writes nothing', async () => {
+  const [observer, next] = [candidate('demoted'), candidate('demoted')]
+  expect(await observer.current()).toMatchObject({ type: 'vacant' })
+  const [from, to] = [await primary.client(), await replica.client()]
+  for (const table of ['mandate_store', 'mandate_session', 'mandate_election']) await copy(from, to, table)
+  await from.query('SET GLOBAL read_only = 1')
+  address.redirect(replica.address, { keepsOpen: true })
+  await next.campaign()
+  await expect.poll(() => observer.current(), { timeout: 60_000 }).toMatchObject({ type: 'led' })
+  await Promise.all([observer.close(), next.close()])
 })
