@@ -230,6 +230,22 @@ describe('the HTTP guard', () => {
     client.destroy()
     await once(server.close(), 'close')
   })
+
+  it('does not cut a request whose handler has not read its large body yet', async () => {
+    const guard = httpGuard({ store: fileFenceStore(file), drainMs: 100 })
+    const server = createServer().listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+    const answer = fetch(url, { method: 'POST', headers: fenceHeaders(fence(1n)), body: 'x'.repeat(2 ** 22) })
+    const [request, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse]
+    await guard.node(request, response)
+    await expect.poll(() => request.readableLength, { timeout: 30_000 }).toBeGreaterThan(0)
+    for (const _ of [1, 2, 3]) expect(await statusOf(guard.around(requestOf(fence(2n)), done))).toBe(503)
+    request.resume().once('end', () => response.end())
+    expect(await statusOf(answer)).toBe(200)
+    server.closeAllConnections()
+    await once(server.close(), 'close')
+  })
 })
 
 describe('the HTTP guard of one election', () => {

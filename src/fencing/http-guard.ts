@@ -59,8 +59,11 @@ export function fenceHeaders(fence: Fence | FenceJson): Record<string, string> {
 
 const LOOK_MS = 20
 
-/** Called when a newer token has waited for half of `drainMs`. Returns true if the request is not at work any more. */
-type Hurry = () => boolean
+/**
+ * Called when a newer token begins to wait. Its result is called after half of `drainMs`, and returns true if the request is
+ * not at work any more.
+ */
+type Watch = () => () => boolean
 
 interface Refusal {
   readonly status: number
@@ -86,7 +89,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
   /** Resolves when the request may continue. The caller calls the result after the answer. */
   const enter = async (
     headers: (name: string) => string | undefined,
-    hurry?: Hurry,
+    watch?: Watch,
   ): Promise<{ fence: Fence; leave: () => void } | Refusal> => {
     const fence = fenceOfHeaders(headers)
     if ('status' in fence) return fence
@@ -96,7 +99,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       const arrival = atWork.arrive()
       // A store in JavaScript may answer in place of throwing.
       if (((await store.raise(fence)) as unknown) === false) throw staleToken(fence)
-      const leave = atWork.begin(fence, arrival, hurry)
+      const leave = atWork.begin(fence, arrival, watch)
       if (leave === undefined) throw staleToken(fence)
       if (await atWork.drained(fence, drainMs)) return { fence, leave }
       leave()
@@ -129,12 +132,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
         const value = request.headers[name]
         return typeof value === 'string' ? value : undefined
       }
-      const entered = await enter(header, () => {
-        // A client that is frozen sends no more, reads no more, and leaves its connection open.
-        const waitsForClient = !request.complete || response.writableNeedDrain
-        if (waitsForClient && !response.writableEnded) response.destroy()
-        return response.writableEnded
-      })
+      const entered = await enter(header, () => watchClient(request, response))
       if ('status' in entered) {
         response.writeHead(entered.status, { 'content-type': 'application/json' }).end(entered.body)
         return undefined
@@ -161,6 +159,23 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
         },
       )
     },
+  }
+}
+
+/**
+ * A frozen client sends no more, reads no more, and leaves its connection open. So that is closed if the handler waits for it,
+ * and no byte has moved. Over HTTP/2 a request does not show whether it is complete.
+ */
+function watchClient(request: IncomingMessage, response: ServerResponse): ReturnType<Watch> {
+  const { socket } = request
+  const movedBytes = (): number => socket.bytesRead + socket.bytesWritten
+  const isAwaited = (): boolean =>
+    (!request.complete && request.readableLength === 0) || response.writableNeedDrain
+  if (request.httpVersionMajor !== 1 || !isAwaited()) return () => response.writableEnded
+  const before = movedBytes()
+  return () => {
+    if (!response.writableEnded && isAwaited() && movedBytes() === before) response.destroy()
+    return response.writableEnded
   }
 }
 
@@ -195,7 +210,7 @@ function responseOf({ status, body }: Refusal): Response {
 
 /** Accepted requests that are not answered yet. */
 class AtWork {
-  readonly #requests = new Set<Fence & { hurry(): void }>()
+  readonly #requests = new Set<Fence & { readonly watch: Watch | undefined; readonly leave: () => void }>()
   /** The newest request of each election. Between two scopes, the later arrival counts as newer. */
   readonly #newest = new Map<string, Fence & { readonly arrival: number }>()
   readonly #waiting = new Set<() => void>()
@@ -211,14 +226,14 @@ class AtWork {
    * may arrive in another order than its checks, so this order counts: a newer request looks for older ones after it
    * has begun.
    */
-  begin({ election, token, scope }: Fence, arrival: number, hurry?: Hurry): (() => void) | undefined {
+  begin({ election, token, scope }: Fence, arrival: number, watch?: Watch): (() => void) | undefined {
     const newest = this.#newest.get(election)
     if (newest && (newest.scope === scope ? newest.token > token : newest.arrival > arrival)) return undefined
     const leave = (): void => {
       this.#requests.delete(request)
       for (const look of this.#waiting) look()
     }
-    const request = { election, token, scope, hurry: () => void (hurry?.() === true && leave()) }
+    const request = { election, token, scope, watch, leave }
     this.#newest.set(election, { election, token, scope, arrival })
     this.#requests.add(request)
     return leave
@@ -241,7 +256,10 @@ class AtWork {
         resolve(is)
       }
       const timer = setTimeout(() => settle(false), withinMs)
-      const halfway = setTimeout(() => older().forEach(({ hurry }) => hurry()), withinMs / 2)
+      const watched = older().map(({ watch, leave }) => ({ hasEnded: watch?.(), leave }))
+      const halfway = setTimeout(() => {
+        for (const { hasEnded, leave } of watched) if (hasEnded?.() === true) leave()
+      }, withinMs / 2)
       this.#waiting.add(look)
     })
   }
