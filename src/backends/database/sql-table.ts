@@ -88,6 +88,7 @@ export abstract class SqlTable<
   protected readonly options: SqlTableOptions<Open, Statements>
   readonly #server: SqlServer
   #hadTables = false
+  #hasJoined = false
   #wasWritable = false
   /** When a read last left a server that had become read-only, by `performance.now()`. */
   #leftAtMs = -Infinity
@@ -116,6 +117,10 @@ export abstract class SqlTable<
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<number> {
+    const hasLeft = !this.#hasJoined && this.#leftAtMs !== -Infinity
+    this.#hasJoined = true
+    // A connection that was opened on a read-only server stays read-only.
+    if (hasLeft) await this.options.link.run(o.signal, async (_, abandon) => abandon()).catch(() => undefined)
     const [row] = await this.ask(this.options.statements.join, [candidateId, id, forMs, leaseMs], o)
     return Number(row?.['answer'] ?? 0)
   }
@@ -187,7 +192,7 @@ export abstract class SqlTable<
         // A new connection to the same address may reach the new primary.
         open.query(text, values).then(
           (rows) => {
-            if (this.#isDemoted(rows[0]?.['read_only'])) abandon()
+            if (this.#isDemoted(rows[0]?.['read_only'] as number | string | undefined)) abandon()
             return rows
           },
           (error: unknown) => {
@@ -205,9 +210,10 @@ export abstract class SqlTable<
   }
 
   /** An observer writes nothing that could be refused. True at most once a lease, and never for a replica from the start. */
-  #isDemoted(readOnly: unknown): boolean {
-    if (readOnly === undefined) return false
-    const isWritable = ['0', 'OFF'].includes(String(readOnly as string))
+  #isDemoted(readOnly: number | string | undefined): boolean {
+    // A single connection reaches no other server.
+    if (readOnly === undefined || this.#hasJoined || this.options.lockWait === undefined) return false
+    const isWritable = ['0', 'OFF'].includes(String(readOnly))
     this.#wasWritable ||= isWritable
     if (isWritable || !this.#wasWritable || performance.now() - this.#leftAtMs < this.options.leaseMs)
       return false
