@@ -29,7 +29,7 @@ it.each([
   ['not if the name server is fast again', 5000, 0, 10, {}, '10.0.0.2'],
   ['not if it is old, because the store may have moved', 5000, 15_000, 5000, {}, '10.0.0.2'],
   ['not for another family', 5000, 0, 5000, { family: 4 }, '10.0.0.2'],
-  ['an answer that came in time is not kept', 1100, 0, 1100, {}, '10.0.0.2'],
+  ['an answer that came in time is not kept', 900, 0, 900, {}, '10.0.0.2'],
 ])('%s', async (_, firstMs, pauseMs, secondMs, options, expected) => {
   const { clock, lookup } = nameServer(firstMs, secondMs)
   const first = answerOf(lookup)

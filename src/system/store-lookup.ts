@@ -7,11 +7,11 @@ import { systemClock } from './clock.ts'
 import { systemRandom } from './random.ts'
 
 /** An answer that took this long may have come too late for its attempt to connect. */
-const SLOW_MS = 1500
+const SLOW_MS = 1000
 /** Covers the pause before the next attempt. An older answer might lead to a store that has moved, and still runs. */
 const KEPT_MS = 15_000
 /** The next attempt waits so long for a new answer. */
-const PATIENCE_MS = 500
+const PATIENCE_MS = 250
 
 interface Answer {
   readonly address: string | LookupAddress[]
