@@ -15,12 +15,14 @@ const long = [
   'simulator/bully/classic/run-classic.test.ts',
   'simulator/compare/simulated-row.test.ts',
   'simulator/core/{planted-bugs,run-core}.test.ts',
-  'simulator/{discovery,evaluations,run}.test.ts',
+  'simulator/{discovery,evaluations,run,world}.test.ts',
   'simulator/explore/{paxos,raft,support}-model.test.ts',
   'simulator/mutants/score.test.ts',
   'simulator/paxos/{run-paxos,scale}.test.ts',
   'test/{bench,chaos,examples,integration,playground,servers}/**/*.test.ts',
   'test/cli/!(run-contract|unreachable).test.ts',
+  'test/conformance/any-store.test.ts',
+  'test/kubernetes/news.test.ts',
   'test/package/summary-reporter.test.ts',
 ]
 
