@@ -5,7 +5,8 @@ import { createServer } from 'node:net'
 import type { Server } from 'node:net'
 import { MandateError } from '../errors.ts'
 
-const lowest = 10_000
+/** `fetch` and browsers refuse 10080, and no port above it. */
+const lowest = 10_081
 const triesMax = 200
 /** The port that was tried last. Each process begins at a random one. */
 let last: number | undefined
