@@ -180,8 +180,8 @@ export class Membership {
   }
 
   /**
-   * Only a leader tells a folder that it was replaced, and none is elected if such folders leave no majority. The wait is for
-   * a member whose log is behind, and takes the new folders for the replaced ones.
+   * Starts over if replaced folders leave no majority. It waits first, because the log of this member may be behind.
+   * Then the other peers elect a leader meanwhile.
    */
   leaderless(): void {
     const now = this.#options.clock.monotonicMs()
@@ -196,7 +196,7 @@ export class Membership {
       this.#startOver(`${outdated.join(' and ')} came back with folders that were replaced`)
   }
 
-  /** The peer runs with a folder that was replaced. */
+  /** True if the log names another folder of this peer than the one that it showed. */
   #isOutdated(peer: PeerId): boolean {
     const seen = this.#seen.get(peer)
     return seen !== undefined && this.#events.isOutdated?.(peer, seen.storageId) === true

@@ -163,7 +163,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
 }
 
 /**
- * A frozen client sends no more, reads no more, and leaves its connection open. So that is closed if the handler waits for it,
+ * A frozen client leaves its connection open. The guard closes the connection if the handler waits for the client
  * and no byte has moved. Over HTTP/2 a request does not show whether it is complete.
  */
 function watchClient(request: IncomingMessage, response: ServerResponse): ReturnType<Watch> {

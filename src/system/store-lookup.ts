@@ -70,7 +70,7 @@ export const storeLookup = keepingSlowAnswers(
 /** For a name that may stand for all servers of a cluster. The first one may accept connections and hang. */
 export const anyServerLookup = inAnyOrder(storeLookup, systemRandom())
 
-/** For a client that calls `connect(port, host)` itself. */
+/** A socket that uses `storeLookup`. `pg` takes a socket, and has no option for a look-up. */
 export function storeSocket(): Socket {
   const socket = new Socket()
   const connect = socket.connect.bind(socket)

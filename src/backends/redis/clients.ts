@@ -254,7 +254,7 @@ async function overNodeRedis(
 
 /** Rejects at the first failure, because some clients try for ever. */
 function opened(client: Client, lost: () => void): Promise<unknown> {
-  // A cluster of `redis` reports each root node that it skips, and gives up by itself.
+  // The cluster client of the package `redis` emits an error for each dead root node, and then tries the next one.
   let skipped: unknown[] | undefined = 'nodeClient' in client ? [] : undefined
   return new Promise((resolve, reject) => {
     for (const event of ['error', 'close', 'end', 'reconnecting'])

@@ -32,7 +32,7 @@ it('reports what a majority says', () => {
   expect(hears('b', state, 20)).toEqual([{ type: 'observed', instance, state: { is: 'led', owner } }])
 })
 
-it('believes a lower life of an acceptor once the higher one is silent', () => {
+it('accepts a lower start number of an acceptor after the higher one has become silent', () => {
   const hears = watching()
   for (const from of ['a', 'b'])
     hears(from, { type: 'keepalive-ack', sequence: 1, told: 0, life: 1000, tie: 1 }, 10)

@@ -110,7 +110,7 @@ function viewOf(observer: Observer, from: PeerId, { life, tie }: SupportEpoch, n
   const known = observer.acceptors.get(from)
   if (known?.life === life && known.tie === tie) return known
   if (known?.life === life && tie < known.tie) return null
-  // A new disk counts its lives from the clock of its machine, which may be behind.
+  // A new disk takes its first `life` from the clock. So a lower `life` may be the newer process.
   if (known !== undefined && life < known.life && now - known.heardAt <= observer.options.contactMs)
     return null
   const view = { life, tie, news: 0, heardAt: now }

@@ -26,7 +26,7 @@ export function isCurrent(proposer: Proposer, from: PeerId, reply: PaxosReply & 
 }
 
 /**
- * A new disk counts its lives from the clock of its machine, which may be behind. It shows by answering newer keepalives.
+ * A new disk takes its first `life` from the clock, so that number may fall. Such an acceptor answers newer keepalives.
  * If it is only a late answer of an earlier life, the deadline rests on nothing that this life did not promise.
  */
 function isNewDisk({ acknowledged }: AcceptorView, reply: PaxosReply): boolean {
