@@ -4,6 +4,7 @@ import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
 import { namedExports } from '../../system/named-exports.ts'
 import { storeLookup as lookup } from '../../system/store-lookup.ts'
+import { borrowAlive } from '../database/borrow-alive.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
@@ -67,6 +68,12 @@ const SETTINGS = `SET SESSION innodb_lock_wait_timeout = 1, lock_wait_timeout = 
   /*!80000 transaction_read_only = @@global.transaction_read_only */ /*M! tx_read_only = @@global.tx_read_only */
     OR concat(@@global.read_only) NOT IN ('0', 'OFF')`
 
+const ROWS_AS_TEXT = {
+  rowsAsArray: false,
+  nestTables: false,
+  typeCast: (field: Field) => field.buffer()?.toString() ?? null,
+}
+
 export function sourceOf(database: MysqlDatabase): ConnectionSource {
   if (typeof database === 'string') return { isPool: true, connect: (o) => byUrl(database, o) }
   const client = 'promise' in database ? database.promise() : database
@@ -76,14 +83,14 @@ export function sourceOf(database: MysqlDatabase): ConnectionSource {
 }
 
 async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promise<Connection> {
-  const lending = pool.getConnection()
+  const ask = (lent: MysqlConnection): Promise<unknown> => lent.query({ sql: 'SELECT 1', ...ROWS_AS_TEXT })
+  const lent = await borrowAlive({ borrow: () => pool.getConnection(), ask, destroy }, signal)
   try {
     // The connection is destroyed, because its settings must not reach the next user.
-    const preparing = lending.then((lent) => prepared(lent, lost, () => destroy(lent))).then(endingStatements)
-    return await settledOrAborted(preparing, signal)
+    const preparing = prepared(lent, lost, () => destroy(lent))
+    return endingStatements(await settledOrAborted(preparing, signal))
   } catch (error) {
-    // The pool may lend the connection later, and this one must not stay lent.
-    lending.then(destroy).catch(() => undefined)
+    destroy(lent)
     throw error
   }
 }
@@ -167,18 +174,11 @@ async function prepared(
   client.on('end', lost)
   const query = async (text: string, values: readonly unknown[] = []): Promise<readonly Row[]> => {
     const sql = text.replaceAll(/\$(\d)/g, (_, index: string) => literal(values[Number(index) - 1]))
-    const [result] = await client
-      .query({
-        sql,
-        rowsAsArray: false,
-        nestTables: false,
-        typeCast: (field) => field.buffer()?.toString() ?? null,
-      })
-      .catch((error: unknown) => {
-        // If a statement is running, the client reports a loss to it alone.
-        if ((error as { readonly fatal?: unknown }).fatal === true) lost()
-        throw error
-      })
+    const [result] = await client.query({ sql, ...ROWS_AS_TEXT }).catch((error: unknown) => {
+      // If a statement is running, the client reports a loss to it alone.
+      if ((error as { readonly fatal?: unknown }).fatal === true) lost()
+      throw error
+    })
     if (Array.isArray(result)) return result as readonly Row[]
     const { affectedRows, insertId } = result as { readonly affectedRows: number; readonly insertId: number }
     return affectedRows > 0 || insertId > 0 ? [{ answer: insertId }] : []

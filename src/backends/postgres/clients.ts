@@ -1,6 +1,7 @@
 /** Opens connections with the PostgreSQL client of the application. Only the members that are used are declared. */
 import { MandateError } from '../../errors.ts'
 import { storeSocket } from '../../system/store-lookup.ts'
+import { borrowAlive } from '../database/borrow-alive.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
@@ -63,7 +64,7 @@ export type PostgresDatabase = string | PgPool | PgClient | PostgresJs
 export function sourceOf(database: PostgresDatabase, connectMs: number): ConnectionSource {
   if (typeof database === 'string') return fromClients(() => openUrl(database, connectMs))
   if ('unsafe' in database) return fromPostgresJs(database)
-  if ('totalCount' in database) return { ...fromClients(() => lend(database)), hint: POOL_HINT }
+  if ('totalCount' in database) return { ...fromClients((signal) => lend(database, signal)), hint: POOL_HINT }
   const client = { client: database, isShared: true, close: () => Promise.resolve() }
   const hint = 'perhaps connect() was not called on the Client, or it is busy'
   return { connect: (channel, on) => listenBy(client, channel, on), hasSessions: true, hint }
@@ -75,9 +76,9 @@ interface OpenClient {
   close(): Promise<void>
 }
 
-function fromClients(open: () => Promise<OpenClient>): ConnectionSource {
+function fromClients(open: (signal: AbortSignal | undefined) => Promise<OpenClient>): ConnectionSource {
   const openUntil = async ({ signal }: Opening): Promise<OpenClient> => {
-    const opened = await open()
+    const opened = await open(signal)
     let closing: Promise<void> | undefined
     const giveUp = (): void => void close().catch(() => undefined)
     const close = async (): Promise<void> => {
@@ -126,16 +127,23 @@ async function loadPg() {
   }
 }
 
-async function lend(pool: PgPool): Promise<OpenClient> {
-  const client = await pool.connect()
-  // The pool handles errors only while the connection is not lent.
-  client.on('error', () => undefined)
-  // The connection is destroyed. Otherwise its next user would get our notices.
-  const close = (): Promise<void> => {
-    destroySoon(client)
-    return Promise.resolve(client.release(true))
+async function lend(pool: PgPool, signal: AbortSignal | undefined): Promise<OpenClient> {
+  const borrow = async (): Promise<LentClient> => {
+    const lent = await pool.connect()
+    // The pool handles errors only while the connection is not lent.
+    lent.on('error', () => undefined)
+    return lent
   }
-  return { client, close }
+  const client = await borrowAlive({ borrow, ask: (lent) => lent.query('SELECT 1'), destroy }, signal)
+  // The connection is destroyed. Otherwise its next user would get our notices.
+  return { client, close: async () => destroy(client) }
+}
+
+type LentClient = Awaited<ReturnType<PgPool['connect']>>
+
+function destroy(lent: LentClient): void {
+  destroySoon(lent)
+  lent.release(true)
 }
 
 /** The application may use its client, too. Its rollback would undo a renewal that was counted. */
