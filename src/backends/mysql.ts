@@ -72,7 +72,7 @@ export function mysql(options: MysqlOptions): Backend {
       return []
     }
     const lockWait = source.isPool ? new LockWait({ ...o, database, open, wait, leaders: 1 }) : undefined
-    return new MysqlTable({ link, lockWait, statements, leaseMs: o.leaseMs })
+    return new MysqlTable({ link, lockWait, statements, leaseMs: o.leaseMs, env: o.env })
   })
 }
 

@@ -90,10 +90,18 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
         values,
       )
       if (rowsOf(refused).length > 0) throw await refusal(client, table, fence)
-      await client.query(
-        `SELECT ${limitIdle}, pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
-        values,
-      )
+      const warning = setTimeout(
+        () => warnOfWait(fence),
+        Math.min(idleMs + LONG_WAIT_MS, 2 ** 31 - 1),
+      ).unref()
+      try {
+        await client.query(
+          `SELECT ${limitIdle}, pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
+          values,
+        )
+      } finally {
+        clearTimeout(warning)
+      }
       // Waits until the row is free. Then this token replaces an older one, or is refused.
       const raised = await client.query(
         `INSERT INTO ${table} AS seen (election, scope, token) VALUES ($1, $2, $3) ON CONFLICT (election) DO UPDATE ` +
@@ -104,6 +112,15 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
       throw await refusal(client, table, fence)
     },
   }
+}
+
+/** `idleMs` does not end a leader that is frozen while a statement waits for it, as a cursor does. */
+function warnOfWait({ election }: Fence): void {
+  const holders = `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCK_CLASS} AND granted`
+  const text =
+    `postgresGuard: the leader of ${shown(election)} waits for an open transaction of an earlier leader. ` +
+    `If that process hangs, end it, or call pg_terminate_backend for its connection, which is among: ${holders}`
+  process.emitWarning(text, { type: 'MandateWarning' })
 }
 
 function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
@@ -163,6 +180,8 @@ async function assertInside(client: PostgresClient, table: string): Promise<void
 
 /** The first key of the advisory locks. */
 const LOCK_CLASS = 7218
+/** A wait that is so much longer than `idleMs` is reported. */
+const LONG_WAIT_MS = 2000
 const NO_ACTIVE_TRANSACTION = '25P01'
 const DIVISION_BY_ZERO = '22012'
 const IDLE_SETTING = 'idle_in_transaction_session_timeout'

@@ -19,14 +19,14 @@ export class MysqlServer extends LoneServer {
   readonly #clients = new Set<Connection>()
 
   /** Resolves when it works. `close` it in any case. */
-  static async start(): Promise<MysqlServer> {
+  static async start(...settings: readonly string[]): Promise<MysqlServer> {
     const found = requiredServer('mariadb')
     const folder = newFolder('mysql')
     const command = await (found.programs['mysqld'] === undefined ? mariadbIn : mysqlIn)(folder, found)
     const [port = 0] = await freePorts(1)
     const network = [`--port=${port}`, '--bind-address=127.0.0.1', `--socket=${join(folder, 'socket')}`]
     const serving = ['--skip-name-resolve', '--max-connections=500', ...network]
-    const args = [...command.args, ...serving]
+    const args = [...command.args, ...serving, ...settings]
     return new MysqlServer({ name: found.name, folder, port, ...command, args }).begin()
   }
 

@@ -105,6 +105,19 @@ export class DatabaseHost {
     this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
   }
 
+  /** Returns a function to call after each refused bid. It reports once that the same token was refused for a lease. */
+  refusals(election: string): (seen: bigint) => void {
+    let [token, reportAtMs] = [-1n, Infinity]
+    return (seen) => {
+      const now = this.env.clock.monotonicMs()
+      if (seen !== token) [token, reportAtMs] = [seen, now + this.timing.leaseMs]
+      if (now < reportAtMs) return
+      reportAtMs = Infinity
+      const message = `nobody leads '${election}', but an open transaction holds its row, probably one of the last leader: if that process hangs, end it or its connection to the database`
+      this.env.report({ during: 'waiting for a transaction to end', error: new Error(message) })
+    }
+  }
+
   /**
    * A process that waits for many elections of one leader reads one of them in each lease. The answer says how long that
    * leader lives, and notices tell about the rest.

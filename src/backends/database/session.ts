@@ -72,6 +72,7 @@ export class DatabaseSession implements SessionDriver {
       // The token of the free election, from a notice or from a read.
       let free: bigint | undefined
       let last: SeenElection | undefined
+      const refused = this.#host.refusals(claim.election)
       for (;;) {
         if (free === undefined) {
           const seen = await this.#read(claim, last)
@@ -100,6 +101,7 @@ export class DatabaseSession implements SessionDriver {
         if (free === 0n) await this.#host.ask(async (call) => table.make?.(claim.election, call), claim)
         const token = await this.#take(claim, free)
         if (token !== undefined) return this.#won(claim, token)
+        refused(free)
         free = (await reader.next(between(env.random, ...RETRY_MS)))?.freed
       }
     } finally {

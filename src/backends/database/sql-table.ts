@@ -1,6 +1,6 @@
 /** Elections in the tables of a database that speaks SQL. */
 import { MandateError } from '../../errors.ts'
-import type { MemoChange, Metadata } from '../backend.ts'
+import type { BackendEnv, MemoChange, Metadata } from '../backend.ts'
 import type {
   Bid,
   Call,
@@ -73,6 +73,7 @@ export interface SqlTableOptions<Open extends SqlConnection, Statements extends 
   readonly lockWait: LockWait<Open> | undefined
   readonly statements: Statements
   readonly leaseMs: number
+  readonly env: BackendEnv
 }
 
 const EMPTIED =
@@ -88,10 +89,7 @@ export abstract class SqlTable<
   protected readonly options: SqlTableOptions<Open, Statements>
   readonly #server: SqlServer
   #hadTables = false
-  #hasJoined = false
-  #wasWritable = false
-  /** When a read last left a server that had become read-only, by `performance.now()`. */
-  #leftAtMs = -Infinity
+  #isInspected = false
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
     this.options = options
@@ -100,6 +98,12 @@ export abstract class SqlTable<
 
   /** Waits for the lock of a leader, if it holds one, and returns what `row` says beyond the columns of all databases. */
   protected abstract watch(leader: Claimed, row: Row): Partial<SeenElection>
+
+  /** Reports a setup that works today, and does harm later. */
+  protected abstract inspect(o: Call): Promise<void>
+
+  /** True: the connection that gave this row leads to a former primary. */
+  protected isDemoted?(row: Row): boolean
 
   async prepare(o: Call): Promise<string> {
     const { schema, scope } = this.options.statements
@@ -113,14 +117,12 @@ export abstract class SqlTable<
       found = await this.ask(scope, [], o)
     }
     this.#hadTables = true
+    if (!this.#isInspected) await this.inspect(o)
+    this.#isInspected = true
     return String(found[0]?.['answer'])
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<number> {
-    const hasLeft = !this.#hasJoined && this.#leftAtMs !== -Infinity
-    this.#hasJoined = true
-    // A connection that was opened on a read-only server stays read-only.
-    if (hasLeft) await this.options.link.run(o.signal, async (_, abandon) => abandon()).catch(() => undefined)
     const [row] = await this.ask(this.options.statements.join, [candidateId, id, forMs, leaseMs], o)
     return Number(row?.['answer'] ?? 0)
   }
@@ -192,7 +194,7 @@ export abstract class SqlTable<
         // A new connection to the same address may reach the new primary.
         open.query(text, values).then(
           (rows) => {
-            if (this.#isDemoted(rows[0]?.['read_only'] as number | string | undefined)) abandon()
+            if (rows[0] !== undefined && this.isDemoted?.(rows[0]) === true) abandon()
             return rows
           },
           (error: unknown) => {
@@ -207,18 +209,6 @@ export abstract class SqlTable<
       const reason = `${(error as Error).message}: ${TABLE_DROPPED}`
       throw new MandateError('FORBIDDEN', reason, { reason }, { cause: error })
     }
-  }
-
-  /** An observer writes nothing that could be refused. True at most once a lease, and never for a replica from the start. */
-  #isDemoted(readOnly: number | string | undefined): boolean {
-    // A single connection reaches no other server.
-    if (readOnly === undefined || this.#hasJoined || this.options.lockWait === undefined) return false
-    const isWritable = ['0', 'OFF'].includes(String(readOnly))
-    this.#wasWritable ||= isWritable
-    if (isWritable || !this.#wasWritable || performance.now() - this.#leftAtMs < this.options.leaseMs)
-      return false
-    this.#leftAtMs = performance.now()
-    return true
   }
 }
 

@@ -45,6 +45,7 @@ export function statementsFor(prefix: string) {
       `INSERT IGNORE INTO ${store} VALUES (1, uuid(), ${SERVER}, ${LONG_AGO})`,
     ],
     scope: `SELECT concat('mysql:', scope) AS answer FROM ${store}`,
+    logsStatements: `SELECT 1 FROM dual WHERE @@log_bin AND @@binlog_format = 'STATEMENT'`,
     quiet: `UPDATE ${store} SET server = ${SERVER}, quiet_until = greatest(${inMs('$1')},
   ${NOW} + INTERVAL (SELECT coalesce(max(lease_us), 0) FROM ${session}
     WHERE expires_at + INTERVAL lease_us MICROSECOND > ${NOW}) MICROSECOND)

@@ -1,7 +1,8 @@
 /** Elections in tables of MySQL or MariaDB. */
+import { MandateError } from '../../errors.ts'
 import type { Metadata } from '../backend.ts'
 import type { Bid, Call, Claimed, LivingSession, SeenElection } from '../database/election-table.ts'
-import type { SessionIdentity } from '../database/election-table.ts'
+import type { NewSession, SessionIdentity } from '../database/election-table.ts'
 import { codeOf } from '../database/sql-failure.ts'
 import type { SqlServer } from '../database/sql-failure.ts'
 import { SqlTable } from '../database/sql-table.ts'
@@ -36,9 +37,21 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
    * for it, and delay the renewals of this process.
    */
   readonly #unanswered = new Set<string>()
+  #hasJoined = false
+  #wasWritable = false
+  /** When a read last left a server that had become read-only, by `performance.now()`. */
+  #leftAtMs = -Infinity
 
   constructor(options: SqlTableOptions<Connection, Statements>) {
     super(options, MYSQL)
+  }
+
+  override async join(session: NewSession, o: Call): Promise<number> {
+    const hasLeft = !this.#hasJoined && this.#leftAtMs !== -Infinity
+    this.#hasJoined = true
+    // A connection that was opened on a read-only server stays read-only.
+    if (hasLeft) await this.options.link.run(o.signal, async (_, abandon) => abandon()).catch(() => undefined)
+    return super.join(session, o)
   }
 
   override async renew(session: LivingSession, o: Call): Promise<string | undefined> {
@@ -83,6 +96,29 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
     void this.#lock('ring', claimed.session, o)
     // Some servers count only the rows that a statement has really changed.
     return isWritten || (await this.read(claimed.election, o)).session === claimed.session
+  }
+
+  protected override async inspect(o: Call): Promise<void> {
+    // The variable is deprecated, and a proxy may refuse it.
+    const found = await this.ask(this.options.statements.logsStatements, [], o).catch(() => [])
+    if (found.length === 0) return
+    const reason =
+      'binlog_format is STATEMENT, so a replica computes other tokens, and after a fail-over nobody may be elected: set it to ROW or MIXED'
+    const error = new MandateError('INVALID_OPTIONS', reason, { option: 'database' })
+    this.options.env.report({ during: 'reading the settings of the server', error })
+  }
+
+  /** An observer writes nothing that could be refused. True at most once a lease, and never for a replica from the start. */
+  protected override isDemoted(row: Row): boolean {
+    const readOnly = row['read_only'] as string | undefined
+    // A single connection reaches no other server.
+    if (readOnly === undefined || this.#hasJoined || this.options.lockWait === undefined) return false
+    const isWritable = ['0', 'OFF'].includes(readOnly)
+    this.#wasWritable ||= isWritable
+    if (isWritable || !this.#wasWritable || performance.now() - this.#leftAtMs < this.options.leaseMs)
+      return false
+    this.#leftAtMs = performance.now()
+    return true
   }
 
   protected override watch(leader: Claimed, row: Row): Partial<SeenElection> {

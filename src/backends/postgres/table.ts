@@ -1,6 +1,5 @@
 /** Elections in tables of PostgreSQL. */
 import { MandateError } from '../../errors.ts'
-import type { BackendEnv } from '../backend.ts'
 import type { Call, Claimed, SeenElection, SessionIdentity } from '../database/election-table.ts'
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
 import { codeOf } from '../database/sql-failure.ts'
@@ -25,38 +24,30 @@ const SERVER = {
 
 interface PostgresTableOptions extends SqlTableOptions<SqlConnection, Statements> {
   readonly link: PostgresLink
-  readonly env: BackendEnv
   readonly prefix: string
 }
 
 export class PostgresTable extends SqlTable<SqlConnection, Statements> {
   readonly #link: PostgresLink
-  readonly #env: BackendEnv
   readonly #prefix: string
-  #hasLooked = false
 
   constructor(options: PostgresTableOptions) {
     super(options, SERVER)
     this.#link = options.link
-    this.#env = options.env
     this.#prefix = options.prefix
   }
 
   /** Logins with another `search_path` find other tables of the same name, and elect a leader of their own. */
-  override async prepare(o: Call): Promise<string> {
-    const scope = await super.prepare(o)
-    if (this.#hasLooked) return scope
+  protected override async inspect(o: Call): Promise<void> {
     const found = await this.ask(this.options.statements.schemas, [], o)
-    this.#hasLooked = true
     const [own, ...others] = found.map((row) => String(row['answer']))
-    if (others.length === 0) return scope
+    if (others.length === 0) return
     const message =
       `this login elects in the schema ${own}, and the tables in ${others.join(', ')} have other leaders: ` +
       'if they belong together, stop all processes and name one schema in their prefix; ' +
       `otherwise write prefix=${own}.${this.#prefix}`
     const error = new MandateError('INVALID_OPTIONS', message, { option: 'prefix', value: this.#prefix })
-    this.#env.report({ during: 'looking for the tables', error })
-    return scope
+    this.options.env.report({ during: 'looking for the tables', error })
   }
 
   override async leave(session: SessionIdentity, o: Call): Promise<void> {

@@ -1,7 +1,9 @@
 /** The primary is replaced by a replica that lacks the newest writes. */
+import { createPool } from 'mysql2/promise'
 import type { Connection } from 'mysql2/promise'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { mysql } from '../../../src/backends/mysql.ts'
+import { sourceOf } from '../../../src/backends/mysql/clients.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { MysqlServer, urlOf } from '../mysql.ts'
 import { FaultProxy } from '../proxy.ts'
@@ -11,7 +13,7 @@ let primary: MysqlServer
 let replica: MysqlServer
 let address: FaultProxy
 beforeAll(async () => {
-  ;[primary, replica] = await Promise.all([MysqlServer.start(), MysqlServer.start()])
+  ;[primary, replica] = await Promise.all([MysqlServer.start('--log-bin'), MysqlServer.start('--log-bin')])
   address = await FaultProxy.to(primary.address)
 })
 afterAll(async () => {
@@ -87,6 +89,37 @@ it('frees a released election if the promoted replica lacks the release', async 
   const next = candidate('released')
   expect((await next.campaign()).token).toBeGreaterThan(leadership?.token ?? 0n)
   await Promise.all([kept?.close(), released?.close(), next.close()])
+})
+
+it.each([
+  ['STATEMENT', 1],
+  ['MIXED', 0],
+])('with binlog_format=%s, the number of reports is %i', async (format, count) => {
+  await (await primary.client()).query(`SET GLOBAL binlog_format = ${format}`)
+  const told: string[] = []
+  const election = createElection({
+    name: 'format',
+    backend: mysql({
+      database: urlOf(address.address),
+      onBackgroundFailure: ({ error }) => void told.push(String(error)),
+    }),
+  })
+  await (await election.campaign()).resign()
+  await election.close()
+  expect(told.filter((text) => text.includes('binlog_format'))).toHaveLength(count)
+})
+
+it('passes the dead connections of a pool within one attempt', async () => {
+  const silent = await FaultProxy.to(primary.address)
+  const front = await FaultProxy.to(silent.address)
+  const pool = createPool({ uri: urlOf(front.address), connectionLimit: 10 })
+  onTestFinished(async () => void (await Promise.all([pool.end(), silent.close(), front.close()])))
+  await Promise.all([1, 2, 3, 4].map(() => pool.query('SELECT sleep(0.1)')))
+  silent.blackHole()
+  front.redirect(primary.address, { keepsOpen: true })
+  const open = await sourceOf(pool).connect({ signal: AbortSignal.timeout(60_000), lost: () => undefined })
+  expect(await open.query('SELECT 1 AS one')).toEqual([{ one: '1' }])
+  await open.close()
 })
 
 it('an observer leaves a primary that was made read-only, although it writes nothing', async () => {

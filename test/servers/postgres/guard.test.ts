@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Client } from 'pg'
 import { memory, memorySpace } from '../../../src/backends/memory.ts'
 import { createElection } from '../../../src/election/election.ts'
@@ -103,6 +103,21 @@ describe('the guard of PostgreSQL', () => {
     await write(b, fence(3n), 'b')
     expect(await authors()).toEqual(['a', 'b'])
     expect((await ended).message).toContain('idle-in-transaction timeout')
+  })
+
+  it('warns if a transaction of an earlier leader does not end, and names a query that finds it', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+    onTestFinished(() => warn.mockRestore())
+    const patient = postgresGuard({ table: 'public.fence', idleMs: 0 })
+    await write(a, fence(1n), 'a')
+    const frozen = await server.client()
+    await frozen.query('BEGIN')
+    await patient.check(frozen, fence(1n))
+    const next = inTransaction(b, () => patient.check(b, fence(2n)))
+    await expect.poll(() => warn.mock.calls, { timeout: 30_000 }).toHaveLength(1)
+    const [, holders] = String(warn.mock.calls[0]?.[0]).split('among: ')
+    await a.query(`SELECT pg_terminate_backend(pid) FROM (${holders}) found`)
+    await next
   })
 
   it('keeps a limit of the server, and changes nothing beyond its transaction', async () => {

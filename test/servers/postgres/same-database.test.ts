@@ -82,6 +82,27 @@ describe('the guard beside the election', () => {
     await Promise.all([first.close(), second.close()])
   })
 
+  it('reports once that a transaction keeps the successor waiting', async () => {
+    const told: string[] = []
+    const backend = postgres({
+      database: server.url,
+      leaseMs: 1000,
+      onBackgroundFailure: ({ error }) => void told.push(String(error)),
+    })
+    const [first, second] = [candidate('held'), createElection({ name: 'held', backend })]
+    const leadership = await first.campaign()
+    await client.query('BEGIN')
+    await postgresGuard({ elections: 'mandate', idleMs: 0 }).check(client, fenceOf(leadership))
+    await first.close()
+    const next = second.campaign()
+    const reports = () => told.filter((text) => text.includes("nobody leads 'held'"))
+    await expect.poll(reports, { timeout: 30_000 }).toHaveLength(1)
+    await client.query('COMMIT')
+    await next
+    expect(reports()).toHaveLength(1)
+    await second.close()
+  })
+
   it('frees the election of a leader that is frozen inside of its transaction', async () => {
     const [first, second] = [candidate('reports'), candidate('reports')]
     const leadership = await first.campaign()
