@@ -26,7 +26,7 @@ it('a failure is repeated after a minute, and the return of the store is the las
   expect(told.slice(3)).toEqual(['renewal: no answer'])
 })
 
-it('a store that answers reads and refuses writes is not called back again and again', async () => {
+it('a store that answers reads and refuses writes is not called back while it fails', async () => {
   const told: string[] = []
   const report = reportSparingly(
     (text) => void told.push(text),
@@ -37,7 +37,7 @@ it('a store that answers reads and refuses writes is not called back again and a
     report(failure)
     await vi.advanceTimersByTimeAsync(2000)
   }
-  expect(told).toEqual(['campaign: NOREPLICAS', 'the backend answers again', 'campaign: NOREPLICAS'])
+  expect(told).toEqual(['campaign: NOREPLICAS'])
   await vi.advanceTimersByTimeAsync(30_000)
-  expect(told.slice(3)).toEqual(['the backend answers again'])
+  expect(told.slice(1)).toEqual(['the backend answers again'])
 })

@@ -8,7 +8,10 @@ import { readable } from './readable.ts'
 /** Between two questions to a store that is away. */
 const askAgainMs = 1000
 const answerLimitMs = 5000
-/** A store that fails again so soon may answer reads and refuse writes. It is back only after so long without a failure. */
+/**
+ * A store may answer reads and refuse writes. If it answers at once after a failure, or fails again within this time, it
+ * is back only after this time without a failure.
+ */
 const RELAPSE_MS = 30_000
 
 /**
@@ -23,7 +26,8 @@ export function reportSparingly(
   let isAway = false
   let [failedAt, backAt] = [-Infinity, -Infinity]
   const awaitReturn = async (): Promise<void> => {
-    const quietMs = failedAt - backAt < RELAPSE_MS ? RELAPSE_MS : 0
+    const mayRefuseWrites = failedAt - backAt < RELAPSE_MS || (await answers?.()) === true
+    const quietMs = mayRefuseWrites ? RELAPSE_MS : 0
     do await new Promise<void>((resolve) => void setTimeout(resolve, askAgainMs).unref())
     while (performance.now() - failedAt < quietMs || (await answers?.()) === false)
     isAway = false

@@ -68,6 +68,7 @@ test('a pause while the rest of the lease is read makes the command die earlier,
 test.each([
   ['is renewed', leaseMs, 'start'],
   ['ends', 0, 'too little of the lease was left'],
+  ['is interrupted by a stop', 500, 'stopped'],
 ])('a command waits if it was elected on the rest of a lease, which %s', async (_, laterMs, outcome) => {
   const guard = new Guard()
   let leftMs = 500
@@ -84,9 +85,10 @@ test.each([
     log: { event: () => undefined, lost: () => undefined },
   })
   let reason: string | undefined
-  const ended = run.run().then((end) => (reason = 'reason' in end ? end.reason : undefined))
+  const ended = run.run().then((end) => (reason = 'reason' in end ? end.reason : end.is))
   expect(guard.heard).toEqual([])
   leftMs = laterMs
+  if (outcome === 'stopped') run.stop('SIGTERM')
   await expect.poll(() => reason ?? guard.heard[0]?.type, { timeout: 30_000 }).toBe(outcome)
   guard.tell({ type: 'gone' })
   await ended

@@ -81,9 +81,10 @@ export class CommandRun {
       message: (message) => this.#receive(message),
       lost: (reason) => this.#end({ is: 'guard-lost', reason }),
     })
-    if (this.#renew() <= this.#stepDownMs && !(await this.#isRenewedSoon()))
-      this.#loseUnstarted(TOO_LITTLE_LEFT)
-    else if (this.#state === 'starting') {
+    if (this.#renew() <= this.#stepDownMs && !(await this.#isRenewedSoon())) {
+      if (this.#stopping?.for === 'shutdown') this.#end({ is: 'stopped' })
+      else this.#loseUnstarted(TOO_LITTLE_LEFT)
+    } else if (this.#state === 'starting') {
       guard.send({ type: 'start', command, deadline: this.#kill.at(readClocks()) })
       this.#scheduleRenewal()
       void leadership.lost.then((reason) => this.#lost(reason))
