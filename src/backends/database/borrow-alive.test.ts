@@ -38,7 +38,7 @@ it.each([
   const [pool, attempt] = [poolOf(Infinity, Infinity), new AbortController()]
   const outcome = borrowAlive(pool, attempt.signal).catch((error: unknown) => error)
   if (afterMs > 0) await vi.advanceTimersByTimeAsync(afterMs)
-  attempt.abort('too late')
-  expect(await outcome).toBe('too late')
+  attempt.abort()
+  expect(await outcome).toMatchObject({ code: 'CANCELLED' })
   expect(pool.destroyed).toEqual(destroyed)
 })

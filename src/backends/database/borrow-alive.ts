@@ -1,4 +1,5 @@
 /** After a fail-over from a silent machine, a pool lends its dead connections one by one. */
+import { cancelled } from '../settled.ts'
 
 export interface Lender<Lent> {
   borrow(): Promise<Lent>
@@ -12,11 +13,11 @@ const SILENT_MS = 250
 
 /**
  * Borrows a further connection while the earlier ones are silent. Returns the first that answers, and destroys the rest.
- * @throws the reason of `signal`, and the error of the first connection
+ * @throws CANCELLED, and the error of the first connection
  */
 export function borrowAlive<Lent>(pool: Lender<Lent>, signal: AbortSignal | undefined): Promise<Lent> {
   return new Promise((resolve, reject) => {
-    signal?.throwIfAborted()
+    if (signal?.aborted === true) throw cancelled(signal)
     const silent = new Set<Lent>()
     let timer: NodeJS.Timeout | undefined
     let isOver = false
@@ -31,7 +32,7 @@ export function borrowAlive<Lent>(pool: Lender<Lent>, signal: AbortSignal | unde
       end()
       reject(error)
     }
-    const giveUp = (): void => fail(signal?.reason)
+    const giveUp = (): void => fail(cancelled(signal))
     const attempt = async (): Promise<void> => {
       const lent = await pool.borrow()
       if (isOver) return pool.destroy(lent)
