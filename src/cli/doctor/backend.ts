@@ -3,6 +3,7 @@ import type { Backend, BackgroundFailure, Guarantee } from '../../backends/backe
 import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
 import { isMandateError } from '../../errors.ts'
 import { createElection } from '../../election/election.ts'
+import type { Election } from '../../election/election.ts'
 import { version } from '../../version.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { refusalOfCandidates, reportOf } from '../cluster-report.ts'
@@ -18,6 +19,7 @@ import { TEST_ELECTION } from './test-election.ts'
 
 /** The share of the log's limit at which it is reported. */
 const LOG_SHARE = 0.8
+const HELD_ASK_MS = 1000
 
 /** Wins and resigns a test election. With a name, it only reads that election. */
 export async function elects(
@@ -32,8 +34,11 @@ export async function elects(
   try {
     // With bully only the peers can win.
     const isOnlyRead = name !== undefined || (hasStatus(backend) && backend.engine === 'bully')
-    if (!isOnlyRead) await (await election.campaign({ signal })).resign()
-    else await election.current({ signal })
+    if (isOnlyRead) await election.current({ signal })
+    else await (await win(election, backend.timing.leaseMs, signal)).resign()
+    // `resign()` never rejects. A release may need another right than a first win.
+    const failure = lastFailure()
+    if (failure?.during.startsWith('release') === true) return failed('backend', failure.error)
     const tookMs = Math.round(performance.now() - startMs)
     const done = isOnlyRead ? `'${election.name}' can be read` : 'a test election was won and released'
     return good('backend', `${done} in ${tookMs} ms`)
@@ -49,6 +54,22 @@ export async function elects(
     return bad('backend', `the test election '${TEST_ELECTION}' is forbidden: ${error.details.reason}`, fix)
   } finally {
     await election.close()
+  }
+}
+
+/** A test election that an earlier `doctor` could not release is free only after its lease. */
+async function win(
+  election: Election<Guarantee>,
+  leaseMs: number,
+  signal: AbortSignal,
+): Promise<{ resign(): Promise<void> }> {
+  try {
+    return await election.campaign({ signal })
+  } catch (error) {
+    if (!isMandateError(error, 'CANCELLED')) throw error
+    const state = await election.current({ signal: AbortSignal.timeout(HELD_ASK_MS) }).catch(() => undefined)
+    if (state?.type !== 'led') throw error
+    return election.campaign({ signal: AbortSignal.timeout(answerLimitMs + leaseMs) })
   }
 }
 
