@@ -15,6 +15,7 @@ import { checkedLabel } from './kubernetes/leader-label.ts'
 import type { KubernetesLease } from './kubernetes/lease-object.ts'
 import { lockFormats, type LockKind } from './kubernetes/lock-format.ts'
 import { kubernetesPresets, resolvePace, type KubernetesPreset } from './kubernetes/pace-options.ts'
+import { ServerStart } from './kubernetes/server-start.ts'
 import { defineStore } from './session/define-store.ts'
 import { withBothNames } from './clock-option.ts'
 import { systemClock } from '../system/clock.ts'
@@ -119,7 +120,8 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
       ...{ nowMs: () => clock.monotonicMs(), wallMs: () => clock.wallMs() },
     })
   const announce = announcing(options)
-  const settings = { access, namespace, lease, lock, scope, timing, pace, tokenBase, announce }
+  const start = new ServerStart(clock)
+  const settings = { start, access, namespace, lease, lock, scope, timing, pace, tokenBase, announce }
   let driver: KubernetesDriver | undefined
   const create = (env: BackendEnv): KubernetesDriver => (driver = new KubernetesDriver(settings, env))
   const { random, onBackgroundFailure } = options

@@ -17,6 +17,23 @@ const configFor = (api: FakeApiServer) => ({
 })
 
 describe('kubernetes()', () => {
+  it.for([
+    [true, 'BACKEND_UNAVAILABLE'],
+    [false, 'FORBIDDEN'],
+  ] as const)(
+    'if the server was away: %s, its first 403 is %s',
+    async ([wasAway, code], { expect, onTestFinished }) => {
+      const { api } = await stage(onTestFinished)
+      const backend = kubernetes({ kubeconfig: configFor(api), onBackgroundFailure: () => undefined })
+      onTestFinished(() => backend.close())
+      const election = createElection({ name: 'billing', backend })
+      api.fault = () => ({ is: 'answer lost' })
+      if (wasAway) await expect(election.current()).rejects.toMatchObject({ code })
+      api.fault = ({ name }) => (name === 'billing' ? { is: 'refused', status: 403 } : undefined)
+      await expect(election.current()).rejects.toMatchObject({ code })
+    },
+  )
+
   it('accepts a KubeConfig object, and reports the Lease of an election', async ({
     expect,
     onTestFinished,

@@ -8,6 +8,7 @@ import type { BackgroundFailure } from '../../src/backends/backend.ts'
 import type { ClusterAccess } from '../../src/backends/kubernetes/access/access.ts'
 import { KubernetesDriver } from '../../src/backends/kubernetes/driver.ts'
 import { resolvePace, type PaceOptions } from '../../src/backends/kubernetes/pace-options.ts'
+import { ServerStart } from '../../src/backends/kubernetes/server-start.ts'
 import { FakeApiServer } from './fake-api-server.ts'
 
 // The tests mostly wait.
@@ -62,6 +63,7 @@ function processOn(api: FakeApiServer, options: PaceOptions): Process {
   const timing = { leaseMs: pace.leaseMs, maxClockDrift: 0.001, tickMs: 1 }
   const access = (): Promise<ClusterAccess> => Promise.resolve(api.access)
   const names = {
+    start: new ServerStart(clock),
     namespace: undefined,
     lease: undefined,
     lock: 'lease',

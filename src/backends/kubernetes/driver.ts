@@ -30,6 +30,7 @@ import { LeaseRequests } from './lease-requests.ts'
 import { KubernetesLeases } from './lease-store.ts'
 import { lockFormats, type KubernetesObject, type LeaseVersion, type LockKind } from './lock-format.ts'
 import { scaledPace } from './pace-options.ts'
+import type { ServerStart } from './server-start.ts'
 
 export const kubernetesCapabilities: BackendCapabilities = {
   guarantee: 'linearizable',
@@ -45,6 +46,7 @@ export const kubernetesCapabilities: BackendCapabilities = {
 
 export interface KubernetesDriverOptions {
   readonly access: (o: { readonly ended: AbortSignal }) => Promise<ClusterAccess>
+  readonly start: ServerStart
   readonly namespace: string | undefined
   /** The name of the Lease for every election, in place of the election's name. */
   readonly lease: string | undefined
@@ -96,7 +98,7 @@ export class KubernetesDriver implements StoreDriver {
   }
 
   async start(o: Cancellable): Promise<void> {
-    const { timing, pace, tokenBase, announce } = this.#options
+    const { timing, pace, tokenBase, announce, start } = this.#options
     // A KubeConfig of the application may start a program or call another service for its credentials.
     const access = await settledOrAborted(this.#options.access({ ended: this.#ended.signal }), o.signal)
     const client = new ApiClient(access)
@@ -105,7 +107,7 @@ export class KubernetesDriver implements StoreDriver {
     const format = lockFormats[this.#options.lock]
     const { clock } = this.#env
     const requests = new LeaseRequests({
-      ...{ client, clock, format, server, namespace },
+      ...{ client, clock, format, server, namespace, start },
       patienceMs: intervalsOf(pace).attemptMs,
     })
     const store = new KubernetesLeases({
@@ -128,7 +130,9 @@ export class KubernetesDriver implements StoreDriver {
     }
     try {
       await this.#reach(client, access, o)
+      start.reached()
     } catch (error) {
+      if (isMandateError(error, 'BACKEND_UNAVAILABLE')) start.missed()
       await this.close()
       throw error
     }

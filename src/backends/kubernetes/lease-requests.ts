@@ -9,12 +9,14 @@ import type { ApiClient, ApiRequest } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
 import type { KubernetesObject, LeaseVersion, LockFormat } from './lock-format.ts'
 import { asMandateError } from './refusals.ts'
+import type { ServerStart } from './server-start.ts'
 
 export interface LeaseRequestsOptions {
   readonly client: ApiClient
   readonly clock: Clock
   readonly format: LockFormat
   readonly server: string
+  readonly start: ServerStart
   readonly namespace: string
   /**
    * The longest wait for one `Retry-After`, in ms. A leader renews after a third of its deadline. If it then waits for
@@ -79,8 +81,8 @@ export class LeaseRequests {
 
   /** Adds the fix to the message of an error. */
   told(error: unknown, verb: string, lease: string): unknown {
-    const { server, namespace, format } = this.#options
-    return asMandateError(error, verb, { server, namespace, lease, format })
+    const { server, namespace, format, start } = this.#options
+    return asMandateError(error, verb, { server, namespace, lease, format }, start.mayBeUnderWay)
   }
 
   #call(request: ApiRequest): Promise<KubernetesObject> {

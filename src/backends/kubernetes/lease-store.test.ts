@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
 import { ApiClient } from './api-client.ts'
 import { KubernetesLeases } from './lease-store.ts'
+import { ServerStart } from './server-start.ts'
 import { LeaseRequests } from './lease-requests.ts'
 import { lockFormats, type KubernetesObject } from './lock-format.ts'
 import { withBothNames } from '../clock-option.ts'
@@ -44,6 +45,7 @@ async function scripted(answer: Answer) {
   const format = lockFormats.lease
   const store = new KubernetesLeases({
     requests: new LeaseRequests({
+      start: new ServerStart(systemClock()),
       client,
       clock,
       format,

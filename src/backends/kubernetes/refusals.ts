@@ -56,11 +56,13 @@ function invalid({ server, namespace, lease, what, error }: Refused): MandateErr
   return new MandateError('INVALID_OPTIONS', message, details, { cause: error })
 }
 
-export function asMandateError(error: unknown, verb: string, target: Target): unknown {
+/** `isStarting`: the server may not know its users and Roles yet. */
+export function asMandateError(error: unknown, verb: string, target: Target, isStarting = false): unknown {
   if (isMandateError(error) || !(error instanceof ApiFailure)) return error
   const what = `${verb} of ${target.format.kind} ${target.namespace}/${target.lease}`
   const refusal = refusals[error.status]
-  if (refusal !== undefined) return refusal({ ...target, what, error })
+  const mayPass = isStarting && [401, 403].includes(error.status)
+  if (refusal !== undefined && !mayPass) return refusal({ ...target, what, error })
   const details = { tried: [{ target: target.server, reason: error.message }] }
   return new MandateError('BACKEND_UNAVAILABLE', `${what} at ${target.server}: ${error.message}`, details, {
     cause: error,
