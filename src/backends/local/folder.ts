@@ -117,6 +117,16 @@ export class Folder {
     return unless(['ENOENT'], () => fs.utimesSync(this.at(file), wallMs / 1000, wallMs / 1000))
   }
 
+  /** Each renewal dates the socket and the places that the session holds. A backup has no sockets. */
+  renewedAtMs(session: string): number {
+    const own = ['socket', 'guard'].map((name) => this.at('sessions', session, name))
+    const held = this.list('elections')
+      .filter((name) => !name.includes('.'))
+      .map((name) => this.at('elections', name, session))
+    const dateOf = (file: string): number => fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0
+    return [...own, ...held].reduce((newest, file) => Math.max(newest, dateOf(file)), 0)
+  }
+
   /** False: the session did not hold the place. */
   leave(place: string, session: string): boolean {
     if (!unless(['ENOENT', 'ENOTDIR'], () => fs.unlinkSync(this.at(place, session)))) return false

@@ -2,7 +2,7 @@
  * Tells which sessions are alive. Each session listens on a Unix socket, which the kernel closes when the process dies.
  * Other sessions stay connected to it, so they notice the death at once.
  */
-import { readFileSync, renameSync, statSync } from 'node:fs'
+import { readFileSync, renameSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
 import type { Socket } from 'node:net'
 import { join } from 'node:path'
@@ -112,9 +112,8 @@ export class Lives {
     try {
       const leaseMs = Number(readFileSync(this.#folder.at('sessions', session, 'guard'), 'utf8'))
       if (this.#answered.has(session)) return leaseMs
-      // Each renewal dates the socket. Without this, a process that waits less than a lease would never win.
-      const renewed = statSync(this.#folder.at('sessions', session, 'socket'), { throwIfNoEntry: false })
-      return this.#clock.wallMs() - (renewed?.mtimeMs ?? Infinity) > leaseMs ? 0 : leaseMs
+      // Without this, a process that waits less than a lease would never win.
+      return this.#clock.wallMs() - this.#folder.renewedAtMs(session) > leaseMs ? 0 : leaseMs
     } catch {
       return 0
     }
