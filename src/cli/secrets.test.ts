@@ -86,7 +86,12 @@ describe('secrets in the URL of a database', () => {
     )
   })
 
+  test.each(['{"passphrase":"a b"}', encodeURIComponent('{"cert":"c","key":"k"}')])('ssl=%s', (ssl) => {
+    expect(hideSecretsOfUrl(`mysql://db/x?ssl=${ssl}&lease=5s`)).toBe('mysql://db/x?ssl=***&lease=5s')
+  })
+
   test.each([
+    'mysql://db/x?ssl={"verifyIdentity":true,"ca":"MIIkey"}',
     'postgres://admin@server@db:5432/x',
     'mysql://db:3306/x?ssl-mode=x&user=a@b',
     'redis://[::1]:6379',

@@ -55,6 +55,8 @@ const settingEnd = /[\s&;,'"#]|$/g
 /** `redis-cli` takes a login without a colon for the password. */
 const redisLogin = /\b(rediss?:\/\/)[^\s:/@]{1,500}@/gi
 const httpLogin = /\b(bearer|basic) +[\w.~+/=-]{8,}/gi
+/** `mysql2` takes a private key and its passphrase as JSON in the URL, perhaps percent-encoded. */
+const tlsWithKey = /^ssl=.*("|%22)(key|pfx|passphrase)("|%22)/s
 /** Shorter values may be ordinary words in a message. */
 const secretLengthMin = 8
 
@@ -89,7 +91,7 @@ export function hideSecretsOfUrl(url: string): string {
       // YAML cuts a URL at ` #`, also within the password.
       .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
       .replace(/(?<=[?&])([\w-]+)=[^&]+/g, (pair, name: string) =>
-        isSecretName(name) ? `${name}=${hidden}` : pair,
+        isSecretName(name) || tlsWithKey.test(pair) ? `${name}=${hidden}` : pair,
       ),
   )
 }
