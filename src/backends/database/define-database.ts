@@ -9,6 +9,7 @@ import { ignoredKeys, isDatabaseUrl, mistakeIn } from './database-url.ts'
 import { DatabaseDriver } from './driver.ts'
 import type { ElectionTable } from './election-table.ts'
 import { Notices } from './notices.ts'
+import { ServerHistory } from './server-history.ts'
 
 export interface DatabaseOptions extends CommonOptions {
   /** In ms, 500 to 1 h. @default 10000 */
@@ -95,6 +96,7 @@ export function defineDatabase(
   const connectMs = Math.max(CONNECT_MIN_MS, leaseMs / 2)
   const timing = { leaseMs, maxClockDrift: 0.001, tickMs: 1 }
   const unanswered = new Map<string, string>()
+  const history = new ServerHistory()
   return defineStore(
     (env) => {
       for (const error of ignoredKeys(options))
@@ -103,7 +105,7 @@ export function defineDatabase(
         env.report({ during: 'borrowing a connection', error: poolOfOne() })
       const notices = new Notices(env.clock)
       const table = create({ env, notices, leaseMs, connectMs })
-      return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered })
+      return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered, history })
     },
     { timing, clock: clock ?? systemClock({ onClockStep }), random, onBackgroundFailure },
   )

@@ -4,12 +4,14 @@ import type { Call, ElectionTable, LivingSession, ReadCall, SeenElection } from 
 import type { Notices } from './notices.ts'
 import { RequestQueue } from './request-queue.ts'
 import type { RequestOptions } from './request-queue.ts'
+import type { ServerHistory } from './server-history.ts'
 
 export interface Database {
   readonly table: ElectionTable
   readonly notices: Notices
   readonly env: BackendEnv
   readonly timing: LeaseTiming
+  readonly history: ServerHistory
 }
 
 /**
@@ -41,6 +43,7 @@ export class DatabaseHost {
   readonly notices: Notices
   readonly env: BackendEnv
   readonly timing: LeaseTiming
+  readonly history: ServerHistory
   readonly closed = new AbortController()
   /** The highest token that this process has read. New tokens are above it, even if the database lost the newest ones. */
   highest = 0n
@@ -52,11 +55,12 @@ export class DatabaseHost {
   /** The end of the quiet time that was reported last, in `clock.monotonicMs()`. */
   #quietUntil = -Infinity
 
-  constructor({ table, notices, env, timing }: Database) {
+  constructor({ table, notices, env, timing, history }: Database) {
     this.table = table
     this.notices = notices
     this.env = env
     this.timing = timing
+    this.history = history
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
     this.#requests = new RequestQueue(env.clock, requestMs, this.closed.signal)
   }
@@ -91,6 +95,7 @@ export class DatabaseHost {
 
   async #read(election: string, call: ReadCall): Promise<SeenElection> {
     const seen = await this.table.read(election, call)
+    if (seen.leader === null && seen.freeInMs > 0) this.history.wasQuiet(this.env.clock.monotonicMs())
     if (seen.token > this.highest) this.highest = seen.token
     this.#leases.set(seen.session ?? '', this.env.clock.monotonicMs() + seen.freeInMs)
     return seen
@@ -105,12 +110,15 @@ export class DatabaseHost {
     this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
   }
 
-  /** Returns a function to call after each refused bid. It reports once that the same token was refused for a lease. */
-  refusals(election: string): (seen: bigint) => void {
+  /**
+   * Returns a function to call after each refused bid. It reports once that the same token was refused for a lease. A
+   * session that has ended is refused, too, but a renewal shows that sooner.
+   */
+  refusals(election: string, leaseMs: number): (seen: bigint) => void {
     let [token, reportAtMs] = [-1n, Infinity]
     return (seen) => {
       const now = this.env.clock.monotonicMs()
-      if (seen !== token) [token, reportAtMs] = [seen, now + this.timing.leaseMs]
+      if (seen !== token) [token, reportAtMs] = [seen, now + leaseMs]
       if (now < reportAtMs) return
       reportAtMs = Infinity
       const message = `nobody leads '${election}', but an open transaction holds its row, probably one of the last leader: if that process hangs, end it or its connection to the database`

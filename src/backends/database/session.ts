@@ -39,6 +39,11 @@ export class DatabaseSession implements SessionDriver {
   readonly #host: DatabaseHost
   readonly #on: SessionEvents
   readonly #identity: SessionIdentity
+  /**
+   * A new server that lacks the sessions may wait only for the lease of the backend. The leader that it has lost most
+   * likely had the lease of this session. In `clock.monotonicMs()`.
+   */
+  readonly #quietUntil: number
   /** The elections that each claim holds, or may hold because an answer is missing. */
   readonly #held = new Map<Claim, Claimed & { readonly isWon: boolean }>()
   /** By election, the token that this session released last. */
@@ -59,12 +64,19 @@ export class DatabaseSession implements SessionDriver {
     this.#identity = { id, candidateId }
     this.#renewal = { sentAt, forMs }
     this.#history = history
+    this.#quietUntil = leaseMs > host.timing.leaseMs ? host.history.changedAtMs + leaseMs : -Infinity
   }
 
   async acquire(claim: Claim): Promise<bigint> {
     const { table, notices, env } = this.#host
     // The notice of a release reaches the session that sent it first. Without a pause it would win again and again.
     if (this.#released.delete(claim.election)) await pause(env.clock, YIELD_MS, claim.signal)
+    const quietMs = this.#quietUntil - env.clock.monotonicMs()
+    if (quietMs > 0) {
+      claim.waiting()
+      this.#host.reportQuietTime(quietMs)
+      await pause(env.clock, quietMs, claim.signal)
+    }
     if (claim.exclusivity === 'token')
       await this.#host.ask(async (call) => table.prove?.(this.#identity.id, call), claim)
     const reader = notices.reader(claim.election, claim.signal)
@@ -72,7 +84,7 @@ export class DatabaseSession implements SessionDriver {
       // The token of the free election, from a notice or from a read.
       let free: bigint | undefined
       let last: SeenElection | undefined
-      const refused = this.#host.refusals(claim.election)
+      const refused = this.#host.refusals(claim.election, this.grantedMs)
       for (;;) {
         if (free === undefined) {
           const seen = await this.#read(claim, last)
@@ -142,6 +154,7 @@ export class DatabaseSession implements SessionDriver {
       this.#on.ended()
       return undefined
     }
+    this.#host.history.seen(history, this.#host.env.clock.monotonicMs())
     // Until this check ends, the lease of each leader counts from the earlier renewal.
     if (history !== this.#history) {
       await this.#checkAll(history)

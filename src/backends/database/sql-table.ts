@@ -90,10 +90,13 @@ export abstract class SqlTable<
   readonly #server: SqlServer
   #hadTables = false
   #isInspected = false
+  /** Of the backend, and of all sessions that it has opened. */
+  #longestLeaseMs: number
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
     this.options = options
     this.#server = server
+    this.#longestLeaseMs = options.leaseMs
   }
 
   /** Waits for the lock of a leader, if it holds one, and returns what `row` says beyond the columns of all databases. */
@@ -123,6 +126,7 @@ export abstract class SqlTable<
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<number> {
+    this.#longestLeaseMs = Math.max(this.#longestLeaseMs, leaseMs)
     const [row] = await this.ask(this.options.statements.join, [candidateId, id, forMs, leaseMs], o)
     return Number(row?.['answer'] ?? 0)
   }
@@ -137,12 +141,12 @@ export abstract class SqlTable<
   }
 
   async read(election: string, o: ReadCall): Promise<SeenElection> {
-    const { statements, leaseMs } = this.options
+    const { statements } = this.options
     const { id = '', forMs = 0 } = o.standby ?? {}
     const [row] = (await this.ask(statements.read, [election, id, forMs], o)) as readonly ElectionRow[]
     if (row === undefined) throw new MandateError('BACKEND_UNAVAILABLE', EMPTIED, {})
     if (isTrue(row.is_moved)) {
-      await this.ask(statements.quiet, [leaseMs], o)
+      await this.ask(statements.quiet, [this.#longestLeaseMs], o)
       return this.read(election, o)
     }
     const { session, holder, metadata } = row

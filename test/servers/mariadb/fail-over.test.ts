@@ -76,6 +76,23 @@ it('elects no leader for the longest lease of a known session', async () => {
   await second.close()
 })
 
+it.each(['the candidate', 'an observer'])(
+  'waits for its own lease if the replica lacks all sessions, and %s reads first',
+  async (reader) => {
+    const [name, longMs] = [`lagging-${reader.length}`, 3 * leaseMs]
+    const [first, second, observer] = [candidate(name), candidate(name, longMs), candidate(name)]
+    await first.campaign()
+    const next = new Promise((resolve) => void second.lead(async () => resolve(1)).catch(() => undefined))
+    await primary.waiting()
+    const promotedAt = await promote('DELETE FROM mandate_session')
+    await first.close()
+    if (reader === 'an observer') await observer.current()
+    await next
+    expect(performance.now() - promotedAt).toBeGreaterThan(longMs * 0.9)
+    await Promise.all([second.close(), observer.close()])
+  },
+)
+
 it('frees a released election if the promoted replica lacks the release', async () => {
   const shared = backend()
   const [kept, released] = ['kept', 'released'].map((name) => createElection({ name, backend: shared }))
