@@ -95,3 +95,11 @@ it('a token that has worked is unknown only after 45 s, because a server may hav
   now.mockReturnValue(145_000)
   await expect(read()).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
 })
+
+it('a token that is unknown right after an outage is not given up', async () => {
+  let answer: Answer = [500, 'No cluster leader']
+  const { api } = apiWith(() => answer)
+  await expect(api.getKey('job', call)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+  answer = [403, 'ACL not found']
+  await expect(api.getKey('job', call)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+})

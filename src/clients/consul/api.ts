@@ -8,6 +8,7 @@ import { keyPath } from './layout.ts'
 import { consulRefusal } from './refusals.ts'
 import { ConsulRequests, LEADER } from './requests.ts'
 import type { Asked, Call, ConsulReply, ConsulRequest, ConsulTransport } from './requests.ts'
+import type { TokenDoubt } from './token-doubt.ts'
 
 /** One operation of a transaction, in Consul's format. */
 export interface KvOperation {
@@ -51,9 +52,9 @@ export class ConsulApi {
   readonly #agent: ConsulTransport
   readonly #requests: ConsulRequests
 
-  constructor(agent: ConsulTransport) {
+  constructor(agent: ConsulTransport, doubt?: TokenDoubt) {
     this.#agent = agent
-    this.#requests = new ConsulRequests(agent)
+    this.#requests = new ConsulRequests(agent, doubt)
   }
 
   /**

@@ -1,6 +1,8 @@
 /** Sends requests to one agent of Consul, and makes errors of its refusals. */
+import { isMandateError } from '../../errors.ts'
 import { malformed, stringifyExact } from './exact-json.ts'
 import { consulRefusal, isUnknownToken, tokenNotKnownYet } from './refusals.ts'
+import { TokenDoubt } from './token-doubt.ts'
 
 export interface Call {
   readonly timeoutMs: number
@@ -51,19 +53,13 @@ export interface Asked {
 export const LEADER: Asked = { what: 'its leader', rule: 'no rule' }
 
 const DENIED_RETRY_MS = 250
-/**
- * A server that has restarted does not know an ACL token until it has applied its log, and agents remember that answer
- * for 30 s. So a token that has worked counts as unknown only after this time.
- */
-const UNKNOWN_TOKEN_MS = 45_000
 
 export class ConsulRequests {
   readonly #agent: ConsulTransport
-  #hasTokenWorked = false
-  /** The first refusal of the ACL token since it worked, by `performance.now()`. */
-  #unknownSinceMs: number | undefined
+  readonly #doubt: TokenDoubt
 
-  constructor(agent: ConsulTransport) {
+  constructor(agent: ConsulTransport, doubt = new TokenDoubt()) {
+    this.#doubt = doubt
     this.#agent = agent
   }
 
@@ -98,7 +94,10 @@ export class ConsulRequests {
       ...(namespace === undefined ? {} : { ns: namespace }),
     }
     const send = (): Promise<ConsulReply> =>
-      this.#agent.send({ ...request, query: { ...request.query, ...place } })
+      this.#agent.send({ ...request, query: { ...request.query, ...place } }).catch((error: unknown) => {
+        if (isMandateError(error, 'BACKEND_UNAVAILABLE')) this.#doubt.wasAway()
+        throw error
+      })
     let reply = await send()
     // An agent checks the ACL token for its own endpoints. Until some time after it has found its servers, it denies
     // every token.
@@ -109,19 +108,12 @@ export class ConsulRequests {
       leftMs -= DENIED_RETRY_MS
       reply = await send()
     }
-    if (this.#mayKnowTokenSoon(request, reply)) throw tokenNotKnownYet({ what, rule, target })
-    if (reply.status === 200 || accepts?.(reply) === true) return reply
-    throw consulRefusal(reply, { what, rule, target }) ?? malformed(reply.text)
-  }
-
-  #mayKnowTokenSoon({ path }: ConsulRequest, reply: ConsulReply): boolean {
     // Consul checks no token for its status.
-    if (reply.status === 200 && !path.startsWith('/v1/status/')) {
-      this.#hasTokenWorked = true
-      this.#unknownSinceMs = undefined
-    }
-    if (!this.#hasTokenWorked || !isUnknownToken(reply)) return false
-    this.#unknownSinceMs ??= performance.now()
-    return performance.now() - this.#unknownSinceMs < UNKNOWN_TOKEN_MS
+    if (reply.status === 200 && !request.path.startsWith('/v1/status/')) this.#doubt.hasWorked()
+    if (isUnknownToken(reply) && this.#doubt.mayPass()) throw tokenNotKnownYet({ what, rule, target })
+    if (reply.status === 200 || accepts?.(reply) === true) return reply
+    const refusal = consulRefusal(reply, { what, rule, target }) ?? malformed(reply.text)
+    if (isMandateError(refusal, 'BACKEND_UNAVAILABLE')) this.#doubt.wasAway()
+    throw refusal
   }
 }
