@@ -2,11 +2,10 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import type { Backend, Guarantee } from '../../backends/backend.ts'
-import { MandateError } from '../../errors.ts'
 import { createElection } from '../../index.ts'
 import { isEmbedded } from '../backends/description.ts'
 import type { BackendDescription } from '../backends/description.ts'
-import { backendFrom, defaultLeaseMs, leaseTimes } from '../backends/index.ts'
+import { backendFrom, leaseTimes } from '../backends/index.ts'
 import type { CommandContext } from '../command.ts'
 import { requireBackend, resolveConfig, valuesOf } from '../config/config.ts'
 import type { Resolved } from '../config/config.ts'
@@ -29,8 +28,8 @@ import type { Ending } from './run-log.ts'
 import type { RunPlan } from './run-plan.ts'
 import { SignalInbox } from './signals.ts'
 import { Supervisor } from './supervisor.ts'
+import { checkTimes, refusalOfGrant } from './times.ts'
 
-const LEASE_MS = 3000
 const FLUSH_MS = 5000
 const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
@@ -90,7 +89,9 @@ async function start(
     onBackgroundFailure: (failure) => {
       answers?.backendFailed()
       if (failure.stopped === true) peerFailure.abort(failure.error)
-      report(failure)
+      const refusal = refusalOfGrant(failure, times, description)
+      if (refusal === undefined) report(failure)
+      else peerFailure.abort(refusal)
     },
     warn: (text) => log.warn('backend', text),
     leaseMs: resolved.lease.value,
@@ -157,40 +158,6 @@ function peerOf(description: BackendDescription, { defaultCandidateId }: Backend
 /** A replica without a data folder may have to wait until another one has taken over a vote. */
 function closingMs(description: BackendDescription): number {
   return isEmbedded(description) && description.expect !== undefined ? 10_000 : 2000
-}
-
-/** The grace must fit into the lease. Otherwise the command could outlive the leadership. */
-function checkTimes(
-  { lease, grace, wait }: Resolved,
-  description: BackendDescription,
-): Pick<RunPlan, 'leaseMs' | 'graceMs' | 'marginMs'> {
-  const leaseMs = lease.value ?? defaultLeaseMs(description) ?? LEASE_MS
-  const graceMs = grace.value
-  const marginMs = killMarginMs(leaseMs)
-  if (wait.value === 0) throw invalid('wait', 'wait is 0: it would always give up. Write at least 100ms.')
-  // Right before a renewal: without room there, one lost message would stop the command.
-  const leftMs = leaseTimes(description, leaseMs).leastRemainingMs
-  if (graceMs + marginMs <= leftMs) return { leaseMs, graceMs, marginMs }
-  const graceMaxMs = Math.floor(leftMs - marginMs)
-  const shorter = graceMaxMs < 0 ? '' : `a grace of at most ${formatDuration(graceMaxMs)}, or `
-  throw invalid(
-    'grace',
-    `The grace of ${formatDuration(graceMs)} (${grace.source}) and the margin of ${formatDuration(marginMs)} ` +
-      `for killing do not fit into the lease of ${formatDuration(leaseMs)} (${lease.source}): the command could outlive ` +
-      `the leadership. Choose ${shorter}a longer lease.`,
-  )
-}
-
-function invalid(option: string, message: string): MandateError<'INVALID_OPTIONS'> {
-  return new MandateError('INVALID_OPTIONS', message, { option })
-}
-
-/**
- * Between SIGKILL and the end of the leadership, for a guard that wakes up late on a busy machine. A killed process stops
- * within a few ms; only freeing its memory takes longer (138 ms for 1 GB).
- */
-export function killMarginMs(leaseMs: number): number {
-  return Math.min(200, Math.max(20, leaseMs / 10))
 }
 
 function announce({ leaseMs, graceMs, marginMs, exclusivity, backend }: RunPlan, log: RunLog): void {
