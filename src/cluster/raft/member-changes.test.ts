@@ -112,3 +112,8 @@ it('a list brings no peer back that commands have added and removed', () => {
   changes.adoptList()
   expect(wanted()).toBe('abc')
 })
+
+it('shows the addresses of its list, and those of the log for the other peers', () => {
+  const { changes } = leader('abc', { voters: ['a', 'b', 'd'], wanted: { a: 'old:1', b: 'b:1', d: 'd:2' } })
+  expect(changes.shown.wanted).toEqual({ a: 'a:1', b: 'b:1', d: 'd:2' })
+})

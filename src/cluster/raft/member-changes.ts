@@ -52,7 +52,12 @@ export class MemberChanges {
     const { raft } = this.#raft
     const { voters, learners, outgoing, since } = membersOf(raft)
     const isCommitted = outgoing === undefined && since.index <= raft.commitIndex
-    return { voters, learners, wanted: this.#wanted, isCommitted }
+    // The log keeps the address with which a peer was added. The list of this process comes first.
+    const { listed = {} } = this.#options
+    const wanted = Object.entries(this.#wanted).map(
+      ([peer, address]) => [peer, listed[peer] ?? address] as const,
+    )
+    return { voters, learners, wanted: Object.fromEntries(wanted), isCommitted }
   }
 
   /**

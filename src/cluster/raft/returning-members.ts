@@ -33,7 +33,7 @@ const STUCK_MS = 10_000
 const STUCK_ELECTIONS = 4
 
 const NOT_LET_IN =
-  'it has no data, and no leader has let it vote. Check that the others can reach the address that `mandate members` shows for it'
+  'it has no data, and no leader has let it vote. A leader first waits for the lease of its earlier process. If it takes longer, check that the others can reach the address that `mandate members` shows for it'
 const REPLACED = 'the folder of this peer was replaced by another one'
 
 interface ReturningMembersParts {
