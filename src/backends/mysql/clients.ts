@@ -83,7 +83,9 @@ export function sourceOf(database: MysqlDatabase): ConnectionSource {
 }
 
 async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promise<Connection> {
-  const ask = (lent: MysqlConnection): Promise<unknown> => lent.query({ sql: 'SELECT 1', ...ROWS_AS_TEXT })
+  // The last user may have left a transaction open, in which no win would be committed.
+  const ask = (lent: MysqlConnection): Promise<unknown> =>
+    lent.query({ sql: 'ROLLBACK AND NO CHAIN', ...ROWS_AS_TEXT })
   const lent = await borrowAlive({ borrow: () => pool.getConnection(), ask, destroy }, signal)
   try {
     // The connection is destroyed, because its settings must not reach the next user.

@@ -134,7 +134,10 @@ async function lend(pool: PgPool, signal: AbortSignal | undefined): Promise<Open
     lent.on('error', () => undefined)
     return lent
   }
-  const client = await borrowAlive({ borrow, ask: (lent) => lent.query('SELECT 1'), destroy }, signal)
+  // The last user may have left a transaction open, in which no win would be committed. A needless ROLLBACK is logged.
+  const ask = (lent: LentClient): Promise<unknown> =>
+    lent.query(lent.getTransactionStatus?.() === 'I' ? 'SELECT 1' : 'ROLLBACK')
+  const client = await borrowAlive({ borrow, ask, destroy }, signal)
   // The connection is destroyed. Otherwise its next user would get our notices.
   return { client, close: async () => destroy(client) }
 }

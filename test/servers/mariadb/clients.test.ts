@@ -91,6 +91,17 @@ describe('mysql()', () => {
     await election.close()
   })
 
+  it('rolls back a transaction that the last user of a pooled connection left open', async () => {
+    const pool = createPool({ uri: url })
+    ending.push(() => pool.end())
+    const [leader, observer] = [candidate(pool, 'left'), candidate(url, 'left')]
+    await observer.current()
+    await pool.query('BEGIN')
+    await leader.campaign()
+    expect(await observer.current()).toMatchObject({ type: 'led' })
+    await Promise.all([observer.close(), leader.close()])
+  })
+
   it('leaves one connection of a pool of two to the application', async () => {
     const pool = createPool({ uri: url, connectionLimit: 2 })
     ending.push(() => pool.end())

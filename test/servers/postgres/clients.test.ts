@@ -212,3 +212,15 @@ describe('postgres()', () => {
     await expect(candidate(options).campaign()).rejects.toThrow(/row-level security.+turn it off/)
   })
 })
+
+it('rolls back a transaction that the last user of a pooled connection left open', async () => {
+  const pool = new Pool({ connectionString: server.url })
+  const leader = candidate({ database: pool, prefix: 'left_open' })
+  const observer = candidate({ database: server.url, prefix: 'left_open' })
+  await observer.current()
+  await pool.query('BEGIN')
+  await leader.campaign()
+  expect(await observer.current()).toMatchObject({ type: 'led' })
+  await Promise.all([observer.close(), leader.close()])
+  await pool.end()
+})
