@@ -168,7 +168,8 @@ export function release(acceptor: Acceptor, from: Address, request: Request<'rel
     // Without a reason, too few acceptors accepted it for the session to have led.
     if (why !== undefined) entry.lastEnding = why
     session?.holds.delete(instance)
-    const successor = [...queue.values()].find(({ id }) => id === to)
+    // An earlier session of that id is of a process that has crashed.
+    const successor = [...queue.values()].findLast(({ id }) => id === to)
     entry.reservedFor = successor?.address.session ?? null
   }
   const isDeclined = leaves && entry.reservedFor === from.session

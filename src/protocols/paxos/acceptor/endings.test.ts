@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { instance, leaseMs, overLeaseMs, Acceptors } from '../testing/acceptors.ts'
+import { instance, leaseMs, overLeaseMs, prepareOf, Acceptors } from '../testing/acceptors.ts'
 import type { Ending, PaxosRequest } from '../types.ts'
 
 const release: PaxosRequest = { type: 'release', instance, ballot: 9, to: null, stays: false }
@@ -39,4 +39,12 @@ test("an acceptor records 'expired' for a silent owner, and 'suspected' after ev
   dead.step('a', { type: 'evidence', peer: 'p', incarnation: 1 })
   expect(dead.acceptor('a').entries.get(instance)?.lastEnding).toBe('suspected')
   expect(overLeaseMs).toBeGreaterThan(leaseMs)
+})
+
+test('a hand-over goes to the newest session of an id, because the earlier process has crashed', () => {
+  const stage = owned()
+  for (const session of ['crashed', 'restarted'])
+    stage.ask('a', session, { ...prepareOf(session, 2), id: 'b' } as PaxosRequest)
+  asked(stage, { ...release, to: 'b', why: 'transferred' })
+  expect(stage.acceptor('a').entries.get(instance)?.reservedFor).toBe('restarted')
 })
