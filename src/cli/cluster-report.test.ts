@@ -171,3 +171,14 @@ test('lists the peers, and misses them, if the only answer is of a peer that was
   expect(cluster?.peers.map(({ id }) => id)).toEqual(['a', 'b', 'c'])
   expect(cluster?.missing).toEqual(['b has not caught up with a quorum'])
 })
+
+test('a peer that names a problem of its own is missing', () => {
+  const answers = ['a', 'b', 'c'].map((id) => {
+    const answer = peerStatus(id, { quorum: true })
+    const peers = [
+      { id, address: '', reachable: true, lastHeardMs: 0, problem: id === 'b' ? 'it waits' : null },
+    ]
+    return { ...answer, peers }
+  })
+  expect(reportOf(backend, { answers, silent: [] }, undefined, 7).cluster?.missing).toEqual(['b: it waits'])
+})

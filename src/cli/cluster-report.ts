@@ -142,8 +142,11 @@ function missingPeers(
   if (noCluster !== undefined) return [`no cluster yet: ${noCluster}`]
   const ids = new Set(all.map(([id]) => id))
   const isPeer = ({ peer }: { readonly peer: string }): boolean => ids.has(peer)
-  const incomplete = answers.filter(isPeer).flatMap(({ peer, quorum, peers }) => {
+  const incomplete = answers.filter(isPeer).flatMap((answer) => {
+    const { peer, quorum, peers } = answer
     if (!quorum) return [`${peer} has not caught up with a quorum`]
+    const problem = ownProblem(answer)
+    if (problem) return [`${peer}: ${problem}`]
     const lost = peers.filter(({ id, reachable }) => !reachable && ids.has(id)).map(({ id }) => id)
     return lost.length === 0 ? [] : [`${peer} has no connection to ${lost.join(', ')}`]
   })

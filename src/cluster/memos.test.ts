@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -8,6 +8,8 @@ import { Memos } from './memos.ts'
 import type { PeerStatus } from './messages.ts'
 
 const newest = { token: 2n, number: 1, text: 'ticks' }
+
+const status = { peer: 'a', peers: [{ id: 'a', problem: null }] } as unknown as PeerStatus
 
 function peer(path: string) {
   const failures: string[] = []
@@ -20,10 +22,18 @@ function peer(path: string) {
       memos.answer(
         { send: (answer) => resolve(answer.memo) },
         { type: 'status', id: 1, election: 'jobs', ...(memo && { memo }) },
-        {} as PeerStatus,
+        status,
       ),
     )
-  return { ask, failures }
+  const problem = () =>
+    new Promise((resolve) =>
+      memos.answer(
+        { send: (answer) => resolve(answer.status.peers[0]?.problem) },
+        { type: 'status', id: 1, election: null },
+        status,
+      ),
+    )
+  return { ask, failures, problem }
 }
 
 function place(): string {
@@ -50,8 +60,12 @@ it('a peer with a damaged file reports it, and learns from the others', async ()
   expect(await ask({ newest })).toEqual({ newest })
 })
 
-it('a peer that cannot write does not answer', async () => {
-  const { ask, failures } = peer(join(place(), 'missing'))
+it('a peer that cannot write does not answer, and its status says so until it can', async () => {
+  const folder = place()
+  const { ask, failures, problem } = peer(join(folder, 'missing'))
   void ask({ newest })
   await expect.poll(() => failures).toEqual(['writing the memos of elections'])
+  expect(await problem()).toContain("cannot write the file 'memos'")
+  mkdirSync(folder)
+  await expect.poll(problem, { timeout: 30_000 }).toBeNull()
 })

@@ -8,6 +8,7 @@ import type { StoredFile } from '../seams/storage.ts'
 import { jsonCodec } from './codec.ts'
 import { election, memoVersion, type MemoField, type MemoVersion } from './fields.ts'
 import type { PeerStatus } from './messages.ts'
+import { withOwnProblem } from './peer-status.ts'
 import { list, object } from './shapes.ts'
 
 /** Every engine has the same question and answer. */
@@ -53,6 +54,8 @@ export class Memos {
   readonly #file: StoredFile | undefined
   readonly #memos = new Map<string, MemoVersion>()
   #isSaved = true
+  /** Why the last write failed. */
+  #problem: string | undefined
   #saving: Promise<void> = Promise.resolve()
 
   /** `file` undefined: the memos are forgotten when this process ends. */
@@ -80,7 +83,11 @@ export class Memos {
     { id, election: name, memo }: AskStatus,
     status: PeerStatus,
   ): void {
-    if (memo === undefined || name === null) return link.send({ type: 'status', id, status })
+    if (memo === undefined || name === null) {
+      // No schedule may be left to try again.
+      if (this.#problem !== undefined) this.#save().catch(() => undefined)
+      return link.send({ type: 'status', id, status: withOwnProblem(status, this.#problem) })
+    }
     const known = this.#memos.get(name)
     const newest = newerOf(known, memo.newest)
     if (newest !== undefined && newest !== known) {
@@ -117,8 +124,10 @@ export class Memos {
       try {
         const all = [...this.#memos].map(([name, memo]) => ({ election: name, memo }))
         await this.#file?.write(memos.encode(all))
+        this.#problem = undefined
       } catch (error) {
         this.#isSaved = false
+        this.#problem = `it cannot write the file 'memos', which schedules need: ${messageOf(error)}`
         throw error
       }
     }

@@ -16,7 +16,7 @@ import {
   stopAcceptor,
   type Acceptor,
 } from '../../protocols/paxos/acceptor/acceptor.ts'
-import { expiresAt, queueOf, type Entry } from '../../protocols/paxos/acceptor/state.ts'
+import { expiresAt, isUnsure, queueOf, type Entry } from '../../protocols/paxos/acceptor/state.ts'
 import { electionInstance, electionOf } from '../../protocols/paxos/proposer/state.ts'
 import type { AcceptorRecord, Instance, PaxosReply, PaxosRequest } from '../../protocols/paxos/types.ts'
 
@@ -55,6 +55,11 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
 
   stop(now: number): AcceptorRecord | null {
     return stopAcceptor(this.#acceptor, now)
+  }
+
+  problem(now: number): string | undefined {
+    if (!isUnsure(this.#acceptor, now)) return undefined
+    return 'it was not stopped cleanly, and votes again one lease after its start'
   }
 
   leaderships(): Leaderships {

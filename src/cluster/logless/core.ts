@@ -85,6 +85,8 @@ export interface Core<Request, Reply, Record> {
   leaderships?(): Leaderships
   /** The elections for `status`. `election` null: all. */
   elections(election: string | null, now: number): readonly ElectionStatus[]
+  /** Why this peer does not vote yet, for `status`. */
+  problem?(now: number): string | undefined
   /** The number of peers that must answer, for `status`. @default a majority */
   quorumSize?(peers: number): number
 }

@@ -11,6 +11,7 @@ import type { Link as HolderLink } from '../peer-engine.ts'
 import type { EngineHost, PeerEngine } from '../peer-engine.ts'
 import type { Leaderships } from '../founding.ts'
 import type { LogRecord, PeerStatus } from '../messages.ts'
+import { withOwnProblem } from '../peer-status.ts'
 import { HandoverRouter } from '../handover-router.ts'
 import { Compaction } from './compaction.ts'
 import type { AnswerMessage, AskMessage, CarriedMessage, Core, CoreEffect, CoreInput } from './core.ts'
@@ -263,10 +264,11 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     const { length } = status.peers
     const needed = this.#core.quorumSize?.(length) ?? majoritySize(length)
     const sound = status.peers.filter(({ reachable, problem }) => reachable && problem === null)
+    const now = this.#options.clock.monotonicMs()
     return {
-      ...status,
+      ...withOwnProblem(status, this.#core.problem?.(now)),
       quorum: sound.length >= needed && this.#host.disk.problem === undefined,
-      elections: this.#core.elections(election, this.#options.clock.monotonicMs()),
+      elections: this.#core.elections(election, now),
     }
   }
 }
