@@ -12,6 +12,7 @@ import type {
   Transport,
   TransportEvents,
 } from '../seams/transport.ts'
+import { copyOf } from './copy.ts'
 
 export interface MemoryNetworkOptions {
   readonly clock: Clock
@@ -181,7 +182,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
     const link = self.links.get(to)
     if (link?.state !== 'up' || processes.get(self.peer) !== self) return
     if (lossProbability > 0 && random.next() < lossProbability) return
-    const copy = structuredClone(message)
+    const copy = copyOf(message)
     const mine = link.connection
     const receiver = link.target
     carry(self.peer, to, `${mine} ${lane}`, () => {
@@ -236,7 +237,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
         if (self !== undefined) send(self, to, message, lane)
       },
       sendToClient(client, message): void {
-        if (alive()) self?.clients.get(client)?.toClient(structuredClone(message))
+        if (alive()) self?.clients.get(client)?.toClient(copyOf(message))
       },
       problem(other): string | undefined {
         const link = self?.links.get(other)
@@ -293,7 +294,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
       peer: server.peer,
       cluster,
       send(message): void {
-        const copy = structuredClone(message)
+        const copy = copyOf(message)
         if (!connections.has(close)) return
         up(() => {
           if (served()) server.events.clientMessage(id, copy)

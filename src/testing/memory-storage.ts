@@ -2,6 +2,7 @@
 import { MandateError } from '../errors.ts'
 import type { Clock } from '../seams/clock.ts'
 import type { Recovered, Start, Storage } from '../seams/storage.ts'
+import { copyOf } from './copy.ts'
 
 export interface MemoryDiskOptions {
   /** @default 'memory-disk' */
@@ -83,7 +84,7 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
     for (const batch of batches) {
       queue.shift()
       if (stopped === null) {
-        records.push(...structuredClone(batch.records))
+        records.push(...copyOf(batch.records))
         batch.done()
       } else {
         batch.done(stopped.error)
@@ -123,7 +124,7 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
         const earlier = starts.slice()
         const start: Start = { incarnation: opens, run: `${storageId} ${opens}` }
         starts.push(start)
-        return { ...start, storageId, earlier, records: structuredClone(records) }
+        return { ...start, storageId, earlier, records: copyOf(records) }
       },
       append(batch, done): void {
         if (!alive()) {
@@ -164,7 +165,7 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
     },
     crash({ keep = 0 } = {}): void {
       const unacknowledged = queue.flatMap((batch) => batch.records)
-      if (stopped === null && armed === null) records.push(...structuredClone(unacknowledged.slice(0, keep)))
+      if (stopped === null && armed === null) records.push(...copyOf(unacknowledged.slice(0, keep)))
       end()
     },
     get records() {
