@@ -117,14 +117,18 @@ export class Folder {
     return unless(['ENOENT'], () => fs.utimesSync(this.at(file), wallMs / 1000, wallMs / 1000))
   }
 
-  /** Each renewal dates the socket and the places that the session holds. A backup has no sockets. */
+  /** Each renewal dates the socket and the places that the session holds. A backup has no sockets. Infinity: unknown. */
   renewedAtMs(session: string): number {
     const own = ['socket', 'guard'].map((name) => this.at('sessions', session, name))
-    const held = this.list('elections')
-      .filter((name) => !name.includes('.'))
-      .map((name) => this.at('elections', name, session))
-    const dateOf = (file: string): number => fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0
-    return [...own, ...held].reduce((newest, file) => Math.max(newest, dateOf(file)), 0)
+    try {
+      const held = this.list('elections').map((name) => this.at('elections', name, session))
+      let newest = 0
+      for (const file of [...own, ...held])
+        unless(['ENOENT', 'ENOTDIR'], () => (newest = Math.max(newest, fs.statSync(file).mtimeMs)))
+      return newest
+    } catch {
+      return Infinity
+    }
   }
 
   /** False: the session did not hold the place. */

@@ -20,6 +20,7 @@ it.each([
   folder.prepare()
   folder.make(folder.at('sessions', session))
   folder.put(folder.at('sessions', session, 'guard'), '1000')
+  folder.put(folder.at('elections', 'README'), '')
   folder.take(place, session)
   folder.keep(join('sessions', session, 'guard'), clock.wallMs() - 60_000)
   folder.keep(join(place, session), clock.wallMs() - agoMs)
