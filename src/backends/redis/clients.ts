@@ -97,9 +97,9 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
       ? overIoRedis(database, open, options)
       : overNodeRedis(database, open, options))
     const refused = (error: unknown): never => {
-      // A master that became a replica keeps its connections. A new connection to the same address may reach the new
-      // master.
-      if (String(error).includes('READONLY')) lost()
+      // A former master keeps its connections, as a replica or without one. A new connection to the same address may
+      // reach the new master.
+      if (/READONLY|NOREPLICAS/.test(String(error))) lost()
       // For a cluster client a redirection is an outage, and not a wrong option.
       if (isCluster(database) && /MOVED|ASK /.test(String(error)))
         throw new Error('the cluster still names a master that is gone, or moves the keys')

@@ -83,6 +83,29 @@ it('finds the new master if the old one became a replica and keeps its connectio
   expect((await election.campaign()).token).toBeGreaterThan(first.token)
 })
 
+it('finds the new master if the old one has lost its replica, and refuses writes for that', async () => {
+  const master = await keep(RedisServer.start())
+  const replica = await keep(RedisServer.replicaOf(master.address))
+  const address = await keep(FaultProxy.to(master.address))
+  const backend = redis({
+    database: `redis://${address.address}`,
+    leaseMs,
+    onBackgroundFailure: () => undefined,
+  })
+  const election = createElection({ name: 'billing', backend })
+  open.push(backend, election)
+  const first = await election.campaign()
+  void election.observe()[Symbol.asyncIterator]().next()
+  address.redirect(replica.address, { keepsOpen: true })
+  await replica.operator.replicaof('NO', 'ONE')
+  await master.operator.config('SET', 'min-replicas-to-write', '2')
+  await first.resign()
+  const token = await new Promise<bigint>((resolve) => {
+    election.lead(async (leadership) => resolve(leadership.token)).catch(() => undefined)
+  })
+  expect(token).toBeGreaterThan(first.token)
+})
+
 it('follows a planned fail-over of Sentinel while the old master still takes writes', async () => {
   // Sentinel can never demote this one.
   const master = await keep(
