@@ -72,6 +72,11 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
   // New shared locks of a row pass a transaction that waits for it, so a busy old leader would keep the new one out. An
   // advisory lock has a queue.
   const queue = `${LOCK_CLASS}, hashtext(tableoid::text || election)`
+  let warnedToken: bigint | undefined
+  const warnOnce = (fence: Fence): void => {
+    if (fence.token !== warnedToken) warnOfWait(fence)
+    warnedToken = fence.token
+  }
   return {
     schema: `CREATE TABLE IF NOT EXISTS ${table} (election text PRIMARY KEY, scope text NOT NULL, token bigint NOT NULL)`,
     async check(client, given) {
@@ -90,10 +95,7 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
         values,
       )
       if (rowsOf(refused).length > 0) throw await refusal(client, table, fence)
-      const warning = setTimeout(
-        () => warnOfWait(fence),
-        Math.min(idleMs + LONG_WAIT_MS, 2 ** 31 - 1),
-      ).unref()
+      const warning = setTimeout(() => warnOnce(fence), Math.min(idleMs + LONG_WAIT_MS, 2 ** 31 - 1)).unref()
       try {
         await client.query(
           `SELECT ${limitIdle}, pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
@@ -118,8 +120,8 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
 function warnOfWait({ election }: Fence): void {
   const holders = `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCK_CLASS} AND granted`
   const text =
-    `postgresGuard: the leader of ${shown(election)} waits for an open transaction of an earlier leader. ` +
-    `If that process hangs, end it, or call pg_terminate_backend for its connection, which is among: ${holders}`
+    `postgresGuard: the leader of ${shown(election)} waits for an open transaction of an earlier leader, or for its own first one. ` +
+    `If an earlier leader hangs, end it, or call pg_terminate_backend for its connection, which is among: ${holders}`
   process.emitWarning(text, { type: 'MandateWarning' })
 }
 

@@ -15,6 +15,8 @@ export interface Call {
 export interface ReadCall extends Call {
   /** A session without an election, which is renewed by the same request. */
   readonly standby?: LivingSession | undefined
+  /** The lease of the candidate that reads. A leader that the server has lost most likely had the same. */
+  readonly leaseMs?: number | undefined
 }
 
 export interface SessionIdentity {

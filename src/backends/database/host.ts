@@ -33,6 +33,7 @@ const UNREAD_LEASES = 10
 export interface ReadOptions extends RequestOptions {
   /** Returns the session to renew, if it is due when the request is sent. */
   readonly standby?: () => LivingSession | undefined
+  readonly leaseMs?: number
   /** The last answer, if no notice has arrived since. */
   readonly last?: SeenElection | undefined
 }
@@ -69,9 +70,10 @@ export class DatabaseHost {
     return this.#requests.run((signal) => request({ signal }), o)
   }
 
-  async read(election: string, { standby, last, ...o }: ReadOptions): Promise<SeenElection> {
+  async read(election: string, { standby, last, leaseMs, ...o }: ReadOptions): Promise<SeenElection> {
     return this.ask(
-      async (call) => this.#unchanged(last) ?? this.#read(election, { ...call, standby: standby?.() }),
+      async (call) =>
+        this.#unchanged(last) ?? this.#read(election, { ...call, leaseMs, standby: standby?.() }),
       o,
     )
   }
@@ -111,12 +113,13 @@ export class DatabaseHost {
   }
 
   /**
-   * Returns a function to call after each refused bid. It reports once that the same token was refused for a lease. A
-   * session that has ended is refused, too, but a renewal shows that sooner.
+   * Reports once that bids with the same token were refused for a lease. A session that has ended is refused, too, but a
+   * renewal shows that sooner.
    */
-  refusals(election: string, leaseMs: number): (seen: bigint) => void {
-    let [token, reportAtMs] = [-1n, Infinity]
-    return (seen) => {
+  refusals(election: string, leaseMs: number): { add(seen: bigint): void; clear(): void } {
+    let token: bigint | undefined
+    let reportAtMs = Infinity
+    const add = (seen: bigint): void => {
       const now = this.env.clock.monotonicMs()
       if (seen !== token) [token, reportAtMs] = [seen, now + leaseMs]
       if (now < reportAtMs) return
@@ -124,6 +127,7 @@ export class DatabaseHost {
       const message = `nobody leads '${election}', but an open transaction holds its row, probably one of the last leader: if that process hangs, end it or its connection to the database`
       this.env.report({ during: 'waiting for a transaction to end', error: new Error(message) })
     }
+    return { add, clear: () => (token = undefined) }
   }
 
   /**

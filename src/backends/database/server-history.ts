@@ -10,6 +10,11 @@ export class ServerHistory {
     this.#quietAtMs ??= nowMs
   }
 
+  /** A process that leaves cannot tell later when the server was replaced. That may be long ago. */
+  forget(): void {
+    this.#last = undefined
+  }
+
   /** `history`: a result of `ElectionTable.renew`. */
   seen(history: string | undefined, nowMs: number): void {
     if (history === undefined) return

@@ -50,6 +50,8 @@ export class DatabaseSession implements SessionDriver {
   readonly #released = new Map<string, bigint>()
   /** The result of the last `renew`. */
   #history: string | undefined
+  /** False: the last renewal has failed, or found no session. */
+  #isRenewed = true
   #checking: { readonly history: string; readonly done: Promise<unknown> } | undefined
   /** Releases are sent again after the server was replaced. `due`: the next renewal starts that. */
   #replay: 'due' | 'begun' | undefined
@@ -84,7 +86,7 @@ export class DatabaseSession implements SessionDriver {
       // The token of the free election, from a notice or from a read.
       let free: bigint | undefined
       let last: SeenElection | undefined
-      const refused = this.#host.refusals(claim.election, this.grantedMs)
+      const refusals = this.#host.refusals(claim.election, this.grantedMs)
       for (;;) {
         if (free === undefined) {
           const seen = await this.#read(claim, last)
@@ -101,6 +103,7 @@ export class DatabaseSession implements SessionDriver {
           }
           if (leader !== null && exclusivity !== claim.exclusivity) throw otherExclusivity(claim, exclusivity)
           if (seen.freeInMs > 0) {
+            refusals.clear()
             claim.waiting()
             if (leader === null) this.#host.reportQuietTime(seen.freeInMs)
             const notice = await reader.next(this.#host.againInMs(seen))
@@ -113,7 +116,7 @@ export class DatabaseSession implements SessionDriver {
         if (free === 0n) await this.#host.ask(async (call) => table.make?.(claim.election, call), claim)
         const token = await this.#take(claim, free)
         if (token !== undefined) return this.#won(claim, token)
-        refused(free)
+        refusals.add(free)
         free = (await reader.next(between(env.random, ...RETRY_MS)))?.freed
       }
     } finally {
@@ -149,11 +152,13 @@ export class DatabaseSession implements SessionDriver {
       forMs = living.forMs
       return this.#host.table.renew(living, call)
     }
+    this.#isRenewed = false
     const history = await this.#host.ask(renew, { ...o, isRenewal: true })
     if (history === undefined) {
       this.#on.ended()
       return undefined
     }
+    this.#isRenewed = true
     this.#host.history.seen(history, this.#host.env.clock.monotonicMs())
     // Until this check ends, the lease of each leader counts from the earlier renewal.
     if (history !== this.#history) {
@@ -173,6 +178,7 @@ export class DatabaseSession implements SessionDriver {
   }
 
   async close(): Promise<void> {
+    if (this.#isRenewed) this.#host.history.forget()
     await this.#host.ask((call) => this.#host.table.leave(endingSession(this.ticket()), call))
   }
 
@@ -189,7 +195,7 @@ export class DatabaseSession implements SessionDriver {
       const isDue = this.#living.isStandby && sentAt - this.#renewal.sentAt > this.grantedMs / 2
       return isDue ? this.#living : undefined
     }
-    const seen = await this.#host.read(election, { signal, standby, last })
+    const seen = await this.#host.read(election, { signal, standby, last, leaseMs: this.grantedMs })
     if (seen.isRenewed) this.#renewal = { sentAt, forMs: this.grantedMs * STANDBY_LEASES }
     return seen
   }

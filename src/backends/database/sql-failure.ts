@@ -8,6 +8,8 @@ export interface SqlServer {
   readonly name: string
   /** The database's error codes, by their meaning. `missing`: a table does not exist. */
   readonly codes: Readonly<Record<Problem, RegExp>>
+  /** The codes of refusals that last as long as the connection, also after their cause was mended. */
+  readonly spoilt?: RegExp
   /** The rights that a user needs besides those on the tables. */
   readonly otherRights?: string
   /** Texts in place of the database's own, by its error code. */

@@ -90,13 +90,10 @@ export abstract class SqlTable<
   readonly #server: SqlServer
   #hadTables = false
   #isInspected = false
-  /** Of the backend, and of all sessions that it has opened. */
-  #longestLeaseMs: number
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
     this.options = options
     this.#server = server
-    this.#longestLeaseMs = options.leaseMs
   }
 
   /** Waits for the lock of a leader, if it holds one, and returns what `row` says beyond the columns of all databases. */
@@ -126,7 +123,6 @@ export abstract class SqlTable<
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<number> {
-    this.#longestLeaseMs = Math.max(this.#longestLeaseMs, leaseMs)
     const [row] = await this.ask(this.options.statements.join, [candidateId, id, forMs, leaseMs], o)
     return Number(row?.['answer'] ?? 0)
   }
@@ -141,12 +137,12 @@ export abstract class SqlTable<
   }
 
   async read(election: string, o: ReadCall): Promise<SeenElection> {
-    const { statements } = this.options
+    const { statements, leaseMs } = this.options
     const { id = '', forMs = 0 } = o.standby ?? {}
     const [row] = (await this.ask(statements.read, [election, id, forMs], o)) as readonly ElectionRow[]
     if (row === undefined) throw new MandateError('BACKEND_UNAVAILABLE', EMPTIED, {})
     if (isTrue(row.is_moved)) {
-      await this.ask(statements.quiet, [this.#longestLeaseMs], o)
+      await this.ask(statements.quiet, [Math.max(leaseMs, o.leaseMs ?? 0)], o)
       return this.read(election, o)
     }
     const { session, holder, metadata } = row
@@ -193,6 +189,7 @@ export abstract class SqlTable<
 
   protected async ask(text: string, values: readonly unknown[], { signal }: Call): Promise<readonly Row[]> {
     const { link, statements } = this.options
+    const { codes, spoilt } = this.#server
     try {
       return await link.run(signal, (open, abandon) =>
         // A new connection to the same address may reach the new primary.
@@ -202,13 +199,13 @@ export abstract class SqlTable<
             return rows
           },
           (error: unknown) => {
-            if (this.#server.codes.readOnly.test(codeOf(error))) abandon()
+            if ([codes.readOnly, spoilt].some((each) => each?.test(codeOf(error)))) abandon()
             throw error
           },
         ),
       )
     } catch (error) {
-      if (!this.#hadTables || !this.#server.codes.missing.test(codeOf(error)))
+      if (!this.#hadTables || !codes.missing.test(codeOf(error)))
         throw sqlFailure(error, this.#server, statements.schema)
       const reason = `${(error as Error).message}: ${TABLE_DROPPED}`
       throw new MandateError('FORBIDDEN', reason, { reason }, { cause: error })

@@ -85,7 +85,7 @@ export function sourceOf(database: MysqlDatabase): ConnectionSource {
 async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promise<Connection> {
   // The last user may have left a transaction open, in which no win would be committed.
   const ask = (lent: MysqlConnection): Promise<unknown> =>
-    lent.query({ sql: 'ROLLBACK AND NO CHAIN', ...ROWS_AS_TEXT })
+    lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
   const lent = await borrowAlive({ borrow: () => pool.getConnection(), ask, destroy }, signal)
   try {
     // The connection is destroyed, because its settings must not reach the next user.

@@ -28,6 +28,9 @@ const leftMs = (until: string): string => `greatest(0, timestampdiff(MICROSECOND
  */
 const SERVER = `/*!80000 @@server_uuid */ /*M! concat(@@server_id, '@', @@hostname, ':', @@port) */`
 
+/** `read_only` does not bind users such as root, who would go on at a former primary. */
+const IS_WRITABLE = `concat(@@global.read_only) IN ('0', 'OFF')`
+
 export type Statements = ReturnType<typeof statementsFor>
 
 /** `prefix` begins the names of the tables, perhaps with their database. */
@@ -55,7 +58,9 @@ WHERE one = 1 AND server <> ${SERVER}`,
   id = if(expires_at <= ${NOW}, $2, id), lease_us = if(id = $2, ceil($4 * 1000), lease_us),
   expires_at = if(id = $2, ${inMs('$3')}, expires_at + INTERVAL 0 * last_insert_id(ceil(${leftMs('expires_at')})) SECOND)`,
     renew: `UPDATE ${session} SET expires_at = ${inMs('$2')} + INTERVAL 0 * last_insert_id(crc32(${SERVER})) SECOND
-WHERE id = $1 AND expires_at > ${NOW}`,
+WHERE id = $1 AND expires_at > ${NOW} AND ${IS_WRITABLE}`,
+    /** No row: the server takes writes. */
+    isReadOnly: `SELECT 1 FROM dual WHERE NOT ${IS_WRITABLE}`,
     leave: `DELETE FROM ${session} WHERE id = $1`,
     read: `SELECT e.token, e.session, e.holder, e.metadata, o.server <> ${SERVER} AS is_moved, s.expires_at > ${NOW} AS is_held,
   ${leftMs('greatest(coalesce(s.expires_at, o.quiet_until), o.quiet_until)')} AS free_in_ms,
@@ -68,7 +73,7 @@ FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON
 SET s.expires_at = ${LONG_AGO}, m.expires_at = ${inMs('$4')}, e.seen = $2, e.session = m.id, e.holder = m.candidate, e.metadata = $6,
   e.token = last_insert_id(greatest(e.token + 1, $7 + 1, ${NOW_US}))
 WHERE e.name = $1 AND e.token = $2 AND (s.id IS NULL OR s.expires_at <= ${NOW}) AND m.expires_at > ${NOW}
-  AND o.server = ${SERVER} AND o.quiet_until <= ${NOW}`,
+  AND o.server = ${SERVER} AND o.quiet_until <= ${NOW} AND ${IS_WRITABLE}`,
     free: `UPDATE ${election} SET token = token + 1 + 0 * last_insert_id(session <=> $2), session = NULL
 WHERE name = $1 AND (token = $3 OR session = $2 AND (seen = $3 OR token < $3))`,
     publish: `UPDATE ${election} SET metadata = $3 WHERE name = $1 AND session = $2`,

@@ -20,6 +20,7 @@ export const MYSQL: SqlServer = {
     locked: /^ER_LOCK_WAIT_TIMEOUT$/,
     readOnly: /^ER_(OPTION_PREVENTS_STATEMENT|CANT_EXECUTE_IN_READ_ONLY|READ_ONLY_MODE)/,
   },
+  spoilt: /^ER_MUST_CHANGE_PASSWORD$/,
   hints: {
     PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
       "it takes this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
@@ -50,13 +51,21 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
     const hasLeft = !this.#hasJoined && this.#leftAtMs !== -Infinity
     this.#hasJoined = true
     // A connection that was opened on a read-only server stays read-only.
-    if (hasLeft) await this.options.link.run(o.signal, async (_, abandon) => abandon()).catch(() => undefined)
+    if (hasLeft) await this.#abandon(o)
     return super.join(session, o)
   }
 
   override async renew(session: LivingSession, o: Call): Promise<string | undefined> {
     const server = await super.renew(session, o)
     if (server !== undefined) await this.#lock('hold', session.id, o)
+    else if ((await this.ask(this.options.statements.isReadOnly, [], o)).length > 0) {
+      await this.#abandon(o)
+      throw new MandateError(
+        'BACKEND_UNAVAILABLE',
+        'this server only reads, as a replica does: read_only is set',
+        {},
+      )
+    }
     return server
   }
 
@@ -123,6 +132,11 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
 
   protected override watch(leader: Claimed, row: Row): Partial<SeenElection> {
     return { isNoticed: row['can_hear'] === '1' && this.options.lockWait?.covers(leader) === true }
+  }
+
+  /** The next statement gets a new connection, which may reach the new primary. */
+  async #abandon({ signal }: Call): Promise<void> {
+    await this.options.link.run(signal, async (_, abandon) => abandon()).catch(() => undefined)
   }
 
   /**

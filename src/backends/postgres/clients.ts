@@ -135,8 +135,12 @@ async function lend(pool: PgPool, signal: AbortSignal | undefined): Promise<Open
     return lent
   }
   // The last user may have left a transaction open, in which no win would be committed. A needless ROLLBACK is logged.
-  const ask = (lent: LentClient): Promise<unknown> =>
-    lent.query(lent.getTransactionStatus?.() === 'I' ? 'SELECT 1' : 'ROLLBACK')
+  const ask = async (lent: LentClient): Promise<void> => {
+    const isOutside = (): boolean => lent.getTransactionStatus?.() === 'I'
+    // A BEGIN may still be under way. If its transaction has failed, so does this statement.
+    if (isOutside()) await lent.query('SELECT 1').catch(() => lent.query('ROLLBACK'))
+    if (!isOutside()) await lent.query('ROLLBACK')
+  }
   const client = await borrowAlive({ borrow, ask, destroy }, signal)
   // The connection is destroyed. Otherwise its next user would get our notices.
   return { client, close: async () => destroy(client) }

@@ -102,6 +102,27 @@ describe('mysql()', () => {
     await Promise.all([observer.close(), leader.close()])
   })
 
+  it('leads again when an expired password is mended', async () => {
+    await operator.query("CREATE USER aged IDENTIFIED BY 'secret'")
+    await operator.query('GRANT ALL ON app.* TO aged')
+    const election = candidate(url.replace('mandate@', 'aged:secret@'), 'aged', 1000)
+    const lost = (await election.campaign()).lost
+    await operator.query('ALTER USER aged PASSWORD EXPIRE')
+    const [rows] = await operator.query("SELECT id FROM information_schema.processlist WHERE user = 'aged'")
+    for (const { id } of rows as { readonly id: number }[]) await operator.query(`KILL ${id}`)
+    const observing = new AbortController()
+    await election
+      .observe({ signal: observing.signal })
+      [Symbol.asyncIterator]()
+      .next()
+      .catch(() => undefined)
+    await lost
+    await operator.query("ALTER USER aged IDENTIFIED BY 'secret' PASSWORD EXPIRE NEVER")
+    await new Promise((resolve) => void election.lead(async () => resolve(1)).catch(() => undefined))
+    observing.abort()
+    await election.close()
+  })
+
   it('leaves one connection of a pool of two to the application', async () => {
     const pool = createPool({ uri: url, connectionLimit: 2 })
     ending.push(() => pool.end())

@@ -93,6 +93,22 @@ it.each(['the candidate', 'an observer'])(
   },
 )
 
+it('a long lease from before the fail-over delays nobody after it', async () => {
+  const shared = backend()
+  const once = () => createElection({ name: 'once', backend: shared, leaseMs: 600_000 })
+  const [before, after, other] = [once(), once(), createElection({ name: 'other', backend: shared })]
+  const observing = new AbortController()
+  const observed = other.observe({ signal: observing.signal })[Symbol.asyncIterator]()
+  await observed.next()
+  await before.campaign()
+  await before.close()
+  await promote()
+  await expect.poll(() => other.current(), { timeout: 60_000 }).toMatchObject({ type: 'vacant' })
+  await after.campaign({ signal: AbortSignal.timeout(60_000) })
+  observing.abort()
+  await Promise.all([after.close(), other.close()])
+})
+
 it('frees a released election if the promoted replica lacks the release', async () => {
   const shared = backend()
   const [kept, released] = ['kept', 'released'].map((name) => createElection({ name, backend: shared }))
@@ -137,6 +153,15 @@ it('passes the dead connections of a pool within one attempt', async () => {
   const open = await sourceOf(pool).connect({ signal: AbortSignal.timeout(60_000), lost: () => undefined })
   expect(await open.query('SELECT 1 AS one')).toEqual([{ one: '1' }])
   await open.close()
+})
+
+it('a privileged leader does not renew at a primary that was made read-only', async () => {
+  const [election, operator] = [candidate('privileged'), await primary.client()]
+  const leadership = await election.campaign()
+  await operator.query('SET GLOBAL read_only = 1')
+  expect(await leadership.lost).toBe('expired')
+  await operator.query('SET GLOBAL read_only = 0')
+  await election.close()
 })
 
 it('an observer leaves a primary that was made read-only, although it writes nothing', async () => {

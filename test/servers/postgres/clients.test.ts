@@ -213,14 +213,20 @@ describe('postgres()', () => {
   })
 })
 
-it('rolls back a transaction that the last user of a pooled connection left open', async () => {
-  const pool = new Pool({ connectionString: server.url })
-  const leader = candidate({ database: pool, prefix: 'left_open' })
-  const observer = candidate({ database: server.url, prefix: 'left_open' })
-  await observer.current()
-  await pool.query('BEGIN')
-  await leader.campaign()
-  expect(await observer.current()).toMatchObject({ type: 'led' })
-  await Promise.all([observer.close(), leader.close()])
-  await pool.end()
-})
+it.each(['open', 'beginning'])(
+  'rolls back a transaction that the last user of a pool left %s',
+  async (how) => {
+    const pool = new Pool({ connectionString: server.url })
+    const leader = candidate({ database: pool, prefix: 'left_open' })
+    const observer = candidate({ database: server.url, prefix: 'left_open' })
+    await observer.current()
+    const lent = await pool.connect()
+    const begun = lent.query('BEGIN; SELECT pg_sleep(0.1)')
+    if (how === 'open') await begun
+    lent.release()
+    await leader.campaign()
+    expect(await observer.current()).toMatchObject({ type: 'led' })
+    await Promise.all([observer.close(), leader.close()])
+    await pool.end()
+  },
+)
