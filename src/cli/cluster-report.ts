@@ -3,6 +3,7 @@ import type { Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
 import { majoritySize } from '../protocols/quorum/majority.ts'
 import type { PeerStatus } from '../cluster/messages.ts'
+import { ownProblem } from '../cluster/own-problem.ts'
 import { electionReports, electionsOf, type ElectionReport } from './election-reports.ts'
 import { wrongAddress } from './peer-lists.ts'
 
@@ -188,11 +189,6 @@ function peerReport(
     logBytesMax: answer === undefined || isEndless(answer) ? null : answer.logBytesMax,
     lastWriteMs: answer?.lastWriteMs ?? null,
   }
-}
-
-/** What a peer says of itself, such as a disk that hangs. */
-function ownProblem(answer: PeerStatus | undefined): string | null | undefined {
-  return answer?.peers.find(({ id }) => id === answer.peer)?.problem
 }
 
 /** Peers without a limit send this number. */

@@ -220,7 +220,8 @@ function printReport({ cluster, elections, backend }: StatusReport): void {
   }
   if (elections.length === 0 && cluster === null) {
     if (backend.reachable) print('it lists no elections: name one, as in `mandate status billing`')
-  } else if (elections.length > 0) print(electionTable(elections))
+  } else if (elections.length > 0)
+    print(electionTable(elections, cluster === null && backend.type === 'postgres'))
   else
     print(
       cluster?.quorum.ok === true
@@ -247,7 +248,8 @@ function peerTable(peers: readonly PeerReport[], isRaft: boolean): string {
   )
 }
 
-function electionTable(elections: readonly ElectionReport[]): string {
+/** `isModeUnknown`: the store has both modes, and does not tell an observer which one is used. */
+function electionTable(elections: readonly ElectionReport[], isModeUnknown: boolean): string {
   return table(
     ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
     elections.map((election) => [
@@ -255,7 +257,7 @@ function electionTable(elections: readonly ElectionReport[]): string {
       election.leader?.id ?? '-',
       election.leader === null ? '-' : markOf(election.leader),
       election.state,
-      election.exclusivity,
+      isModeUnknown ? '-' : election.exclusivity,
       span(election.heldMs),
       span(election.expiresInMs),
       election.waiting.map(({ id }) => id).join(', ') || '-',

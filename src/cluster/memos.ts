@@ -8,7 +8,7 @@ import type { StoredFile } from '../seams/storage.ts'
 import { jsonCodec } from './codec.ts'
 import { election, memoVersion, type MemoField, type MemoVersion } from './fields.ts'
 import type { PeerStatus } from './messages.ts'
-import { withOwnProblem } from './peer-status.ts'
+import { withOwnProblem } from './own-problem.ts'
 import { list, object } from './shapes.ts'
 
 /** Every engine has the same question and answer. */

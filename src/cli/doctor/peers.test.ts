@@ -46,3 +46,11 @@ it('a peer that is shut out is named with the reason', () => {
   const answers = [{ peer: 'a', quorum: true, peers }] as unknown as ClusterView['answers']
   expect(peersCheck({ answers, silent: [] }).found).toBe('a has no connection to b (its folder was restored)')
 })
+
+it('names the problem that a peer has itself', () => {
+  const answers = [{ peer: 'a', quorum: true, peers: [{ id: 'a', reachable: true, problem: 'it waits' }] }]
+  expect(peersCheck({ answers: answers as never, silent: [] })).toMatchObject({
+    ok: false,
+    found: 'a: it waits',
+  })
+})
