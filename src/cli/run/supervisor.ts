@@ -62,6 +62,8 @@ export class Supervisor {
   #guardsLost = 0
   #commandRun: CommandRun | undefined
   #starts = 0
+  /** The time that the resignation took, if no campaign followed it. Closing gets only the rest. */
+  #resignMs = 0
   /** Also between two runs of the command. */
   #leads = false
   /** Aborted with an operator's request to end this leadership, or this candidacy. */
@@ -105,7 +107,7 @@ export class Supervisor {
     } finally {
       this.#stop.abort()
       endChecks?.()
-      await this.#within(RESIGN_MAX_MS, election.close())
+      await this.#within(Math.max(0, RESIGN_MAX_MS - this.#resignMs), election.close())
       await this.#guard.end()
     }
   }
@@ -120,6 +122,7 @@ export class Supervisor {
     const { backend, log, health } = this.#parts
     const { election, id, wait: waitMs = 0 } = this.#plan
     this.#handover = new AbortController()
+    this.#resignMs = 0
     log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
     const leadership = await this.#campaign()
     if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
@@ -150,7 +153,9 @@ export class Supervisor {
       const msg = `the guard ${end.reason}; its command was killed`
       log.event({ event: 'guard', level: 'error', token, reason: 'guard-lost', msg })
     }
+    const resigningAtMs = performance.now()
     await this.#resign(leadership, end)
+    this.#resignMs = performance.now() - resigningAtMs
     return this.#endingOf(end)
   }
 
