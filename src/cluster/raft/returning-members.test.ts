@@ -11,7 +11,7 @@ import { ReturningMembers } from './returning-members.ts'
 const peers = ['a', 'b', 'c']
 
 /** The peer c with its first folder, and `members` in its log. */
-function peerC(members: Members = { voters: peers }) {
+function peerC(members: Members = { voters: peers }, replacedBy?: string) {
   const startedOver: string[] = []
   const timing = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leastSilenceMs: undefined } as const
   const raft = createRaft<Command>(
@@ -31,6 +31,7 @@ function peerC(members: Members = { voters: peers }) {
       host: {
         ...{ storageId: 'old', contacts: new PeerContacts(), allKnowSnapshots: () => true },
         transport: { send: () => undefined, problem: () => undefined },
+        ...(replacedBy !== undefined && { replacedBy }),
         startOver: (reason) => startedOver.push(reason),
       },
     },
@@ -57,6 +58,15 @@ it('a replaced folder starts over if it was removed, and the new one is not a me
   raft.removedBy = { term: 4, index: 9 }
   returning.ask(null, 0)
   expect(startedOver).toHaveLength(1)
+})
+
+it.each([
+  ['starts over if it is wanted', { a: 'a', b: 'b', c: 'c' }, 1],
+  ['keeps its log if it was removed', { a: 'a', b: 'b' }, 0],
+])('a peer with a new folder that has no vote and no leader %s', (_, wanted, times) => {
+  const { returning, startedOver } = peerC({ voters: ['a', 'b'], wanted }, 'old')
+  returning.ask(null, 60_000)
+  expect(startedOver).toHaveLength(times)
 })
 
 it('a new folder counts once the joint change is over', () => {

@@ -73,7 +73,9 @@ export class ReturningMembers {
       if (isStuck) host.leaderless?.()
       return
     }
-    if (isStuck) return host.startOver?.(NOT_LET_IN)
+    // A peer that was removed keeps its log. With an empty folder it could found a second cluster.
+    const { wanted = { [self]: '' } } = membersOf(this.#parts.raft.raft)
+    if (isStuck && wanted[self] !== undefined) return host.startOver?.(NOT_LET_IN)
     for (const peer of leader === null ? Object.keys(peers) : [leader])
       if (peer !== self) host.transport.send(peer, { kind: 'join', storageId }, 'urgent')
   }
