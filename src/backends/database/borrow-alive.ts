@@ -6,6 +6,8 @@ export interface Lender<Lent> {
   /** Sends any statement. */
   ask(lent: Lent): Promise<unknown>
   destroy(lent: Lent): void
+  /** False: a further connection would be a new one, and nothing could end its wait for a silent server. */
+  hasIdle?(): boolean
 }
 
 /** A lent connection that is silent for so long may be dead. */
@@ -33,12 +35,15 @@ export function borrowAlive<Lent>(pool: Lender<Lent>, signal: AbortSignal | unde
       reject(error)
     }
     const giveUp = (): void => fail(cancelled(signal))
+    const further = (): void => {
+      // The first connection may only be slow, so the error of a later one does not count.
+      if (pool.hasIdle?.() !== false) attempt().catch(() => undefined)
+    }
     const attempt = async (): Promise<void> => {
       const lent = await pool.borrow()
       if (isOver) return pool.destroy(lent)
       silent.add(lent)
-      // The first connection may only be slow, so the error of a later one does not count.
-      timer = setTimeout(() => void attempt().catch(() => undefined), SILENT_MS)
+      timer = setTimeout(further, SILENT_MS)
       await pool.ask(lent)
       if (!silent.delete(lent)) return
       end()

@@ -20,6 +20,7 @@ export interface PgClient {
 /** A pool of `pg`. */
 export interface PgPool {
   readonly totalCount: number
+  readonly idleCount?: number
   connect(): Promise<PgClient & { release(destroy?: boolean): void }>
 }
 
@@ -141,7 +142,7 @@ async function lend(pool: PgPool, signal: AbortSignal | undefined): Promise<Open
     if (isOutside()) await lent.query('SELECT 1').catch(() => lent.query('ROLLBACK'))
     if (!isOutside()) await lent.query('ROLLBACK')
   }
-  const client = await borrowAlive({ borrow, ask, destroy }, signal)
+  const client = await borrowAlive({ borrow, ask, destroy, hasIdle: () => pool.idleCount !== 0 }, signal)
   // The connection is destroyed. Otherwise its next user would get our notices.
   return { client, close: async () => destroy(client) }
 }
