@@ -53,6 +53,8 @@ export interface MembershipEvents {
   meet?(peers: Readonly<Record<PeerId, string>>): void
   /** An operator has removed this peer from the cluster. */
   isRemoved?(): boolean
+  /** It is removed, and only an outgoing voter, if any. */
+  hasLeft?(): boolean
   /**
    * The engine lets a peer without data in, which may be a member that lost its folder. `isKnown`: this peer remembers
    * an earlier folder of it. Absent: the engine never does so.

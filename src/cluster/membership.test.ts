@@ -335,6 +335,17 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual([])
   })
 
+  it('a peer that has left lets nobody in, and keeps its log beside peers without data', () => {
+    const list = new List('a', 'b', 'c')
+    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
+    const a = list.start('a', { founding }, { replaces: () => true, hasLeft: () => true })
+    list.start('b')
+    list.start('c')
+    expect(a.letsReplace('b', list.shownBy('b'), { known: undefined, isLive: false })).toBe(false)
+    list.meet('a', 'b', 'c')
+    expect(list.startedOver).toEqual([])
+  })
+
   it('is behind a member of its founding that knows a later change, and not behind one that was removed', () => {
     const founding = { id: 'first', tokenFloor: 1, members: {} }
     const a = new List('a').start('a', { founding }, { changedAt: () => ({ term: 2, index: 9 }) })

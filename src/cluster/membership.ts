@@ -73,6 +73,8 @@ export class Membership {
 
   /** False: this peer lets nobody in, and judges no loss. */
   get isVoter(): boolean {
+    // A peer that has left keeps its log. With an empty folder it could found a second cluster.
+    if (this.#events.hasLeft?.() === true) return false
     return this.#voters.includes(this.#options.self) && this.#events.isJoining?.() !== true
   }
 
@@ -140,7 +142,7 @@ export class Membership {
     const before = known ?? this.#founding?.members[peer]
     const isBlank = shown.membership?.founding === null
     if (this.#founding === null || !isBlank || isLive || before === shown.storageId) return false
-    if (this.#isStuck(this.#note(peer, shown))) return false
+    if (this.#events.hasLeft?.() === true || this.#isStuck(this.#note(peer, shown))) return false
     const replaces = this.#events.replaces?.(before !== undefined) === true
     if (replaces || before !== undefined) this.#noteLost(peer, before)
     return replaces && this.#hasMajority

@@ -88,6 +88,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
             enqueue(() => followPeers(options, life, { ...peers, ...Object.fromEntries(unknown) }))
         },
         isRemoved: () => engine()?.members?.isRemoved() === true,
+        hasLeft: () => engine()?.members?.hasLeft() === true,
         replaces: (isKnown) => engine()?.members?.canReplace(isKnown) === true,
         remembersVoters: () => engine()?.members?.remembersVoters() !== false,
         isReplaced: (peer, storage) => engine()?.members?.isReplaced(peer, storage) === true,

@@ -124,8 +124,10 @@ export class InboundPeers<ToPeer> {
       connection.end()
       return undefined
     }
-    if (hello.membership?.founding === null && membership?.isVoter === false)
-      return { code: 'BACKEND_UNAVAILABLE', message: `peer '${this.#options.self}' does not vote yet` }
+    if (hello.membership?.founding === null && membership?.isVoter === false) {
+      const waits = `peer '${this.#options.self}' does not vote yet`
+      return { code: 'BACKEND_UNAVAILABLE', message: membership.isShutOut ? membership.reason : waits }
+    }
     const message = this.#admit(from, hello, false)
     // A refusal shows no founding. So this peer answers with its own hello, and the other one sees it, too.
     if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)

@@ -100,6 +100,11 @@ export class LogMembers implements EngineMembers {
     return this.#parts.leader() === null && this.#isUnwanted
   }
 
+  /** A removed peer never gets the last entry of its removal, so its log may name it as an outgoing voter for ever. */
+  hasLeft(): boolean {
+    return this.#isUnwanted && !this.#named.voters.includes(this.#options.self)
+  }
+
   remembersVoters(): boolean {
     return this.#parts.host.replacedBy === undefined && this.#named.since.index === 0
   }
