@@ -88,7 +88,7 @@ export class DatabaseDriver implements StoreDriver {
       const takenMs = await this.#host.ask((call) => table.join({ ...session, leaseMs }, call), o)
       if (takenMs <= 0) {
         const history = await this.#host.ask((call) => table.renew(session, call), o)
-        this.#host.history.seen(history, env.clock.monotonicMs())
+        this.#host.history.opened(session.id, history, env.clock.monotonicMs())
         return { scope, leaseMs, sentAt, history, ...session }
       }
       // The session of a dead process is not renewed, and ends soon.

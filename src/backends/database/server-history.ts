@@ -1,5 +1,8 @@
 /** Notices that the server was replaced, and may have lost its newest writes. All drivers of a backend share one. */
 export class ServerHistory {
+  readonly #sessions = new Set<string>()
+  /** Its candidate is about to open another one. */
+  #isSessionLost = false
   #last: string | undefined
   #quietAtMs: number | undefined
   /** When the last change was noticed, in `clock.monotonicMs()`. */
@@ -10,9 +13,17 @@ export class ServerHistory {
     this.#quietAtMs ??= nowMs
   }
 
-  /** A process that leaves cannot tell later when the server was replaced. That may be long ago. */
-  forget(): void {
-    this.#last = undefined
+  opened(session: string, history: string | undefined, nowMs: number): void {
+    this.#sessions.add(session)
+    this.#isSessionLost = false
+    this.seen(history, nowMs)
+  }
+
+  /** A backend without sessions cannot tell later when the server was replaced. That may be long ago. */
+  closed(session: string, isLost: boolean): void {
+    this.#sessions.delete(session)
+    this.#isSessionLost ||= isLost
+    if (this.#sessions.size === 0 && !this.#isSessionLost) this.#last = undefined
   }
 
   /** `history`: a result of `ElectionTable.renew`. */

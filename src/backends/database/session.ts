@@ -178,7 +178,7 @@ export class DatabaseSession implements SessionDriver {
   }
 
   async close(): Promise<void> {
-    if (this.#isRenewed) this.#host.history.forget()
+    this.#host.history.closed(this.#identity.id, !this.#isRenewed)
     await this.#host.ask((call) => this.#host.table.leave(endingSession(this.ticket()), call))
   }
 
