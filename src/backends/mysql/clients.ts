@@ -167,6 +167,8 @@ async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Con
   }
 }
 
+const ignore = (): void => undefined
+
 async function prepared(
   client: MysqlConnection,
   lost: () => void,
@@ -191,6 +193,10 @@ async function prepared(
     query,
     close: async () => {
       client.off('end', lost)
+      client.off('error', lost)
+      // An error without a listener ends the process. The application's own connection may be prepared many times.
+      client.off('error', ignore)
+      client.on('error', ignore)
       await end()
     },
   }

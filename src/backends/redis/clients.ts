@@ -96,10 +96,12 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     const { run, ears } = await (isIoRedis
       ? overIoRedis(database, open, options)
       : overNodeRedis(database, open, options))
+    const openedMs = performance.now()
     const refused = (error: unknown): never => {
       // A former master keeps its connections, as a replica or without one. A new connection to the same address may
-      // reach the new master.
-      if (/READONLY|NOREPLICAS/.test(String(error))) lost()
+      // reach the new master. The true master may lack its replica, too.
+      const codes = performance.now() - openedMs < CHECK_MS ? /READONLY/ : /READONLY|NOREPLICAS/
+      if (codes.test(String(error))) lost()
       // For a cluster client a redirection is an outage, and not a wrong option.
       if (isCluster(database) && /MOVED|ASK /.test(String(error)))
         throw new Error('the cluster still names a master that is gone, or moves the keys')
