@@ -1,7 +1,8 @@
 /** A replica as other processes reach it: its port and its data folder, which outlive the cluster that it is in. */
 import { lastingListener, type LastingListener } from '../../cluster/discovery/lasting-listener.ts'
 import { ramStorage } from '../../cluster/discovery/ram-storage.ts'
-import { Replica, type ReplicaOptions } from '../../cluster/discovery/replica.ts'
+import { Replica } from '../../cluster/discovery/replica.ts'
+import type { ReplicaOptions } from '../../cluster/discovery/replica-options.ts'
 import type { ClusterPlan } from '../../cluster/discovery/shown-replica.ts'
 import { mayActAs } from '../../cluster/links/identity.ts'
 import { PeerListener, type AnswerQuestion } from '../../cluster/links/listener.ts'

@@ -6,6 +6,7 @@
  * - A look-up counts only if it names the replica itself: then it is recent enough to name all older replicas.
  * - The replicas that run longest are the members, so that different views of the name server lead to the same plan.
  */
+import { majoritySize } from '../../protocols/quorum/majority.ts'
 import {
   plansIn,
   replicasIn,
@@ -16,6 +17,7 @@ import {
   type ShownReplica,
   type View,
   type Voter,
+  type VoterReplica,
 } from './shown-replica.ts'
 
 export type Decision =
@@ -51,6 +53,15 @@ export function decide(self: ShownReplica, view: View, isForced = false): Decisi
   const members = blank.slice(0, self.expect)
   const rank = members.findIndex(({ replica }) => replica.storageId === self.storageId)
   return rank === -1 ? wait(`the older replicas found the cluster: ${names}`) : { is: 'found', members, rank }
+}
+
+/** Why a spare founds no cluster: most voters of its last one may come back with their folders. */
+export function awayWithFolders(voters: readonly VoterReplica[], view: View): string | undefined {
+  const running = replicasIn(view).map(({ replica }) => replica.id)
+  const away = voters.filter(({ id, hasDisk }) => hasDisk && !running.includes(id))
+  if (voters.length === 0 || away.length < majoritySize(voters.length)) return undefined
+  const names = away.map(({ id }) => id).join(', ')
+  return `the voters ${names} may come back with their folders. If they never do, run \`mandate bootstrap\``
 }
 
 const wait = (reason: string): Decision => ({ is: 'wait', reason })

@@ -3,7 +3,8 @@ import { majoritySize } from '../../protocols/quorum/majority.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import type { Random } from '../../seams/random.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import { Replica, type ReplicaOptions, type SavedReplica } from './replica.ts'
+import { Replica } from './replica.ts'
+import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 import type { Answer, ClusterPlan, View } from './shown-replica.ts'
 import { learnVoters } from './voter-replicas.ts'
 
@@ -100,6 +101,55 @@ class World {
 }
 
 describe('Replica', () => {
+  /** The three voters have stopped, and three spares are left. */
+  function withoutVoters(hasDisk: boolean) {
+    const world = new World()
+    for (const id of 'abc') world.start(id, { hasDisk })
+    world.run(3000)
+    for (const id of 'def') world.start(id, { hasDisk })
+    world.run(1000)
+    const stopped = [...world.processes].slice(0, 3)
+    for (const [id] of stopped) world.processes.delete(id)
+    const restart = (): void => {
+      for (const [id, { saved }] of stopped) world.start(id, { hasDisk, saved })
+    }
+    return { world, restart, first: stopped[0]?.[1].replica.cluster?.id }
+  }
+
+  it('spares wait for voters with folders, until the user founds a cluster', () => {
+    const { world } = withoutVoters(true)
+    world.run(60_000)
+    expect(world.clusters()).toEqual([undefined, undefined, undefined])
+    for (const { replica } of world.processes.values()) expect(replica.shown.waits).toContain('bootstrap')
+    world.processes.get('d')?.replica.found()
+    world.run(3000)
+    expect(world.clusters()).not.toContain(undefined)
+  })
+
+  it('a spare that cannot write leaves a vote to the next one', () => {
+    const world = new World()
+    for (const id of 'abc') world.start(id)
+    world.run(3000)
+    for (const id of 'de') {
+      world.start(id)
+      world.clock.advance(10)
+    }
+    Object.freeze(world.processes.get('d'))
+    world.stop('c')
+    expect(() => world.run(20_000)).toThrow(TypeError)
+    world.run(2000)
+    expect(world.voters()).toMatchObject({ d: null, e: 'c' })
+  })
+
+  it('a planned cluster does not begin if the voters of the earlier one are back', () => {
+    const { world, restart, first } = withoutVoters(false)
+    world.run(750)
+    expect([...world.processes.values()].some(({ replica }) => replica.proposal !== null)).toBe(true)
+    restart()
+    world.run(3000)
+    expect(world.clusters()).toEqual([undefined, undefined, undefined, first, first, first])
+  })
+
   it('founds one cluster with the oldest, a lease after all have accepted; the others are its clients', () => {
     const world = new World()
     for (const id of ['d', 'c', 'b', 'a']) {

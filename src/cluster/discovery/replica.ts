@@ -5,13 +5,13 @@
  * The founder alone decides that the cluster begins, once all members have accepted its plan. So a replica may leave a plan
  * or a cluster at any time: under its new storage id it is another replica, and to the others this is one more lost disk.
  */
-import { grantorSilenceMs, type ClockBounds } from '../../lease/deadline.ts'
+import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
-import type { Clock } from '../../seams/clock.ts'
-import type { Random } from '../../seams/random.ts'
 import { credible, type Leaderships } from '../founding.ts'
-import { decide } from './decision.ts'
+import { awayWithFolders, decide } from './decision.ts'
+import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 import {
+  plansIn,
   replicasIn,
   type ClusterPlan,
   type Located,
@@ -30,34 +30,9 @@ const NEXT_FOUNDER_MS = 10_000
  * decided at the last moment.
  */
 const ACCEPT_MS = 5000
+/** A spare that could not take over a vote leaves it to the others for so long. */
+const PASS_MS = 30_000
 const MICROS = 1000
-
-/** What a replica must not forget while it has the same storage id. */
-export interface SavedReplica extends Leaderships {
-  readonly storageId: string
-  readonly plan: ClusterPlan | null
-  readonly isMember: boolean
-  /** That it has taken over. Before it is a member, its voter waits to be let in. */
-  readonly voter?: Voter | undefined
-  /** The replicas that have the votes, as far as this one knows. */
-  readonly voters?: readonly VoterReplica[] | undefined
-}
-
-export interface ReplicaOptions extends Pick<ShownReplica, 'id' | 'cluster' | 'expect' | 'hasDisk'> {
-  /** No token of a cluster is at or below it. @default 0 */
-  readonly highestToken?: number
-  /** The longest lease that a cluster of these replicas grants. A new cluster may begin after this time. */
-  readonly leaseMaxMs: number
-  readonly bounds: ClockBounds
-  /** Found no cluster before `found` is called. */
-  readonly isManual: boolean
-  readonly clock: Clock
-  readonly random: Random
-  /** Null: without data. */
-  readonly saved: SavedReplica | null
-  /** Returns once it is on the disk, if there is one. */
-  save(saved: SavedReplica): void
-}
 
 export class Replica {
   readonly #options: ReplicaOptions
@@ -65,6 +40,8 @@ export class Replica {
   #saved: SavedReplica
   /** The cluster without this replica that ran last. */
   #found: ClusterPlan | null = null
+  /** The replicas that had its votes. */
+  #foundVoters: readonly VoterReplica[] | undefined
   /** It ran when this replica looked last. */
   #seesCluster = false
   #waits: string | null = 'it has not looked for the others yet'
@@ -79,6 +56,7 @@ export class Replica {
   /** Undefined: this replica has not looked at the others since it is a voter. */
   #watch: VoterWatch | undefined
   #isLeaving = false
+  #unavailableUntil = -Infinity
   /** Set once this process stops soon. It takes over nothing any more. */
   isStopping = false
 
@@ -109,7 +87,7 @@ export class Replica {
       voter,
       voters,
       ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
-      ...(this.isStopping && { isStopping: true }),
+      ...(this.#isUnavailable && { isStopping: true }),
       // The clock stays ahead of the tokens, because no cluster gives one each microsecond.
       highestToken: Math.max(highestToken, Math.floor(clock.wallMs()) * MICROS - 1),
       longestLeaseMs: Math.max(longestLeaseMs, leaseMaxMs),
@@ -203,18 +181,31 @@ export class Replica {
     this.#waits = decision.is === 'wait' ? decision.reason : null
     if (decision.is === 'join') {
       const { plan, voter } = decision
+      this.#foundVoters = learnVoters(plan, view, this.#found?.id === plan.id ? this.#foundVoters : undefined)
       this.#found = plan
-      if (voter !== undefined && !this.isStopping)
-        this.#keep({ ...this.#saved, plan, voter, voters: learnVoters(plan, view) })
+      if (voter !== undefined && !this.#isUnavailable) this.#takeOver(plan, voter, view)
     }
     const isForced = this.#isForced
     this.#isForced = false
     if (decision.is !== 'found') return void (this.#enoughSince = undefined)
     this.#enoughSince ??= now
     const { members, rank } = decision
-    if (isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
+    const away = isForced ? undefined : awayWithFolders(this.#foundVoters ?? [], view)
+    if (away !== undefined) this.#waits = away
+    else if (isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
     else if (isForced || now - this.#enoughSince >= rank * NEXT_FOUNDER_MS) this.#propose(members)
     else this.#waits = `${members[0]?.replica.id} founds the cluster`
+  }
+
+  #takeOver(plan: ClusterPlan, voter: Voter, view: View): void {
+    // If the disk refuses, the next spare has its turn.
+    this.#unavailableUntil = this.#options.clock.monotonicMs() + PASS_MS
+    this.#keep({ ...this.#saved, plan, voter, voters: learnVoters(plan, view) })
+    this.#unavailableUntil = -Infinity
+  }
+
+  get #isUnavailable(): boolean {
+    return this.isStopping || this.#options.clock.monotonicMs() < this.#unavailableUntil
   }
 
   #propose(members: readonly Located[]): void {
@@ -238,6 +229,7 @@ export class Replica {
     this.#acceptedBy.clear()
     this.#completeSince = this.#enoughSince = undefined
     this.#found = null
+    this.#foundVoters = undefined
     this.#isForced = false
     this.#waits = `the cluster of ${plan.members.map((each) => each.id).join(', ')} begins soon`
   }
@@ -254,6 +246,8 @@ export class Replica {
     const now = clock.monotonicMs()
     const partners = replicasIn(view).filter(({ replica }) => replica.plan?.id === plan.id)
     if (partners.some(({ replica }) => replica.isMember)) return this.#begin()
+    // The voters of an earlier cluster are back.
+    if (plansIn(replicasIn(view)).length > 0) return this.leave()
     if (plan.founder !== id) {
       if (now - this.#acceptedAt >= 2 * ACCEPT_MS + plan.waitMs) this.leave()
       return

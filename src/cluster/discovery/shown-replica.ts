@@ -60,7 +60,7 @@ export interface ShownReplica extends Leaderships {
   readonly voters?: readonly VoterReplica[] | undefined
   /** Of a member: voters whose replicas are gone, to be taken over. */
   readonly vacant?: readonly Voter[] | undefined
-  /** It stops soon. */
+  /** It stops soon, or cannot write. So it takes over no vote. */
   readonly isStopping?: boolean | undefined
   /** The reason why the replica is in no cluster yet. */
   readonly waits: string | null

@@ -21,7 +21,7 @@ import { id } from '../fields.ts'
 import { lockFolder } from './lock-folder.ts'
 import { diskError } from './log-writer.ts'
 import { count, duration, flag, nullable, object, optional } from '../shapes.ts'
-import type { SavedReplica } from '../discovery/replica.ts'
+import type { SavedReplica } from '../discovery/replica-options.ts'
 import { clusterPlan, voter, voterReplicas, type ClusterPlan } from '../discovery/shown-replica.ts'
 
 const FILE_NAME = 'replica.json'
