@@ -16,6 +16,7 @@ interface Field {
 
 /** A connection of `mysql2/promise`. */
 export interface MysqlConnection {
+  readonly config?: { readonly database?: string | undefined }
   query(options: {
     readonly sql: string
     readonly rowsAsArray: boolean
@@ -84,8 +85,12 @@ export function sourceOf(database: MysqlDatabase): ConnectionSource {
 
 async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promise<Connection> {
   // The last user may have left a transaction open, in which no win would be committed.
-  const ask = (lent: MysqlConnection): Promise<unknown> =>
-    lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
+  const ask = async (lent: MysqlConnection): Promise<void> => {
+    await lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
+    // It may also have chosen another database, whose tables have other leaders.
+    const { database = '' } = lent.config ?? {}
+    if (database) await lent.query({ sql: `USE \`${database.replaceAll('`', '``')}\``, ...ROWS_AS_TEXT })
+  }
   const lent = await borrowAlive({ borrow: () => pool.getConnection(), ask, destroy }, signal)
   try {
     // The connection is destroyed, because its settings must not reach the next user.

@@ -43,7 +43,7 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
     const [own, ...others] = found.map((row) => String(row['answer']))
     if (others.length === 0) return
     const message =
-      `this login elects in the schema ${own}, and the tables in ${others.join(', ')} have other leaders: ` +
+      `this login elects in the schema ${own}, by the search_path of its connection, and the tables in ${others.join(', ')} have other leaders: ` +
       'if they belong together, stop all processes and name one schema in their prefix; ' +
       `otherwise write prefix=${own}.${this.#prefix}`
     const error = new MandateError('INVALID_OPTIONS', message, { option: 'prefix', value: this.#prefix })
