@@ -1,5 +1,6 @@
 /** Elections in Redis: a hash for each election, one for all sessions, and one for the data that they share. */
 import { createHash } from 'node:crypto'
+import { MandateError } from '../../errors.ts'
 import type { BackendEnv, MemoChange, Metadata } from '../backend.ts'
 import type {
   Bid,
@@ -46,8 +47,10 @@ export class RedisTable implements ElectionTable {
     if (policy.startsWith('allkeys'))
       env.report({
         during: 'starting with Redis',
-        error: new Error(
+        error: new MandateError(
+          'INVALID_OPTIONS',
           `its maxmemory-policy is ${policy}: where memory is full it drops elections, and two may lead. Set noeviction or volatile-lru`,
+          { option: 'database' },
         ),
       })
     return (this.#scope = scope)

@@ -18,7 +18,7 @@ import { clusterChecks, elects, storeChecks } from './backend.ts'
 import { certificates } from './certificates.ts'
 import { failed } from './check.ts'
 import type { Check } from './check.ts'
-import { etcdEndpoints } from './etcd-endpoints.ts'
+import { endpoints } from './endpoints.ts'
 import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
 import { electionToRead, forDoctor } from './test-election.ts'
 
@@ -31,7 +31,7 @@ export async function doctor(context: CommandContext): Promise<number> {
     descriptors(),
     certificates(description),
     storeChecks(description),
-    etcdEndpoints(description),
+    endpoints(description),
     backendChecks(context, description, name),
   ])
   const checks = [drained(context.env), ...found.flat().filter((check) => check !== undefined)]

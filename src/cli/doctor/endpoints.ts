@@ -1,0 +1,41 @@
+/** A process talks to one endpoint of etcd or ZooKeeper. Those of several clusters would elect a leader each, unnoticed. */
+import type { BackendDescription } from '../backends/description.ts'
+import { backendFrom } from '../backends/index.ts'
+import { bad, type Check } from './check.ts'
+
+const ANSWER_MS = 3000
+
+/** Undefined unless the endpoints that answer belong to different clusters. */
+export async function endpoints(description: BackendDescription): Promise<Check | undefined> {
+  const singles = [...singlesOf(description)]
+  if (singles.length < 2) return undefined
+  const scopes = await Promise.all(singles.map(([, single]) => scopeAt(single).catch(() => undefined)))
+  if (new Set(scopes.filter((scope) => scope !== undefined)).size < 2) return undefined
+  const found = singles.map(([endpoint], place) => `${endpoint} (${scopes[place] ?? 'no answer'})`)
+  const setting = description.type === 'etcd' ? '--initial-cluster' : 'the lines server.N'
+  return bad(
+    'endpoints',
+    `they belong to different clusters, and each elects a leader: ${found.join(', ')}`,
+    `give the endpoints of one cluster; check ${setting} of the servers`,
+  )
+}
+
+/** By endpoint, the backend with that one alone. */
+function singlesOf(all: BackendDescription): ReadonlyMap<string, BackendDescription> {
+  if (all.type === 'etcd') return new Map(all.endpoints.map((one) => [one, { ...all, endpoints: [one] }]))
+  return new Map(all.type === 'zookeeper' ? all.servers.map((one) => [one, { ...all, servers: [one] }]) : [])
+}
+
+async function scopeAt(description: BackendDescription): Promise<string> {
+  // The check `backend` reports failures.
+  const backend = await backendFrom(description, {
+    onBackgroundFailure: () => undefined,
+    warn: () => undefined,
+  })
+  try {
+    const { observer } = await backend.shareObserver({ signal: AbortSignal.timeout(ANSWER_MS) })
+    return observer.scope
+  } finally {
+    await backend.close()
+  }
+}
