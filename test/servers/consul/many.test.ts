@@ -62,3 +62,18 @@ async function seesOneTakenAway(leaderships: readonly Leadership[]): Promise<voi
   await eventually('its leader to know', () => (leaderships[500]!.isValid() ? undefined : true))
   expect(leaderships.filter((leadership) => leadership.isValid())).toHaveLength(count - 1)
 }
+
+it('a session that is no longer than its check is renewed together with it', async () => {
+  const backend = consul({ address: servers.first.address, prefix: 'long-check', checkMs: 10_000 })
+  const election = createElection({ name: 'billing', backend })
+  await election.campaign()
+  const requests = countRequests()
+  const countOf = (path: string): number => requests.seen.filter((each) => each.includes(path)).length
+  try {
+    const areEven = (): boolean => countOf('/check/') >= 2 && countOf('/session/renew/') >= countOf('/check/')
+    await expect.poll(areEven, { timeout: 60_000 }).toBe(true)
+  } finally {
+    requests.stop()
+    await election.close()
+  }
+})
