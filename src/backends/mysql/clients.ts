@@ -30,7 +30,13 @@ export interface MysqlConnection {
 
 /** A pool of `mysql2/promise`. */
 export interface MysqlPool {
+  readonly pool?: unknown
   getConnection(): Promise<MysqlConnection>
+}
+
+/** The pool behind one with promises. */
+interface CorePool {
+  readonly config?: { readonly connectionConfig?: MysqlConnection['config'] }
 }
 
 /** A pool or a connection of `mysql2` with callbacks. */
@@ -88,7 +94,9 @@ async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promis
   const ask = async (lent: MysqlConnection): Promise<void> => {
     await lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
     // It may also have chosen another database, whose tables have other leaders.
-    const { database = '' } = lent.config ?? {}
+    // `changeUser` overwrites the configuration of the connection.
+    const { database = '' } =
+      (pool.pool as CorePool | undefined)?.config?.connectionConfig ?? lent.config ?? {}
     if (database) await lent.query({ sql: `USE \`${database.replaceAll('`', '``')}\``, ...ROWS_AS_TEXT })
   }
   const lent = await borrowAlive({ borrow: () => pool.getConnection(), ask, destroy }, signal)

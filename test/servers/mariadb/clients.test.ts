@@ -91,13 +91,15 @@ describe('mysql()', () => {
     await election.close()
   })
 
-  it('undoes the transaction and the USE that the last user of a pooled connection left', async () => {
+  it('undoes the transaction and the database that the last user of a pooled connection left', async () => {
     const pool = createPool({ uri: url })
     ending.push(() => pool.end())
     const [leader, observer] = [candidate(pool, 'left'), candidate(url, 'left')]
     await observer.current()
     await pool.query('CREATE DATABASE tenant')
-    await pool.query('USE tenant')
+    const lent = await pool.getConnection()
+    await lent.changeUser({ database: 'tenant' })
+    lent.release()
     await pool.query('BEGIN')
     await leader.campaign()
     expect(await observer.current()).toMatchObject({ type: 'led' })
