@@ -64,6 +64,14 @@ export function awayWithFolders(voters: readonly VoterReplica[], view: View): st
   return `the voters ${names} may come back with their folders. If they never do, run \`mandate bootstrap\``
 }
 
+/** True if most voters of a cluster run. Fewer elect nobody, and leave it for a newer one. */
+export function hasRunningCluster(view: View): boolean {
+  const replicas = replicasIn(view)
+  return plansIn(replicas).some(
+    (plan) => votersIn(replicas, plan).length >= majoritySize(plan.members.length),
+  )
+}
+
 const wait = (reason: string): Decision => ({ is: 'wait', reason })
 
 /**

@@ -8,10 +8,9 @@
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { credible, type Leaderships } from '../founding.ts'
-import { awayWithFolders, decide } from './decision.ts'
+import { awayWithFolders, decide, hasRunningCluster } from './decision.ts'
 import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 import {
-  plansIn,
   replicasIn,
   type ClusterPlan,
   type Located,
@@ -31,7 +30,7 @@ const NEXT_FOUNDER_MS = 10_000
  */
 const ACCEPT_MS = 5000
 /** A spare that could not take over a vote leaves it to the others for so long. */
-const PASS_MS = 30_000
+const PASS_MS = 5000
 const MICROS = 1000
 
 export class Replica {
@@ -246,8 +245,7 @@ export class Replica {
     const now = clock.monotonicMs()
     const partners = replicasIn(view).filter(({ replica }) => replica.plan?.id === plan.id)
     if (partners.some(({ replica }) => replica.isMember)) return this.#begin()
-    // The voters of an earlier cluster are back.
-    if (plansIn(replicasIn(view)).length > 0) return this.leave()
+    if (hasRunningCluster(view)) return this.leave()
     if (plan.founder !== id) {
       if (now - this.#acceptedAt >= 2 * ACCEPT_MS + plan.waitMs) this.leave()
       return
@@ -262,6 +260,7 @@ export class Replica {
 
   #begin(): void {
     this.#keep({ ...this.#saved, isMember: true })
+    this.#foundVoters = undefined
     this.#watch = undefined
     this.#waits = null
   }
