@@ -344,6 +344,10 @@ describe('Membership', () => {
     expect(a.letsReplace('b', list.shownBy('b'), { known: undefined, isLive: false })).toBe(false)
     list.meet('a', 'b', 'c')
     expect(list.startedOver).toEqual([])
+    const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1', b: 'b 1', c: 'c 1' } }
+    list.start('b', { founding: later })
+    list.dial('b', 'a')
+    expect(list.startedOver).toEqual(['a'])
   })
 
   it('is behind a member of its founding that knows a later change, and not behind one that was removed', () => {

@@ -74,7 +74,10 @@ export class Membership {
   /** False: this peer lets nobody in, and judges no loss. */
   get isVoter(): boolean {
     // A peer that has left keeps its log. With an empty folder it could found a second cluster.
-    if (this.#events.hasLeft?.() === true) return false
+    return this.#isNamedVoter && this.#events.hasLeft?.() !== true
+  }
+
+  get #isNamedVoter(): boolean {
     return this.#voters.includes(this.#options.self) && this.#events.isJoining?.() !== true
   }
 
@@ -219,7 +222,8 @@ export class Membership {
     if (this.#isStuck(seen)) this.#startOver('too few members are left to let another peer in')
     if (supersedes(seen.founding, mine)) {
       const reason = `peer '${this.#options.self}' ${EARLIER_FOLDER}`
-      this.#startOver(reason)
+      // Also a peer that has left: it may be a voter of the later cluster.
+      this.#startOver(reason, this.#isNamedVoter)
       return reason
     }
     // This peer keeps its founding until the other one has seen it.
@@ -265,7 +269,7 @@ export class Membership {
       this.#startOver(startOverReason(`peer '${peer}'`, isBlank))
   }
 
-  #startOver(reason: string): void {
-    if (this.isVoter && !this.#seen.hasOldVersion) this.#events.startOver(reason)
+  #startOver(reason: string, isVoter = this.isVoter): void {
+    if (isVoter && !this.#seen.hasOldVersion) this.#events.startOver(reason)
   }
 }
