@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import type { PeerStatus } from '../cluster/messages.ts'
+import { CRASHED } from '../cluster/own-problem.ts'
 import { prometheusText } from '../observability/prometheus-text.ts'
 import { PeerHealth } from './peer-health.ts'
 
@@ -29,4 +30,14 @@ it('a spare replica shows the quorum of its cluster, so that it raises no alert'
   }
   expect(shown(true)).toContain('mandate_peer_quorum 1')
   expect(shown(false)).toContain('mandate_peer_quorum 0')
+})
+
+it.each([
+  [`${CRASHED}, and waits`, false],
+  ['it cannot write its memos', true],
+])('a peer that says "%s" is ready: %s', (problem, isReady) => {
+  health = new PeerHealth('a')
+  const peers = [{ id: 'a', address: '', reachable: true, lastHeardMs: 0, problem }]
+  health.update({ answers: [{ ...answer('a', true, 0), peers }], silent: [] })
+  expect(health.notReady() === undefined).toBe(isReady)
 })

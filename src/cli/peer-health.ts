@@ -3,6 +3,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { ClusterView } from '../backends/embedded/cluster-view.ts'
 import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
 import type { PeerStatus } from '../cluster/messages.ts'
+import { CRASHED, ownProblem } from '../cluster/own-problem.ts'
 import type { ChannelMessages } from '../observability/channels.ts'
 import { Counter, gauge, Histogram } from '../observability/prometheus-text.ts'
 import type { MetricFamily } from '../observability/prometheus-text.ts'
@@ -45,6 +46,8 @@ export class PeerHealth {
     const view = this.#view
     if (view === undefined) return 'it has just started'
     const own = this.#own
+    const problem = ownProblem(own)
+    if (problem?.startsWith(CRASHED) === true) return problem
     if (own?.quorum === true) return undefined
     if (this.#expect > 0) {
       // A client of the cluster.

@@ -2,6 +2,7 @@
 import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
 import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
+import { ownProblems } from '../cluster/own-problem.ts'
 import { closedPort, statusOf, wrongAddress } from './peer-lists.ts'
 
 export interface QuorumWatch {
@@ -27,7 +28,7 @@ export function watchQuorum(
 ): QuorumWatch {
   let timer: NodeJS.Timeout | undefined
   let told: { readonly line: string; readonly atMs: number } | undefined
-  /** How often in a row each problem of a connection was seen. */
+  /** How often in a row each problem of a peer or a connection was seen. */
   let problems = new Map<string, number>()
   if (!hasStatus(backend)) return { start: () => undefined, stop: () => undefined }
   const look = async (mine: AbortController): Promise<void> => {
@@ -36,7 +37,8 @@ export function watchQuorum(
     if (mine.signal.aborted) return
     if (view !== undefined) {
       seen?.(view)
-      problems = new Map(connectionProblems(view).map((each) => [each, (problems.get(each) ?? 0) + 1]))
+      const found = [...connectionProblems(view), ...ownProblems(view.answers)]
+      problems = new Map(found.map((each) => [each, (problems.get(each) ?? 0) + 1]))
       for (const [problem, looks] of problems) if (looks === PROBLEM_LOOKS) say(problem)
     }
     const line = view === undefined ? undefined : missingQuorum(view, backend.engine === 'raft')

@@ -8,6 +8,7 @@ import {
 } from '../../cluster/logless/core.ts'
 import type { Leaderships } from '../../cluster/founding.ts'
 import type { ElectionStatus } from '../../cluster/messages.ts'
+import { CRASHED } from '../../cluster/own-problem.ts'
 import { longestClientLeaseMs } from '../../lease/timing-rules.ts'
 import type { Timing } from '../../lease/timing.ts'
 import {
@@ -59,7 +60,8 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
 
   problem(now: number): string | undefined {
     if (!isUnsure(this.#acceptor, now)) return undefined
-    return 'it was not stopped cleanly, and votes again one lease after its start'
+    const seconds = Math.ceil(this.#acceptor.recovered.longestLeaseMs / 1000)
+    return `${CRASHED}, and votes again ${seconds} s after its start: the longest lease that was in use. A restart begins that time anew`
   }
 
   leaderships(): Leaderships {

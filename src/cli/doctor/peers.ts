@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { waitIn } from '../../backends/embedded/missing-quorum.ts'
-import { ownProblem } from '../../cluster/own-problem.ts'
+import { ownProblems } from '../../cluster/own-problem.ts'
 import { isOtherCluster } from '../pitfalls.ts'
 import { bad, good } from './check.ts'
 import type { Check } from './check.ts'
@@ -24,7 +24,7 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
   const late = answers.filter(({ quorum }) => !quorum).map(({ peer }) => peer)
   // A peer without a quorum is a consequence of the missing ones.
   if (missing.length === 0 && late.length > 0) missing.push(`no quorum yet on ${late.join(', ')}`)
-  const own = answers.flatMap((answer) => (ownProblem(answer) ? `${answer.peer}: ${ownProblem(answer)}` : []))
+  const own = ownProblems(answers)
   if (missing.length === 0 && own.length > 0)
     return bad('peers', own.join('; '), 'restart no other peer until `mandate status --wait` ends')
   if (missing.length === 0) return good('peers', `all ${answers.length} answer and have caught up`)
