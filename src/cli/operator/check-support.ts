@@ -39,6 +39,6 @@ function noToken(command: OperatorCommand['command']): MandateError<'UNSUPPORTED
 }
 
 function noTransfer(type: string): MandateError<'UNSUPPORTED'> {
-  const message = `Nobody can be named as successor in ${type}. Use 'mandate resign': whoever is next leads.`
+  const message = `Nobody can be named as successor in ${type}. Let the leader resign instead, and the next candidate leads.`
   return new MandateError('UNSUPPORTED', message, { feature: 'transfer' })
 }
