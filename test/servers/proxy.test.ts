@@ -134,8 +134,14 @@ describe('the fault proxy', () => {
     const self = await client()
     proxy.delay(40, 'down')
     const sentAt = performance.now()
-    self.socket.write('a')
-    await hears('a')
+    // The delay must last until the echo has reached the proxy. The matcher only notes that.
+    await new Promise<void>((resolve) => {
+      proxy.loseAnswer(() => {
+        resolve()
+        return false
+      })
+      self.socket.write('a')
+    })
     proxy.delay(0)
     self.socket.write('b')
     await tells(self, 'echo aecho b')
