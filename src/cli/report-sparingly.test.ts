@@ -26,7 +26,7 @@ it('a failure is repeated after a minute, and the return of the store is the las
   expect(told.slice(3)).toEqual(['renewal: no answer'])
 })
 
-it('a store that answers reads and refuses writes is not called back while it fails', async () => {
+it('reports no recovery while a store answers reads and refuses writes', async () => {
   const told: string[] = []
   const report = reportSparingly(
     (text) => void told.push(text),

@@ -53,7 +53,7 @@ export interface MembershipEvents {
   meet?(peers: Readonly<Record<PeerId, string>>): void
   /** An operator has removed this peer from the cluster. */
   isRemoved?(): boolean
-  /** It is removed, and only an outgoing voter, if any. */
+  /** An operator has removed this peer, and the newest set of voters lacks it. */
   hasLeft?(): boolean
   /**
    * The engine lets a peer without data in, which may be a member that lost its folder. `isKnown`: this peer remembers

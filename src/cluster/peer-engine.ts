@@ -69,7 +69,7 @@ export interface EngineMembers {
   canReplace(isKnown: boolean): boolean
   /** An operator has removed this peer, and the others do not talk to it any more. */
   isRemoved(): boolean
-  /** An operator has removed this peer, and its log says that its vote has passed on, or is passing on. */
+  /** An operator has removed this peer, and the newest set of voters in its log lacks it. */
   hasLeft(): boolean
   /** False: members lost their folders, so a peer that this one does not remember may have voted. */
   remembersVoters(): boolean

@@ -10,7 +10,7 @@ export interface Lender<Lent> {
   hasIdle?(): boolean
 }
 
-/** A lent connection that is silent for so long may be dead. */
+/** After this time without an answer, a further connection is borrowed. */
 const SILENT_MS = 250
 
 /**

@@ -93,7 +93,7 @@ async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promis
   // The last user may have left a transaction open, in which no win would be committed.
   const ask = async (lent: MysqlConnection): Promise<void> => {
     await lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
-    // It may also have chosen another database, whose tables have other leaders.
+    // The last user may also have selected another database. Elections there are separate.
     // `changeUser` overwrites the configuration of the connection.
     const { database = '' } =
       (pool.pool as CorePool | undefined)?.config?.connectionConfig ?? lent.config ?? {}

@@ -21,7 +21,7 @@ export interface ReplicaOptions extends Pick<ShownReplica, 'id' | 'cluster' | 'e
   /** The longest lease that a cluster of these replicas grants. A new cluster may begin after this time. */
   readonly leaseMaxMs: number
   readonly bounds: ClockBounds
-  /** Found no cluster before `found` is called. */
+  /** True: this replica proposes a cluster only after a call of `found()`. */
   readonly isManual: boolean
   readonly clock: Clock
   readonly random: Random

@@ -29,7 +29,7 @@ const NEXT_FOUNDER_MS = 10_000
  * decided at the last moment.
  */
 const ACCEPT_MS = 5000
-/** A spare that could not take over a vote leaves it to the others for so long. */
+/** After a failed write, a spare takes over no vote for this time. */
 const PASS_MS = 5000
 const MICROS = 1000
 
