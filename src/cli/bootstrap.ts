@@ -1,6 +1,7 @@
 /** `mandate bootstrap`: founds a cluster with the replicas that run, although an address may be silent. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { askReplicas, orderReplica } from '../cluster/discovery/ask-replica.ts'
+import { isReady } from '../cluster/discovery/decision.ts'
 import { plansIn, replicasIn, type ClusterPlan, type Located } from '../cluster/discovery/shown-replica.ts'
 import { credentialsOf } from '../cluster/tcp/credentials.ts'
 import { lookUpOf } from '../cluster/tcp/look-up.ts'
@@ -62,7 +63,8 @@ export async function found(
   if (running !== undefined)
     return not(`the cluster of ${idsOf(running).join(', ')} runs already`, idsOf(running))
   for (const { address, replica } of replicas) say(`${replica.id} at ${address} is in no cluster`)
-  const [founder] = replicas.toSorted((a, b) => a.replica.startedAt - b.replica.startedAt)
+  const byAge = replicas.toSorted((a, b) => a.replica.startedAt - b.replica.startedAt)
+  const founder = byAge.find(isReady) ?? byAge[0]
   const expect = founder?.replica.expect ?? 1
   if (founder === undefined || replicas.length < expect)
     return not(
@@ -71,9 +73,10 @@ export async function found(
   await orderReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
   // A new cluster begins only when the leases of an earlier one are over.
   let waitMs = 0
+  let seen = replicas
   for (const since = clock.monotonicMs(); clock.monotonicMs() - since < LIMIT_MS + waitMs;) {
     await pause(PAUSE_MS)
-    const seen = await look()
+    seen = await look()
     const [plan] = plansIn(seen)
     if (plan !== undefined) return { founded: true, members: idsOf(plan), problem: null, replicas }
     const planned = Math.max(0, ...seen.map(({ replica }) => replica.plan?.waitMs ?? 0))
@@ -81,7 +84,12 @@ export async function found(
       tell(`the cluster begins in about ${Math.ceil(planned / 1000)} s, when all earlier leases are over`)
     waitMs = Math.max(waitMs, planned)
   }
-  return not(`no cluster after ${Math.round((LIMIT_MS + waitMs) / 1000)} s: see \`mandate status\``)
+  const unable = seen.flatMap(({ replica }) => (replica.isStopping === true ? replica.id : []))
+  const next =
+    unable.length === 0
+      ? 'see `mandate status`'
+      : `${unable.join(' and ')} cannot take a vote, for example with a full disk. Run this again to leave such replicas out`
+  return not(`no cluster after ${Math.round((LIMIT_MS + waitMs) / 1000)} s: ${next}`)
 }
 
 const idsOf = ({ members }: ClusterPlan): readonly string[] => members.map(({ id }) => id)

@@ -48,20 +48,35 @@ export function decide(self: ShownReplica, view: View, isForced = false): Decisi
     return wait(
       `two replicas have the id '${twin.replica.id}': give each an id of its own, and a folder that is not a copy`,
     )
-  const names = blank.map(({ replica }) => replica.id).join(', ')
-  if (blank.length < self.expect) return wait(`${blank.length} of ${self.expect} replicas run: ${names}`)
-  const members = blank.slice(0, self.expect)
+  if (self.isStopping === true) return wait('it stops, or cannot write to its data folder')
+  const ready = blank.filter(isReady)
+  const names = ready.map(({ replica }) => replica.id).join(', ')
+  if (ready.length < self.expect) return wait(tooFew(blank, self.expect))
+  const members = ready.slice(0, self.expect)
   const rank = members.findIndex(({ replica }) => replica.storageId === self.storageId)
   return rank === -1 ? wait(`the older replicas found the cluster: ${names}`) : { is: 'found', members, rank }
 }
 
-/** Why a spare founds no cluster: most voters of its last one may come back with their folders. */
-export function awayWithFolders(voters: readonly VoterReplica[], view: View): string | undefined {
-  const running = replicasIn(view).map(({ replica }) => replica.id)
-  const away = voters.filter(({ id, hasDisk }) => hasDisk && !running.includes(id))
-  if (voters.length === 0 || away.length < majoritySize(voters.length)) return undefined
-  const names = away.map(({ id }) => id).join(', ')
-  return `the voters ${names} may come back with their folders. If they never do, run \`mandate bootstrap\``
+/** True for a replica that can take a vote. */
+export const isReady = ({ replica }: Located): boolean => replica.plan === null && replica.isStopping !== true
+
+function tooFew(blank: readonly Located[], expect: number): string {
+  const names = blank.map(({ replica: { id, isStopping } }) =>
+    isStopping === true ? `${id} (which stops, or cannot write)` : id,
+  )
+  return `${blank.length} of ${expect} replicas run: ${names.join(', ')}`
+}
+
+/** Why spares found no cluster: most voters that one of them remembers may come back with their folders. */
+export function awayWithFolders(view: View, remembered: readonly VoterReplica[] = []): string | undefined {
+  const replicas = replicasIn(view).map(({ replica }) => replica)
+  for (const voters of [remembered, ...replicas.map((replica) => replica.voters ?? [])]) {
+    const away = voters.filter(({ id, hasDisk }) => hasDisk && !replicas.some((each) => each.id === id))
+    if (voters.length === 0 || away.length < majoritySize(voters.length)) continue
+    const names = away.map(({ id }) => id).join(', ')
+    return `the voters ${names} may come back with their folders. If they never do, run \`mandate bootstrap\``
+  }
+  return undefined
 }
 
 /** True if most voters of a cluster run. Fewer elect nobody, and leave it for a newer one. */
@@ -88,7 +103,7 @@ function vacancyFor(self: ShownReplica, replicas: readonly Located[], plan: Clus
     const turns = seen.flatMap((voter) => voter?.turn ?? [])
     return turns.length < members.length || taken.includes(id) ? [] : { id, turn: Math.max(...turns) + 1 }
   })
-  const ready = replicas.filter(({ replica }) => replica.plan === null && replica.isStopping !== true)
+  const ready = replicas.filter(isReady)
   const rank = ready.toSorted(byAge).findIndex(({ replica }) => replica.storageId === self.storageId)
   const isTwin = replicas.some(
     ({ replica }) => replica.id === self.id && replica.storageId !== self.storageId,

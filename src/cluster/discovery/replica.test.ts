@@ -11,6 +11,21 @@ import { learnVoters } from './voter-replicas.ts'
 const leaseMaxMs = 1000
 const bounds = { maxClockDrift: 0.001, tickMs: 1 }
 
+const diskFull = new Error('the disk is full')
+
+/** The driver reports a failed write, and goes on. */
+function despiteFullDisk(act: () => void): void {
+  try {
+    act()
+  } catch (error) {
+    if (error !== diskFull) throw error
+  }
+}
+
+/** A spare asks only the addresses of its look-up. */
+const votersAskedBy = ({ shown: { plan, voters = [] } }: Replica): readonly string[] =>
+  plan === null ? [] : voters.map(({ address }) => address)
+
 interface Process {
   readonly address: string
   readonly replica: Replica
@@ -23,6 +38,8 @@ class World {
   readonly random = seededRandom(1)
   readonly processes = new Map<string, Process>()
   readonly silent = new Set<string>()
+  /** The replicas whose disks are full. */
+  readonly full = new Set<string>()
 
   start(id: string, options: Partial<ReplicaOptions> = {}, address = `${id}:1`): Replica {
     const told = { saved: options.saved ?? null }
@@ -39,7 +56,10 @@ class World {
       },
       ...{ clock: this.clock, random: this.random },
       ...options,
-      save: (saved) => void (told.saved = saved),
+      save: (saved) => {
+        if (this.full.has(id)) throw diskFull
+        told.saved = saved
+      },
     })
     this.processes.set(id, Object.assign(told, { address, replica }))
     return replica
@@ -49,13 +69,14 @@ class World {
     if (this.silent.has(address)) return { is: 'silent', reason: 'no answer' }
     const replica = [...this.processes.values()].find((each) => each.address === address)?.replica
     if (replica === undefined) return { is: 'refused' }
-    if (from?.proposal) replica.offered(from.proposal)
+    const proposal = from?.proposal
+    if (proposal) despiteFullDisk(() => replica.offered(proposal))
     return { is: 'replica', replica: replica.shown }
   }
 
   /** What `replica` sees at these addresses, and at those of the voters that it knows. */
   viewOf(replica: Replica, named: readonly string[]): View {
-    const known = (replica.shown.voters ?? []).map(({ address }) => address)
+    const known = votersAskedBy(replica)
     return new Map([...named, ...known].map((address) => [address, this.answerOf(address, replica)]))
   }
 
@@ -63,7 +84,7 @@ class World {
   run(ms: number, named = [...this.processes.values()].map(({ address }) => address)): void {
     for (let passed = 0; passed < ms; passed += 250) {
       for (const { replica } of this.processes.values()) {
-        replica.saw(this.viewOf(replica, named), new Set(named))
+        despiteFullDisk(() => replica.saw(this.viewOf(replica, named), new Set(named)))
         if (replica.isLeaving) replica.leave()
       }
       this.#letIn()
@@ -134,11 +155,36 @@ describe('Replica', () => {
       world.start(id)
       world.clock.advance(10)
     }
-    Object.freeze(world.processes.get('d'))
+    world.full.add('d')
     world.stop('c')
-    expect(() => world.run(20_000)).toThrow(TypeError)
     world.run(2000)
     expect(world.voters()).toMatchObject({ d: null, e: 'c' })
+    world.full.clear()
+    world.stop('b')
+    world.run(1000)
+    expect(world.voters()).toMatchObject({ d: 'b', e: 'c' })
+  })
+
+  it.each(['a', 'c'])('the others found a cluster without %s, which cannot write', (full) => {
+    const world = new World()
+    for (const id of 'abc') {
+      world.start(id)
+      world.clock.advance(10)
+    }
+    world.full.add(full)
+    world.run(30_000)
+    expect(world.processes.get('b')?.replica.shown.waits).toContain(`${full} (which stops, or cannot write)`)
+    world.start('d')
+    world.run(3000)
+    expect(world.voters()).toEqual({ a: 'a', b: 'b', c: 'c', d: 'd', [full]: null })
+  })
+
+  it('a spare that has restarted waits for the voters that another spare remembers', () => {
+    const { world } = withoutVoters(true)
+    for (const id of 'ef') world.start(id, { hasDisk: true })
+    world.run(60_000)
+    expect(world.clusters()).toEqual([undefined, undefined, undefined])
+    expect(world.processes.get('e')?.replica.shown.waits).toContain('may come back with their folders')
   })
 
   it('a planned cluster does not begin if the voters of the earlier one are back', () => {
@@ -509,7 +555,7 @@ class Walk {
       if (isLate) this.#late.push(ask)
       else ask()
     }
-    for (const { address } of replica.shown.voters ?? [])
+    for (const address of votersAskedBy(replica))
       if (!named.has(address)) view.set(address, { is: 'silent', reason: 'cut off' })
     if (this.random.next() < 0.1) this.#late.push(() => replica.saw(view, named))
     else replica.saw(view, named)

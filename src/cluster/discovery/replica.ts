@@ -16,7 +16,6 @@ import {
   type Located,
   type ShownReplica,
   type View,
-  type Voter,
   type VoterReplica,
 } from './shown-replica.ts'
 import { foundersOf, learnVoters } from './voter-replicas.ts'
@@ -29,8 +28,6 @@ const NEXT_FOUNDER_MS = 10_000
  * decided at the last moment.
  */
 const ACCEPT_MS = 5000
-/** After a failed write, a spare takes over no vote for this time. */
-const PASS_MS = 5000
 const MICROS = 1000
 
 export class Replica {
@@ -55,7 +52,8 @@ export class Replica {
   /** Undefined: this replica has not looked at the others since it is a voter. */
   #watch: VoterWatch | undefined
   #isLeaving = false
-  #unavailableUntil = -Infinity
+  /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
+  #cannotWrite = false
   /** Set once this process stops soon. It takes over nothing any more. */
   isStopping = false
 
@@ -84,7 +82,8 @@ export class Replica {
       isMember: this.isMember,
       waits: this.#waits,
       voter,
-      voters,
+      // A spare that has restarted knows no voters.
+      voters: voters ?? (this.#seesCluster ? undefined : this.#foundVoters),
       ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
       ...(this.#isUnavailable && { isStopping: true }),
       // The clock stays ahead of the tokens, because no cluster gives one each microsecond.
@@ -138,8 +137,10 @@ export class Replica {
   saw(view: View, named: ReadonlySet<string>): void {
     const { plan, isMember, voter } = this.#saved
     if (this.#isLeaving) return
-    if (plan === null) this.#look(view)
-    else if (!isMember && voter === undefined) this.#await(plan, view)
+    if (plan === null) {
+      this.#look(view)
+      if (this.#cannotWrite) this.#keep(this.#saved)
+    } else if (!isMember && voter === undefined) this.#await(plan, view)
     else {
       this.#watch ??= new VoterWatch(plan)
       const voters = learnVoters(plan, view, this.#saved.voters)
@@ -182,29 +183,23 @@ export class Replica {
       const { plan, voter } = decision
       this.#foundVoters = learnVoters(plan, view, this.#found?.id === plan.id ? this.#foundVoters : undefined)
       this.#found = plan
-      if (voter !== undefined && !this.#isUnavailable) this.#takeOver(plan, voter, view)
+      if (voter !== undefined && !this.#isUnavailable)
+        this.#keep({ ...this.#saved, plan, voter, voters: learnVoters(plan, view) })
     }
     const isForced = this.#isForced
     this.#isForced = false
     if (decision.is !== 'found') return void (this.#enoughSince = undefined)
     this.#enoughSince ??= now
     const { members, rank } = decision
-    const away = isForced ? undefined : awayWithFolders(this.#foundVoters ?? [], view)
+    const away = isForced ? undefined : awayWithFolders(view, this.#foundVoters)
     if (away !== undefined) this.#waits = away
     else if (isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
     else if (isForced || now - this.#enoughSince >= rank * NEXT_FOUNDER_MS) this.#propose(members)
     else this.#waits = `${members[0]?.replica.id} founds the cluster`
   }
 
-  #takeOver(plan: ClusterPlan, voter: Voter, view: View): void {
-    // If the disk refuses, the next spare has its turn.
-    this.#unavailableUntil = this.#options.clock.monotonicMs() + PASS_MS
-    this.#keep({ ...this.#saved, plan, voter, voters: learnVoters(plan, view) })
-    this.#unavailableUntil = -Infinity
-  }
-
   get #isUnavailable(): boolean {
-    return this.isStopping || this.#options.clock.monotonicMs() < this.#unavailableUntil
+    return this.isStopping || this.#cannotWrite
   }
 
   #propose(members: readonly Located[]): void {
@@ -234,7 +229,9 @@ export class Replica {
   }
 
   #keep(saved: SavedReplica): void {
+    this.#cannotWrite = true
     this.#options.save(saved)
+    this.#cannotWrite = false
     this.#saved = saved
   }
 

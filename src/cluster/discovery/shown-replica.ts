@@ -56,11 +56,11 @@ export interface ShownReplica extends Leaderships {
   readonly isMember: boolean
   /** The voter that it has taken over, or is about to. Absent: a founder has its own id. */
   readonly voter?: Voter | undefined
-  /** Of a replica with a vote: the replicas that have the votes, as far as it knows. */
+  /** The replicas that have the votes, as far as it knows. A spare shows them only after its cluster is gone. */
   readonly voters?: readonly VoterReplica[] | undefined
   /** Of a member: voters whose replicas are gone, to be taken over. */
   readonly vacant?: readonly Voter[] | undefined
-  /** It stops soon, or cannot write. So it takes over no vote. */
+  /** It stops soon, or cannot write. So it takes no vote. */
   readonly isStopping?: boolean | undefined
   /** The reason why the replica is in no cluster yet. */
   readonly waits: string | null
