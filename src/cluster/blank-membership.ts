@@ -106,7 +106,7 @@ export class BlankMembership {
 
   /** A majority may run without most of the first peers. */
   get #mayHaveMoved(): boolean {
-    if (this.#othersAreLost) return this.#seen.recent.some(([, { founding }]) => founding !== null)
+    if (this.#othersAreLost) return this.#seen.hasMember
     if (this.#isRecent(this.#refusedAt)) return true
     return (this.#isLaterList || this.#isRecent(this.#movedAt)) && !this.#allAreBlank
   }
@@ -205,13 +205,17 @@ export class BlankMembership {
   get reason(): string {
     const { self } = this.#options
     const blank = `peer '${self}' has no data yet, and waits`
-    if (this.#seen.hasMember) return `${blank} until the others let it in or start over with it`
+    const hasMoved = this.#isRecent(this.#movedAt)
+    if (this.#seen.hasMember)
+      return `${blank} until the others let it in or start over with it${hasMoved ? '. A removed peer that still runs can prevent that' : ''}`
     if (this.#hasMetOtherCluster)
       return `${blank} for a minute after it met another cluster at the address of a peer`
     if (this.#first.length === 0)
       return `${blank} for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)
       return `${blank} for all peers of its list. If some never return, run \`mandate recover\``
+    if (this.#mayHaveMoved)
+      return `${blank} for a minute after it met a cluster with other members. If they never return, run \`mandate recover\``
     if (this.#untilOver(this.#awaitedLeaseMs) > NOTABLE_WAIT_MS)
       return `${blank} from its start for the longest lease (${this.#awaitedLeaseMs / 1000} s), because an earlier leader may still be valid`
     return `${blank} for a majority of ${this.#isLaterList ? `the first peers: ${this.#first.join(', ')}` : 'the peers'}`

@@ -350,6 +350,17 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual(['a'])
   })
 
+  it('a peer without data says that it waits for a removed peer, and can be recovered once that has stopped', () => {
+    const list = new List('a', 'b', 'c')
+    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
+    list.start('a', { founding }, { hasLeft: () => true, movedPeers: () => ({ b: 'b:1', c: 'c:1' }) })
+    const b = list.start('b')
+    list.dial('a', 'b')
+    expect([b.isShutOut, b.reason]).toEqual([true, expect.stringContaining('A removed peer that still runs')])
+    list.clock.advance(3000)
+    expect([b.isShutOut, b.reason]).toEqual([false, expect.stringContaining('run `mandate recover`')])
+  })
+
   it('is behind a member of its founding that knows a later change, and not behind one that was removed', () => {
     const founding = { id: 'first', tokenFloor: 1, members: {} }
     const a = new List('a').start('a', { founding }, { changedAt: () => ({ term: 2, index: 9 }) })

@@ -59,8 +59,9 @@ export class SeenPeers {
     return this.recent.filter(([, { founding }]) => founding === null)
   }
 
+  /** True while a peer with data runs. */
   get hasMember(): boolean {
-    return [...this.#all.values()].some(({ founding }) => founding !== null)
+    return this.recent.some(([, { founding }]) => founding !== null)
   }
 
   /** True if a peer ran a version without foundings when it last connected. */
