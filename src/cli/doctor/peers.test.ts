@@ -36,6 +36,7 @@ it.each([
   ['they have no secret in common', /^give this command the credentials/],
   ["peer 'a' has no data yet, and waits", /A lost disk/],
   ['the other belongs to cluster x, and needs the same `cluster`', /the same `cluster`/],
+  ["peer 'a' was removed from the cluster: stop it", /^stop the removed peers/],
   ['connection refused', /^start them/],
 ])('for peers that say "%s", the fix is %s', (reason, fix) => {
   expect(peersCheck(view({}, { a: reason })).fix).toMatch(fix)

@@ -36,6 +36,8 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
     return bad('peers', missing.join('; '), 'give this command the credentials of the peers')
   if (silent.length === 0 && waitIn(answers) !== '')
     return bad('peers', `no quorum yet${waitIn(answers)}`, 'wait, because a restart begins that time anew')
+  if (silent.some(({ reason }) => reason.includes('was removed from the cluster')))
+    return bad('peers', missing.join('; '), "stop the removed peers, and give this command today's list")
   const allRun = allSay(/has no data yet/)
   const isStuck = silent.length > 0 && answers.length > 0 && late.length === answers.length
   const lastResort = isStuck ? '; if peers of Raft never return, see `mandate recover`' : ''

@@ -18,12 +18,19 @@ describe('lookUpOf', () => {
     expect(await lookUpOf(discover, names)()).toEqual(addresses)
   })
 
-  it.each(['dns:', 'dns:billing:0', 'dns:billing:65536', 'dns:billing/x:1', 'a', '', ['a:7401', 'b'], []])(
-    'refuses %j, and says what to write',
-    (discover) => {
-      expect(() => lookUpOf(discover, names)).toThrow(/; write (dns:NAME:PORT|host:port|a list)/)
-    },
-  )
+  it.each([
+    'dns:',
+    'dns:billing:0',
+    'dns:billing:65536',
+    'dns:billing/x:1',
+    'a',
+    'a@b:1',
+    '',
+    ['a:7401', 'b'],
+    [],
+  ])('refuses %j, and says what to write', (discover) => {
+    expect(() => lookUpOf(discover, names)).toThrow(/; write (dns:NAME:PORT|host:port|a list)/)
+  })
 
   it('names addresses that cannot be resolved, and refuses invalid results of a function', async () => {
     await expect(lookUpOf('dns:other:7401', names)()).rejects.toMatchObject({

@@ -78,7 +78,9 @@ function read(discover: string | readonly string[]): Named {
 function checked(addresses: unknown): readonly string[] {
   if (!Array.isArray(addresses) || addresses.length === 0)
     throw invalid(addresses, 'a list with the address of each replica, as host:port')
-  for (const address of addresses as readonly unknown[]) parseAddress(String(address))
+  for (const address of addresses as readonly unknown[])
+    if (parseAddress(String(address)).host.includes('@'))
+      throw invalid(address, 'host:port without an id, because each replica tells its own')
   return addresses as readonly string[]
 }
 
