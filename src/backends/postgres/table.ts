@@ -19,7 +19,11 @@ const SERVER = {
     readOnly: /^(25006|55000)$/,
   },
   otherRights: ', USAGE on their schema and CONNECT on the database',
-  hints: { '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA' },
+  hints: {
+    '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA',
+    DEPTH_ZERO_SELF_SIGNED_CERT:
+      "its certificate is self-signed. Add 'sslrootcert=FILE' with that certificate to the URL",
+  },
 }
 
 interface PostgresTableOptions extends SqlTableOptions<SqlConnection, Statements> {

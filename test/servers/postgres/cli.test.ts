@@ -1,6 +1,8 @@
 /** The commands with a real PostgreSQL, as a user types them. */
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { chmodSync, chownSync, statSync } from 'node:fs'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { Stage, job, until } from '../../cli/processes.ts'
+import { selfSigned } from '../certificates.ts'
 import { PostgresServer } from '../postgres.ts'
 
 let server: PostgresServer
@@ -23,6 +25,8 @@ it('the guard of a killed supervisor frees the election before its lease is over
   const a = run('a')
   await a.commandPid()
   expect(await stage.finish(['leader', 'billing'], env)).toMatchObject({ code: 0, stdout: 'a\n' })
+  // The table does not know the mode of a leadership.
+  expect((await stage.finish(['status', 'billing'], env)).stdout).toMatch(/^billing +a +\d+ +led +- /m)
   const b = run('b')
   await until(
     () => b.events('campaigning').length > 0,
@@ -61,4 +65,20 @@ it('doctor finds no problem, and prints the version', async () => {
   expect(stdout).toMatch(/^version +ok +postgres \d/m)
   expect(stdout).toMatch(/^store clock +ok/m)
   expect(code).toBe(0)
+})
+
+it('names the fix for a self-signed certificate, and the fix works', async () => {
+  const own = await PostgresServer.start()
+  onTestFinished(() => own.close())
+  const { cert, key } = selfSigned(own.folder, 'tls')
+  const { uid, gid } = statSync(`${own.folder}/data`)
+  chownSync(key, uid, gid)
+  chmodSync(key, 0o600)
+  for (const setting of [`ssl_cert_file = '${cert}'`, `ssl_key_file = '${key}'`, 'ssl = on'])
+    await own.run(`ALTER SYSTEM SET ${setting}`)
+  await own.run('SELECT pg_reload_conf()')
+  await vi.waitFor(async () => expect((await own.run('SHOW ssl')).rows).toEqual([{ ssl: 'on' }]), 30_000)
+  const url = `${own.url.replace('127.0.0.1', 'localhost')}?sslmode=require`
+  expect((await stage.finish(['status', '--backend', url])).stdout).toContain('sslrootcert=FILE')
+  expect(await stage.finish(['status', '--backend', `${url}&sslrootcert=${cert}`])).toMatchObject({ code: 0 })
 })

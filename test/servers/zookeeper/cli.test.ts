@@ -1,5 +1,5 @@
 /** The commands with a real ensemble: run, its guard, and the commands that only read. Needs `npm run build`. */
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { isRunning, job, Stage, until } from '../../cli/processes.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { ZooKeeperServers } from '../zookeeper.ts'
@@ -88,4 +88,13 @@ it('doctor finds no problem, and prints the version', async () => {
   const { code, stdout } = await stage.finish(['doctor', '--backend', url('doctor')])
   expect(stdout).toMatch(/^version +ok +zookeeper 3\./m)
   expect(code).toBe(0)
+})
+
+it('doctor names servers that are no ensemble', async () => {
+  const other = await ZooKeeperServers.start()
+  onTestFinished(() => other.close())
+  const mixed = `zk://${servers.addresses[0]},${other.addresses[0]}/apart`
+  const { code, stdout } = await stage.finish(['doctor', '--backend', mixed])
+  expect(stdout).toMatch(/^endpoints +PROBLEM +they belong to different clusters.*server\.N/m)
+  expect(code).toBe(1)
 })
