@@ -7,6 +7,7 @@ import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
 import { Connector } from './connector.ts'
 import { keySlot } from './key-slot.ts'
+import { beginAttempt, failuresOf, otherNodes, rememberNodes, sentinelsAfter } from './start-nodes.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -52,7 +53,7 @@ interface IoRedisClient extends Client {
   readonly options?: { readonly host?: string | undefined; readonly port?: number | undefined }
   /** By slot, `host:port` of its master and its replicas. */
   readonly slots?: readonly (readonly string[] | undefined)[]
-  nodes?(role: 'master'): IoRedisClient[]
+  nodes?(role: 'master' | 'all'): IoRedisClient[]
   duplicate(...options: readonly object[]): IoRedisClient
   eval(script: string, keyCount: number, ...rest: readonly string[]): Promise<unknown>
   subscribe(channel: string): Promise<unknown>
@@ -85,9 +86,9 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     await opened(client, lost)
     return client
   }
-  const before = failuresOf(database)
+  const failed = beginAttempt(database)
   const giveUp = (): void => {
-    if (typeof database !== 'string') failures.set(database, before + 1)
+    failed()
     void close()
   }
   signal.addEventListener('abort', giveUp)
@@ -110,6 +111,7 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     const check = checkOf(ears, lost)
     return { run: (...request) => run(...request).then(check, refused), close }
   } catch (error) {
+    failed()
     await close()
     throw signal.aborted ? signal.reason : error
   } finally {
@@ -180,9 +182,10 @@ async function overIoRedis(
     given === undefined
       ? await byUrl(database as string, own)
       : given.isCluster === true
-        ? given.duplicate([], ofCluster)
+        ? given.duplicate(otherNodes(given), ofCluster)
         : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
   )
+  if (given !== undefined) rememberNodes(given, commands)
   const masters = commands.nodes?.('master') ?? []
   const [owner] = commands.slots?.[keySlot(channel)] ?? []
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
@@ -190,18 +193,6 @@ async function overIoRedis(
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
   return { ears, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
-}
-
-/** By client of the application, the attempts to connect that were given up. Those at the same time count once. */
-const failures = new WeakMap<object, number>()
-const failuresOf = (database: string | object): number => failures.get(Object(database) as object) ?? 0
-
-/** `ioredis` waits longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
-export function sentinelsAfter(attempts: number, { options }: { readonly options?: object }): object {
-  const all: unknown = Reflect.get(options ?? {}, 'sentinels')
-  if (!Array.isArray(all)) return {}
-  const first = attempts % all.length
-  return { sentinels: [...all.slice(first), ...all.slice(0, first)] }
 }
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
@@ -244,7 +235,12 @@ async function overNodeRedis(
 ): Promise<Opened> {
   const given = database as unknown as NodeRedisClient
   // In the legacy mode of version 4, commands take callbacks.
-  const commands = await open(given.duplicate(given.options?.legacyMode ? { legacyMode: false } : undefined))
+  const modern = given.options?.legacyMode ? { legacyMode: false } : undefined
+  const rootNodes = otherNodes(given).map((socket) => ({ socket }))
+  // Otherwise the copy waits for every master, also for a dead one that has none of the keys.
+  const ofCluster = { minimizeConnections: true, ...(rootNodes.length > 0 && { rootNodes }) }
+  const commands = await open(given.duplicate(isCluster(database) ? ofCluster : modern))
+  rememberNodes(given, commands)
   const master = commands.slots?.[keySlot(channel)]?.master ?? commands.masters?.[0]
   const node = master === undefined ? commands : await commands.nodeClient?.(master)
   const ears = await open((node ?? commands).duplicate())

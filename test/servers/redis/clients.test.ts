@@ -111,3 +111,23 @@ it('reports its version and its clock to `mandate doctor`', async () => {
   expect(facts.version).toMatch(/^\d+\./)
   expect(Math.abs(Date.now() - (facts.wallMs ?? 0))).toBeLessThan(5000)
 })
+
+it.each<[string, (url: string) => RedisDatabase]>([
+  ['ioredis', (url) => new Cluster([url], { lazyConnect: true })],
+  ['redis', (url) => createCluster({ rootNodes: [{ url }] })],
+])('a cluster client of %s connects anew after its only start node is gone', async (name, clientAt) => {
+  const start = await FaultProxy.to(node.address)
+  const backend = redis({
+    database: clientAt(`redis://${start.address}`),
+    onBackgroundFailure: () => undefined,
+  })
+  const election = createElection({ name: `start-${name}`, backend })
+  await (await election.campaign()).resign()
+  await start.close()
+  await node.operator.call('CLIENT', 'KILL', 'TYPE', 'normal')
+  await expect
+    .poll(() => election.current().catch(String), { timeout: 60_000 })
+    .toMatchObject({ type: 'vacant' })
+  await election.close()
+  await backend.close()
+})
