@@ -114,9 +114,9 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
   const { kubeconfig, context, namespace, lease, lock = 'lease', scope, tokenBase = 0n } = options
   const timing = { leaseMs: pace.leaseMs, maxClockDrift: options.maxClockDrift ?? 0.001, tickMs: 1 }
   checkLease(timing.leaseMs, kubernetesCapabilities, timing)
-  const access: KubernetesDriverOptions['access'] = ({ ended }) =>
+  const access: KubernetesDriverOptions['access'] = (ofDriver) =>
     findAccess({
-      ...{ env: process.env, kubeconfig, context, ended },
+      ...{ env: process.env, kubeconfig, context, ...ofDriver },
       ...{ nowMs: () => clock.monotonicMs(), wallMs: () => clock.wallMs() },
     })
   const announce = announcing(options)

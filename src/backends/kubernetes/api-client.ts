@@ -104,7 +104,10 @@ export class ApiClient {
           : { 'content-type': contentTypeOf(method), 'content-length': Buffer.byteLength(body) }),
       },
     }
-    const answer = await exchange(options, body).catch((error: unknown) => this.#failed(agent, signal, error))
+    const answer = await exchange(options, body).catch(async (error: unknown) => {
+      if (/certificate/.test(messageOf(error))) await access.distrusted?.()
+      return this.#failed(agent, signal, error)
+    })
     return { answer, credentials, agent }
   }
 

@@ -20,6 +20,7 @@ import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import { intervalsOf, type LeasePace } from '../../lease/pace.ts'
 import type { Identity } from '../../lease/record.ts'
 import type { ClusterAccess } from './access/access.ts'
+import type { AccessRequest } from './access/find-access.ts'
 import { Announcements } from './announcing.ts'
 import type { AnnouncementOptions } from './announcing.ts'
 import { ApiClient } from './api-client.ts'
@@ -45,7 +46,7 @@ export const kubernetesCapabilities: BackendCapabilities = {
 }
 
 export interface KubernetesDriverOptions {
-  readonly access: (o: { readonly ended: AbortSignal }) => Promise<ClusterAccess>
+  readonly access: (o: Pick<AccessRequest, 'ended' | 'onSlow'>) => Promise<ClusterAccess>
   readonly start: ServerStart
   readonly namespace: string | undefined
   /** The name of the Lease for every election, in place of the election's name. */
@@ -99,8 +100,15 @@ export class KubernetesDriver implements StoreDriver {
 
   async start(o: Cancellable): Promise<void> {
     const { timing, pace, tokenBase, announce, start } = this.#options
+    const onSlow = (problem: string): void => {
+      const error = new MandateError('INVALID_OPTIONS', problem, { option: 'KUBECONFIG' })
+      this.#env.report({ during: 'getting credentials', error })
+    }
     // A KubeConfig of the application may start a program or call another service for its credentials.
-    const access = await settledOrAborted(this.#options.access({ ended: this.#ended.signal }), o.signal)
+    const access = await settledOrAborted(
+      this.#options.access({ ended: this.#ended.signal, onSlow }),
+      o.signal,
+    )
     const client = new ApiClient(access)
     const { server } = access
     const namespace = this.#options.namespace ?? access.namespace

@@ -20,6 +20,8 @@ export interface ClusterAccess {
    * rotates.
    */
   readonly authorities: () => string | undefined
+  /** The server's certificate was refused. Resolves when the authorities were read again. */
+  distrusted?(): Promise<void>
   /** Accepts any certificate of the server. */
   readonly skipVerification: boolean
   /** The name that the server's certificate must have, if it differs from the host. */

@@ -22,6 +22,17 @@ export interface ExecEntry {
   readonly cluster: Readonly<Record<string, unknown>> | undefined
 }
 
+export interface ExecSurroundings {
+  readonly wallMs: () => number
+  /** Ends a program that was started for credentials. */
+  readonly ended?: AbortSignal | undefined
+  /** Called once if that program takes long. */
+  readonly onSlow?: ((problem: string) => void) | undefined
+}
+
+/** Less than the time for which commands wait for an answer. */
+const SLOW_MS = 5000
+
 /** Enough for a request to a cloud. A login in a browser is impossible here. */
 const TIMEOUT_MS = 60_000
 
@@ -30,12 +41,22 @@ const EARLY_MS = 30_000
 
 export function execCredentials(
   entry: ExecEntry,
-  { wallMs, ended }: { readonly wallMs: () => number; readonly ended?: AbortSignal | undefined },
+  { wallMs, ended, onSlow }: ExecSurroundings,
 ): (o: { readonly renew: boolean }) => Promise<Credentials> {
-  return refreshing(async () => credentialsOf(await run(entry, ended), entry), wallMs)
+  let wasSlow = false
+  const isSlow = (printed: string): void => {
+    const program = `the kubeconfig's exec program '${entry.command}'`
+    if (!wasSlow) onSlow?.(`${program} has not ended after ${SLOW_MS / 1000} s${printed && `: ${printed}`}`)
+    wasSlow = true
+  }
+  return refreshing(async () => credentialsOf(await run(entry, ended, isSlow), entry), wallMs)
 }
 
-function run(entry: ExecEntry, ended: AbortSignal | undefined): Promise<string> {
+function run(
+  entry: ExecEntry,
+  ended: AbortSignal | undefined,
+  isSlow: (printed: string) => void,
+): Promise<string> {
   const { apiVersion, cluster } = entry
   const info = { apiVersion, kind: 'ExecCredential', spec: { interactive: false, cluster } }
   const env = { ...process.env, ...entry.env, KUBERNETES_EXEC_INFO: JSON.stringify(info) }
@@ -44,22 +65,28 @@ function run(entry: ExecEntry, ended: AbortSignal | undefined): Promise<string> 
       ? `${entry.folder}/${entry.command}`
       : entry.command
   return new Promise((resolve, reject) => {
+    let printed = ''
+    const timer = setTimeout(() => isSlow(excerptOf(printed)), SLOW_MS).unref()
     const child = execFile(
       command,
       [...entry.args],
       { env, timeout: TIMEOUT_MS, maxBuffer: 1024 * 1024, signal: ended },
       (error, stdout, stderr) => {
+        clearTimeout(timer)
         if (error === null) return resolve(stdout)
-        const why = stderr.trim().slice(0, 500) || `${error.signal ?? error.code}`
+        const why = excerptOf(stderr) || `${error.signal ?? error.code}`
         const problem = error.code === 'ENOENT' ? `is not there. ${entry.installHint}` : `failed: ${why}`
         // The cause is left out, because Node names all arguments in it. A client's secret may be one of them.
         reject(new ApiFailure(0, `the kubeconfig's exec program '${entry.command}' ${problem.trim()}`))
       },
     )
+    child.stderr?.on('data', (text: string) => (printed += text))
     // A program that asks a question would wait for the answer until the time limit.
     child.stdin?.end()
   })
 }
+
+const excerptOf = (stderr: string): string => stderr.trim().slice(0, 500)
 
 function credentialsOf(stdout: string, entry: ExecEntry): Refreshed<Credentials> {
   const { status } = fieldsOf(jsonIn(stdout))

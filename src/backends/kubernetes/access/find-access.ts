@@ -2,16 +2,10 @@ import { MandateError } from '../../../errors.ts'
 import type { ClusterAccess } from './access.ts'
 import { fromClientNode, type KubeConfigLike } from './client-node.ts'
 import { inCluster } from './in-cluster.ts'
-import { fromKubeconfig } from './kubeconfig.ts'
+import { fromKubeconfig, type KubeconfigSurroundings } from './kubeconfig.ts'
 
-export interface AccessRequest {
-  readonly env: Readonly<Record<string, string | undefined>>
-  readonly nowMs: () => number
-  readonly wallMs: () => number
+export interface AccessRequest extends KubeconfigSurroundings {
   readonly kubeconfig?: string | KubeConfigLike | undefined
-  readonly context?: string | undefined
-  /** Ends the programs that were started for credentials. */
-  readonly ended?: AbortSignal | undefined
 }
 
 /**

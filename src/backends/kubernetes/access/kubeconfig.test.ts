@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync, chmodSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { inspect } from 'node:util'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { ClusterAccess } from './access.ts'
 import { findAccess } from './find-access.ts'
 import { inCluster } from './in-cluster.ts'
@@ -52,6 +52,13 @@ describe('a kubeconfig', () => {
     expect(await shown(access, true)).toMatchObject({ authorization: 'Bearer second' })
     file('config', config('{ token: third }').replace('10.0.0.1', '10.0.0.2'))
     expect(await shown(access, true)).toMatchObject({ authorization: 'Bearer second' })
+  })
+
+  it("is read again when the server's certificate is refused", async () => {
+    const access = await read(file('config', config('{}')))
+    file('config', config('{}').replace(btoa('PEM'), btoa('NEW')))
+    await access?.distrusted?.()
+    expect(access?.authorities()).toBe('NEW')
   })
 
   it('leaves out a login in the address, which messages would show', async () => {
@@ -131,6 +138,19 @@ describe('a kubeconfig', () => {
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer me-x-2' })
     now = 600_000
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer me-x-3' })
+  })
+
+  it('reports once that its exec program takes long', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const [onSlow, ended] = [vi.fn(), new AbortController()]
+    const KUBECONFIG = file('config', config('{ exec: { command: sleep, args: [600] } }'))
+    const access = await fromKubeconfig({ env: { KUBECONFIG }, ...clocks, onSlow, ended: ended.signal })
+    const failed = shown(access)?.catch(() => undefined)
+    vi.advanceTimersByTime(20_000)
+    expect(onSlow.mock.calls).toEqual([["the kubeconfig's exec program 'sleep' has not ended after 5 s"]])
+    ended.abort()
+    await failed
   })
 
   it('gives its exec program the cluster if the entry requests it', async () => {

@@ -7,17 +7,14 @@ import { MandateError } from '../../../errors.ts'
 import { namedExports } from '../../../system/named-exports.ts'
 import { decodeLines, yamlProblem } from '../../../system/text-file.ts'
 import type { ClusterAccess } from './access.ts'
-import { execCredentials, type ExecEntry } from './exec-credential.ts'
+import { execCredentials, type ExecEntry, type ExecSurroundings } from './exec-credential.ts'
 import { freshFile } from './fresh-file.ts'
 
-export interface KubeconfigSurroundings {
+export interface KubeconfigSurroundings extends ExecSurroundings {
   readonly env: Readonly<Record<string, string | undefined>>
   readonly nowMs: () => number
-  readonly wallMs: () => number
   /** @default the `current-context` of the files */
   readonly context?: string | undefined
-  /** Ends a program that was started for credentials. */
-  readonly ended?: AbortSignal | undefined
 }
 
 /** An entry of a list, with the folder that its relative paths refer to. */
@@ -67,21 +64,25 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
       throw wrong(merged, `context '${name}' has '${key}': ${reason}`)
   let known = user
   let credentials = credentialsOf(user, cluster, o)
-  /** A login may have written a new token into the file. */
+  let authorities = textOrFile(cluster, 'certificate-authority', o.nowMs)
+  /** A login may have written a new token into the file, or a new authority. */
   const readAgain = async (): Promise<void> => {
     const again = await mergedFiles(merged.files)
     const { fields } = entryOf(again, 'contexts', name)
     const newUser = entryOf(again, 'users', textIn(fields, 'user') ?? '')
+    const newCluster = entryOf(again, 'clusters', textIn(fields, 'cluster') ?? '')
     // The credentials of another server must not be sent to this one.
-    if (serverOf(entryOf(again, 'clusters', textIn(fields, 'cluster') ?? ''), newUser) !== server) return
+    if (serverOf(newCluster, newUser) !== server) return
+    authorities = textOrFile(newCluster, 'certificate-authority', o.nowMs)
     if (JSON.stringify(newUser) !== JSON.stringify(known))
-      credentials = credentialsOf((known = newUser), cluster, o)
+      credentials = credentialsOf((known = newUser), newCluster, o)
   }
   return {
     // No request uses a login in the address, and messages show the address.
     server: server.replace(/\/+$/, '').replace(/(?<=^\w+:\/\/)[^/]*@/, ''),
     namespace: textIn(context, 'namespace') ?? 'default',
-    authorities: textOrFile(cluster, 'certificate-authority', o.nowMs),
+    authorities: () => authorities(),
+    distrusted: () => readAgain().catch(() => undefined),
     skipVerification: skipsVerification(cluster),
     serverName: textIn(cluster.fields, 'tls-server-name'),
     credentials: async (request) => {
