@@ -15,7 +15,7 @@ export interface Call {
 export interface ReadCall extends Call {
   /** A session without an election, which is renewed by the same request. */
   readonly standby?: LivingSession | undefined
-  /** The lease of the reading candidate. After a fail-over, nobody may win for at least this time. */
+  /** The lease of the reading candidate. After a fail-over, nobody may win for at least this time. Absent: an observer reads. */
   readonly leaseMs?: number | undefined
 }
 

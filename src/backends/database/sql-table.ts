@@ -90,6 +90,8 @@ export abstract class SqlTable<
   readonly #server: SqlServer
   #hadTables = false
   #isInspected = false
+  /** When a read first found the server replaced, by `clock.monotonicMs()`. Undefined: a candidate has noted that. */
+  #movedAtMs: number | undefined
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
     this.options = options
@@ -137,19 +139,23 @@ export abstract class SqlTable<
   }
 
   async read(election: string, o: ReadCall): Promise<SeenElection> {
-    const { statements, leaseMs } = this.options
+    const { statements, leaseMs, env } = this.options
     const { id = '', forMs = 0 } = o.standby ?? {}
     const [row] = (await this.ask(statements.read, [election, id, forMs], o)) as readonly ElectionRow[]
     if (row === undefined) throw new MandateError('BACKEND_UNAVAILABLE', EMPTIED, {})
-    if (isTrue(row.is_moved)) {
-      await this.ask(statements.quiet, [Math.max(leaseMs, o.leaseMs ?? 0)], o)
+    // Only a candidate notes the move. An observer may read a replica that is promoted later, and knows no lease.
+    if (isTrue(row.is_moved) && o.leaseMs !== undefined) {
+      await this.ask(statements.quiet, [Math.max(leaseMs, o.leaseMs)], o)
       return this.read(election, o)
     }
+    const nowMs = env.clock.monotonicMs()
+    this.#movedAtMs = isTrue(row.is_moved) ? (this.#movedAtMs ?? nowMs) : undefined
+    const quietMs = (this.#movedAtMs ?? -Infinity) + leaseMs - nowMs
     const { session, holder, metadata } = row
     const token = BigInt(row.token ?? 0)
     const free = {
       ...{ token, session, leader: null },
-      ...{ freeInMs: Number(row.free_in_ms), isRenewed: isTrue(row.is_renewed) },
+      ...{ freeInMs: Math.max(Number(row.free_in_ms), quietMs), isRenewed: isTrue(row.is_renewed) },
     }
     if (!isTrue(row.is_held) || session === null || holder === null || metadata === null) return free
     const leader = { id: holder, token, metadata: JSON.parse(metadata) as Metadata }

@@ -1,4 +1,5 @@
 /** The primary is replaced by a replica that lacks the newest writes. */
+import { setTimeout as pause } from 'node:timers/promises'
 import { createPool } from 'mysql2/promise'
 import type { Connection } from 'mysql2/promise'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
@@ -103,10 +104,26 @@ it('a long lease from before the fail-over delays nobody after it', async () => 
   await before.campaign()
   await before.close()
   await promote()
-  await expect.poll(() => other.current(), { timeout: 60_000 }).toMatchObject({ type: 'vacant' })
+  const elsewhere = candidate('elsewhere')
+  await elsewhere.campaign()
+  await elsewhere.close()
   await after.campaign({ signal: AbortSignal.timeout(60_000) })
   observing.abort()
   await Promise.all([after.close(), other.close()])
+})
+
+it('an observer of a writable replica does not shorten the wait after its promotion', async () => {
+  const [first, observer, next] = [candidate('looked'), candidate('looked'), candidate('looked')]
+  await first.campaign()
+  await first.close()
+  await promote()
+  await observer.current()
+  await observer.close()
+  await pause(leaseMs)
+  const startedAt = performance.now()
+  await next.campaign()
+  expect(performance.now() - startedAt).toBeGreaterThan(leaseMs * 0.9)
+  await next.close()
 })
 
 it('frees a released election if the promoted replica lacks the release', async () => {
