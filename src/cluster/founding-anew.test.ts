@@ -83,11 +83,11 @@ class Walk {
         isConnected: (id) =>
           this.#peers.get(id)?.membership.founding?.id === membership.founding?.id &&
           (this.#isCalm || this.#random.next() < 0.5),
-        voters: () => peer.voters,
+        configuration: () => ({ voters: peer.voters }),
         movedPeers: () => (hasChanged() ? Object.fromEntries(peer.voters.map((id) => [id, id])) : undefined),
         replaces: (isKnown) => (!hasJoined || counted(self) === storageId) && (isKnown || hasChanged()),
         remembersVoters: () => !hasJoined && !hasChanged(),
-        isReplaced: (id, storage) => counted(id) === storage,
+        hasVote: (id, storage) => counted(id) === storage,
         isOutdated: (id, storage) => ![undefined, storage].includes(counted(id)),
       },
     )

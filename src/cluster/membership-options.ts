@@ -1,6 +1,6 @@
 /** The options of `Membership`, and its calls to the peer. */
 import type { ClockBounds } from '../lease/deadline.ts'
-import type { PeerId } from '../protocols/quorum/types.ts'
+import type { Configuration, PeerId } from '../protocols/quorum/types.ts'
 import type { Clock } from '../seams/clock.ts'
 import type { Random } from '../seams/random.ts'
 import type { Founding, Leaderships, LeftCluster, ShownMembership } from './founding.ts'
@@ -41,8 +41,8 @@ export interface MembershipEvents {
   /** The leaderships in the cluster of a member. */
   leaderships(): Leaderships
   isConnected(peer: PeerId): boolean
-  /** Of the cluster. Absent: all peers. */
-  voters?(): readonly PeerId[] | undefined
+  /** The voters of the cluster. Absent: all peers. */
+  configuration?(): Configuration | undefined
   /** This peer was let in, and its log does not say so yet. */
   isJoining?(): boolean
   /** Where the peers are today, if the members have changed. */
@@ -62,8 +62,8 @@ export interface MembershipEvents {
   replaces?(isKnown: boolean): boolean
   /** False: members lost their folders, so a peer that this one does not remember may have voted. @default true */
   remembersVoters?(): boolean
-  /** The engine counts this folder of a peer again, after the peer had lost an earlier one. */
-  isReplaced?(peer: PeerId, storageId: string): boolean
+  /** The newest voters name this folder of a peer that was let in, also during the joint change. */
+  hasVote?(peer: PeerId, storageId: string): boolean
   /** The engine does not count this folder, because another one has replaced it. */
   isOutdated?(peer: PeerId, storageId: string): boolean
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import type { Configuration } from '../protocols/quorum/types.ts'
 import { manualClock } from '../testing/manual-clock.ts'
 import { seededRandom } from '../testing/seeded-random.ts'
 import { highestStart, originalFounding, shownByOldVersion } from './founding.ts'
@@ -304,7 +305,7 @@ describe('Membership', () => {
     const list = new List('a', 'b', 'c', 'd', 'e')
     const founding = { id: 'first', tokenFloor: 1, members: {} }
     list.connected.add('b')
-    list.start('a', { founding }, { voters: () => ['a', 'b', 'c'] }).recover()
+    list.start('a', { founding }, { configuration: () => ({ voters: ['a', 'b', 'c'] }) }).recover()
     expect(list.startedOver).toEqual([])
   })
 
@@ -333,6 +334,29 @@ describe('Membership', () => {
     expect(a.met('b', { storageId: 'b 0', membership: a.shown }, how)).toBeUndefined()
     expect(a.letsReplace('c', list.shownBy('c'), how)).toBe(true)
     expect(list.startedOver).toEqual([])
+  })
+
+  it.each([
+    ['a new peer arrives', ['a'], true],
+    ['an earlier voter has lost its folder', ['a', 'c'], false],
+  ])('while b becomes a voter, %s', (_, outgoing, goesOn) => {
+    const list = new List('a', 'b', 'c')
+    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0' } }
+    let configuration: Configuration = { voters: outgoing }
+    const a = list.start(
+      'a',
+      { founding },
+      {
+        ...{ replaces: () => true, remembersVoters: () => false, configuration: () => configuration },
+        hasVote: (peer) => peer === 'b' && configuration.voters.includes('b'),
+      },
+    )
+    list.start('b')
+    list.start('c')
+    const how = { known: undefined, isLive: false, letsIn: false }
+    expect(a.letsReplace('b', list.shownBy('b'), how)).toBe(true)
+    configuration = { voters: [...outgoing, 'b'], outgoing }
+    expect(a.letsReplace('c', list.shownBy('c'), how)).toBe(goesOn)
   })
 
   it('a peer that has left lets nobody in, and keeps its log beside peers without data', () => {
@@ -421,7 +445,7 @@ describe('Membership', () => {
         ...{
           isConnected: () => true,
           replaces: (isKnown) => isKnown,
-          isReplaced: (peer) => votesAgain.has(peer),
+          hasVote: (peer) => votesAgain.has(peer),
         },
       },
     )

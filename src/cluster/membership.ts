@@ -13,8 +13,8 @@
  * The others treat a peer that becomes blank like a lost folder. A learner does not vote, and its log may name earlier members.
  * So only voters decide that a cluster is lost. A peer that left a cluster with other members founds none for a minute.
  */
-import { majoritySize } from '../protocols/quorum/majority.ts'
-import type { PeerId } from '../protocols/quorum/types.ts'
+import { hasMajorityWithout, voters as votersOf } from '../protocols/quorum/majority.ts'
+import type { Configuration, PeerId } from '../protocols/quorum/types.ts'
 import { isNewer } from '../protocols/raft/members.ts'
 import { BlankMembership } from './blank-membership.ts'
 import { supersedes, type Founding, type ShownMembership } from './founding.ts'
@@ -155,17 +155,20 @@ export class Membership {
     if (!this.#lost.has(peer)) this.#lost.set(peer, storageId)
   }
 
-  /** Peers that were replaced count again. */
+  /** A peer counts again once the log gives its new folder a vote. */
   get #hasMajority(): boolean {
     for (const peer of this.#lost.keys())
-      if (this.#events.isReplaced?.(peer, this.#seen.get(peer)?.storageId ?? '') === true)
+      if (this.#events.hasVote?.(peer, this.#seen.get(peer)?.storageId ?? '') === true)
         this.#lost.delete(peer)
-    const voters = this.#voters
-    return voters.filter((peer) => !this.#lost.has(peer)).length >= majoritySize(voters.length)
+    return hasMajorityWithout([...this.#lost.keys()], this.#configuration)
+  }
+
+  get #configuration(): Configuration {
+    return this.#events.configuration?.() ?? { voters: this.#options.peers }
   }
 
   get #voters(): readonly PeerId[] {
-    return this.#events.voters?.() ?? this.#options.peers
+    return votersOf(this.#configuration)
   }
 
   /** The user says that the peers that are missing never return. Nothing happens while the others are a majority. */
@@ -176,11 +179,11 @@ export class Membership {
       return this.blank.giveUpOthers()
     }
     if (clock.monotonicMs() - this.#recoveredAt < REPEATED_RECOVERY_MS || this.#seen.hasOldVersion) return
-    const voters = this.isVoter ? this.#voters : this.#options.peers
-    const missing = voters.filter(
+    const configuration = this.isVoter ? this.#configuration : { voters: this.#options.peers }
+    const missing = votersOf(configuration).filter(
       (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#isOutdated(peer)),
     )
-    if (voters.length - missing.length < majoritySize(voters.length))
+    if (!hasMajorityWithout(missing, configuration))
       this.#events.startOver(`an operator has given up ${missing.join(' and ')}`)
   }
 
@@ -190,14 +193,13 @@ export class Membership {
    */
   leaderless(): void {
     const now = this.#options.clock.monotonicMs()
-    const voters = this.#voters
-    const outdated = voters.filter(
+    const outdated = this.#voters.filter(
       (peer) =>
         this.#events.isConnected(peer) &&
         this.#isOutdated(peer) &&
         now - (this.#seen.get(peer)?.at ?? now) >= STUCK_MS,
     )
-    if (voters.length - outdated.length < majoritySize(voters.length))
+    if (!hasMajorityWithout(outdated, this.#configuration))
       this.#startOver(`${outdated.join(' and ')} came back with folders that were replaced`)
   }
 
@@ -255,12 +257,11 @@ export class Membership {
   #keepsWaiting({ founding, isReady }: ShownMembership): boolean {
     const mine = this.#founding
     if (mine === null || (founding === null ? !isReady : founding.id === mine.id)) return false
-    const voters = this.#voters
     const { self } = this.#options
-    const members = voters.filter(
-      (peer) => peer === self || (this.#events.isConnected(peer) && !this.#lost.has(peer)),
+    const missing = this.#voters.filter(
+      (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#lost.has(peer)),
     )
-    return members.length < majoritySize(voters.length)
+    return !hasMajorityWithout(missing, this.#configuration)
   }
 
   #considerLost(peer: PeerId, isBlank: boolean): void {

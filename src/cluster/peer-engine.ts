@@ -1,6 +1,6 @@
 /** The interface between the peer of a process and its engine. */
 import type { MandateError } from '../errors.ts'
-import type { PeerId } from '../protocols/quorum/types.ts'
+import type { Configuration, PeerId } from '../protocols/quorum/types.ts'
 import type { LogBase } from '../protocols/raft/types.ts'
 import type { SessionHost } from '../registry/types.ts'
 import type { Clock } from '../seams/clock.ts'
@@ -52,8 +52,8 @@ export interface HolderGateway<FromHolder, ToHolder> {
 
 /** Answers questions about the members of a cluster, which may change. */
 export interface EngineMembers {
-  /** Of the newest members. */
-  voters(): readonly PeerId[]
+  /** The voters of the newest members. */
+  configuration(): Configuration
   /** True until the log of a peer that was let in says so. Until then it names earlier members. */
   isJoining(): boolean
   /** Where the peers are today. Undefined: they never changed. */
@@ -73,6 +73,8 @@ export interface EngineMembers {
   hasLeft(): boolean
   /** False: members lost their folders, so a peer that this one does not remember may have voted. */
   remembersVoters(): boolean
+  /** The newest voters name this folder of a peer that was let in, also during the joint change. */
+  hasVote(peer: PeerId, storageId: string): boolean
   /** This folder of a peer has replaced a lost one, and counts. */
   isReplaced(peer: PeerId, storageId: string): boolean
   /** This folder does not count, because another one has replaced it. */

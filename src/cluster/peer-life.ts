@@ -78,7 +78,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
         startOver: (reason) => enqueue(() => events.startOver(reason)),
         leaderships: () => engine()?.leaderships?.() ?? { highestToken: 0, longestLeaseMs: 0 },
         isConnected: (peer) => contacts.isUp(peer) && life.transport.problem(peer) === undefined,
-        voters: () => engine()?.members?.voters(),
+        configuration: () => engine()?.members?.configuration(),
         isJoining: () => engine()?.members?.isJoining() === true,
         movedPeers: () => engine()?.members?.movedPeers(),
         changedAt: () => engine()?.members?.changedAt(),
@@ -91,7 +91,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
         hasLeft: () => engine()?.members?.hasLeft() === true,
         replaces: (isKnown) => engine()?.members?.canReplace(isKnown) === true,
         remembersVoters: () => engine()?.members?.remembersVoters() !== false,
-        isReplaced: (peer, storage) => engine()?.members?.isReplaced(peer, storage) === true,
+        hasVote: (peer, storage) => engine()?.members?.hasVote(peer, storage) === true,
         isOutdated: (peer, storage) => engine()?.members?.isOutdated(peer, storage) === true,
       },
     )

@@ -1,6 +1,5 @@
 /** Follows the members as the Raft log names them, and answers questions about them. */
-import { voters } from '../../protocols/quorum/majority.ts'
-import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 import { isJoining, isOtherDisk } from '../../protocols/raft/members.ts'
 import { membersOf } from '../../protocols/raft/state.ts'
 import type { LogBase } from '../../protocols/raft/types.ts'
@@ -66,8 +65,8 @@ export class LogMembers implements EngineMembers {
     host.followPeers?.({ ...Object.fromEntries(others.map((peer) => [peer, peers[peer] ?? ''])), ...now })
   }
 
-  voters(): readonly PeerId[] {
-    return voters(this.#parts.members.configuration)
+  configuration(): Configuration {
+    return this.#parts.members.configuration
   }
 
   isJoining(): boolean {
@@ -107,6 +106,11 @@ export class LogMembers implements EngineMembers {
 
   remembersVoters(): boolean {
     return this.#parts.host.replacedBy === undefined && this.#named.since.index === 0
+  }
+
+  hasVote(peer: PeerId, storageId: string): boolean {
+    const { voters, disks } = this.#named
+    return voters.includes(peer) && disks?.[peer] === storageId
   }
 
   isReplaced(peer: PeerId, storageId: string): boolean {

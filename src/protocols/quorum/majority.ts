@@ -29,6 +29,12 @@ export function voteResult(configuration: Configuration, votes: ReadonlyMap<Peer
   return result
 }
 
+/** True if the other voters are a majority of each set. */
+export function hasMajorityWithout(missing: readonly PeerId[], configuration: Configuration): boolean {
+  const votes = new Map(voters(configuration).map((peer) => [peer, !missing.includes(peer)]))
+  return voteResult(configuration, votes) === 'won'
+}
+
 /**
  * The highest value that a majority of each set of voters has reached. With two sets the lower one counts, because both
  * must reach it. A set without voters has reached nothing (`-Infinity`).
