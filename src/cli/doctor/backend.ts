@@ -87,10 +87,14 @@ const CLOCK_OFF_MS = 5000
 /** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
 export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
   const facts = await storeFacts(description, AbortSignal.timeout(answerLimitMs)).catch(() => undefined)
-  const { version: told, wallMs = Number.NaN, missingNamespace } = facts ?? {}
+  const { version: told, wallMs = Number.NaN, missingNamespace, isLoginCached } = facts ?? {}
   const checks = told === undefined ? [] : [good('version', `${description.type} ${told}`)]
   if (missingNamespace !== undefined)
     checks.push(bad('namespace', `'${missingNamespace}' does not exist`, 'create it, or name another one'))
+  if (isLoginCached === true) {
+    const found = 'without TLS this login works only until the server restarts (caching_sha2_password)'
+    checks.push(bad('login', found, 'add ssl={} to the URL: see docs/mysql.md'))
+  }
   if (Number.isNaN(wallMs)) return checks
   const aheadS = Math.round((Date.now() - wallMs) / 1000)
   const found = `the clock of this machine is ${Math.abs(aheadS)} s ${aheadS < 0 ? 'behind' : 'ahead of'} that of ${description.type}`

@@ -13,6 +13,8 @@ export interface StoreFacts {
   readonly wallMs?: number | undefined
   /** Kubernetes reads a Lease in such a namespace as a vacant one. */
   readonly missingNamespace?: string | undefined
+  /** MySQL takes this login only until its next restart. */
+  readonly isLoginCached?: boolean | undefined
 }
 
 const TEXT_MAX_BYTES = 1024 * 1024
@@ -144,10 +146,23 @@ async function ofMysql(uri: string): Promise<StoreFacts> {
   try {
     const [rows] = await connection.query('select version() version, unix_timestamp(now(3)) * 1000 ms')
     const [row] = rows as { readonly version: string; readonly ms: string }[]
-    return { version: row?.version, wallMs: Number(row?.ms) }
+    const facts = { version: row?.version, wallMs: Number(row?.ms) }
+    const [user] = await connection.query('show create user current_user()').catch(() => [])
+    return { ...facts, isLoginCached: isLoginCached(JSON.stringify(user), connection.config) }
   } finally {
     await connection.end()
   }
+}
+
+/**
+ * Without TLS, `mysql2` can log in with `caching_sha2_password` only while the server has the password in its cache.
+ * Older versions have no `allowPublicKeyRetrieval`, and always can.
+ */
+export function isLoginCached(createUser: string | undefined, config: object): boolean {
+  const isSet = (key: string): boolean => Boolean(Reflect.get(config, key))
+  const otherWays = ['ssl', 'socketPath', 'serverPublicKey', 'allowPublicKeyRetrieval']
+  if (!('allowPublicKeyRetrieval' in config) || otherWays.some(isSet)) return false
+  return isSet('password') && createUser?.includes('caching_sha2_password') === true
 }
 
 async function ofRedis(url: string, signal: AbortSignal): Promise<StoreFacts> {
