@@ -254,16 +254,21 @@ async function overNodeRedis(
 function opened(client: Client, lost: () => void): Promise<unknown> {
   // The cluster client of the package `redis` emits an error for each dead root node, and then tries the next one.
   let skipped: unknown[] | undefined = 'nodeClient' in client ? [] : undefined
+  // The cluster client of `ioredis` tells the refusal of a node only so.
+  let refusal: unknown
+  client.on('node error', (error: unknown) => {
+    if (/WRONGPASS|NOAUTH|NOPERM/.test(String(error))) refusal ??= error
+  })
   return new Promise((resolve, reject) => {
     for (const event of ['error', 'close', 'end', 'reconnecting'])
       client.on(event, (error?: unknown) => {
         if (event === 'error' && skipped !== undefined) return void skipped.push(error)
         lost()
-        reject(isError(error) ? error : new Error('the connection was closed'))
+        reject(refusal ?? (isError(error) ? error : new Error('the connection was closed')))
       })
     client
       .connect()
-      .then(resolve, (error: unknown) => reject(skipped?.findLast(isError) ?? error))
+      .then(resolve, (error: unknown) => reject(refusal ?? skipped?.findLast(isError) ?? error))
       .finally(() => (skipped = undefined))
   })
 }

@@ -12,9 +12,10 @@ export function failureOf(error: unknown, prefix: string): unknown {
     return new MandateError('UNAUTHORIZED', `Redis refuses the login: ${message}`, { reason: message }, cause)
   if (/NOPERM|No permissions|can't run this command/i.test(message)) {
     const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
+    const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
     return new MandateError(
       'FORBIDDEN',
-      `${message}: give this user the rights \`${rights}\``,
+      `${message}: give this user the rights \`${rights}${ofCluster}\``,
       { reason: message },
       cause,
     )

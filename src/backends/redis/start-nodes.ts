@@ -8,8 +8,11 @@ interface NodeAddress {
   readonly port?: number | undefined
 }
 
-/** A cluster client: `nodes` is of `ioredis`, the others are of the package `redis`. */
+/** `masters` and `replicas` are of the package `redis`, the others of `ioredis`. */
 interface KnowsNodes {
+  readonly options?: object
+  /** Not documented. */
+  readonly connector?: { readonly sentinelIterator?: { readonly sentinels?: readonly NodeAddress[] } }
   nodes?(role: 'master' | 'all'): readonly { readonly options?: NodeAddress }[]
   readonly masters?: readonly NodeAddress[]
   readonly replicas?: readonly NodeAddress[]
@@ -17,7 +20,7 @@ interface KnowsNodes {
 
 /** By client of the application, the attempts to connect that failed. Those at the same time count once. */
 const failures = new WeakMap<object, number>()
-/** By cluster client of the application, the nodes that its last copy found. */
+/** By client of the application, the nodes or sentinels that its last copy found. */
 const foundNodes = new WeakMap<object, readonly NodeAddress[]>()
 
 export const failuresOf = (database: string | object): number => failures.get(Object(database) as object) ?? 0
@@ -29,18 +32,24 @@ export function beginAttempt(database: string | object): () => void {
 }
 
 /** `ioredis` waits longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
-export function sentinelsAfter(attempts: number, { options }: { readonly options?: object }): object {
-  const all: unknown = Reflect.get(options ?? {}, 'sentinels')
-  if (!Array.isArray(all)) return {}
+export function sentinelsAfter(attempts: number, given: KnowsNodes): object {
+  const listed: unknown = Reflect.get(given.options ?? {}, 'sentinels')
+  if (!Array.isArray(listed)) return {}
+  const all = withFound(listed, given)
   const first = attempts % all.length
   return { sentinels: [...all.slice(first), ...all.slice(0, first)] }
 }
 
-/** The start nodes of the application may be gone. So every second attempt tries the nodes that were found. None: not this one. */
+/** The start nodes of a cluster client may be gone, so every second attempt tries those that were found. Otherwise empty. */
 export function otherNodes(given: KnowsNodes): readonly NodeAddress[] {
-  if (failuresOf(given) % 2 === 0) return []
-  const all = [...nodesOf(given), ...(foundNodes.get(given) ?? [])]
-  return [...new Map(all.map((node) => [`${node.host}:${node.port}`, node])).values()]
+  return failuresOf(given) % 2 === 0 ? [] : withFound([], given)
+}
+
+function withFound(listed: readonly NodeAddress[], given: KnowsNodes): readonly NodeAddress[] {
+  const all = [...listed]
+  for (const node of [...nodesOf(given), ...(foundNodes.get(given) ?? [])])
+    if (!all.some(({ host, port }) => host === node.host && port === node.port)) all.push(node)
+  return all
 }
 
 /** The application may never connect its own client. */
@@ -49,7 +58,8 @@ export function rememberNodes(given: KnowsNodes, copy: KnowsNodes): void {
 }
 
 function nodesOf(client: KnowsNodes): readonly NodeAddress[] {
-  const nodes = client.nodes?.('all').map(({ options = {} }) => options)
+  const nodes =
+    client.connector?.sentinelIterator?.sentinels ?? client.nodes?.('all').map(({ options = {} }) => options)
   return (nodes ?? [...(client.masters ?? []), ...(client.replicas ?? [])]).map(({ host, port }) => ({
     host,
     port,

@@ -131,3 +131,17 @@ it.each<[string, (url: string) => RedisDatabase]>([
   await election.close()
   await backend.close()
 })
+
+it.each([
+  ['a wrong password', 'old', { code: 'UNAUTHORIZED' }],
+  ['missing rights', 'pw', { code: 'FORBIDDEN', message: expect.stringContaining('+cluster|slots') }],
+])('a cluster client of ioredis tells %s', async (_, password, expected) => {
+  await node.operator.call('ACL', 'SETUSER', 'billing', 'on', '>pw', '+info', '+ping')
+  const database = new Cluster([node.url], {
+    lazyConnect: true,
+    redisOptions: { username: 'billing', password },
+  })
+  const election = createElection({ name: 'billing', backend: redis({ database }) })
+  await expect(election.lead(() => undefined)).rejects.toMatchObject(expected)
+  await election.close()
+})

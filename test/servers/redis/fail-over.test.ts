@@ -21,6 +21,14 @@ async function keep<T extends { close(): Promise<unknown> }>(starting: Promise<T
   return started
 }
 
+async function sentinelOf(master: RedisServer): Promise<RedisServer> {
+  const sentinel = await keep(RedisServer.start(['--sentinel']))
+  await sentinel.operator.call('SENTINEL', 'MONITOR', 'shop', ...master.address.split(':'), 1)
+  return sentinel
+}
+
+const nodeOf = ({ address }: RedisServer) => ({ host: '127.0.0.1', port: Number(address.split(':')[1]) })
+
 /** The servers are killed at the end. */
 function processes(database: string, ids: readonly string[]): readonly CandidateProcess[] {
   const backend = { module: 'mandate/redis', factory: 'redis', options: { database, leaseMs } }
@@ -112,10 +120,8 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
     RedisServer.start(['--rename-command', 'SLAVEOF', '', '--rename-command', 'REPLICAOF', '']),
   )
   const replica = await keep(RedisServer.replicaOf(master.address))
-  const sentinel = await keep(RedisServer.start(['--sentinel']))
-  await sentinel.operator.call('SENTINEL', 'MONITOR', 'shop', ...master.address.split(':'), 1)
-  const port = Number(sentinel.address.split(':')[1])
-  const database = new Redis({ sentinels: [{ host: '127.0.0.1', port }], name: 'shop', lazyConnect: true })
+  const sentinel = await sentinelOf(master)
+  const database = new Redis({ sentinels: [nodeOf(sentinel)], name: 'shop', lazyConnect: true })
   const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
   const election = createElection({ name: 'billing', backend })
   open.push(backend, election)
@@ -131,11 +137,28 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
   expect(await master.operator.info('replication')).toContain('role:master')
 })
 
+it('connects anew by a sentinel that was found, after the listed one is gone', async () => {
+  const master = await keep(RedisServer.start())
+  const listed = await sentinelOf(master)
+  await sentinelOf(master)
+  await listed.process.until('aware of the other', async () =>
+    String(await listed.operator.call('SENTINEL', 'SENTINELS', 'shop')).includes('flags,sentinel,'),
+  )
+  const database = new Redis({ sentinels: [nodeOf(listed)], name: 'shop', lazyConnect: true })
+  const backend = redis({ database, onBackgroundFailure: () => undefined })
+  const election = createElection({ name: 'billing', backend })
+  open.push(backend, election)
+  const state = () => election.current().catch(String)
+  await expect.poll(state, { timeout: 60_000 }).toMatchObject({ type: 'vacant' })
+  void election.observe()[Symbol.asyncIterator]().next()
+  await listed.process.kill('SIGKILL')
+  await master.operator.call('CLIENT', 'KILL', 'TYPE', 'normal')
+  await expect.poll(state, { timeout: 60_000 }).toMatchObject({ type: 'vacant' })
+})
+
 it('closes the connections that it opened with a sentinel of redis', async () => {
   const master = await keep(RedisServer.start())
-  const sentinel = await keep(RedisServer.start(['--sentinel']))
-  await sentinel.operator.call('SENTINEL', 'MONITOR', 'shop', ...master.address.split(':'), 1)
-  const sentinelRootNodes = [{ host: '127.0.0.1', port: Number(sentinel.address.split(':')[1]) }]
+  const sentinelRootNodes = [nodeOf(await sentinelOf(master))]
   const database = createSentinel({ name: 'shop', sentinelRootNodes, nodeClientOptions: { name: 'ours' } })
   const election = createElection({ name: 'billing', backend: redis({ database, leaseMs }) })
   const isConnected = async (): Promise<boolean> =>
