@@ -385,6 +385,13 @@ describe('Membership', () => {
     expect([b.isShutOut, b.reason]).toEqual([false, expect.stringContaining('run `mandate recover`')])
   })
 
+  it('names the version of a peer that knows no foundings', () => {
+    const a = new List('a', 'b', 'c').start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
+    expect(a.met('c', { storageId: 'c' }, { known: undefined, isLive: false, letsIn: false })).toMatch(
+      /upgrade it$/,
+    )
+  })
+
   it('is behind a member of its founding that knows a later change, and not behind one that was removed', () => {
     const founding = { id: 'first', tokenFloor: 1, members: {} }
     const a = new List('a').start('a', { founding }, { changedAt: () => ({ term: 2, index: 9 }) })
