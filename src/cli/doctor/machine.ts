@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { missingBytes, readMark } from '../../cluster/log/durable-mark.ts'
 import { foreignFolder, type FolderOwner } from '../../cluster/log/foreign-folder.ts'
 import { readLog } from '../../cluster/log/log-recovery.ts'
-import { readReplicaFile } from '../../cluster/log/replica-folder.ts'
+import { checkNoReplicaIn, readReplicaFile } from '../../cluster/log/replica-folder.ts'
 import { isMandateError } from '../../errors.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import type { Environment } from '../config/config.ts'
@@ -86,6 +86,7 @@ export async function storedLog(
 ): Promise<Check | undefined> {
   try {
     if (owner === undefined) readReplicaFile(dataDir)
+    else checkNoReplicaIn(dataDir)
   } catch (error) {
     return failed('data', error)
   }

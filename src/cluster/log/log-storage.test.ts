@@ -533,3 +533,15 @@ it('starts over in a new folder if its own was removed meanwhile', async () => {
   expect(renewed?.storageId).not.toBe(storageId)
   await expect(storageIn(dataDir).open()).rejects.toMatchObject({ code: 'DATA_DIR_IN_USE' })
 })
+
+it('refuses the folder of a replica with discover, unless it has a log there already', async () => {
+  const [dataDir, used] = [freshFolder(), freshFolder()]
+  const first = storageIn(used)
+  await first.open()
+  await first.close()
+  mkdirSync(dataDir, { recursive: true })
+  for (const each of [dataDir, used]) writeFileSync(join(each, 'replica.json'), '{}')
+  await expect(storageIn(dataDir).open()).rejects.toMatchObject({ code: 'CLUSTER_MISMATCH' })
+  expect(existsSync(join(dataDir, 'log'))).toBe(false)
+  await expect(storageIn(used).open()).resolves.toBeDefined()
+})

@@ -23,6 +23,7 @@ import { watchForDeletion } from './deletion-check.ts'
 import { durableFile } from './durable-file.ts'
 import { markPath, missingBytes, readMark } from './durable-mark.ts'
 import { foreignFolder } from './foreign-folder.ts'
+import { checkNoReplicaIn } from './replica-folder.ts'
 import { lockFolder, type FolderLock } from './lock-folder.ts'
 import { makeFolder, openLog, rewriteLastGroup } from './log-files.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from './log-format.ts'
@@ -150,6 +151,7 @@ class LogStorage implements Storage<LogRecord> {
   }
 
   async #open(): Promise<Recovered<LogRecord>> {
+    checkNoReplicaIn(this.#dataDir)
     try {
       makeFolder(this.#dataDir)
       this.#lock = await lockFolder(this.#dataDir)

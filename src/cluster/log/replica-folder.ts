@@ -107,6 +107,16 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
   }
 }
 
+/** @throws CLUSTER_MISMATCH if a peer with a fixed list would begin its log in the folder of a replica */
+export function checkNoReplicaIn(folder: string): void {
+  if (existsSync(join(folder, 'log')) || !existsSync(join(folder, FILE_NAME))) return
+  const message = `${folder} holds the data of a replica with \`discover\`. Peers with a fixed list are another cluster: stop all replicas first, and give each peer an empty folder`
+  throw new MandateError('CLUSTER_MISMATCH', message, {
+    expected: 'a fixed list',
+    actual: 'a replica with discover',
+  })
+}
+
 /** Null: the folder has no such file. @throws DATA_CORRUPT */
 export function readReplicaFile(folder: string): Content | null {
   const file = join(folder, FILE_NAME)
