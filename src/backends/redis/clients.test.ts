@@ -1,8 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
-import { checkOf, connect, typedKeys } from './clients.ts'
-import { sentinelsAfter } from './start-nodes.ts'
+import { checkOf, connect, sentinelsAfter, typedKeys } from './clients.ts'
 
 it('gives the times and the family of a URL as numbers, and leaves out tls=false', () => {
   expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({

@@ -7,7 +7,6 @@ import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
 import { Connector } from './connector.ts'
 import { keySlot } from './key-slot.ts'
-import { beginAttempt, failuresOf, otherNodes, rememberNodes, sentinelsAfter } from './start-nodes.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -53,7 +52,7 @@ interface IoRedisClient extends Client {
   readonly options?: { readonly host?: string | undefined; readonly port?: number | undefined }
   /** By slot, `host:port` of its master and its replicas. */
   readonly slots?: readonly (readonly string[] | undefined)[]
-  nodes?(role: 'master' | 'all'): IoRedisClient[]
+  nodes?(role: 'master'): IoRedisClient[]
   duplicate(...options: readonly object[]): IoRedisClient
   eval(script: string, keyCount: number, ...rest: readonly string[]): Promise<unknown>
   subscribe(channel: string): Promise<unknown>
@@ -86,9 +85,9 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     await opened(client, lost)
     return client
   }
-  const failed = beginAttempt(database)
+  const before = failuresOf(database)
   const giveUp = (): void => {
-    failed()
+    if (typeof database !== 'string') failures.set(database, before + 1)
     void close()
   }
   signal.addEventListener('abort', giveUp)
@@ -111,7 +110,6 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     const check = checkOf(ears, lost)
     return { run: (...request) => run(...request).then(check, refused), close }
   } catch (error) {
-    failed()
     await close()
     throw signal.aborted ? signal.reason : error
   } finally {
@@ -182,10 +180,9 @@ async function overIoRedis(
     given === undefined
       ? await byUrl(database as string, own)
       : given.isCluster === true
-        ? given.duplicate(otherNodes(given), ofCluster)
+        ? given.duplicate([], ofCluster)
         : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
   )
-  if (given !== undefined) rememberNodes(given, commands)
   const masters = commands.nodes?.('master') ?? []
   const [owner] = commands.slots?.[keySlot(channel)] ?? []
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
@@ -193,6 +190,18 @@ async function overIoRedis(
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
   return { ears, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
+}
+
+/** By client of the application, the attempts to connect that were given up. Those at the same time count once. */
+const failures = new WeakMap<object, number>()
+const failuresOf = (database: string | object): number => failures.get(Object(database) as object) ?? 0
+
+/** `ioredis` waits longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
+export function sentinelsAfter(attempts: number, { options }: { readonly options?: object }): object {
+  const all: unknown = Reflect.get(options ?? {}, 'sentinels')
+  if (!Array.isArray(all)) return {}
+  const first = attempts % all.length
+  return { sentinels: [...all.slice(first), ...all.slice(0, first)] }
 }
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
@@ -236,11 +245,8 @@ async function overNodeRedis(
   const given = database as unknown as NodeRedisClient
   // In the legacy mode of version 4, commands take callbacks.
   const modern = given.options?.legacyMode ? { legacyMode: false } : undefined
-  const rootNodes = otherNodes(given).map((socket) => ({ socket }))
-  // Otherwise the copy waits for every master, also for a dead one that has none of the keys.
-  const ofCluster = { minimizeConnections: true, ...(rootNodes.length > 0 && { rootNodes }) }
-  const commands = await open(given.duplicate(isCluster(database) ? ofCluster : modern))
-  rememberNodes(given, commands)
+  // Otherwise the copy of a cluster waits for every master, also for a dead one that has none of the keys.
+  const commands = await open(given.duplicate(isCluster(database) ? { minimizeConnections: true } : modern))
   const master = commands.slots?.[keySlot(channel)]?.master ?? commands.masters?.[0]
   const node = master === undefined ? commands : await commands.nodeClient?.(master)
   const ears = await open((node ?? commands).duplicate())
@@ -254,7 +260,7 @@ async function overNodeRedis(
 function opened(client: Client, lost: () => void): Promise<unknown> {
   // The cluster client of the package `redis` emits an error for each dead root node, and then tries the next one.
   let skipped: unknown[] | undefined = 'nodeClient' in client ? [] : undefined
-  // The cluster client of `ioredis` tells the refusal of a node only so.
+  // The cluster client of `ioredis` emits the refusal of a node, and rejects with an error that hides it.
   let refusal: unknown
   client.on('node error', (error: unknown) => {
     if (/WRONGPASS|NOAUTH|NOPERM/.test(String(error))) refusal ??= error

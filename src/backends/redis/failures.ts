@@ -24,7 +24,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
     return wrong('a client whose keyPrefix has no braces: they decide where keys are', error)
   if (/MOVED|ASK /.test(message))
     return wrong(
-      'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one',
+      'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one. The commands take it from a module: see "Redis Cluster" in docs/redis.md',
       error,
     )
   const known = Object.entries(MEANINGS).find(([code]) => message.includes(code))?.[1]
@@ -36,6 +36,10 @@ const MEANINGS = {
   READONLY:
     'this server is a replica, and only its master grants: connect to the master, or with the help of Sentinel',
   OOM: "the memory of Redis is full, so nobody can win: raise 'maxmemory'",
+  // The address of a node that was only found may belong to another Redis by now.
+  'All sentinels are unreachable':
+    'no listed sentinel answers, and the backend asks no others: list them all',
+  'Failed to refresh slots cache': 'no start node answers, and the backend asks no others: list several',
 }
 
 function wrong(expected: string, cause: Error): MandateError<'INVALID_OPTIONS'> {

@@ -5,6 +5,7 @@ import { redis } from '../../../src/backends/redis.ts'
 import type { RedisDatabase } from '../../../src/backends/redis.ts'
 import { storeFacts } from '../../../src/cli/doctor/store-facts.ts'
 import { createElection } from '../../../src/election/election.ts'
+import { freePorts } from '../../../src/cli/free-ports.ts'
 import { FaultProxy } from '../proxy.ts'
 import { RedisServer } from '../redis.ts'
 
@@ -112,26 +113,6 @@ it('reports its version and its clock to `mandate doctor`', async () => {
   expect(Math.abs(Date.now() - (facts.wallMs ?? 0))).toBeLessThan(5000)
 })
 
-it.each<[string, (url: string) => RedisDatabase]>([
-  ['ioredis', (url) => new Cluster([url], { lazyConnect: true })],
-  ['redis', (url) => createCluster({ rootNodes: [{ url }] })],
-])('a cluster client of %s connects anew after its only start node is gone', async (name, clientAt) => {
-  const start = await FaultProxy.to(node.address)
-  const backend = redis({
-    database: clientAt(`redis://${start.address}`),
-    onBackgroundFailure: () => undefined,
-  })
-  const election = createElection({ name: `start-${name}`, backend })
-  await (await election.campaign()).resign()
-  await start.close()
-  await node.operator.call('CLIENT', 'KILL', 'TYPE', 'normal')
-  await expect
-    .poll(() => election.current().catch(String), { timeout: 60_000 })
-    .toMatchObject({ type: 'vacant' })
-  await election.close()
-  await backend.close()
-})
-
 it.each([
   ['a wrong password', 'old', { code: 'UNAUTHORIZED' }],
   ['missing rights', 'pw', { code: 'FORBIDDEN', message: expect.stringContaining('+cluster|slots') }],
@@ -143,5 +124,18 @@ it.each([
   })
   const election = createElection({ name: 'billing', backend: redis({ database }) })
   await expect(election.lead(() => undefined)).rejects.toMatchObject(expected)
+  await election.close()
+})
+
+it.each<[string, (port: number) => RedisDatabase]>([
+  ['list several', (port) => new Cluster([{ host: '127.0.0.1', port }], { lazyConnect: true })],
+  [
+    'list them all',
+    (port) => new Redis({ sentinels: [{ host: '127.0.0.1', port }], name: 'shop', lazyConnect: true }),
+  ],
+])('says "%s" if the only address of a client is gone', async (fix, clientAt) => {
+  const [port = 0] = await freePorts(1)
+  const election = createElection({ name: 'billing', backend: redis({ database: clientAt(port) }) })
+  await expect(election.campaign()).rejects.toThrow(fix)
   await election.close()
 })

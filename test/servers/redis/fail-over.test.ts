@@ -137,25 +137,6 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
   expect(await master.operator.info('replication')).toContain('role:master')
 })
 
-it('connects anew by a sentinel that was found, after the listed one is gone', async () => {
-  const master = await keep(RedisServer.start())
-  const listed = await sentinelOf(master)
-  await sentinelOf(master)
-  await listed.process.until('aware of the other', async () =>
-    String(await listed.operator.call('SENTINEL', 'SENTINELS', 'shop')).includes('flags,sentinel,'),
-  )
-  const database = new Redis({ sentinels: [nodeOf(listed)], name: 'shop', lazyConnect: true })
-  const backend = redis({ database, onBackgroundFailure: () => undefined })
-  const election = createElection({ name: 'billing', backend })
-  open.push(backend, election)
-  const state = () => election.current().catch(String)
-  await expect.poll(state, { timeout: 60_000 }).toMatchObject({ type: 'vacant' })
-  void election.observe()[Symbol.asyncIterator]().next()
-  await listed.process.kill('SIGKILL')
-  await master.operator.call('CLIENT', 'KILL', 'TYPE', 'normal')
-  await expect.poll(state, { timeout: 60_000 }).toMatchObject({ type: 'vacant' })
-})
-
 it('closes the connections that it opened with a sentinel of redis', async () => {
   const master = await keep(RedisServer.start())
   const sentinelRootNodes = [nodeOf(await sentinelOf(master))]
