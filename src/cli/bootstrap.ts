@@ -1,7 +1,7 @@
 /** `mandate bootstrap`: founds a cluster with the replicas that run, although an address may be silent. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { askReplicas, orderReplica } from '../cluster/discovery/ask-replica.ts'
-import { isReady } from '../cluster/discovery/decision.ts'
+import { isReady, tooFew } from '../cluster/discovery/decision.ts'
 import { plansIn, replicasIn, type ClusterPlan, type Located } from '../cluster/discovery/shown-replica.ts'
 import { credentialsOf } from '../cluster/tcp/credentials.ts'
 import { lookUpOf } from '../cluster/tcp/look-up.ts'
@@ -88,7 +88,8 @@ export async function found(
   const next =
     unable.length === 0
       ? 'see `mandate status`'
-      : `${unable.join(' and ')} cannot take a vote, for example with a full disk. Run this again to leave such replicas out`
+      : (tooFew(seen, expect) ??
+        `${unable.join(' and ')} cannot take a vote. Run this again, which leaves such replicas out`)
   return not(`no cluster after ${Math.round((LIMIT_MS + waitMs) / 1000)} s: ${next}`)
 }
 

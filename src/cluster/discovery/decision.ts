@@ -49,9 +49,10 @@ export function decide(self: ShownReplica, view: View, isForced = false): Decisi
       `two replicas have the id '${twin.replica.id}': give each an id of its own, and a folder that is not a copy`,
     )
   if (self.isStopping === true) return wait('it stops, or cannot write to its data folder')
+  const lack = tooFew(blank, self.expect)
+  if (lack !== undefined) return wait(lack)
   const ready = blank.filter(isReady)
   const names = ready.map(({ replica }) => replica.id).join(', ')
-  if (ready.length < self.expect) return wait(tooFew(blank, self.expect))
   const members = ready.slice(0, self.expect)
   const rank = members.findIndex(({ replica }) => replica.storageId === self.storageId)
   return rank === -1 ? wait(`the older replicas found the cluster: ${names}`) : { is: 'found', members, rank }
@@ -60,11 +61,13 @@ export function decide(self: ShownReplica, view: View, isForced = false): Decisi
 /** True for a replica that can take a vote. */
 export const isReady = ({ replica }: Located): boolean => replica.plan === null && replica.isStopping !== true
 
-function tooFew(blank: readonly Located[], expect: number): string {
-  const names = blank.map(({ replica: { id, isStopping } }) =>
-    isStopping === true ? `${id} (which stops, or cannot write)` : id,
-  )
-  return `${blank.length} of ${expect} replicas run: ${names.join(', ')}`
+/** Why too few replicas can take a vote. Undefined: enough can. */
+export function tooFew(replicas: readonly Located[], expect: number): string | undefined {
+  const ready = replicas.filter(isReady)
+  if (ready.length >= expect) return undefined
+  const unable = replicas.filter(({ replica }) => replica.isStopping === true)
+  const beside = unable.map(({ replica }) => `; ${replica.id} stops, or cannot write`).join('')
+  return `${ready.length} of ${expect} replicas run: ${ready.map(({ replica }) => replica.id).join(', ')}${beside}`
 }
 
 /** Why spares found no cluster: most voters that one of them remembers may come back with their folders. */

@@ -13,15 +13,6 @@ const bounds = { maxClockDrift: 0.001, tickMs: 1 }
 
 const diskFull = new Error('the disk is full')
 
-/** The driver reports a failed write, and goes on. */
-function despiteFullDisk(act: () => void): void {
-  try {
-    act()
-  } catch (error) {
-    if (error !== diskFull) throw error
-  }
-}
-
 /** A spare asks only the addresses of its look-up. */
 const votersAskedBy = ({ shown: { plan, voters = [] } }: Replica): readonly string[] =>
   plan === null ? [] : voters.map(({ address }) => address)
@@ -40,6 +31,8 @@ class World {
   readonly silent = new Set<string>()
   /** The replicas whose disks are full. */
   readonly full = new Set<string>()
+  /** Each of them ends a look of the driver early. */
+  thrownErrors = 0
 
   start(id: string, options: Partial<ReplicaOptions> = {}, address = `${id}:1`): Replica {
     const told = { saved: options.saved ?? null }
@@ -70,7 +63,7 @@ class World {
     const replica = [...this.processes.values()].find((each) => each.address === address)?.replica
     if (replica === undefined) return { is: 'refused' }
     const proposal = from?.proposal
-    if (proposal) despiteFullDisk(() => replica.offered(proposal))
+    if (proposal) this.#despiteFullDisk(() => replica.offered(proposal))
     return { is: 'replica', replica: replica.shown }
   }
 
@@ -84,11 +77,20 @@ class World {
   run(ms: number, named = [...this.processes.values()].map(({ address }) => address)): void {
     for (let passed = 0; passed < ms; passed += 250) {
       for (const { replica } of this.processes.values()) {
-        despiteFullDisk(() => replica.saw(this.viewOf(replica, named), new Set(named)))
+        this.#despiteFullDisk(() => replica.saw(this.viewOf(replica, named), new Set(named)))
         if (replica.isLeaving) replica.leave()
       }
       this.#letIn()
       this.clock.advance(250)
+    }
+  }
+
+  #despiteFullDisk(act: () => void): void {
+    try {
+      act()
+    } catch (error) {
+      if (error !== diskFull) throw error
+      this.thrownErrors += 1
     }
   }
 
@@ -159,6 +161,7 @@ describe('Replica', () => {
     world.stop('c')
     world.run(2000)
     expect(world.voters()).toMatchObject({ d: null, e: 'c' })
+    expect(world.thrownErrors).toBe(1)
     world.full.clear()
     world.stop('b')
     world.run(1000)
@@ -173,7 +176,9 @@ describe('Replica', () => {
     }
     world.full.add(full)
     world.run(30_000)
-    expect(world.processes.get('b')?.replica.shown.waits).toContain(`${full} (which stops, or cannot write)`)
+    expect(world.processes.get('b')?.replica.shown.waits).toMatch(
+      new RegExp(`^2 of 3 .* ${full} stops, or cannot write`),
+    )
     world.start('d')
     world.run(3000)
     expect(world.voters()).toEqual({ a: 'a', b: 'b', c: 'c', d: 'd', [full]: null })

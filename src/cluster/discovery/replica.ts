@@ -82,7 +82,7 @@ export class Replica {
       isMember: this.isMember,
       waits: this.#waits,
       voter,
-      // A spare that has restarted knows no voters.
+      // A spare whose cluster is gone tells its voters to spares that have restarted.
       voters: voters ?? (this.#seesCluster ? undefined : this.#foundVoters),
       ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
       ...(this.#isUnavailable && { isStopping: true }),
@@ -137,10 +137,8 @@ export class Replica {
   saw(view: View, named: ReadonlySet<string>): void {
     const { plan, isMember, voter } = this.#saved
     if (this.#isLeaving) return
-    if (plan === null) {
-      this.#look(view)
-      if (this.#cannotWrite) this.#keep(this.#saved)
-    } else if (!isMember && voter === undefined) this.#await(plan, view)
+    if (plan === null) this.#look(view)
+    else if (!isMember && voter === undefined) this.#await(plan, view)
     else {
       this.#watch ??= new VoterWatch(plan)
       const voters = learnVoters(plan, view, this.#saved.voters)
@@ -175,6 +173,7 @@ export class Replica {
 
   #look(view: View): void {
     const { clock, isManual } = this.#options
+    if (this.#cannotWrite) this.#tryDisk()
     const now = clock.monotonicMs()
     const decision = decide(this.shown, view, this.#isForced)
     this.#seesCluster = decision.is === 'join'
@@ -196,6 +195,14 @@ export class Replica {
     else if (isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
     else if (isForced || now - this.#enoughSince >= rank * NEXT_FOUNDER_MS) this.#propose(members)
     else this.#waits = `${members[0]?.replica.id} founds the cluster`
+  }
+
+  #tryDisk(): void {
+    try {
+      this.#keep(this.#saved)
+    } catch {
+      // The first failure was thrown. This replica stays a client meanwhile.
+    }
   }
 
   get #isUnavailable(): boolean {
