@@ -92,6 +92,22 @@ describe('run --http', { concurrent: true }, () => {
     expect(names).toEqual([...new Set(names)])
   })
 
+  test('is not ready while its peer cannot vote', async ({ stage }) => {
+    const [a, b, c] = await freePorts(3)
+    const backend = ['--backend', `paxos://a@127.0.0.1:${a},b@127.0.0.1:${b},c@127.0.0.1:${c}`]
+    const peer = (id: string) => [...backend, '--self', id, '--data', `./${id}`]
+    for (const id of ['a', 'b']) stage.start(['peer', ...peer(id)])
+    const start = () => stage.start(['run', 'billing', ...peer('c'), '--lease', '50s', ...http, ...command])
+    const first = start()
+    await first.commandPid()
+    await answers(first, await urlOf(first), '/readyz', led)
+    first.kill('SIGKILL')
+    await first.ended
+    const second = start()
+    const hasCrashed = ({ text }: Got): boolean => text.includes('it was not stopped cleanly')
+    expect(await answers(second, await urlOf(second), '/readyz', hasCrashed)).toMatchObject({ status: 503 })
+  })
+
   test('ends with the code of its command, even if the command was not asked to stop', async ({ stage }) => {
     const { code, stderr } = await stage.finish(['run', 'billing', ...inMemory, ...http, '--', 'true'])
     expect(stderr).not.toContain('"reason":"observe"')

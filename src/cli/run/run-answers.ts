@@ -55,12 +55,15 @@ export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswe
   const labels = { election: election.name }
   const peer = self === undefined ? undefined : new PeerHealth(self, options.expect)
   let report: StatusReport | null = null
+  // A rolling update must wait for the vote of this peer. A later outage must not take the replica out of its service.
+  let wasReady = peer === undefined
   const watch = watchQuorum(
     backend,
     () => undefined,
     undefined,
     (view) => {
       peer?.update(view)
+      wasReady ||= peer?.notReady() === undefined
       if (hasStatus(backend)) report = reportOf(backend, view, election.name, Date.now())
       answers.refresh()
     },
@@ -69,6 +72,7 @@ export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswe
     ...{ ...settings, command: 'run', compat: undefined, election: election.name },
     ...{ access, leaseMs, backend, log, stop, candidate: candidateOf(election) },
     report: () => report,
+    peerProblem: () => (wasReady ? undefined : peer?.notReady()),
     metrics: () => [...commandMetrics(labels, command()), ...(peer?.peerMetrics() ?? [])],
   })
   const { url } = await answers.listen()

@@ -41,6 +41,8 @@ export interface ElectionAnswersOptions extends Pick<
   readonly stop: AbortSignal
   /** Called after each change of the leader. */
   readonly changed?: (state: ElectionJson['state']) => void
+  /** Why the embedded peer of this process is not ready yet. */
+  readonly peerProblem?: () => string | undefined
   /** What the peers of an embedded cluster answer, for `/ui`. */
   readonly report?: () => StatusReport | null
   /** Further metrics. */
@@ -180,6 +182,6 @@ export class ElectionAnswers {
   /** It does not depend on who leads. Otherwise a rolling update would wait for itself. */
   #notReady(): string | undefined {
     if (this.#options.stop.aborted) return 'it is stopping'
-    return this.#view.isKnown ? undefined : 'the backend has not answered yet'
+    return this.#view.isKnown ? this.#options.peerProblem?.() : 'the backend has not answered yet'
   }
 }
