@@ -3,7 +3,7 @@ import type { BackgroundFailure } from '../../backends/backend.ts'
 import { memory, memorySpace } from '../../backends/memory.ts'
 import { createElection } from '../../election/election.ts'
 import { MandateError } from '../../errors.ts'
-import { elects } from './backend.ts'
+import { elects, versionCheck } from './backend.ts'
 import { TEST_ELECTION } from './test-election.ts'
 
 it('a release that was refused is a problem', async () => {
@@ -24,4 +24,12 @@ it('waits for the lease of an earlier test election', async () => {
   await expect.poll(() => limits.mock.calls, { timeout: 30_000 }).toHaveLength(3)
   await earlier.close()
   expect(await checking).toMatchObject({ ok: true })
+})
+
+it.each([
+  ['etcd', ['3.3.25', '3.4.3', '3.4.30', '3.5.1', '3.5.12'], ['3.4.31', '3.5.13', '3.5.20', '3.6.0']],
+  ['postgres', ['9.6.24', '12.3'], ['13.0', '15.8 (Debian 15.8-0+deb12u1)']],
+  ['mysql', ['5.7.20'], ['8.0.33', '10.11.18-MariaDB', '5.5.5-10.6.4-MariaDB']],
+])('tells the versions of %s that are too old', (store, old, recent) => {
+  expect([...old, ...recent].filter((told) => !versionCheck(store, told).ok)).toEqual(old)
 })

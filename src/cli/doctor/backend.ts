@@ -84,11 +84,27 @@ function reasonOf(error: unknown, servers: string): unknown {
 /** More than the seconds of an HTTP date, and of a slow answer. */
 const CLOCK_OFF_MS = 5000
 
+/** By store, the versions that are too old, and the fix. */
+const TOO_OLD: Readonly<Record<string, readonly [RegExp, string]>> = {
+  etcd: [
+    /^3\.([0-3]\.|4\.([12]?\d|30)\b|5\.(\d|1[0-2])\b)/,
+    'upgrade to 3.5.13 or 3.4.31: an older server can renew a lease that has ended',
+  ],
+  postgres: [/^(9|1[0-2])\./, 'upgrade to 13 or later'],
+  mysql: [/^5\.[67]\./, 'upgrade to MySQL 8 or later'],
+}
+
+export function versionCheck(store: string, told: string): Check {
+  const [tooOld, fix = ''] = TOO_OLD[store] ?? []
+  const found = `${store} ${told}`
+  return tooOld?.test(told) === true ? bad('version', `${found} is too old`, fix) : good('version', found)
+}
+
 /** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
 export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
   const facts = await storeFacts(description, AbortSignal.timeout(answerLimitMs)).catch(() => undefined)
   const { version: told, wallMs = Number.NaN, missingNamespace, isLoginCached } = facts ?? {}
-  const checks = told === undefined ? [] : [good('version', `${description.type} ${told}`)]
+  const checks = told === undefined ? [] : [versionCheck(description.type, told)]
   if (missingNamespace !== undefined)
     checks.push(bad('namespace', `'${missingNamespace}' does not exist`, 'create it, or name another one'))
   if (isLoginCached === true) {
