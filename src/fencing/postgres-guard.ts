@@ -47,7 +47,7 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
   checkOptionNames(options, ['table', 'elections', 'idleMs'])
   const { table: named = 'mandate_fence', elections, idleMs = 5000 } = options
   for (const [option, name] of Object.entries({ table: named, elections: elections ?? 'mandate' }))
-    if (!/^[a-z_][a-z0-9_]{0,62}(\.[a-z_][a-z0-9_]{0,62})?$/.test(name))
+    if (typeof name !== 'string' || !/^[a-z_][a-z0-9_]{0,62}(\.[a-z_][a-z0-9_]{0,62})?$/.test(name))
       throw new MandateError(
         'INVALID_OPTIONS',
         `${option} is '${name}': expected a lower-case name, with its schema or without`,

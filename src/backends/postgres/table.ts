@@ -8,6 +8,9 @@ import type { Row, SqlConnection, SqlTableOptions } from '../database/sql-table.
 import type { PostgresLink } from './link.ts'
 import type { Statements } from './statements.ts'
 
+const UNKNOWN_AUTHORITY =
+  "its certificate is self-signed, or of an unknown authority. Add 'sslrootcert=FILE' to the URL"
+
 const SERVER = {
   name: 'PostgreSQL',
   codes: {
@@ -21,8 +24,10 @@ const SERVER = {
   otherRights: ', USAGE on their schema and CONNECT on the database',
   hints: {
     '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA',
-    DEPTH_ZERO_SELF_SIGNED_CERT:
-      "its certificate is self-signed. Add 'sslrootcert=FILE' with that certificate to the URL",
+    DEPTH_ZERO_SELF_SIGNED_CERT: UNKNOWN_AUTHORITY,
+    SELF_SIGNED_CERT_IN_CHAIN: UNKNOWN_AUTHORITY,
+    UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNKNOWN_AUTHORITY,
+    UNABLE_TO_GET_ISSUER_CERT_LOCALLY: UNKNOWN_AUTHORITY,
   },
 }
 
