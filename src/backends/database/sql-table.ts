@@ -150,6 +150,7 @@ export abstract class SqlTable<
     }
     const nowMs = env.clock.monotonicMs()
     this.#movedAtMs = isTrue(row.is_moved) ? (this.#movedAtMs ?? nowMs) : undefined
+    // Until a candidate notes the move, an observer waits for one lease before it reports a vacant election.
     const quietMs = (this.#movedAtMs ?? -Infinity) + leaseMs - nowMs
     const { session, holder, metadata } = row
     const token = BigInt(row.token ?? 0)

@@ -1,6 +1,11 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
+import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { selfSigned } from '../../../test/servers/certificates.ts'
 import type { Credentials } from './access/access.ts'
 import { refreshing } from './access/refreshing.ts'
 import { ApiClient } from './api-client.ts'
@@ -36,4 +41,27 @@ it('credentials are renewed once, even if several requests were refused', async 
   const { signal } = new AbortController()
   await Promise.all(['/first', '/second'].map((path) => client.call({ method: 'GET', path, signal })))
   expect(loads).toBe(2)
+})
+
+it('has the authorities read again after it has refused a certificate', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mandate-authority-'))
+  const files = selfSigned(folder, 'server')
+  const [cert, key] = [readFileSync(files.cert, 'utf8'), readFileSync(files.key, 'utf8')]
+  rmSync(folder, { recursive: true })
+  const server = createSecureServer({ cert, key }, (_, response) => response.end('{}'))
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  let authorities: string | undefined
+  const client = new ApiClient({
+    server: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    ...{ namespace: 'default', skipVerification: false, credentials: async () => ({}) },
+    authorities: () => authorities,
+    distrusted: async () => void (authorities = cert),
+  })
+  onTestFinished(async () => {
+    await client.close()
+    server.close()
+  })
+  const call = () => client.call({ method: 'GET', path: '/', signal: new AbortController().signal })
+  await expect(call()).rejects.toThrow('certificate')
+  await expect(call()).resolves.toEqual({})
 })

@@ -50,3 +50,11 @@ it.each<[string, Named, number]>([
   membersAt(named, { transport: { disconnectClients } })
   expect(disconnectClients).toHaveBeenCalledTimes(times)
 })
+
+it.each<[string, Named, boolean]>([
+  ['a learner', { voters: ['a'], learners: ['b'], disks: { b: 'new' } }, false],
+  ['a voter during the joint change', { voters: ['a', 'b'], outgoing: ['a'], disks: { b: 'new' } }, true],
+  ['a voter with another folder', { voters: ['a', 'b'], disks: { b: 'lost' } }, false],
+])('whether %s has a vote', (_, named, hasVote) => {
+  expect(membersAt(named).hasVote('b', 'new')).toBe(hasVote)
+})
