@@ -42,6 +42,12 @@ afterEach(async () => {
 let folders = 0
 const freshFolder = (): string => join(folder, String((folders += 1)), 'data')
 
+/** The writer creates its mark after `open` has resolved. That would refill the folder during its deletion. */
+async function deleteOpen(dataDir: string): Promise<void> {
+  await expect.poll(() => existsSync(join(dataDir, 'log.size')), { timeout: 30_000 }).toBe(true)
+  rmSync(dataDir, { recursive: true })
+}
+
 function storageIn(dataDir: string, change: Partial<LogStorageOptions> = {}) {
   const reports: string[] = []
   const storage = logStorage({
@@ -235,7 +241,7 @@ describe('logStorage', () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
-    rmSync(dataDir, { recursive: true })
+    await deleteOpen(dataDir)
     await expect
       .poll(() => storage.reports, { timeout: 30_000 })
       .toEqual([expect.stringContaining('was deleted while the peer runs')])
@@ -527,7 +533,7 @@ it('starts over in a new folder if its own was removed meanwhile', async () => {
   const dataDir = freshFolder()
   const storage = storageIn(dataDir)
   const { storageId } = await storage.open()
-  rmSync(dataDir, { recursive: true })
+  await deleteOpen(dataDir)
   const renewed = await storage.renew?.()
   expect(renewed).toMatchObject({ blank: true })
   expect(renewed?.storageId).not.toBe(storageId)
