@@ -1,12 +1,13 @@
 /** `mandate recover`: the voters that are left give up those that never return, and begin anew. */
 import { setTimeout as pause } from 'node:timers/promises'
+import { clusterIdOf } from '../backends/cluster-id.ts'
 import { orderReplica } from '../cluster/discovery/ask-replica.ts'
 import { credentialsOf } from '../cluster/tcp/credentials.ts'
 import { tcpConnector } from '../cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../errors.ts'
 import { systemClock } from '../system/clock.ts'
 import { version } from '../version.ts'
-import { isEmbedded } from './backends/description.ts'
+import { isEmbedded, type EmbeddedDescription } from './backends/description.ts'
 import { found } from './bootstrap.ts'
 import type { CommandContext } from './command.ts'
 import { requireBackend, resolveConfig, wantsJson } from './config/config.ts'
@@ -51,10 +52,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     const unseen =
       description.discover === undefined ? '' : ', nor any other replica that has one of their votes'
     const loss = `${lost.join(' and ')} ${lost.length === 1 ? 'is' : 'are'} given up`
-    const isTooFew = description.discover === undefined && left.length <= lost.length
-    const more = isTooFew
-      ? `. Too few are left to begin: start ${lost.join(' or ')} with an empty folder, until a majority runs`
-      : ''
+    const more = description.discover === undefined ? tooFewLeft(description, lost) : ''
     // A peer that refuses this process, or has no data, still runs.
     for (const outage of outages(silent)) tell(outage)
     if (yes !== true)
@@ -96,4 +94,28 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
   } finally {
     await backend.close()
   }
+}
+
+/** A majority of the first peers founds the next cluster. Empty: enough are left. */
+export function tooFewLeft(
+  {
+    type,
+    cluster,
+    peers,
+    tokenBase = 0,
+  }: Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>,
+  lost: readonly string[],
+): string {
+  const listed = Object.keys(peers)
+  const id = clusterIdOf(cluster, {
+    engine: type === 'raft' ? [] : [type],
+    peers,
+    tokenBase: BigInt(tokenBase),
+  })
+  const first = id.firstAmong(listed) ?? listed
+  const missing = lost.filter((peer) => first.includes(peer))
+  if (first.length > 2 * missing.length) return ''
+  // With a longer list, a peer without data waits for all peers until it is told to give them up.
+  const again = first.length < listed.length ? ` of ${first.join(', ')} runs. Then run this again` : ' runs'
+  return `. Too few are left to begin: start ${missing.join(' or ')} with an empty folder, until a majority${again}`
 }
