@@ -102,7 +102,7 @@ export function tooFewLeft(
     type,
     cluster,
     peers,
-    tokenBase = 0,
+    tokenBase = '0',
   }: Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>,
   lost: readonly string[],
 ): string {
