@@ -41,3 +41,9 @@ it.each([
   health.update({ answers: [{ ...answer('a', true, 0), peers }], silent: [] })
   expect(health.notReady() === undefined).toBe(isReady)
 })
+
+it('a spare replica is not ready before `discover` names it', () => {
+  health = new PeerHealth('spare', 3)
+  health.update({ answers: [answer('a', true, 1)], silent: [], isUnnamed: true })
+  expect(health.notReady()).toContain('does not name it yet')
+})

@@ -50,6 +50,7 @@ export class PeerHealth {
     if (problem?.startsWith(CRASHED) === true) return problem
     if (own?.quorum === true) return undefined
     if (this.#expect > 0) {
+      if (view.isUnnamed === true) return '`discover` does not name it yet, so it can take over no vote'
       // A client of the cluster.
       if (own === undefined && missingQuorum(view) === undefined) return undefined
       // A StatefulSet starts the next replica only when this one is ready.

@@ -17,6 +17,8 @@ export interface ClusterView {
   readonly silent: readonly { readonly peer: string; readonly address: string; readonly reason: string }[]
   /** Why replicas that look for each other have founded no cluster yet. Absent: there is one. */
   readonly noCluster?: string | undefined
+  /** This process is a replica that `discover` does not name yet, so it can take over no vote. Only in its first minute. */
+  readonly isUnnamed?: boolean | undefined
   /** The founders of each cluster with this name, the newest first. Absent: there is one. */
   readonly rivals?: readonly (readonly string[])[] | undefined
 }

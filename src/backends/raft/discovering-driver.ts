@@ -155,7 +155,8 @@ export class DiscoveringDriver implements BackendDriver {
     if (life !== undefined && (life.isMember || this.#lives.process?.replica.shown.waits == null)) {
       const view = viewOfReplicas(await life.driver.status(request), life.replicas)
       const rivals = this.#lives.plans.map(({ members }) => members.map(({ id }) => id))
-      return rivals.length > 1 ? { ...view, rivals } : view
+      const isUnnamed = this.#lives.process !== undefined && !life.isMember && this.#search.awaitsOwnName
+      return { ...view, ...(rivals.length > 1 && { rivals }), ...(isUnnamed && { isUnnamed }) }
     }
     const view = this.#viewWithoutCluster
     const peers = [

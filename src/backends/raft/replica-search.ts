@@ -8,6 +8,7 @@ import {
   type ClusterPlan,
   type View,
 } from '../../cluster/discovery/shown-replica.ts'
+import { isAt } from '../../cluster/discovery/voter-replicas.ts'
 import type { News } from '../../cluster/links/handshake.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import { MandateError } from '../../errors.ts'
@@ -41,11 +42,23 @@ export class ReplicaSearch {
   /** The addresses that were looked up last. */
   named: ReadonlySet<string> = new Set()
   #lookedUpAt = -Infinity
+  readonly #startedAt: number
+  /** A look-up has led to the replica in this process. */
+  #hasFoundOwn = false
   /** By address. */
   readonly #namedSince = new Map<string, number>()
 
   constructor(options: SearchOptions) {
     this.#options = options
+    this.#startedAt = options.clock.monotonicMs()
+  }
+
+  /**
+   * True while a name server may still give an answer from before the start of this replica. Until it is named, it can
+   * take over no vote.
+   */
+  get awaitsOwnName(): boolean {
+    return !this.#hasFoundOwn && this.#options.clock.monotonicMs() - this.#startedAt < START_MS
   }
 
   /** `replica` is the one in this process. A client has none. */
@@ -60,7 +73,8 @@ export class ReplicaSearch {
       const votes = replica !== undefined && replica.voter !== null
       const isRecent = this.#options.clock.monotonicMs() - this.#lookedUpAt < OTHERS_LOOK_MS
       const isComplete = voters.size >= cluster.plan.members.length && replica?.isStopping !== true
-      if (isComplete && (isRecent || !votes)) {
+      const isSettled = votes ? isRecent : replica === undefined || !this.awaitsOwnName
+      if (isComplete && isSettled) {
         this.view = view
         this.named = new Set(addresses)
         return
@@ -74,6 +88,8 @@ export class ReplicaSearch {
     this.#lookedUpAt = this.#options.clock.monotonicMs()
     this.view = await this.#ask([...named, ...known], proposal)
     this.named = named
+    if (replica !== undefined)
+      this.#hasFoundOwn ||= [...named].some((at) => isAt(at, replica.shown, this.view))
     for (const address of this.#namedSince.keys()) if (!named.has(address)) this.#namedSince.delete(address)
     for (const address of named)
       if (!this.#namedSince.has(address)) this.#namedSince.set(address, this.#lookedUpAt)
