@@ -117,17 +117,25 @@ export async function backendFrom(
   description: BackendDescription,
   context: BackendContext,
 ): Promise<Backend<Guarantee>> {
-  if (description.type === 'module') return moduleFrom(description)
+  if (description.type === 'module') return moduleFrom(description, context)
   return kinds.find(({ type }) => type === description.type)!.create(description, context)
 }
 
-async function moduleFrom({ module, options }: ModuleDescription): Promise<Backend<Guarantee>> {
+async function moduleFrom(
+  { module, options }: ModuleDescription,
+  { onBackgroundFailure }: BackendContext,
+): Promise<Backend<Guarantee>> {
   const loaded = await importUserModule(module).catch((cause: unknown) => {
     throw isMandateError(cause) ? cause : wrongModule(module, 'it cannot be loaded', cause)
   })
   const create = loaded['createBackend'] ?? loaded['default']
   if (typeof create !== 'function') throw wrongModule(module, 'it exports no function createBackend(options)')
-  const backend: unknown = await create(options)
+  const backend: unknown = await (async () => create(options, { onBackgroundFailure }))().catch(
+    (cause: unknown) => {
+      if (isMandateError(cause)) throw cause
+      throw new MandateError('BACKEND_UNAVAILABLE', `createBackend of '${module}' has failed`, {}, { cause })
+    },
+  )
   if (isBackend(backend)) return backend
   throw wrongModule(module, 'createBackend(options) did not give a backend: return what defineBackend gives')
 }

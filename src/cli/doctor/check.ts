@@ -18,5 +18,13 @@ export const bad = (name: string, found: string, fix: string): Check => ({ name,
 export function failed(name: string, error: unknown, fix = fixOf(error)): Check {
   let cause = error
   while (cause instanceof Error && isMandateError(cause.cause)) cause = cause.cause
-  return { name, ok: false, found: readable(cause), fix: fix ?? null }
+  const found = readable(cause)
+  // The error of a module of the user's own.
+  const foreign = /backend module|createBackend/.test(found) ? (cause as Error).cause : undefined
+  return {
+    name,
+    ok: false,
+    found: foreign === undefined ? found : `${found} (${readable(foreign)})`,
+    fix: fix ?? null,
+  }
 }

@@ -22,6 +22,7 @@ import { GuardLink } from './guard-link.ts'
 import type { CommandLine } from './guard-protocol.ts'
 import { healthWatch } from './health-watch.ts'
 import { isFirstProcess } from './init-script.ts'
+import { endBeforeBackend, moduleWarnings } from './module-backend.ts'
 import type { RunAnswers } from './run-answers.ts'
 import { RunLog } from './run-log.ts'
 import type { Ending } from './run-log.ts'
@@ -85,7 +86,9 @@ async function start(
   const report = reportSparingly((text) => log.warn('background', text), isBack)
   let answers: RunAnswers | undefined
   const peerFailure = new AbortController()
-  const backend = await backendFrom(description, {
+  const inbox = context.inbox ?? new SignalInbox()
+  const isModule = description.type === 'module'
+  const creating = backendFrom(description, {
     onBackgroundFailure: (failure) => {
       answers?.backendFailed()
       if (failure.stopped === true) peerFailure.abort(failure.error)
@@ -96,6 +99,12 @@ async function start(
     warn: (text) => log.warn('backend', text),
     leaseMs: resolved.lease.value,
   })
+  const created = await Promise.race([
+    creating,
+    ...(isModule ? [endBeforeBackend(inbox, resolved.wait.value)] : []),
+  ])
+  if ('whose' in created) return created
+  const backend = created
   const id = resolved.id.value ?? backend.defaultCandidateId ?? ''
   log.identify(id)
   // If somebody asks an advisory backend for a mode, `createElection` refuses it and says why.
@@ -106,7 +115,10 @@ async function start(
     ...{ election: name, id, exclusivity: isAdvisory ? 'none' : resolved.exclusivity.value },
     ...{ ...times, command, backend: description },
   }
-  announce(plan, log)
+  announce(plan, log, !isModule || backend.releaseSession !== undefined)
+  if (isModule)
+    for (const text of moduleWarnings(plan, backend, resolved.lease.value !== undefined))
+      log.warn('settings', text)
   for (const text of pitfallsOf(description)) log.warn('settings', text)
   const startsWatchAnew = description.type === 'kubernetes' || isOnlyPeer(description)
   if (startsWatchAnew && (plan.wait ?? Infinity) <= times.leaseMs) log.warn('settings', shortWaitWarning)
@@ -115,7 +127,6 @@ async function start(
   for (const text of commandWarnings(command)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
   if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
-  const inbox = context.inbox ?? new SignalInbox()
   const quorum = watchQuorum(backend, (text) => log.warn('no-quorum', text), clientHint(description))
   try {
     const health = healthWatch(plan, backend, log)
@@ -160,7 +171,11 @@ function closingMs(description: BackendDescription): number {
   return isEmbedded(description) && description.expect !== undefined ? 10_000 : 2000
 }
 
-function announce({ leaseMs, graceMs, marginMs, exclusivity, backend }: RunPlan, log: RunLog): void {
+function announce(
+  { leaseMs, graceMs, marginMs, exclusivity, backend }: RunPlan,
+  log: RunLog,
+  canRelease: boolean,
+): void {
   const { usedMs, takeoverMs } = leaseTimes(backend, leaseMs)
   const stop = formatDuration(usedMs - graceMs - marginMs)
   const kill = formatDuration(usedMs - marginMs)
@@ -168,9 +183,10 @@ function announce({ leaseMs, graceMs, marginMs, exclusivity, backend }: RunPlan,
   log.note(
     `${mode}, lease ${formatDuration(leaseMs)}: without contact for ${stop} the command is asked to stop, after ${kill} it is dead`,
   )
-  log.note(
-    `worst takeover: about ${formatDuration(takeoverMs)} when a whole machine dies; when only this process dies, as soon as its command is dead`,
-  )
+  const when = canRelease
+    ? 'a whole machine dies; when only this process dies, as soon as its command is dead'
+    : 'this process or its machine dies'
+  log.note(`worst takeover: about ${formatDuration(takeoverMs)} when ${when}`)
 }
 
 function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {

@@ -27,10 +27,14 @@ export class SignalInbox {
   /** Resolves at a second TERM or INT while no command runs: then nothing is waited for any more. */
   readonly hurried: Promise<void>
   #hurry: () => void = () => undefined
+  /** Resolves at a TERM or INT that arrives before a listener is attached. */
+  readonly stoppedEarly: Promise<NodeJS.Signals>
+  #stopEarly: (signal: NodeJS.Signals) => void = () => undefined
   #stoppedBy: { readonly signal: NodeJS.Signals; readonly atMs: number } | undefined
 
   constructor() {
     this.hurried = new Promise((resolve) => (this.#hurry = resolve))
+    this.stoppedEarly = new Promise((resolve) => (this.#stopEarly = resolve))
     for (const signal of withoutIgnored([...stopping, ...endsWaiting, ...passedOn]))
       process.on(signal, () => this.#receive(signal))
     // Writing to a closed stderr must fail, and not end the supervisor.
@@ -54,8 +58,9 @@ export class SignalInbox {
   }
 
   #receive(signal: NodeJS.Signals): void {
-    if (this.#listener === undefined) this.#early.push(signal)
-    else this.#deliver(signal, this.#listener)
+    if (this.#listener !== undefined) return this.#deliver(signal, this.#listener)
+    this.#early.push(signal)
+    if ((stopping as readonly string[]).includes(signal)) this.#stopEarly(signal)
   }
 
   #deliver(signal: NodeJS.Signals, listener: SignalListener): void {

@@ -1,0 +1,57 @@
+/** The commands with a backend that a module of the user's own makes. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect } from 'vitest'
+import { until, type Stage } from './processes.ts'
+import { test } from './staged.ts'
+
+const memory = new URL('../../lib/backends/memory.js', import.meta.url)
+const hangs = "console.error('connecting'); return new Promise(() => setInterval(() => {}, 1000))"
+
+/** The flags for a module whose `createBackend` has this body. */
+function configOf({ folder }: Stage, body: string): readonly string[] {
+  writeFileSync(join(folder, 'own.mjs'), `export async function createBackend(options, context) { ${body} }`)
+  writeFileSync(join(folder, 'own.yaml'), 'backend: { module: ./own.mjs }')
+  return ['--config', join(folder, 'own.yaml')]
+}
+
+describe('a backend module', { concurrent: true }, () => {
+  test('that connects for ever does not keep `run` from stopping', async ({ stage }) => {
+    const run = stage.start(['run', 'job', ...configOf(stage, hangs), '--', 'true'])
+    await until(() => run.stderr.includes('connecting'), 'the module')
+    run.kill('SIGTERM')
+    expect(await run.ended).toBe(143)
+  })
+
+  test('that connects for ever does not outlast --wait', async ({ stage }) => {
+    const ended = await stage.finish([
+      'run',
+      'job',
+      ...configOf(stage, hangs),
+      '--wait',
+      '200ms',
+      '--',
+      'true',
+    ])
+    expect(ended).toMatchObject({ code: 75, stderr: expect.stringContaining('createBackend') })
+  })
+
+  test('that throws is no defect of Mandate, and `doctor` shows its error', async ({ stage }) => {
+    const config = configOf(stage, "throw new Error('wrong password')")
+    const ended = await stage.finish(['run', 'job', ...config, '--', 'true'])
+    expect(ended).toMatchObject({ code: 69, stderr: expect.stringContaining('wrong password') })
+    expect((await stage.finish(['doctor', ...config])).stdout).toMatch(/PROBLEM .*wrong password/)
+  })
+
+  test('reports through `run`, which warns of a lease and a grace that may not fit', async ({ stage }) => {
+    const report = "context.onBackgroundFailure({ during: 'testing', error: new Error('told') })"
+    const config = configOf(
+      stage,
+      `${report}; return (await import('${memory}')).memory({ timing: { leaseMs: 15000 } })`,
+    )
+    const { code, stderr } = await stage.finish(['run', 'job', ...config, '--grace', '2s', '--', 'true'])
+    for (const text of ['testing: told', 'not the 15s of the module', 'a grace above 1600ms'])
+      expect(stderr).toContain(text)
+    expect(code).toBe(0)
+  })
+})
