@@ -74,6 +74,7 @@ export class ClusterLives {
   readonly #observed = new Set<Observed>()
   #begins = deferred<Life>()
   #reported: string | undefined
+  #following = Promise.resolve()
 
   constructor(options: ClusterLivesOptions, parts: ClusterLivesParts) {
     this.#options = options
@@ -132,7 +133,13 @@ export class ClusterLives {
   }
 
   /** Takes part in the cluster that was found or founded, in place of the one before. */
-  async follow(): Promise<void> {
+  follow(): Promise<void> {
+    // One at a time. Otherwise a look during the start would open the folder of the voter a second time.
+    const next = (): Promise<void> => this.#follow()
+    return (this.#following = this.#following.then(next, next))
+  }
+
+  async #follow(): Promise<void> {
     const replica = this.process?.replica
     // Its voter could not be started.
     if (this.current === undefined && replica?.isLeaving === true) replica.leave()

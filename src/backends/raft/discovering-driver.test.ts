@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { Replica } from '../../cluster/discovery/replica.ts'
 import type { ClusterPlan } from '../../cluster/discovery/shown-replica.ts'
@@ -8,7 +9,8 @@ import { DiscoveringDriver, type DiscoveringOptions } from './discovering-driver
 import type { RaftDriver } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 
-it('stops a voter whose beginning cannot be written down', async () => {
+/** The driver of a replica that was a voter before its restart. */
+function restartedVoter(hasBegun: () => void, starting: () => void = () => undefined) {
   const clock = manualClock()
   const random = seededRandom(1)
   const timing = resolveTiming()
@@ -23,24 +25,50 @@ it('stops a voter whose beginning cannot be written down', async () => {
   })
   const events: string[] = []
   const note = (event: string) => () => Promise.resolve(void events.push(event))
-  const full = new Error('the disk is full')
   const process: Partial<ReplicaProcess> = {
     replica,
-    hasBegun: () => {
-      throw full
-    },
+    hasBegun,
     listen: note('listens for questions'),
     close: note('process closed'),
   }
-  const voter: Partial<RaftDriver> = { start: note('voter started'), close: note('voter closed') }
+  const voter: Partial<RaftDriver> = {
+    start: async () => {
+      events.push('voter started')
+      starting()
+      await setImmediate()
+    },
+    close: note('voter closed'),
+    openObserver: () => Promise.resolve({ close: note('observer closed') } as never),
+    status: () => Promise.resolve({ answers: [], silent: [] }),
+  }
   const options: Partial<DiscoveringOptions> = {
     ...{ cluster: 'billing', timing, leaseMaxMs: 1000, peers: {} },
+    lookUp: () => Promise.resolve([]),
     startReplica: () => Promise.resolve(process as ReplicaProcess),
     createDriver: () => voter as RaftDriver,
   }
   const driver = new DiscoveringDriver(options as DiscoveringOptions, {
     ...{ clock, random, report: () => undefined },
   })
+  return { driver, events }
+}
+
+it('stops a voter whose beginning cannot be written down', async () => {
+  const full = new Error('the disk is full')
+  const { driver, events } = restartedVoter(() => {
+    throw full
+  })
   await expect(driver.start()).rejects.toBe(full)
   expect(events).toEqual(['voter started', 'voter closed', 'listens for questions', 'process closed'])
+})
+
+it('starts its voter once, although the status is requested meanwhile', async () => {
+  let status: Promise<unknown> | undefined
+  const { driver, events } = restartedVoter(
+    () => undefined,
+    () => void (status ??= driver.status({})),
+  )
+  await driver.start()
+  await status
+  expect(events.filter((event) => event === 'voter started')).toHaveLength(1)
 })
