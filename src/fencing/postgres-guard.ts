@@ -2,7 +2,7 @@
  * Keeps the newest token in a row of PostgreSQL, and checks it in the transaction that writes. So only writes of the
  * newest leader are committed. No clock is involved.
  */
-import { isFields } from '../clients/foreign-data.ts'
+import { fieldsOf, isFields } from '../clients/foreign-data.ts'
 import { MandateError, shown } from '../errors.ts'
 import { checkFence, checkOptionNames, foreignScope, invalidOption, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
@@ -159,8 +159,7 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
     try {
       await client.query(text, [election, token.toString(), scope])
     } catch (error) {
-      const isStale = (error as { readonly code?: unknown }).code === DIVISION_BY_ZERO
-      if (!isStale) throw error
+      if (!hasState(error, DIVISION_BY_ZERO)) throw error
       const fence = { election, token, scope }
       throw scope.startsWith('postgres:') ? staleToken(fence) : otherBackend(scope)
     }
@@ -175,9 +174,14 @@ async function assertInside(client: PostgresClient, table: string): Promise<void
   try {
     await client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, [])
   } catch (error) {
-    const { code } = error as { readonly code?: unknown }
-    throw code === NO_ACTIVE_TRANSACTION ? outsideOfTransaction() : error
+    throw hasState(error, NO_ACTIVE_TRANSACTION) ? outsideOfTransaction() : error
   }
+}
+
+/** Sequelize has the error of the driver in `parent`, and other libraries in `cause`. */
+function hasState(error: unknown, sqlState: string): boolean {
+  const { parent, cause } = fieldsOf(error)
+  return [error, parent, cause].some((each) => fieldsOf(each)['code'] === sqlState)
 }
 
 /** The first key of the advisory locks. */

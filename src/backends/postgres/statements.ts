@@ -122,6 +122,7 @@ UPDATE ${election} e SET metadata = $3 FROM mine WHERE e.name = mine.name RETURN
      */
     succeed: (id: string): string => `SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 SELECT set_config('lock_timeout', '${LOCK_WAIT_S}s', true), set_config('statement_timeout', '0', true),
+  (SELECT set_config('transaction_timeout', '0', true) WHERE current_setting('transaction_timeout', true) <> '0'),
   set_config('synchronous_commit', 'off', true); -- the next win waits for the disk
 DO $$
 DECLARE

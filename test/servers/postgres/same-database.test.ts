@@ -117,3 +117,20 @@ describe('the guard beside the election', () => {
     await Promise.all([first.close(), second.close()])
   })
 })
+
+it.each(['parent', 'cause'])(
+  'refuses a former leader through a client that has the error in `%s`',
+  async (key) => {
+    const election = candidate(`wrapped-${key}`)
+    const fence = fenceOf(await election.campaign())
+    await election.close()
+    const query = (text: string, values: readonly unknown[]) =>
+      client.query(text, [...values]).catch((error: unknown) => {
+        throw Object.assign(new Error('wrapped'), { [key]: error })
+      })
+    await client.query('BEGIN')
+    const refusal = await guard.check({ query }, fence).catch((error: unknown) => error)
+    await client.query('ROLLBACK')
+    expect(refusal).toMatchObject({ code: 'LEADERSHIP_LOST' })
+  },
+)
