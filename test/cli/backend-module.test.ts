@@ -5,7 +5,7 @@ import { describe, expect } from 'vitest'
 import { until, type Stage } from './processes.ts'
 import { test } from './staged.ts'
 
-const memory = new URL('../../lib/backends/memory.js', import.meta.url)
+const memory = new URL('../../lib/backends/memory.js', import.meta.url).href
 const hangs = "console.error('connecting'); return new Promise(() => setInterval(() => {}, 1000))"
 
 /** The flags for a module whose `createBackend` has this body. */
