@@ -15,6 +15,7 @@ describe('names of secrets', () => {
     'privateKey',
     'client_secret',
     'accessKeyId',
+    'AccountKey',
   ])('%s is one', (name) => expect(isSecretName(name)).toBe(true))
 
   test.each([

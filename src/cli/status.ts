@@ -12,6 +12,7 @@ import { formatDuration, parseDuration } from './config/duration.ts'
 import { paletteFor } from './colour.ts'
 import { printable } from '../system/control-characters.ts'
 import { drainFolder, isMachineDrained } from '../system/drain-folder.ts'
+import { TEST_ELECTION } from './doctor/test-election.ts'
 import { checkElectionName } from './election-name.ts'
 import { exitCode } from './exit-codes.ts'
 import { hasStatus } from './quorum-watch.ts'
@@ -149,7 +150,7 @@ async function plainReport(
   const type = await backendType(context)
   const servers = await askedServers(context)
   const asked: Answer =
-    name === undefined ? await answers(backend, servers) : await plainElection(backend, name, servers)
+    name === undefined ? await answers(backend, type, servers) : await plainElection(backend, name, servers)
   const problem = asked.problem === undefined ? null : reasonOf(asked.problem)
   return {
     at: Date.now(),
@@ -160,14 +161,17 @@ async function plainReport(
 }
 
 /** Whether it accepts an observer, which is the cheapest request. */
-async function answers(backend: Backend<Guarantee>, servers: string): Promise<Answer> {
+async function answers(backend: Backend<Guarantee>, type: string, servers: string): Promise<Answer> {
   try {
     const share = await backend.shareObserver({ signal: AbortSignal.timeout(answerLimitMs) })
     await share.leave()
-    return {}
   } catch (error) {
     return { problem: silence(error, servers) }
   }
+  if (type !== 'custom') return {}
+  // A record store accepts an observer without a request. To refuse this election is an answer, too.
+  const { problem } = await plainElection(backend, TEST_ELECTION, servers).catch((): Answer => ({}))
+  return { problem }
 }
 
 async function plainElection(backend: Backend<Guarantee>, name: string, servers: string): Promise<Answer> {

@@ -6,6 +6,7 @@ import { until, type Stage } from './processes.ts'
 import { test } from './staged.ts'
 
 const memory = new URL('../../lib/backends/memory.js', import.meta.url).href
+const toolkit = new URL('../../lib/index.js', import.meta.url).href
 const hangs = "console.error('connecting'); return new Promise(() => setInterval(() => {}, 1000))"
 
 /** The flags for a module whose `createBackend` has this body. */
@@ -34,6 +35,32 @@ describe('a backend module', { concurrent: true }, () => {
       'true',
     ])
     expect(ended).toMatchObject({ code: 75, stderr: expect.stringContaining('createBackend') })
+  })
+
+  test('that connects for ever is reported, and does not keep `serve` from stopping', async ({ stage }) => {
+    const serve = stage.start(['serve', 'job', ...configOf(stage, hangs), '--http', '127.0.0.1:0'])
+    await until(() => serve.stderr.includes('has not returned yet'), 'the warning')
+    serve.kill('SIGTERM')
+    expect(await serve.ended).toBe(0)
+  })
+
+  test('may be CommonJS, and its options are printed without a key', async ({ stage }) => {
+    const module = `module.exports = { createBackend: async () => (await import('${memory}')).memory() }`
+    writeFileSync(join(stage.folder, 'own.cjs'), module)
+    const config = join(stage.folder, 'own.yaml')
+    writeFileSync(config, 'backend: { module: ./own.cjs, options: { tls: { key: hunter2 } } }')
+    expect(await stage.finish(['status', '--config', config])).toMatchObject({ code: 0 })
+    const { stdout } = await stage.finish(['config', 'print', '--config', config])
+    expect(stdout).toMatch(/backend\.options\.tls\.key +\*\*\*/)
+    writeFileSync(config, 'backend: { module: own.cjs }')
+    expect((await stage.finish(['status', '--config', config])).stderr).toContain('begin the name with ./')
+  })
+
+  test('whose record store is down does not answer for `status`', async ({ stage }) => {
+    const down = "{ scope: 's', read: () => Promise.reject(new Error('down')), write: async () => null }"
+    const config = configOf(stage, `return (await import('${toolkit}')).defineRecordStore(${down})`)
+    const ended = await stage.finish(['status', ...config])
+    expect(ended).toMatchObject({ code: 69, stdout: expect.stringContaining('does not answer') })
   })
 
   test('that throws is no defect of Mandate, and `doctor` shows its error', async ({ stage }) => {

@@ -16,6 +16,8 @@ import { splitUrl } from './url-grammar.ts'
 import { importUserModule } from '../user-module.ts'
 import { zookeeperKind } from './zookeeper.ts'
 
+const SLOW_MODULE_MS = 3000
+
 const memoryKind: BackendKind<MemoryDescription> = {
   type: 'memory',
   schemes: ['memory'],
@@ -123,19 +125,23 @@ export async function backendFrom(
 
 async function moduleFrom(
   { module, options }: ModuleDescription,
-  { onBackgroundFailure }: BackendContext,
+  { onBackgroundFailure, warn }: BackendContext,
 ): Promise<Backend<Guarantee>> {
   const loaded = await importUserModule(module).catch((cause: unknown) => {
-    throw isMandateError(cause) ? cause : wrongModule(module, 'it cannot be loaded', cause)
+    const hint = isAbsolute(module) ? '' : ' as a package beside Mandate. For a file, begin the name with ./'
+    throw isMandateError(cause) ? cause : wrongModule(module, `it cannot be loaded${hint}`, cause)
   })
-  const create = loaded['createBackend'] ?? loaded['default']
+  // Node finds only some of the names that a CommonJS module exports. All are in `default`.
+  const create = loaded['createBackend'] ?? Object(loaded['default']).createBackend ?? loaded['default']
   if (typeof create !== 'function') throw wrongModule(module, 'it exports no function createBackend(options)')
-  const backend: unknown = await (async () => create(options, { onBackgroundFailure }))().catch(
-    (cause: unknown) => {
+  const slow = `createBackend of '${module}' has not returned yet: check that its server can be reached`
+  const timer = setTimeout(() => warn(slow), SLOW_MODULE_MS)
+  const backend: unknown = await (async () => create(options, { onBackgroundFailure }))()
+    .catch((cause: unknown) => {
       if (isMandateError(cause)) throw cause
       throw new MandateError('BACKEND_UNAVAILABLE', `createBackend of '${module}' has failed`, {}, { cause })
-    },
-  )
+    })
+    .finally(() => clearTimeout(timer))
   if (isBackend(backend)) return backend
   throw wrongModule(module, 'createBackend(options) did not give a backend: return what defineBackend gives')
 }

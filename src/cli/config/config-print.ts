@@ -76,7 +76,9 @@ function figureRows(backend: BackendDescription, leaseMs = defaultLeaseMs(backen
 
 /** One row for each value of the description. A list of plain values is one value. */
 function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
-  if (isSecretName(key.split('.').at(-1) ?? '')) return [{ key, value: hidden, source }]
+  // In the options of a module, `key` may be a private key.
+  if (isSecretName(key.split('.').at(-1) ?? '') || /^backend\.options\.(.*\.)?key$/.test(key))
+    return [{ key, value: hidden, source }]
   if (key === 'backend.url') return [{ key, value: hideSecretsOfUrl(String(value)), source }]
   const isLeaf = Array.isArray(value) ? !value.some(isObject) : !isObject(value)
   if (isLeaf) return [{ key, value: hideSecrets(show(key, value)), source }]

@@ -29,8 +29,11 @@ export async function serve(given: CommandContext): Promise<number> {
   const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
   for (const text of context.warnings ?? []) log.warn('settings', text)
   try {
-    const service = await startService(context, resolved, access, log)
-    const signal = await service.run(stopped)
+    const starting = startService(context, resolved, access, log)
+    // The `createBackend` of a module may wait for its server for ever.
+    const isModule = resolved.backend.value?.type === 'module'
+    const service = await (isModule ? Promise.race([starting, stopped]) : starting)
+    const signal = service instanceof Service ? await service.run(stopped) : service
     log.end({ code: exitCode.done, whose: 'mandate', why: `asked to stop by ${signal}` })
     return exitCode.done
   } finally {
