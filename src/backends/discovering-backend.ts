@@ -93,8 +93,9 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
       if (listen === undefined)
         add('listen', listen, 'host:port of this replica, because `discover` names no port that all have')
       const { length } = listedIn(discover)
+      const hint = length === 1 ? '; write dns: before a name that stands for all' : ''
       if (length > 0 && expect > length)
-        add('expect', expect, `at most ${length}, because \`discover\` names no more replicas`)
+        add('expect', expect, `at most ${length}, because \`discover\` names no more replicas${hint}`)
       const problem = options.listen === undefined ? undefined : problemOfListener(options.listen, discover)
       if (problem !== undefined) add('listen', listen, problem)
     },

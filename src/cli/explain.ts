@@ -16,7 +16,7 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
   INSECURE_LISTENER: 'listen on 127.0.0.1, or spell out that it is insecure in a network that you trust',
   ADDRESS_IN_USE: 'end the process that listens there, or choose another port (for a peer: in every URL)',
   DATA_DIR_IN_USE:
-    'end that process, or give this one its own --data; a second job or an observer beside a peer needs neither --self nor --data',
+    'end that process, or give this one its own --data; a second job or an observer beside a peer needs neither --self nor --data, and with discover no expect',
   DISK_FULL: 'free some space, then start this again; if this is a peer, the others go on without it',
   BACKEND_UNAVAILABLE:
     'check that what --backend names runs and can be reached from here; with TLS, check its settings on both sides',

@@ -63,6 +63,10 @@ test('the guard of PostgreSQL takes a client that returns its rows as a list', a
   await expect(postgresGuard().check({ query }, fence)).resolves.toBeUndefined()
 })
 
+test('the guard of PostgreSQL names what a client needs', async () => {
+  await expect(postgresGuard().check({} as never, fence)).rejects.toThrow('query(text, values)')
+})
+
 test('the guard of PostgreSQL does not take [rows, metadata] for two rows', async () => {
   const query = () => Promise.resolve([[], { rowCount: 0 }] as never)
   await expect(postgresGuard().check({ query }, fence)).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })

@@ -171,6 +171,8 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
  * @throws INVALID_OPTIONS
  */
 async function assertInside(client: PostgresClient, table: string): Promise<void> {
+  if (typeof client?.query !== 'function')
+    throw invalidOption('client', 'a connection with query(text, values), as a client of pg has it')
   try {
     await client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, [])
   } catch (error) {
