@@ -13,6 +13,12 @@ it('a release that was refused is a problem', async () => {
   expect(check).toMatchObject({ ok: false, found: expect.stringContaining('no update') })
 })
 
+it('shows the warning of a store that elects all the same', async () => {
+  const failure = { during: 'listening', error: new Error('behind a pooler') }
+  const check = await elects(memory({ space: memorySpace() }), undefined, '', () => failure)
+  expect(check).toMatchObject({ ok: true, found: expect.stringContaining('behind a pooler') })
+})
+
 it('waits for the lease of an earlier test election', async () => {
   const space = memorySpace()
   const earlier = createElection({ name: TEST_ELECTION, backend: memory({ space }), candidate: { id: 'a' } })

@@ -9,6 +9,7 @@ import type { BackendDescription } from '../backends/description.ts'
 import { refusalOfCandidates, reportOf } from '../cluster-report.ts'
 import type { PeerReport, StatusReport } from '../cluster-report.ts'
 import { statusOf } from '../peer-lists.ts'
+import { readable } from '../readable.ts'
 import { answerLimitMs, silence } from '../reader.ts'
 import { hasStatus } from '../quorum-watch.ts'
 import { bad, failed, good } from './check.ts'
@@ -41,7 +42,10 @@ export async function elects(
     if (failure?.during.startsWith('release') === true) return failed('backend', failure.error)
     const tookMs = Math.round(performance.now() - startMs)
     const done = isOnlyRead ? `'${election.name}' can be read` : 'a test election was won and released'
-    return good('backend', `${done} in ${tookMs} ms`)
+    // A store may elect, and still warn: of a pooler, for example. The peers of a cluster have their own check.
+    const isWarned = failure !== undefined && !hasStatus(backend)
+    const warning = isWarned ? `\nwarning of the backend: ${readable(failure.error)}` : ''
+    return good('backend', `${done} in ${tookMs} ms${warning}`)
   } catch (error) {
     // A campaign outlasts failures, such as a full disk. So only its time limit ends it.
     const { error: cause } = lastFailure() ?? {}
