@@ -13,3 +13,15 @@ it('the search times out if the `discover` function never settles', async () => 
   clock.advance(30_000)
   await expect(looking).rejects.toThrow('`discover` gave no answer within 30 s')
 })
+
+it('a replica waits to be named for one minute at most', () => {
+  const clock = manualClock()
+  const search = new ReplicaSearch({
+    ...{ clock, connector: {} as Connector, signal: new AbortController().signal },
+    lookUp: () => Promise.resolve([]),
+  })
+  clock.advance(59_000)
+  expect(search.awaitsOwnName).toBe(true)
+  clock.advance(1000)
+  expect(search.awaitsOwnName).toBe(false)
+})

@@ -28,6 +28,8 @@ export async function manifests(context: CommandContext): Promise<number> {
     printError(
       `mandate: --command is split at blanks, and started without a shell: if it is a line for one, write "sh -c '…'"`,
     )
+  if (plan.shape !== 'sidecar' && context.flags['mandate-image'] !== undefined)
+    printError('mandate: --mandate-image has no effect without --sidecar')
   const objects = objectsFor(plan)
   const out = context.flags['out']
   if (out !== undefined) {

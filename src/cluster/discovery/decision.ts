@@ -37,10 +37,11 @@ export function decide(self: ShownReplica, view: View, isForced = false): Decisi
   const obstacle = isForced ? undefined : vetoIn(view, replicas)
   if (obstacle !== undefined) return wait(obstacle)
   const blank = replicas.filter(({ replica }) => replica.plan === null).toSorted(byAge)
-  if (!blank.some(({ replica }) => replica.storageId === self.storageId))
-    return wait(
-      `none of these addresses leads to this replica: ${[...view.keys()].join(', ') || 'there are none'}`,
-    )
+  if (!blank.some(({ replica }) => replica.storageId === self.storageId)) {
+    const addresses = [...view.keys()].join(', ') || 'there are none'
+    const hint = addresses.includes('[') ? '; for IPv6, set listen to [::]:PORT' : ''
+    return wait(`none of these addresses leads to this replica: ${addresses}${hint}`)
+  }
   const twin = blank.find(
     ({ replica }, index) => blank.findIndex((other) => other.replica.id === replica.id) !== index,
   )
