@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { PeerStatus } from '../cluster/messages.ts'
 import { CRASHED } from '../cluster/own-problem.ts'
 import { prometheusText } from '../observability/prometheus-text.ts'
@@ -46,4 +46,24 @@ it('a spare replica is not ready before `discover` names it', () => {
   health = new PeerHealth('spare', 3)
   health.update({ answers: [answer('a', true, 1)], silent: [], isUnnamed: true })
   expect(health.notReady()).toContain('does not name it yet')
+})
+
+it('a new replica is not ready while a vote is left, for a minute at most', () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  health = new PeerHealth('c', 3)
+  const silent = [{ peer: 'c', address: 'c:1', reason: 'refused' }]
+  health.update({ answers: [answer('a', true, 1), answer('b', true, 1)], silent })
+  expect(health.notReady()).toContain('no replica has taken over its vote')
+  vi.advanceTimersByTime(60_000)
+  expect(health.notReady()).toBeUndefined()
+})
+
+it('a program stays ready when its peer loses the quorum', () => {
+  health = new PeerHealth('a')
+  const readiness = [false, true, false].map((quorum) => {
+    health.update({ answers: [answer('a', quorum, 1)], silent: [] })
+    return health.notReadyYet() === undefined
+  })
+  expect(readiness).toEqual([false, true, true])
 })

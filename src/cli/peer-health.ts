@@ -1,5 +1,6 @@
 /** The readiness and the metrics of one peer, from what the peers of its cluster answered last. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView } from '../backends/embedded/cluster-view.ts'
 import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
 import type { PeerStatus } from '../cluster/messages.ts'
@@ -7,16 +8,33 @@ import { CRASHED, ownProblem } from '../cluster/own-problem.ts'
 import type { ChannelMessages } from '../observability/channels.ts'
 import { Counter, gauge, Histogram } from '../observability/prometheus-text.ts'
 import type { MetricFamily } from '../observability/prometheus-text.ts'
+import { isEmbedded } from './backends/description.ts'
+import type { BackendDescription } from './backends/description.ts'
 
 /** In seconds. A fast SSD needs less than 1 ms, and a hard disk about 10 ms. */
 const WRITE_BOUNDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
+
+/** A new replica waits so long for the vote of a silent voter. After that it is not likely to get it. */
+const TAKEOVER_MS = 60_000
+
+/** Undefined for a process without a peer. A replica that finds the others is a peer without `self`, too. */
+export function healthOfPeer(
+  description: BackendDescription,
+  { defaultCandidateId }: Backend<Guarantee>,
+): PeerHealth | undefined {
+  const { self, expect } = isEmbedded(description) ? description : {}
+  const id = expect === undefined ? self : defaultCandidateId
+  return id === undefined ? undefined : new PeerHealth(id, expect)
+}
 
 export class PeerHealth {
   readonly #self: string
   readonly #expect: number
   readonly #writes = new Histogram(WRITE_BOUNDS)
   readonly #failures = new Counter()
+  readonly #startedAtMs = performance.now()
   #view: ClusterView | undefined
+  #wasReady = false
   #isStopping = false
 
   /** `expect`: how many replicas found the cluster, where they find each other. */
@@ -29,6 +47,7 @@ export class PeerHealth {
   /** Call it for each answer of the peers. */
   update(view: ClusterView): void {
     this.#view = view
+    this.#wasReady ||= this.notReady() === undefined
   }
 
   backendFailed(): void {
@@ -38,6 +57,14 @@ export class PeerHealth {
   stop(): void {
     this.#isStopping = true
     unsubscribe('mandate:disk-write', this.#wrote)
+  }
+
+  /**
+   * For a process that also serves a program. A rolling update must wait for the vote of its peer. A later outage must
+   * not take the program out of its service.
+   */
+  notReadyYet(): string | undefined {
+    return this.#wasReady ? undefined : this.notReady()
   }
 
   /** A peer is ready if it follows a quorum. In Raft it has then applied what the others have committed. */
@@ -52,7 +79,7 @@ export class PeerHealth {
     if (this.#expect > 0) {
       if (view.isUnnamed === true) return '`discover` does not name it yet, so it can take over no vote'
       // A client of the cluster.
-      if (own === undefined && missingQuorum(view) === undefined) return undefined
+      if (own === undefined && missingQuorum(view) === undefined) return this.#awaitedVote(view)
       // A StatefulSet starts the next replica only when this one is ready.
       const isFirst = view.answers.every(({ term }) => term === 0) && view.answers.length < this.#expect
       if (own !== undefined && isFirst) return undefined
@@ -85,6 +112,11 @@ export class PeerHealth {
         {},
       ),
     ]
+  }
+
+  #awaitedVote({ silent: [voter] }: ClusterView): string | undefined {
+    if (voter === undefined || performance.now() - this.#startedAtMs >= TAKEOVER_MS) return undefined
+    return `the voter ${voter.peer} does not answer, and no replica has taken over its vote yet`
   }
 
   get #own(): PeerStatus | undefined {

@@ -50,7 +50,8 @@ export function watchQuorum(
       say(hint === undefined ? line : `${line}. ${hint}`)
       told = { line: withoutRoles(line), atMs: nowMs }
     }
-    timer = setTimeout(() => void look(mine), pauseMs)
+    // `seen` may have stopped the watch.
+    if (current === mine) timer = setTimeout(() => void look(mine), pauseMs)
   }
   let current: AbortController | undefined
   const stop = (): void => {

@@ -181,7 +181,7 @@ export class DiscoveringDriver implements BackendDriver {
     const { signal } = this.#closed
     while (!signal.aborted) {
       await this.#look().then(
-        () => this.#reportSilence(),
+        () => (this.#lives.current === undefined ? this.#reportSilence() : this.#reportIfUnnamed()),
         (error: unknown) => this.#lives.report('looking for other replicas', error),
       )
       await pause(this.#env.clock, this.#pauseMs, signal).catch(() => undefined)
@@ -226,12 +226,16 @@ export class DiscoveringDriver implements BackendDriver {
     await this.#lives.follow()
   }
 
+  #reportIfUnnamed(): void {
+    const { process, current } = this.#lives
+    if (process === undefined || current?.isMember !== false || !this.#search.lacksOwnName) return
+    const message =
+      '`discover` has not named this replica in its first minute, so it could take over no vote: let it name every replica, also one that is not ready'
+    this.#lives.report('looking for this replica', new Error(message))
+  }
+
   #reportSilence(): void {
-    if (
-      this.#lives.current !== undefined ||
-      this.#env.clock.monotonicMs() - this.#lives.aloneSince < SILENT_MS
-    )
-      return
+    if (this.#env.clock.monotonicMs() - this.#lives.aloneSince < SILENT_MS) return
     const failure = quorumFailure(missingQuorum(this.#viewWithoutCluster) ?? '')
     this.#lives.report(failure.during, failure.error)
   }

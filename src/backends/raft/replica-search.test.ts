@@ -21,7 +21,7 @@ it('a replica waits to be named for one minute at most', () => {
     lookUp: () => Promise.resolve([]),
   })
   clock.advance(59_000)
-  expect(search.awaitsOwnName).toBe(true)
+  expect([search.awaitsOwnName, search.lacksOwnName]).toEqual([true, false])
   clock.advance(1000)
-  expect(search.awaitsOwnName).toBe(false)
+  expect([search.awaitsOwnName, search.lacksOwnName]).toEqual([false, true])
 })

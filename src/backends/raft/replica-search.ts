@@ -61,6 +61,11 @@ export class ReplicaSearch {
     return !this.#hasFoundOwn && this.#options.clock.monotonicMs() - this.#startedAt < START_MS
   }
 
+  /** No look-up has led to the replica in this process, although a name server has had its time. */
+  get lacksOwnName(): boolean {
+    return !this.#hasFoundOwn && !this.awaitsOwnName
+  }
+
   /** `replica` is the one in this process. A client has none. */
   async look(cluster: KnownCluster | null, replica: Replica | undefined): Promise<void> {
     const proposal = replica?.proposal ?? null

@@ -5,12 +5,13 @@ import type { Election, Leadership } from '../../index.ts'
 import { listen } from '../../observability/channels.ts'
 import { gauge } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
+import type { BackendDescription } from '../backends/description.ts'
 import { reportOf } from '../cluster-report.ts'
 import type { StatusReport } from '../cluster-report.ts'
 import type { SettingValues } from '../config/settings.ts'
 import { hasTokens } from '../has-tokens.ts'
 import type { HttpAccess } from '../http/access.ts'
-import { PeerHealth } from '../peer-health.ts'
+import { healthOfPeer } from '../peer-health.ts'
 import { hasStatus, watchQuorum } from '../quorum-watch.ts'
 import { ElectionAnswers } from '../serve/election-answers.ts'
 import type { ViewedCandidate } from '../serve/election-view.ts'
@@ -25,10 +26,7 @@ export interface RunAnswersOptions {
   readonly log: RunLog
   /** Aborts when `run` is asked to stop. */
   readonly stop: AbortSignal
-  /** The id of the embedded peer in this process. */
-  readonly self: string | undefined
-  /** The number of voters, where replicas find each other. */
-  readonly expect: number | undefined
+  readonly description: BackendDescription
   /** How often the command was started, and whether it runs now. */
   readonly command: () => CommandCounts
 }
@@ -45,7 +43,7 @@ export interface RunAnswers {
 
 /** @throws ADDRESS_IN_USE, UNSUPPORTED for an advisory election */
 export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswers> {
-  const { access, settings, leaseMs, backend, log, stop, self, command } = options
+  const { access, settings, leaseMs, backend, log, stop, description, command } = options
   if (!hasTokens(backend)) {
     const message =
       '--http answers with a fencing token, and with quorum=false there is none. Use a quorum, or leave out --http.'
@@ -53,17 +51,14 @@ export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswe
   }
   const election = options.election as unknown as Election
   const labels = { election: election.name }
-  const peer = self === undefined ? undefined : new PeerHealth(self, options.expect)
+  const peer = healthOfPeer(description, backend)
   let report: StatusReport | null = null
-  // A rolling update must wait for the vote of this peer. A later outage must not take the replica out of its service.
-  let wasReady = peer === undefined
   const watch = watchQuorum(
     backend,
     () => undefined,
     undefined,
     (view) => {
       peer?.update(view)
-      wasReady ||= peer?.notReady() === undefined
       if (hasStatus(backend)) report = reportOf(backend, view, election.name, Date.now())
       answers.refresh()
     },
@@ -72,7 +67,7 @@ export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswe
     ...{ ...settings, command: 'run', compat: undefined, election: election.name },
     ...{ access, leaseMs, backend, log, stop, candidate: candidateOf(election) },
     report: () => report,
-    peerProblem: () => (wasReady ? undefined : peer?.notReady()),
+    peerProblem: () => peer?.notReadyYet(),
     metrics: () => [...commandMetrics(labels, command()), ...(peer?.peerMetrics() ?? [])],
   })
   const { url } = await answers.listen()

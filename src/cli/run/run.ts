@@ -1,7 +1,6 @@
 /** `mandate run NAME -- command`: reads settings, starts the guard and the backend, and then the supervisor. */
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
-import type { Backend, Guarantee } from '../../backends/backend.ts'
 import { createElection } from '../../index.ts'
 import { isEmbedded } from '../backends/description.ts'
 import type { BackendDescription } from '../backends/description.ts'
@@ -144,7 +143,7 @@ async function start(
       answers = await startAnswers({
         ...{ access, backend, election, log, leaseMs: times.leaseMs, stop: supervisor.stopping },
         settings: valuesOf(resolved),
-        ...peerOf(description, backend),
+        description,
         command: () => supervisor.command,
       })
     }
@@ -158,12 +157,6 @@ async function start(
     const closed = Promise.all([backend.close(), answers?.close()])
     await Promise.race([closed, limit, inbox.hurried])
   }
-}
-
-/** A replica that finds the others is a peer without `self`, too. */
-function peerOf(description: BackendDescription, { defaultCandidateId }: Backend<Guarantee>) {
-  const { self, expect } = isEmbedded(description) ? description : {}
-  return { self: expect === undefined ? self : defaultCandidateId, expect }
 }
 
 /** A replica without a data folder may have to wait until another one has taken over a vote. */

@@ -10,6 +10,7 @@ import { exitCode } from '../exit-codes.ts'
 import { hasTokens } from '../has-tokens.ts'
 import { httpAccess } from '../http/access.ts'
 import type { HttpAccess } from '../http/access.ts'
+import { healthOfPeer } from '../peer-health.ts'
 import { clientHint, pitfallsOf } from '../pitfalls.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
 import { RunLog } from '../run/run-log.ts'
@@ -86,6 +87,7 @@ async function startService(
     leaseMs: resolved.lease.value ?? backend.timing.leaseMs,
     json: wantsJson(context),
     hint: clientHint(description),
+    peer: healthOfPeer(description, backend),
   }
   return (service = new Service(plan, backend, log))
 }

@@ -12,6 +12,7 @@ import { exitCode, exitCodeOf } from '../exit-codes.ts'
 import type { HttpAccess } from '../http/access.ts'
 import { showListenAddress } from '../http/listen-address.ts'
 import type { HttpServer } from '../http/start-http.ts'
+import type { PeerHealth } from '../peer-health.ts'
 import { hasStatus, watchQuorum } from '../quorum-watch.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
 import type { RunLog } from '../run/run-log.ts'
@@ -30,6 +31,8 @@ export interface ServePlan extends SettingValues {
   readonly json: boolean
   /** Added to a warning about a missing quorum. */
   readonly hint: string | undefined
+  /** The embedded peer in this process. */
+  readonly peer: PeerHealth | undefined
 }
 
 const command = 'serve'
@@ -49,12 +52,14 @@ export class Service {
   /** Says why the leader is unknown. It asks every peer, so it runs only then. */
   readonly #quorum: QuorumWatch
   readonly #peers: PeerWatch
+  /** Asks the peers from the first answer of the backend until the own peer is ready. */
+  readonly #readiness: QuorumWatch
   /** Without its peer this process has no vote, so it ends, and its supervisor can start it again. */
   readonly #peerFailure = deferred<BackgroundFailure>()
   #isLeaderUnknown = false
 
   constructor(plan: ServePlan, backend: Backend, log: RunLog) {
-    const { id, validFor: validForMs, observe } = plan
+    const { id, validFor: validForMs, observe, peer } = plan
     this.#plan = plan
     this.#backend = backend
     this.#log = log
@@ -65,11 +70,21 @@ export class Service {
     this.#peers = new PeerWatch(backend, () => this.#answers.refresh())
     const warn = (text: string): void => log.warn('no-quorum', text)
     this.#quorum = watchQuorum(backend, warn, plan.hint, (view) => this.#peers.update(view))
+    const silently = (): void => undefined
+    this.#readiness = watchQuorum(backend, silently, undefined, (view) => {
+      peer?.update(view)
+      if (peer?.notReadyYet() === undefined) this.#readiness.stop()
+    })
     this.#answers = new ElectionAnswers({
       ...{ ...plan, command, backend, log, stop: this.#stop.signal },
       candidate: observe ? null : this.#candidate,
       report: () => this.#peers.look(),
-      changed: (state) => this.#watchQuorum(state === 'unknown' && !this.#stop.signal.aborted),
+      peerProblem: () => peer?.notReadyYet(),
+      changed: (state) => {
+        const isRunning = !this.#stop.signal.aborted
+        this.#watchQuorum(state === 'unknown' && isRunning)
+        if (state !== 'unknown' && isRunning && peer?.notReadyYet() !== undefined) this.#readiness.start(0)
+      },
     })
   }
 
@@ -173,6 +188,8 @@ export class Service {
   async #close(election: Election): Promise<void> {
     this.#stopAnswering()
     this.#watchQuorum(false)
+    this.#readiness.stop()
+    this.#plan.peer?.stop()
     await this.#within(CLOSE_MAX_MS, election.close())
     await this.#within(CLOSE_MAX_MS, this.#backend.close())
     await this.#answers.close()

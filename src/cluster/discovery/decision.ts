@@ -68,7 +68,8 @@ export function tooFew(replicas: readonly Located[], expect: number): string | u
   if (ready.length >= expect) return undefined
   const unable = replicas.filter(({ replica }) => replica.isStopping === true)
   const beside = unable.map(({ replica }) => `; ${replica.id} stops, or cannot write`).join('')
-  return `${ready.length} of ${expect} replicas run: ${ready.map(({ replica }) => replica.id).join(', ')}${beside}`
+  const names = ready.length === 0 ? '' : `: ${ready.map(({ replica }) => replica.id).join(', ')}`
+  return `${ready.length} of ${expect} replicas run${names}${beside}`
 }
 
 /** Why spares found no cluster: most voters that one of them remembers may come back with their folders. */
