@@ -17,12 +17,18 @@ function configOf({ folder }: Stage, body: string): readonly string[] {
 }
 
 describe('a backend module', { concurrent: true }, () => {
-  test('that connects for ever does not keep `run` from stopping', async ({ stage }) => {
-    const run = stage.start(['run', 'job', ...configOf(stage, hangs), '--', 'true'])
-    await until(() => run.stderr.includes('connecting'), 'the module')
-    run.kill('SIGTERM')
-    expect(await run.ended).toBe(143)
-  })
+  test.for([
+    ['SIGTERM', 143],
+    ['SIGQUIT', 131],
+  ] as const)(
+    'that connects for ever does not keep %s from stopping `run`',
+    async ([signal, code], { stage }) => {
+      const run = stage.start(['run', 'job', ...configOf(stage, hangs), '--', 'true'])
+      await until(() => run.stderr.includes('connecting'), 'the module')
+      run.kill(signal)
+      expect(await run.ended).toBe(code)
+    },
+  )
 
   test('that connects for ever does not outlast --wait', async ({ stage }) => {
     const ended = await stage.finish([
@@ -64,10 +70,12 @@ describe('a backend module', { concurrent: true }, () => {
   })
 
   test('that throws is no defect of Mandate, and `doctor` shows its error', async ({ stage }) => {
-    const config = configOf(stage, "throw new Error('wrong password')")
+    const config = configOf(stage, "throw new Error('wrong password in redis://app:hunter2@r')")
     const ended = await stage.finish(['run', 'job', ...config, '--', 'true'])
     expect(ended).toMatchObject({ code: 69, stderr: expect.stringContaining('wrong password') })
-    expect((await stage.finish(['doctor', ...config])).stdout).toMatch(/PROBLEM .*wrong password/)
+    expect((await stage.finish(['doctor', ...config])).stdout).toMatch(
+      /PROBLEM .*wrong password.*app:\*\*\*@r/,
+    )
   })
 
   test('reports through `run`, which warns of a lease and a grace that may not fit', async ({ stage }) => {

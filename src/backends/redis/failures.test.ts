@@ -8,3 +8,18 @@ it('keeps the password of a refused login out of the cause', () => {
   expect(failure).toMatchObject({ code: 'UNAUTHORIZED' })
   expect(inspect(failure, { depth: 5 })).not.toContain('hunter2')
 })
+
+it.each([
+  [
+    new Error('All sentinels are unreachable. Last error: ERR No such master with that name'),
+    'check the name',
+  ],
+  [
+    Object.assign(new Error('Failed to refresh slots cache.'), {
+      lastNodeError: new Error('ERR This instance has cluster support disabled'),
+    }),
+    'Redis refuses it: ERR This instance',
+  ],
+])('does not take a refusal for silence: %s', (error, said) => {
+  expect(String(failureOf(error, 'mandate'))).toContain(said)
+})

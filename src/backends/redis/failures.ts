@@ -4,7 +4,10 @@ import { isError, MandateError, messageOf } from '../../errors.ts'
 /** Looks for a word in the message, because errors of a script have their code in the middle. */
 export function failureOf(error: unknown, prefix: string): unknown {
   if (error instanceof MandateError || !isError(error)) return error
-  const message = messageOf(error)
+  // `ioredis` says that no node answers, also if one has refused.
+  const refusal: unknown = Reflect.get(error, 'lastNodeError')
+  const isRefused = isError(refusal) && /^ERR /.test(refusal.message)
+  const message = messageOf(isRefused ? refusal : error)
   // `ioredis` 5 names the command, whose arguments may hold the password.
   Reflect.deleteProperty(error, 'command')
   const cause = { cause: error }
@@ -36,6 +39,7 @@ const MEANINGS = {
   READONLY:
     'this server is a replica, and only its master grants: connect to the master, or with the help of Sentinel',
   OOM: "the memory of Redis is full, so nobody can win: raise 'maxmemory'",
+  'No such master': 'the sentinel knows no master with this name: check the name',
   // The address of a node that was only found may belong to another Redis by now.
   'All sentinels are unreachable':
     'no listed sentinel answers, and the backend asks no others: list them all',

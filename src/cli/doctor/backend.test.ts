@@ -35,7 +35,7 @@ it('waits for the lease of an earlier test election', async () => {
 it.each([
   ['etcd', ['3.3.25', '3.4.3', '3.4.30', '3.5.1', '3.5.12'], ['3.4.31', '3.5.13', '3.5.20', '3.6.0']],
   ['postgres', ['9.6.24', '12.3'], ['13.0', '15.8 (Debian 15.8-0+deb12u1)']],
-  ['mysql', ['5.7.20'], ['8.0.33', '10.11.18-MariaDB', '5.5.5-10.6.4-MariaDB']],
+  ['mysql', ['5.5.62', '5.7.20'], ['8.0.33', '10.11.18-MariaDB', '5.5.5-10.6.4-MariaDB']],
 ])('tells the versions of %s that are too old', (store, old, recent) => {
   expect([...old, ...recent].filter((told) => !versionCheck(store, told).ok)).toEqual(old)
 })

@@ -95,7 +95,7 @@ const TOO_OLD: Readonly<Record<string, readonly [RegExp, string]>> = {
     'upgrade to 3.5.13 or 3.4.31: an older server can renew a lease that has ended',
   ],
   postgres: [/^(9|1[0-2])\./, 'upgrade to 13 or later'],
-  mysql: [/^5\.[67]\./, 'upgrade to MySQL 8 or later'],
+  mysql: [/^5\.(?!.*MariaDB)/, 'upgrade to MySQL 8 or later'],
 }
 
 export function versionCheck(store: string, told: string): Check {

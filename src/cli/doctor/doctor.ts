@@ -12,6 +12,7 @@ import { checkElectionName } from '../election-name.ts'
 import { exitCode } from '../exit-codes.ts'
 import { hasStatus } from '../quorum-watch.ts'
 import { askedServers, tellMistake } from '../reader.ts'
+import { hideSecrets } from '../secrets.ts'
 import { print, printJson, tell } from '../streams.ts'
 import { table } from '../table.ts'
 import { clusterChecks, elects, storeChecks } from './backend.ts'
@@ -34,7 +35,10 @@ export async function doctor(context: CommandContext): Promise<number> {
     endpoints(description),
     backendChecks(context, description, name),
   ])
-  const checks = [drained(context.env), ...found.flat().filter((check) => check !== undefined)]
+  // A check may quote the error of another program.
+  const checks = [drained(context.env), ...found.flat().filter((check) => check !== undefined)].map(
+    (check) => ({ ...check, found: hideSecrets(check.found) }),
+  )
   const ok = checks.every((check) => check.ok)
   if (wantsJson(context)) printJson('doctor', version, { at: Date.now(), ok, checks })
   else printChecks(checks)

@@ -27,7 +27,7 @@ export class SignalInbox {
   /** Resolves at a second TERM or INT while no command runs: then nothing is waited for any more. */
   readonly hurried: Promise<void>
   #hurry: () => void = () => undefined
-  /** Resolves at a TERM or INT that arrives before a listener is attached. */
+  /** Resolves at a signal that stops `run`, if it arrives before a listener is attached. */
   readonly stoppedEarly: Promise<NodeJS.Signals>
   #stopEarly: (signal: NodeJS.Signals) => void = () => undefined
   #stoppedBy: { readonly signal: NodeJS.Signals; readonly atMs: number } | undefined
@@ -60,7 +60,7 @@ export class SignalInbox {
   #receive(signal: NodeJS.Signals): void {
     if (this.#listener !== undefined) return this.#deliver(signal, this.#listener)
     this.#early.push(signal)
-    if ((stopping as readonly string[]).includes(signal)) this.#stopEarly(signal)
+    if (!(passedOn as readonly string[]).includes(signal)) this.#stopEarly(signal)
   }
 
   #deliver(signal: NodeJS.Signals, listener: SignalListener): void {
