@@ -1,9 +1,11 @@
 /** Elections on one machine between real processes, which are killed and stopped. */
+import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { promisify } from 'node:util'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import type { Backend } from '../../src/backends/backend.ts'
 import { localCapabilities } from '../../src/backends/local/driver.ts'
 import { local } from '../../src/backends/local.ts'
@@ -134,4 +136,22 @@ describe('a leader', () => {
       type: 'vacant',
     })
   })
+})
+
+it('a leader without a free descriptor fails to renew, and is not revoked', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mandate-local-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const program = `
+    import { openSync, writeSync } from 'node:fs'
+    import { createElection } from 'mandate'
+    import { local } from 'mandate/local'
+    const end = (text) => process.exit(writeSync(1, text) && 0)
+    const onBackgroundFailure = ({ during, error }) => during === 'renewal' && end(error.message)
+    const backend = local({ folder: process.argv[1], leaseMs: 6000, onBackgroundFailure })
+    const leadership = await createElection({ name: 'billing', backend }).campaign()
+    setInterval(() => { try { for (;;) openSync('/dev/null') } catch {} }, 1)
+    end(await leadership.lost)`
+  const node = [process.execPath, '--input-type=module', '--eval', program, folder]
+  const { stdout } = await promisify(execFile)('sh', ['-c', 'ulimit -n 200; exec "$@"', 'sh', ...node])
+  expect(stdout).toContain('EMFILE')
 })

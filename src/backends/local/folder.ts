@@ -32,6 +32,8 @@ const LOCAL_DISKS = [
   0xef53, 0x58465342, 0x9123683e, 0xf2f52010, 0x2fc12fc1, 0xca451a4e, 0x01021994, 0x794c7630,
 ]
 const SHOWN_LENGTH = 40
+/** These errors say nothing about a file. With the first two, no descriptor is free. */
+const FAILED_READS = ['EMFILE', 'ENFILE', 'ENOMEM', 'EIO']
 
 export class Folder {
   readonly path: string
@@ -152,7 +154,8 @@ export class Folder {
       const token = BigInt(record.token)
       if (token > this.#highest) this.#highest = token
       return record
-    } catch {
+    } catch (error) {
+      if (FAILED_READS.includes((error as NodeJS.ErrnoException).code ?? '')) throw error
       // The file is missing, or a power failure cut it off.
       return undefined
     }
