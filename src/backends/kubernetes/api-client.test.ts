@@ -65,3 +65,21 @@ it('has the authorities read again after it has refused a certificate', async ()
   await expect(call()).rejects.toThrow('certificate')
   await expect(call()).resolves.toEqual({})
 })
+
+it('hundreds of calls at once share a few connections', async () => {
+  let connections = 0
+  const server = createServer((_, response) => response.end('{}')).on('connection', () => connections++)
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const client = new ApiClient({
+    server: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    ...{ namespace: 'default', skipVerification: false, credentials: async () => ({}) },
+    authorities: () => undefined,
+  })
+  onTestFinished(async () => {
+    await client.close()
+    server.close()
+  })
+  const call = () => client.call({ method: 'GET', path: '/', signal: new AbortController().signal })
+  await Promise.all(Array.from({ length: 400 }, call))
+  expect(connections).toBeLessThanOrEqual(64)
+})

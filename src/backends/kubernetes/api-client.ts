@@ -4,6 +4,7 @@
  */
 import type { Agent, IncomingMessage } from 'node:http'
 import { messageOf } from '../../errors.ts'
+import { atMost } from '../../clients/at-most.ts'
 import { agentWith, destroyAgents, exchange, retireAgent, socketsOf, textOf } from '../../clients/http.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -27,8 +28,14 @@ interface Exchange {
 
 /** A Lease has a few hundred bytes, or a few thousand with many labels. */
 const MAX_BODY_BYTES = 1024 * 1024
+/**
+ * Each call under way needs a connection. With one for each of hundreds of elections, the handshakes overload a small
+ * server, and each time-out causes more of them.
+ */
+const CALLS_MAX = 32
 
 export class ApiClient {
+  readonly #inTurn = atMost(CALLS_MAX)
   readonly #access: ClusterAccess
   readonly #base: URL
   #current: { readonly key: string; readonly agent: Agent } | undefined
@@ -43,8 +50,12 @@ export class ApiClient {
 
   /** Resolves with the parsed JSON of a 2xx answer. @throws ApiFailure */
   async call(request: ApiRequest): Promise<unknown> {
-    const accepted = await this.#accepted(request)
-    const text = await this.#textOf(accepted, request.signal)
+    const { signal } = request
+    const read = async (): Promise<string> => this.#textOf(await this.#accepted(request), signal)
+    const text = await this.#inTurn(signal, read).catch((cause: unknown) => {
+      const wasWaiting = signal.aborted && cause === signal.reason
+      throw wasWaiting ? new ApiFailure(0, 'no answer in time', { cause }) : cause
+    })
     try {
       return JSON.parse(text) as unknown
     } catch (cause) {
