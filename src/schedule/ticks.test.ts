@@ -47,3 +47,9 @@ it('does not repeat a tick that has ended, also if it lies hours ahead', () => {
   const ticks = { report: { tick, token: '1', isDone: true } } as const
   expect(tickState(ticks, 'report', tick, { wallMs: START_MS, token: '2', repeats: true })).toBe('over')
 })
+
+it('may repeat an interrupted tick, also if it lies hours ahead', () => {
+  const tick = START_MS + 8 * HOUR_MS
+  const now = { wallMs: START_MS, token: '2', repeats: true }
+  expect(tickState({ report: { tick, token: '1' } }, 'report', tick, now)).toBe('interruptible')
+})

@@ -116,17 +116,15 @@ export function tickState(
 ): TickState {
   const begun = ticks[job]
   if (begun?.tick === tick && begun.token === now.token) return 'own'
-  if (begun?.tick === tick && begun.isDone === true) return 'over'
-  const covers = (newest: Begun | undefined): newest is Begun =>
+  if (begun?.tick === tick) return now.repeats && begun.isDone !== true ? 'interruptible' : 'over'
+  const covers = (newest: Begun | undefined): boolean =>
     newest !== undefined && isCovered(tick, newest.tick, now.wallMs)
   const gap = ticks[GAP]
   // This leadership may have left out the job before it began the tick, because too many were due at once.
   const isLeftOut = gap?.tick === tick && gap.token === now.token
   // A job that may run twice runs rather than not at all.
-  if (!now.repeats && !isLeftOut && covers(gap) && tick >= (gap.fromMs ?? -Infinity)) return 'over'
-  if (!covers(begun)) {
-    const hasRun = spansOf(begun).some(([first, last]) => first <= tick && tick <= last)
-    return hasRun && !now.repeats ? 'over' : 'due'
-  }
-  return begun.tick === tick && now.repeats ? 'interruptible' : 'over'
+  if (!now.repeats && !isLeftOut && covers(gap) && tick >= (gap?.fromMs ?? -Infinity)) return 'over'
+  if (covers(begun)) return 'over'
+  const hasRun = spansOf(begun).some(([first, last]) => first <= tick && tick <= last)
+  return hasRun && !now.repeats ? 'over' : 'due'
 }
