@@ -21,11 +21,25 @@ const services = [new Poller()]
 
 const lead = async ({ signal }) => {
   const over = once(signal, 'abort')
+  const started = []
   try {
-    for (const service of services) await service.start()
+    for (const service of services) {
+      await service.start()
+      started.unshift(service)
+    }
     await over
   } finally {
-    for (const service of services.toReversed()) await service.stop()
+    for (const service of started) await stop(service)
+  }
+}
+
+/** A service that cannot stop would go on beside the next leader, so the process ends. */
+async function stop(service) {
+  try {
+    await service.stop()
+  } catch (error) {
+    console.error(error)
+    process.exit(1)
   }
 }
 
