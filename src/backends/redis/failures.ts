@@ -6,7 +6,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
   if (error instanceof MandateError || !isError(error)) return error
   // `ioredis` says that no node answers, also if one has refused.
   const refusal: unknown = Reflect.get(error, 'lastNodeError')
-  const isRefused = isError(refusal) && /^ERR /.test(refusal.message)
+  const isRefused = isError(refusal) && refusal.message.startsWith('ERR ')
   const message = messageOf(isRefused ? refusal : error)
   // `ioredis` 5 names the command, whose arguments may hold the password.
   Reflect.deleteProperty(error, 'command')
