@@ -6,14 +6,18 @@ import { EtcdCluster, type Endpoint } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
 import { withdraw } from './requests.ts'
 
-function stage() {
+function stage(count = 1) {
   const clock = manualClock()
   let drops = 0
-  const link = { authority: 'http://one:2379', drop: () => void drops++, close: () => Promise.resolve() }
-  const endpoint = { link, api: {} } as unknown as Endpoint
+  const link = { drop: () => void drops++, close: () => Promise.resolve() }
+  const endpoints = Array.from(
+    { length: count },
+    (_, index) =>
+      ({ link: { ...link, authority: `http://etcd-${index}:2379` }, api: {} }) as unknown as Endpoint,
+  )
   const reports: string[] = []
   const cluster = new EtcdCluster({
-    ...{ endpoints: [endpoint], credentials: undefined, attemptMs: 1000, clock },
+    ...{ endpoints, credentials: undefined, attemptMs: 1000, clock },
     random: seededRandom(1),
     history: new StoreHistory(),
     onWentBack: ({ message }) => void reports.push(message),
@@ -43,6 +47,33 @@ describe('a call', () => {
     await clock.advanceAsync(1000)
     await refused
     expect(drops()).toBe(1)
+  })
+})
+
+describe('an answer of another server than etcd', () => {
+  const notFound = () => Promise.reject(Object.assign(new Error('404'), { code: 12, rawMessage: 'HTTP 404' }))
+
+  it('leads to the next endpoint', async () => {
+    const { cluster } = stage(3)
+    const stranger = cluster.current
+    const ask = () => (cluster.current === stranger ? notFound() : Promise.resolve('done'))
+    expect(await cluster.call(ask, { withinMs: 500 })).toBe('done')
+  })
+
+  it('is final if it comes from all endpoints, and etcd has never answered', async () => {
+    await expect(stage(2).cluster.call(notFound, { withinMs: 500 })).rejects.toMatchObject({
+      code: 'PROTOCOL_ERROR',
+      message: expect.stringMatching(/etcd-\d:2379: .*HTTP 404.*check the address/),
+    })
+  })
+
+  it('is an outage after etcd has answered', async () => {
+    const { cluster } = stage()
+    cluster.heard({ clusterId: 7n, raftTerm: 1n })
+    await expect(cluster.call(notFound, { withinMs: 0 })).rejects.toMatchObject({
+      code: 'BACKEND_UNAVAILABLE',
+      message: expect.stringContaining('HTTP 404'),
+    })
   })
 })
 

@@ -13,7 +13,7 @@ import { retryDelayMs } from '../session/failures.ts'
 import { cancelled, pause } from '../settled.ts'
 import { wentBack } from '../store-history.ts'
 import type { StoreHistory } from '../store-history.ts'
-import { failureOf, reasonOf, type Failure } from './failures.ts'
+import { checkAnyEtcd, failureOf, reasonOf, unavailable, type Failure } from './failures.ts'
 import type { EtcdApi } from './grpc.ts'
 import type { Link } from './link.ts'
 
@@ -125,6 +125,8 @@ export class EtcdCluster {
         if (failure.is === 'final') throw failure.error
         if (wanted?.() === false) throw cancelled(signal)
         tried.set(endpoint.link.authority, failure)
+        // Once etcd has answered, the addresses are right, and it may come back.
+        if (this.#clusterId === undefined) checkAnyEtcd(tried, this.#endpoints.length)
       }
       const waitMs = attempt === 0 ? 0 : retryDelayMs(this.random, attempt - 1)
       if (this.clock.monotonicMs() + waitMs >= endMs) throw unavailable(tried)
@@ -275,17 +277,4 @@ function mixed(expected: bigint, actual: bigint): MandateError<'CLUSTER_MISMATCH
     `an endpoint belongs to the etcd cluster ${actual}, those before to ${expected}: give endpoints of one cluster, or start this process again if the cluster was rebuilt or restored`,
     { expected: expected.toString(), actual: actual.toString() },
   )
-}
-
-function unavailable(failures: ReadonlyMap<string, Failure>): MandateError<'BACKEND_UNAVAILABLE'> {
-  const tried = [...failures].map(([target, failure]) => ({
-    target,
-    reason: 'reason' in failure ? failure.reason : 'the auth token was not taken',
-  }))
-  const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
-  const isSilent = [...failures.values()].every(({ is }) => is === 'broken')
-  const message = isSilent
-    ? `no etcd endpoint answers: ${reasons}; check the addresses, the TLS settings, and that a majority of the servers runs`
-    : `etcd cannot serve just now: ${reasons}`
-  return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
 }

@@ -29,15 +29,21 @@ const UNIMPLEMENTED = 12
 
 export type Failure =
   | EtcdRefusal
-  /** The connection failed, or no data arrived over it. */
-  | { readonly is: 'broken'; readonly reason: string }
+  /**
+   * The connection failed, or no data arrived over it. `isStranger`: another server answered, such as a proxy without
+   * a route, or the next owner of the address.
+   */
+  | { readonly is: 'broken'; readonly reason: string; readonly isStranger?: true }
 
 export function failureOf(error: unknown): Failure {
   if (isMandateError(error)) return { is: 'final', error }
   // Our own code threw it while an answer was read.
   if (isError(error) && isMandateError(error.cause)) return { is: 'final', error: error.cause }
   if (!isRpcError(error)) return { is: 'broken', reason: reasonOf(error) }
-  if (error.code === UNIMPLEMENTED) return { is: 'final', error: noEtcd(error.rawMessage) }
+  if (error.code === UNIMPLEMENTED) {
+    const reason = `the server does not know a call of etcd's v3 API (${error.rawMessage})`
+    return { is: 'broken', reason, isStranger: true }
+  }
   return refusalOf(error.rawMessage) ?? { is: 'broken', reason: reasonOf(error) }
 }
 
@@ -57,7 +63,26 @@ export function reasonOf(error: unknown): string {
     : text
 }
 
-function noEtcd(said: string): MandateError<'PROTOCOL_ERROR'> {
-  const reason = `the server does not know a call of etcd's v3 API (${said}); use etcd 3.5.13 or newer`
-  return new MandateError('PROTOCOL_ERROR', reason, { reason })
+/** `failures` has the last failure of each endpoint. */
+export function unavailable(failures: ReadonlyMap<string, Failure>): MandateError<'BACKEND_UNAVAILABLE'> {
+  const tried = [...failures].map(([target, failure]) => ({
+    target,
+    reason: 'reason' in failure ? failure.reason : 'the auth token was not taken',
+  }))
+  const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
+  const isSilent = [...failures.values()].every(({ is }) => is === 'broken')
+  const message = isSilent
+    ? `no etcd endpoint answers: ${reasons}; check the addresses, the TLS settings, and that a majority of the servers runs`
+    : `etcd cannot serve just now: ${reasons}`
+  return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
+}
+
+/** @throws PROTOCOL_ERROR if other servers than etcd answered at all `count` endpoints */
+export function checkAnyEtcd(failures: ReadonlyMap<string, Failure>, count: number): void {
+  const strangers = [...failures].flatMap(([target, failure]) =>
+    failure.is === 'broken' && failure.isStranger ? [`${target}: ${failure.reason}`] : [],
+  )
+  if (strangers.length < count) return
+  const reason = `${strangers.join(', ')}; check the address, and use etcd 3.5.13 or newer`
+  throw new MandateError('PROTOCOL_ERROR', reason, { reason })
 }
