@@ -8,6 +8,8 @@ const MAX_AGE_MS = 10_000
  * A small file that another program replaces from time to time. It is read synchronously and seldom. libuv's pool is
  * shared with the application, so a renewal that reads asynchronously could wait too long behind the application's
  * `pbkdf2` calls.
+ *
+ * While the file is empty or cannot be read, the last text is used, until `renew` says that it was refused.
  */
 export function freshFile(
   path: string,
@@ -16,7 +18,9 @@ export function freshFile(
   let read: { readonly text: string | undefined; readonly atMs: number } | undefined
   return ({ renew = false } = {}) => {
     if (renew || read === undefined || nowMs() - read.atMs >= MAX_AGE_MS) {
-      read = { text: textOf(path), atMs: nowMs() }
+      const text = textOf(path)
+      const isUsable = text !== undefined && text.trim() !== ''
+      read = { text: isUsable || renew ? text : (read?.text ?? text), atMs: nowMs() }
     }
     return read.text
   }

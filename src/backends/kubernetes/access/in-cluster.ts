@@ -29,10 +29,10 @@ export function inCluster({ env, nowMs, folder = SERVICE_ACCOUNT }: Surroundings
     authorities: () => authorities(),
     skipVerification: false,
     credentials: ({ renew }) => {
-      const text = token({ renew })
-      if (text === undefined)
-        return Promise.reject(new ApiFailure(0, `${join(folder, 'token')} cannot be read`))
-      return Promise.resolve({ authorization: `Bearer ${text.trim()}` })
+      const text = token({ renew })?.trim() ?? ''
+      if (text === '')
+        return Promise.reject(new ApiFailure(0, `${join(folder, 'token')} is empty or cannot be read`))
+      return Promise.resolve({ authorization: `Bearer ${text}` })
     },
   }
 }

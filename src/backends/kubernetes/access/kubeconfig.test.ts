@@ -119,6 +119,21 @@ describe('a kubeconfig', () => {
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer three' })
   })
 
+  it.each([
+    ['missing', (path: string) => rmSync(path)],
+    ['empty', (path: string) => writeFileSync(path, '')],
+  ])('keeps the token while its file is %s, and names the file after a refusal', async (_, spoil) => {
+    const token = file('token', 'one\n')
+    const access = await read(file('config', config('{ tokenFile: token }')))
+    spoil(token)
+    now += 10_000
+    expect(await shown(access)).toMatchObject({ authorization: 'Bearer one' })
+    await expect(shown(access, true)).rejects.toThrow(`${token} is empty or cannot be read`)
+    writeFileSync(token, 'two\n')
+    now += 10_000
+    expect(await shown(access)).toMatchObject({ authorization: 'Bearer two' })
+  })
+
   it('runs its exec program, and uses the credentials until they expire', async () => {
     const program = file(
       'plugin.sh',

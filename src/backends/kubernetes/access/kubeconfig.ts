@@ -6,6 +6,7 @@ import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreig
 import { MandateError } from '../../../errors.ts'
 import { namedExports } from '../../../system/named-exports.ts'
 import { decodeLines, yamlProblem } from '../../../system/text-file.ts'
+import { ApiFailure } from '../api-failure.ts'
 import type { ClusterAccess } from './access.ts'
 import { execCredentials, type ExecEntry, type ExecSurroundings } from './exec-credential.ts'
 import { freshFile } from './fresh-file.ts'
@@ -191,11 +192,17 @@ function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigSurroundings): 
   // `echo` adds a line break, which Node refuses in a header.
   const firstToken = textIn(fields, 'token')?.trim()
   const token = fileOf(user, 'tokenFile', o.nowMs, firstToken !== undefined)
+  const tokenFile = textIn(fields, 'tokenFile')
   const [name, password] = [textIn(fields, 'username'), textIn(fields, 'password')]
   const login = `${name}:${password}`
   const basic = name && password && `Basic ${Buffer.from(login).toString('base64')}`
   return ({ renew }) => {
-    const bearer = token({ renew })?.trim() ?? firstToken
+    const bearer = token({ renew })?.trim() || firstToken
+    // Without a token the request would be anonymous, and its refusal would not name the file.
+    if (bearer === undefined && tokenFile !== undefined)
+      return Promise.reject(
+        new ApiFailure(0, `${resolve(user.folder, tokenFile)} is empty or cannot be read`),
+      )
     const authorization = bearer === undefined ? basic : `Bearer ${bearer}`
     return Promise.resolve({ authorization, certificate: certificate(), key: key() })
   }
