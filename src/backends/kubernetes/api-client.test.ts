@@ -1,5 +1,5 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { createServer } from 'node:http'
+import { createServer, type Server, type ServerResponse } from 'node:http'
 import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -66,9 +66,7 @@ it('has the authorities read again after it has refused a certificate', async ()
   await expect(call()).resolves.toEqual({})
 })
 
-it('hundreds of calls at once share a few connections', async () => {
-  let connections = 0
-  const server = createServer((_, response) => response.end('{}')).on('connection', () => connections++)
+async function clientOf(server: Server): Promise<ApiClient> {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const client = new ApiClient({
     server: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
@@ -79,7 +77,30 @@ it('hundreds of calls at once share a few connections', async () => {
     await client.close()
     server.close()
   })
-  const call = () => client.call({ method: 'GET', path: '/', signal: new AbortController().signal })
-  await Promise.all(Array.from({ length: 400 }, call))
+  return client
+}
+
+const get = (path: string) => ({ method: 'GET', path, signal: new AbortController().signal }) as const
+
+it('hundreds of calls at once share a few connections', async () => {
+  let connections = 0
+  const server = createServer((_, response) => response.end('{}')).on('connection', () => connections++)
+  const client = await clientOf(server)
+  await Promise.all(Array.from({ length: 400 }, () => client.call(get('/'))))
   expect(connections).toBeLessThanOrEqual(64)
+})
+
+it('watches open a few at a time, and calls do not wait for them', async () => {
+  const opening: ServerResponse[] = []
+  const server = createServer(({ url }, response) =>
+    url === '/watch' ? opening.push(response) : response.end('{}'),
+  )
+  const client = await clientOf(server)
+  const watches = Array.from({ length: 40 }, () => client.stream(get('/watch')))
+  await expect.poll(() => opening.length, { timeout: 20_000 }).toBe(4)
+  await expect(client.call(get('/'))).resolves.toEqual({})
+  expect(opening).toHaveLength(4)
+  server.on('request', (_, response) => response.flushHeaders())
+  for (const response of opening) response.flushHeaders()
+  for (const stream of await Promise.all(watches)) stream.destroy()
 })

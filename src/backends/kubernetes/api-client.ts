@@ -4,7 +4,7 @@
  */
 import type { Agent, IncomingMessage } from 'node:http'
 import { messageOf } from '../../errors.ts'
-import { atMost } from '../../clients/at-most.ts'
+import { atMost, type InTurn } from '../../clients/at-most.ts'
 import { agentWith, destroyAgents, exchange, retireAgent, socketsOf, textOf } from '../../clients/http.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -33,9 +33,12 @@ const MAX_BODY_BYTES = 1024 * 1024
  * server, and each time-out causes more of them.
  */
 const CALLS_MAX = 32
+/** Each watch keeps its connection, so it costs a handshake. Those must leave time for the renewals. */
+const OPENING_WATCHES_MAX = 4
 
 export class ApiClient {
-  readonly #inTurn = atMost(CALLS_MAX)
+  readonly #calls = atMost(CALLS_MAX)
+  readonly #openingWatches = atMost(OPENING_WATCHES_MAX)
   readonly #access: ClusterAccess
   readonly #base: URL
   #current: { readonly key: string; readonly agent: Agent } | undefined
@@ -52,10 +55,7 @@ export class ApiClient {
   async call(request: ApiRequest): Promise<unknown> {
     const { signal } = request
     const read = async (): Promise<string> => this.#textOf(await this.#accepted(request), signal)
-    const text = await this.#inTurn(signal, read).catch((cause: unknown) => {
-      const wasWaiting = signal.aborted && cause === signal.reason
-      throw wasWaiting ? new ApiFailure(0, 'no answer in time', { cause }) : cause
-    })
+    const text = await inTurn(this.#calls, signal, read)
     try {
       return JSON.parse(text) as unknown
     } catch (cause) {
@@ -65,7 +65,7 @@ export class ApiClient {
 
   /** Resolves with the stream of a watch, which has one JSON value per line. @throws ApiFailure */
   async stream(request: ApiRequest): Promise<IncomingMessage> {
-    return (await this.#accepted(request)).answer
+    return (await inTurn(this.#openingWatches, request.signal, () => this.#accepted(request))).answer
   }
 
   /** Ends every connection, including those with a request. Resolves when all are closed. */
@@ -163,6 +163,13 @@ export class ApiClient {
     this.#retired = [...this.#retired.filter((each) => socketsOf(each).length > 0), agent]
     this.#current = undefined
   }
+}
+
+function inTurn<T>(queue: InTurn, signal: AbortSignal, request: () => Promise<T>): Promise<T> {
+  return queue(signal, request).catch((cause: unknown) => {
+    const wasWaiting = signal.aborted && cause === signal.reason
+    throw wasWaiting ? new ApiFailure(0, 'no answer in time', { cause }) : cause
+  })
 }
 
 /** A merge patch names only the changes. */
