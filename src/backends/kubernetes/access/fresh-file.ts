@@ -17,14 +17,15 @@ export function freshFile(
 ): (o?: { readonly renew?: boolean }) => string | undefined {
   let read: { readonly text: string | undefined; readonly atMs: number } | undefined
   return ({ renew = false } = {}) => {
-    if (renew || read === undefined || nowMs() - read.atMs >= MAX_AGE_MS) {
+    if (renew || read === undefined || !isUsable(read.text) || nowMs() - read.atMs >= MAX_AGE_MS) {
       const text = textOf(path)
-      const isUsable = text !== undefined && text.trim() !== ''
-      read = { text: isUsable || renew ? text : (read?.text ?? text), atMs: nowMs() }
+      read = { text: isUsable(text) || renew ? text : (read?.text ?? text), atMs: nowMs() }
     }
     return read.text
   }
 }
+
+const isUsable = (text = ''): boolean => text.trim() !== ''
 
 function textOf(path: string): string | undefined {
   try {

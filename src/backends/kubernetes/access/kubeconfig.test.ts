@@ -130,7 +130,6 @@ describe('a kubeconfig', () => {
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer one' })
     await expect(shown(access, true)).rejects.toThrow(`${token} is empty or cannot be read`)
     writeFileSync(token, 'two\n')
-    now += 10_000
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer two' })
   })
 
