@@ -82,12 +82,13 @@ async function clientOf(server: Server): Promise<ApiClient> {
 
 const get = (path: string) => ({ method: 'GET', path, signal: new AbortController().signal }) as const
 
-it('hundreds of calls at once share a few connections', async () => {
-  let connections = 0
-  const server = createServer((_, response) => response.end('{}')).on('connection', () => connections++)
-  const client = await clientOf(server)
-  await Promise.all(Array.from({ length: 400 }, () => client.call(get('/'))))
-  expect(connections).toBeLessThanOrEqual(64)
+it('calls do not wait for each other at a slow server', async () => {
+  const slow: ServerResponse[] = []
+  const client = await clientOf(createServer((_, response) => slow.push(response)))
+  const calls = Array.from({ length: 100 }, () => client.call(get('/')))
+  await expect.poll(() => slow.length, { timeout: 20_000 }).toBe(100)
+  for (const response of slow) response.end('{}')
+  await Promise.all(calls)
 })
 
 it('watches open a few at a time, and calls do not wait for them', async () => {

@@ -4,7 +4,7 @@
  */
 import type { Agent, IncomingMessage } from 'node:http'
 import { messageOf } from '../../errors.ts'
-import { atMost, type InTurn } from '../../clients/at-most.ts'
+import { atMost } from '../../clients/at-most.ts'
 import { agentWith, destroyAgents, exchange, retireAgent, socketsOf, textOf } from '../../clients/http.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -29,15 +29,12 @@ interface Exchange {
 /** A Lease has a few hundred bytes, or a few thousand with many labels. */
 const MAX_BODY_BYTES = 1024 * 1024
 /**
- * Each call under way needs a connection. With one for each of hundreds of elections, the handshakes overload a small
- * server, and each time-out causes more of them.
+ * Each watch keeps its connection, so it costs a handshake. Those must leave time for the renewals. Other calls have no
+ * limit, because behind a slow server they would all time out in the queue.
  */
-const CALLS_MAX = 32
-/** Each watch keeps its connection, so it costs a handshake. Those must leave time for the renewals. */
 const OPENING_WATCHES_MAX = 4
 
 export class ApiClient {
-  readonly #calls = atMost(CALLS_MAX)
   readonly #openingWatches = atMost(OPENING_WATCHES_MAX)
   readonly #access: ClusterAccess
   readonly #base: URL
@@ -53,9 +50,8 @@ export class ApiClient {
 
   /** Resolves with the parsed JSON of a 2xx answer. @throws ApiFailure */
   async call(request: ApiRequest): Promise<unknown> {
-    const { signal } = request
-    const read = async (): Promise<string> => this.#textOf(await this.#accepted(request), signal)
-    const text = await inTurn(this.#calls, signal, read)
+    const accepted = await this.#accepted(request)
+    const text = await this.#textOf(accepted, request.signal)
     try {
       return JSON.parse(text) as unknown
     } catch (cause) {
@@ -65,7 +61,13 @@ export class ApiClient {
 
   /** Resolves with the stream of a watch, which has one JSON value per line. @throws ApiFailure */
   async stream(request: ApiRequest): Promise<IncomingMessage> {
-    return (await inTurn(this.#openingWatches, request.signal, () => this.#accepted(request))).answer
+    const { signal } = request
+    try {
+      return (await this.#openingWatches(signal, () => this.#accepted(request))).answer
+    } catch (cause) {
+      const wasWaiting = signal.aborted && cause === signal.reason
+      throw wasWaiting ? new ApiFailure(0, 'no answer in time', { cause }) : cause
+    }
   }
 
   /** Ends every connection, including those with a request. Resolves when all are closed. */
@@ -163,13 +165,6 @@ export class ApiClient {
     this.#retired = [...this.#retired.filter((each) => socketsOf(each).length > 0), agent]
     this.#current = undefined
   }
-}
-
-function inTurn<T>(queue: InTurn, signal: AbortSignal, request: () => Promise<T>): Promise<T> {
-  return queue(signal, request).catch((cause: unknown) => {
-    const wasWaiting = signal.aborted && cause === signal.reason
-    throw wasWaiting ? new ApiFailure(0, 'no answer in time', { cause }) : cause
-  })
 }
 
 /** A merge patch names only the changes. */
