@@ -21,8 +21,9 @@ function stage() {
   const clock = manualClock()
   const streams: Stream[] = []
   const failures: string[] = []
-  const server = { answers: true, asked: 0 }
+  const server = { answers: true, asked: 0, knowsWatch: true }
   const watch = (requests: AsyncIterable<Request>, { signal }: { signal: AbortSignal }) => {
+    if (!server.knowsWatch) throw Object.assign(new Error('404'), { code: 12, rawMessage: 'HTTP 404' })
     const replies: Told[] = []
     let wake = (): void => undefined
     const asked: string[] = []
@@ -107,6 +108,16 @@ it('does not request watches that were closed while they waited', async () => {
   streams[0]?.tell({ watchId: 1n, created: true })
   await clock.advanceAsync(0)
   expect(streams[0]?.asked).toEqual(['first', 'candidate'])
+  hub.close()
+})
+
+it('refuses a watch that a proxy does not pass on, so that its owner reads', async () => {
+  const { clock, server, hub } = stage()
+  const { told, on } = listener()
+  server.knowsWatch = false
+  hub.watch(target('a/1'), on)
+  await clock.advanceAsync(0)
+  expect(told).toEqual(['BACKEND_UNAVAILABLE'])
   hub.close()
 })
 

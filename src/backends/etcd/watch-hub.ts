@@ -7,7 +7,7 @@ import { MandateError } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import type { EtcdCluster, Endpoint } from './cluster.ts'
-import { failureOf, WatchEnded } from './failures.ts'
+import { failureOf, unavailable, WatchEnded } from './failures.ts'
 import { bytes } from './key-value.ts'
 import { Outgoing } from './outgoing.ts'
 import type { KeyValue, WatchResponse } from './rpc.generated.ts'
@@ -204,8 +204,12 @@ export class WatchHub {
     const failure = failureOf(error)
     this.#cause = failure.is === 'final' ? failure.error : error
     this.#cluster.failed(endpoint, failure)
-    if (failure.is !== 'final' || failure.error.code === 'CLUSTER_MISMATCH') return
-    for (const watch of this.#watches) this.#refuse(watch, failure.error)
+    let refusal: MandateError | undefined = failure.is === 'final' ? failure.error : undefined
+    // A proxy may pass on all calls but watches. Their owners then have to read.
+    if (failure.is === 'broken' && failure.isStranger)
+      refusal = unavailable(new Map([[endpoint.link.authority, failure]]))
+    if (refusal === undefined || refusal.code === 'CLUSTER_MISMATCH') return
+    for (const watch of this.#watches) this.#refuse(watch, refusal)
   }
 
   #endStream(): void {
