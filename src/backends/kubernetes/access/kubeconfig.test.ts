@@ -331,13 +331,16 @@ describe('in a pod', () => {
   })
 })
 
-it.each([config('token: hunter2'), '{"token":"hunter2"}', 'aHVudGVyMg'.repeat(40)])(
-  'does not show the content of a kubeconfig that stands in place of its path',
-  async (KUBECONFIG) => {
-    const error: unknown = await fromKubeconfig({ env: { KUBECONFIG } } as never).catch(
-      (thrown: unknown) => thrown,
-    )
-    expect(String(error)).toContain('looks like its content')
-    expect(JSON.stringify(error)).not.toMatch(/hunter2|aHVudGVyMg/)
-  },
-)
+it.each([
+  config('token: hunter2'),
+  '{"token":"hunter2"}',
+  'aHVudGVyMg'.repeat(40),
+  config('token: hunter2').replace(/\s+/g, ' '),
+  btoa('users: [{ user: { token: hunter2 } }]'),
+])('does not show the content of a kubeconfig that stands in place of its path', async (KUBECONFIG) => {
+  const error: unknown = await fromKubeconfig({ env: { KUBECONFIG } } as never).catch(
+    (thrown: unknown) => thrown,
+  )
+  expect(String(error)).toContain('looks like its content')
+  expect(JSON.stringify(error)).not.toMatch(/hunter2|aHVudGVyMg/)
+})

@@ -37,8 +37,8 @@ interface Merged {
  * Resolves with undefined if no file exists. @throws INVALID_OPTIONS for a file that cannot be used, with the reason
  */
 export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<ClusterAccess | undefined> {
-  // YAML, JSON or base64, as stores of secrets hand it out. The message must not show it.
-  if (/\S\s*\n\s*\S|^\s*\{|^\s*[\w+=][\w+/=]{300}/.test(o.env['KUBECONFIG'] ?? '')) {
+  // The message must not show it.
+  if (isContent(o.env['KUBECONFIG'] ?? '')) {
     const message =
       '`kubeconfig` and KUBECONFIG take the path of a file, and this looks like its content: save it first'
     throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', expected: 'a path' })
@@ -91,6 +91,14 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
       return credentials(request)
     },
   }
+}
+
+/** YAML, also on one line, JSON or base64, as stores of secrets hand it out. */
+function isContent(text: string): boolean {
+  const hasKeys = [text, Buffer.from(text, 'base64').toString()].some((each) =>
+    /\b(apiVersion|users)(:\s|":)/.test(each),
+  )
+  return hasKeys || /\S\s*\n\s*\S|^\s*\{|^\s*[\w+=][\w+/=]{300}/.test(text)
 }
 
 /**
