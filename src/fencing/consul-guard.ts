@@ -14,7 +14,7 @@ import { consulToken, isConsulToken } from '../clients/consul/token.ts'
 import { SCOPE_MARK, tokenScope } from '../clients/token-scope.ts'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
 import { timeLimit } from '../system/time-limit.ts'
-import { atMost } from '../clients/at-most.ts'
+import { atMost } from './at-most.ts'
 import {
   checkFence,
   checkLayout,

@@ -82,26 +82,11 @@ async function clientOf(server: Server): Promise<ApiClient> {
 
 const get = (path: string) => ({ method: 'GET', path, signal: new AbortController().signal }) as const
 
-it('calls do not wait for each other at a slow server', async () => {
+it('sends 100 calls at once, although the server has answered none', async () => {
   const slow: ServerResponse[] = []
   const client = await clientOf(createServer((_, response) => slow.push(response)))
   const calls = Array.from({ length: 100 }, () => client.call(get('/')))
   await expect.poll(() => slow.length, { timeout: 20_000 }).toBe(100)
   for (const response of slow) response.end('{}')
   await Promise.all(calls)
-})
-
-it('watches open a few at a time, and calls do not wait for them', async () => {
-  const opening: ServerResponse[] = []
-  const server = createServer(({ url }, response) =>
-    url === '/watch' ? opening.push(response) : response.end('{}'),
-  )
-  const client = await clientOf(server)
-  const watches = Array.from({ length: 40 }, () => client.stream(get('/watch')))
-  await expect.poll(() => opening.length, { timeout: 20_000 }).toBe(4)
-  await expect(client.call(get('/'))).resolves.toEqual({})
-  expect(opening).toHaveLength(4)
-  server.on('request', (_, response) => response.flushHeaders())
-  for (const response of opening) response.flushHeaders()
-  for (const stream of await Promise.all(watches)) stream.destroy()
 })

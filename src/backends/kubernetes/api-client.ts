@@ -4,7 +4,6 @@
  */
 import type { Agent, IncomingMessage } from 'node:http'
 import { messageOf } from '../../errors.ts'
-import { atMost } from '../../clients/at-most.ts'
 import { agentWith, destroyAgents, exchange, retireAgent, socketsOf, textOf } from '../../clients/http.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -28,14 +27,8 @@ interface Exchange {
 
 /** A Lease has a few hundred bytes, or a few thousand with many labels. */
 const MAX_BODY_BYTES = 1024 * 1024
-/**
- * Each watch keeps its connection, so it costs a handshake. Those must leave time for the renewals. Other calls have no
- * limit, because behind a slow server they would all time out in the queue.
- */
-const OPENING_WATCHES_MAX = 4
 
 export class ApiClient {
-  readonly #openingWatches = atMost(OPENING_WATCHES_MAX)
   readonly #access: ClusterAccess
   readonly #base: URL
   #current: { readonly key: string; readonly agent: Agent } | undefined
@@ -61,13 +54,7 @@ export class ApiClient {
 
   /** Resolves with the stream of a watch, which has one JSON value per line. @throws ApiFailure */
   async stream(request: ApiRequest): Promise<IncomingMessage> {
-    const { signal } = request
-    try {
-      return (await this.#openingWatches(signal, () => this.#accepted(request))).answer
-    } catch (cause) {
-      const wasWaiting = signal.aborted && cause === signal.reason
-      throw wasWaiting ? new ApiFailure(0, 'no answer in time', { cause }) : cause
-    }
+    return (await this.#accepted(request)).answer
   }
 
   /** Ends every connection, including those with a request. Resolves when all are closed. */
