@@ -50,24 +50,24 @@ describe('a call', () => {
   })
 })
 
-describe('an answer of another server than etcd', () => {
+describe('a call that gets HTTP 404', () => {
   const notFound = () => Promise.reject(Object.assign(new Error('404'), { code: 12, rawMessage: 'HTTP 404' }))
 
-  it('leads to the next endpoint', async () => {
+  it('is repeated at the next endpoint', async () => {
     const { cluster } = stage(3)
     const stranger = cluster.current
     const ask = () => (cluster.current === stranger ? notFound() : Promise.resolve('done'))
     expect(await cluster.call(ask, { withinMs: 500 })).toBe('done')
   })
 
-  it('is final if it comes from all endpoints, and etcd has never answered', async () => {
+  it('fails with PROTOCOL_ERROR if no endpoint has ever answered as etcd', async () => {
     await expect(stage(2).cluster.call(notFound, { withinMs: 500 })).rejects.toMatchObject({
       code: 'PROTOCOL_ERROR',
       message: expect.stringMatching(/etcd-\d:2379: .*HTTP 404.*check the address/),
     })
   })
 
-  it('is an outage after etcd has answered', async () => {
+  it('fails with BACKEND_UNAVAILABLE if etcd has answered before', async () => {
     const { cluster } = stage()
     cluster.heard({ clusterId: 7n, raftTerm: 1n })
     await expect(cluster.call(notFound, { withinMs: 0 })).rejects.toMatchObject({

@@ -125,7 +125,7 @@ export class EtcdCluster {
         if (failure.is === 'final') throw failure.error
         if (wanted?.() === false) throw cancelled(signal)
         tried.set(endpoint.link.authority, failure)
-        // Once etcd has answered, the addresses are right, and it may come back.
+        // An earlier answer of etcd proves that the addresses are right, so the call goes on trying.
         if (this.#clusterId === undefined) checkAnyEtcd(tried, this.#endpoints.length)
       }
       const waitMs = attempt === 0 ? 0 : retryDelayMs(this.random, attempt - 1)

@@ -30,8 +30,8 @@ const UNIMPLEMENTED = 12
 export type Failure =
   | EtcdRefusal
   /**
-   * The connection failed, or no data arrived over it. `isStranger`: another server answered, such as a proxy without
-   * a route, or the next owner of the address.
+   * The connection failed, or no data arrived over it. `isStranger` is set if the server at the address is not etcd, for
+   * example a proxy without a route.
    */
   | { readonly is: 'broken'; readonly reason: string; readonly isStranger?: true }
 
@@ -63,7 +63,7 @@ export function reasonOf(error: unknown): string {
     : text
 }
 
-/** `failures` has the last failure of each endpoint. */
+/** The error of a call that no endpoint has served. It names the last failure of each one. */
 export function unavailable(failures: ReadonlyMap<string, Failure>): MandateError<'BACKEND_UNAVAILABLE'> {
   const tried = [...failures].map(([target, failure]) => ({
     target,
@@ -77,7 +77,7 @@ export function unavailable(failures: ReadonlyMap<string, Failure>): MandateErro
   return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
 }
 
-/** @throws PROTOCOL_ERROR if other servers than etcd answered at all `count` endpoints */
+/** @throws PROTOCOL_ERROR if none of the `count` endpoints is an etcd server */
 export function checkAnyEtcd(failures: ReadonlyMap<string, Failure>, count: number): void {
   const strangers = [...failures].flatMap(([target, failure]) =>
     failure.is === 'broken' && failure.isStranger ? [`${target}: ${failure.reason}`] : [],

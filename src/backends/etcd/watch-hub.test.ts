@@ -111,7 +111,7 @@ it('does not request watches that were closed while they waited', async () => {
   hub.close()
 })
 
-it('refuses a watch that a proxy does not pass on, so that its owner reads', async () => {
+it('tells the listener if a proxy answers its watch with HTTP 404', async () => {
   const { clock, server, hub } = stage()
   const { told, on } = listener()
   server.knowsWatch = false

@@ -205,7 +205,7 @@ export class WatchHub {
     this.#cause = failure.is === 'final' ? failure.error : error
     this.#cluster.failed(endpoint, failure)
     let refusal: MandateError | undefined = failure.is === 'final' ? failure.error : undefined
-    // A proxy may pass on all calls but watches. Their owners then have to read.
+    // A proxy may block only the watches. After a refusal, the listener polls the keys.
     if (failure.is === 'broken' && failure.isStranger)
       refusal = unavailable(new Map([[endpoint.link.authority, failure]]))
     if (refusal === undefined || refusal.code === 'CLUSTER_MISMATCH') return

@@ -9,7 +9,7 @@ const MAX_AGE_MS = 10_000
  * shared with the application, so a renewal that reads asynchronously could wait too long behind the application's
  * `pbkdf2` calls.
  *
- * While the file is empty or cannot be read, the last text is used, until `renew` says that it was refused.
+ * If the file is empty or cannot be read, its last text is returned. `renew` discards that text.
  */
 export function freshFile(
   path: string,

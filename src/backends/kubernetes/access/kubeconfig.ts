@@ -37,7 +37,7 @@ interface Merged {
  * Resolves with undefined if no file exists. @throws INVALID_OPTIONS for a file that cannot be used, with the reason
  */
 export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<ClusterAccess | undefined> {
-  // The message must not show it.
+  // The content holds credentials, so the error must not show it.
   if (isContent(o.env['KUBECONFIG'] ?? '')) {
     const message =
       '`kubeconfig` and KUBECONFIG take the path of a file, and this looks like its content: save it first'
@@ -93,7 +93,7 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   }
 }
 
-/** YAML, also on one line, JSON or base64, as stores of secrets hand it out. */
+/** True if the text is a kubeconfig and not a path. It may be YAML, JSON or base64. */
 function isContent(text: string): boolean {
   const hasKeys = [text, Buffer.from(text, 'base64').toString()].some((each) =>
     /\b(apiVersion|users)(:\s|":)/.test(each),
