@@ -67,3 +67,14 @@ it('a program stays ready when its peer loses the quorum', () => {
   })
   expect(readiness).toEqual([false, true, true])
 })
+
+it('a new replica is not ready while a vote moves to another one', () => {
+  health = new PeerHealth('spare', 3)
+  const staying = [answer('a', true, 1), answer('b', true, 1)]
+  health.update({ answers: [...staying, answer('c', true, 1)], silent: [], stoppingVoter: 'c' })
+  expect(health.notReady()).toContain('the voter c stops')
+  health.update({ answers: [...staying, answer('d', false, 1)], silent: [] })
+  expect(health.notReady()).toBe('d cannot vote yet')
+  health.update({ answers: [...staying, answer('d', true, 1)], silent: [] })
+  expect(health.notReady()).toBeUndefined()
+})

@@ -14,7 +14,7 @@ import type { BackendDescription } from './backends/description.ts'
 /** In seconds. A fast SSD needs less than 1 ms, and a hard disk about 10 ms. */
 const WRITE_BOUNDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
 
-/** A new replica waits so long for the vote of a silent voter. After that it is not likely to get it. */
+/** A new replica waits so long for a vote that is missing. After that it is not likely to move. */
 const TAKEOVER_MS = 60_000
 
 /** Undefined for a process without a peer. A replica that finds the others is a peer without `self`, too. */
@@ -114,9 +114,13 @@ export class PeerHealth {
     ]
   }
 
-  #awaitedVote({ silent: [voter] }: ClusterView): string | undefined {
-    if (voter === undefined || performance.now() - this.#startedAtMs >= TAKEOVER_MS) return undefined
-    return `the voter ${voter.peer} does not answer, and no replica has taken over its vote yet`
+  #awaitedVote({ silent: [silent], stoppingVoter, answers }: ClusterView): string | undefined {
+    if (performance.now() - this.#startedAtMs >= TAKEOVER_MS) return undefined
+    const vacancy = 'and no replica has taken over its vote yet'
+    if (silent !== undefined) return `the voter ${silent.peer} does not answer, ${vacancy}`
+    if (stoppingVoter !== undefined) return `the voter ${stoppingVoter} stops, ${vacancy}`
+    const joining = answers.find(({ quorum }) => !quorum)
+    return joining && `${joining.peer} cannot vote yet`
   }
 
   get #own(): PeerStatus | undefined {

@@ -104,3 +104,19 @@ it('status names two clusters of one name, and exits with 1', async () => {
     await Promise.all(replicas.map((replica) => replica.close()))
   }
 })
+
+it('`serve` keeps a vote that the quorum needs while another replica may start', async () => {
+  const { ports, discover, ask } = await plan(4, {})
+  const [first, second] = ports.slice(0, 3).map((port) =>
+    stage.start(['serve', 'job', '--http', '127.0.0.1:0'], {
+      MANDATE_BACKEND: `raft://?discover=${discover}&expect=3&listen=127.0.0.1:${port}`,
+    }),
+  )
+  expect((await ask('status', '--wait')).code).toBe(0)
+  first?.kill('SIGTERM')
+  await first?.ended
+  const startMs = performance.now()
+  second?.kill('SIGTERM')
+  await second?.ended
+  expect(performance.now() - startMs).toBeGreaterThan(7000)
+})

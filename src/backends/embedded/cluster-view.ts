@@ -19,6 +19,8 @@ export interface ClusterView {
   readonly noCluster?: string | undefined
   /** This process is a replica that `discover` does not name yet, so it can take over no vote. Only in its first minute. */
   readonly isUnnamed?: boolean | undefined
+  /** A replica that still votes, and waits to stop. */
+  readonly stoppingVoter?: string | undefined
   /** The founders of each cluster with this name, the newest first. Absent: there is one. */
   readonly rivals?: readonly (readonly string[])[] | undefined
 }

@@ -2,6 +2,7 @@
  * Raft without a fixed list of peers. Replicas look for each other, and `expect` of them found a cluster, in which they
  * vote (`cluster-lives.ts`).
  */
+import { replicasIn, votersIn } from '../../cluster/discovery/shown-replica.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import { MandateError } from '../../errors.ts'
 import { clientLeaseRefusal } from '../../lease/timing-rules.ts'
@@ -156,7 +157,15 @@ export class DiscoveringDriver implements BackendDriver {
       const view = viewOfReplicas(await life.driver.status(request), life.replicas)
       const rivals = this.#lives.plans.map(({ members }) => members.map(({ id }) => id))
       const isUnnamed = this.#lives.process !== undefined && !life.isMember && this.#search.awaitsOwnName
-      return { ...view, ...(rivals.length > 1 && { rivals }), ...(isUnnamed && { isUnnamed }) }
+      const stopping = votersIn(replicasIn(this.#search.view), life.plan).find(
+        ({ replica }) => replica.isStopping === true && !replica.hasDisk,
+      )
+      return {
+        ...view,
+        ...(rivals.length > 1 && { rivals }),
+        ...(isUnnamed && { isUnnamed }),
+        ...(stopping && { stoppingVoter: stopping.replica.id }),
+      }
     }
     const view = this.#viewWithoutCluster
     const peers = [

@@ -60,6 +60,5 @@ async function canSpare(
   const staying = answers.filter(({ peer, quorum }) => quorum && peer !== own && stays(peer))
   if (staying.length >= majoritySize(plan.members.length)) return true
   // Where no other replica may start, nobody takes over.
-  const voters = Object.values(peers)
-  return search.newcomers.every((address) => voters.includes(address))
+  return !search.hasNewcomer(Object.values(peers))
 }

@@ -1,10 +1,11 @@
 /** Looks up where the replicas are, and asks each who it is. */
-import { askReplicas } from '../../cluster/discovery/ask-replica.ts'
+import { askReplica, type Asking } from '../../cluster/discovery/ask-replica.ts'
 import type { Replica } from '../../cluster/discovery/replica.ts'
 import {
   replicasIn,
   voterOf,
   votersIn,
+  type Answer,
   type ClusterPlan,
   type View,
 } from '../../cluster/discovery/shown-replica.ts'
@@ -21,6 +22,8 @@ const START_MS = 60_000
 /** While all voters answer, a member looks for other replicas as often. */
 const OTHERS_LOOK_MS = 10_000
 const LOOK_UP_MS = 30_000
+/** A look waits only so long for an address that was silent before. */
+const STILL_SILENT_MS = 50
 
 export interface SearchOptions {
   readonly lookUp: LookUp
@@ -47,6 +50,8 @@ export class ReplicaSearch {
   #hasFoundOwn = false
   /** By address. */
   readonly #namedSince = new Map<string, number>()
+  /** The addresses that have not answered since they were silent. */
+  readonly #silent = new Map<string, Answer>()
 
   constructor(options: SearchOptions) {
     this.#options = options
@@ -93,6 +98,7 @@ export class ReplicaSearch {
     this.#lookedUpAt = this.#options.clock.monotonicMs()
     this.view = await this.#ask([...named, ...known], proposal)
     this.named = named
+    for (const address of this.#silent.keys()) if (!this.view.has(address)) this.#silent.delete(address)
     if (replica !== undefined)
       this.#hasFoundOwn ||= [...named].some((at) => isAt(at, replica.shown, this.view))
     for (const address of this.#namedSince.keys()) if (!named.has(address)) this.#namedSince.delete(address)
@@ -110,14 +116,13 @@ export class ReplicaSearch {
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
-  /** Replicas without a vote that run, and those that may be about to start. */
-  get newcomers(): readonly string[] {
+  /** True if a replica without a vote runs, or may be about to start. `voters`: their last addresses. */
+  hasNewcomer(voters: readonly string[]): boolean {
     const now = this.#options.clock.monotonicMs()
-    return [...this.#namedSince].flatMap(([address, since]) => {
+    return [...this.#namedSince].some(([address, since]) => {
       const answer = this.view.get(address)
-      const isNew = now - since < START_MS
-      if (answer?.is !== 'replica') return isNew ? address : []
-      return answer.replica.isMember || answer.replica.isStopping === true ? [] : address
+      if (answer?.is !== 'replica') return now - since < START_MS && !voters.includes(address)
+      return !answer.replica.isMember && answer.replica.isStopping !== true
     })
   }
 
@@ -126,9 +131,27 @@ export class ReplicaSearch {
     await this.#ask([...this.view.keys()], null, news)
   }
 
-  #ask(addresses: readonly string[], proposal: ClusterPlan | null, news?: News): Promise<View> {
+  async #ask(addresses: readonly string[], proposal: ClusterPlan | null, news?: News): Promise<View> {
     const { connector, clock, signal } = this.#options
     const question = { proposal, bootstrap: false, ...(news && { news }) }
-    return settledOrAborted(askReplicas(addresses, { connector, clock, question }), signal)
+    const answers = [...new Set(addresses)].map(
+      async (address) => [address, await this.#askOne(address, { connector, clock, question })] as const,
+    )
+    return new Map(await settledOrAborted(Promise.all(answers), signal))
+  }
+
+  /**
+   * The address of a deleted pod is silent, and the takeover of its vote needs several looks. So only the first one
+   * waits for it. After a late answer, the next look waits again.
+   */
+  async #askOne(address: string, asking: Asking): Promise<Answer> {
+    const silence = this.#silent.get(address)
+    const asked = askReplica(address, asking).then((answer) => {
+      if (answer.is !== 'silent') this.#silent.delete(address)
+      else if (silence === undefined || this.#silent.has(address)) this.#silent.set(address, answer)
+      return answer
+    })
+    if (silence === undefined) return asked
+    return answerWithin(asked, silence, { clock: asking.clock, ms: STILL_SILENT_MS })
   }
 }

@@ -154,3 +154,8 @@ export function asClient(description: BackendDescription): BackendDescription {
   const { self: _self, dataDir: _dataDir, listen: _listen, expect: _expect, ...client } = description
   return client
 }
+
+/** The time limit for `close()`. A replica without a data folder may wait until another one has taken over a vote. */
+export function closingMs(description: BackendDescription): number {
+  return isEmbedded(description) && description.expect !== undefined ? 10_000 : 2000
+}

@@ -2,8 +2,7 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { createElection } from '../../index.ts'
-import { isEmbedded } from '../backends/description.ts'
-import type { BackendDescription } from '../backends/description.ts'
+import { closingMs, isEmbedded } from '../backends/description.ts'
 import { backendFrom, leaseTimes } from '../backends/index.ts'
 import type { CommandContext } from '../command.ts'
 import { requireBackend, resolveConfig, valuesOf } from '../config/config.ts'
@@ -157,11 +156,6 @@ async function start(
     const closed = Promise.all([backend.close(), answers?.close()])
     await Promise.race([closed, limit, inbox.hurried])
   }
-}
-
-/** A replica without a data folder may have to wait until another one has taken over a vote. */
-function closingMs(description: BackendDescription): number {
-  return isEmbedded(description) && description.expect !== undefined ? 10_000 : 2000
 }
 
 function announce(

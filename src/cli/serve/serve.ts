@@ -1,6 +1,6 @@
 /** `mandate serve NAME`: a candidate that answers over HTTP whether it leads, for programs in any language. */
 import { MandateError } from '../../errors.ts'
-import { isEmbedded } from '../backends/description.ts'
+import { closingMs, isEmbedded } from '../backends/description.ts'
 import { backendFrom } from '../backends/index.ts'
 import type { CommandContext } from '../command.ts'
 import { requireBackend, resolveConfig, valuesOf, wantsJson } from '../config/config.ts'
@@ -85,6 +85,7 @@ async function startService(
   const plan = {
     ...{ ...valuesOf(resolved), id, election, access },
     leaseMs: resolved.lease.value ?? backend.timing.leaseMs,
+    closingMs: closingMs(description),
     json: wantsJson(context),
     hint: clientHint(description),
     peer: healthOfPeer(description, backend),

@@ -26,6 +26,8 @@ export interface ServePlan extends SettingValues {
   readonly election: string
   readonly id: string
   readonly leaseMs: number
+  /** The time limit for closing the backend. */
+  readonly closingMs: number
   readonly access: HttpAccess
   /** Print on stdout, as JSON, where it answers. */
   readonly json: boolean
@@ -191,7 +193,7 @@ export class Service {
     this.#readiness.stop()
     this.#plan.peer?.stop()
     await this.#within(CLOSE_MAX_MS, election.close())
-    await this.#within(CLOSE_MAX_MS, this.#backend.close())
+    await this.#within(this.#plan.closingMs, this.#backend.close())
     await this.#answers.close()
     // After the last request, which would start it again.
     this.#peers.stop()

@@ -31,7 +31,7 @@ export async function orderReplica(address: string, asking: Asking): Promise<voi
     throw new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason })
 }
 
-function askReplica(address: string, { connector, clock, question, engine }: Asking): Promise<Answer> {
+export function askReplica(address: string, { connector, clock, question, engine }: Asking): Promise<Answer> {
   return new Promise((resolve) => {
     const finish = (answer: Answer): void => {
       timer.cancel()
