@@ -6,6 +6,7 @@ import { Agent, request } from 'node:http'
 import type { AgentOptions, IncomingMessage, RequestOptions } from 'node:http'
 import { Agent as SecureAgent } from 'node:https'
 import type { Socket } from 'node:net'
+import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
 import { storeLookup } from '../system/store-lookup.ts'
 
@@ -41,7 +42,7 @@ export function exchange(
   })
 }
 
-export async function textOf(answer: IncomingMessage, maxBytes: number): Promise<string> {
+export async function textOf(answer: Readable, maxBytes: number): Promise<string> {
   const chunks: Buffer[] = []
   let bytes = 0
   for await (const chunk of answer as AsyncIterable<Buffer>) {

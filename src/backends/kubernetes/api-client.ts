@@ -2,13 +2,14 @@
  * The few requests that an election sends to an API server. It shares no pool with the application, so that no other
  * request can delay a renewal. A connection that hung once is never used again.
  */
-import type { Agent, IncomingMessage } from 'node:http'
 import { messageOf } from '../../errors.ts'
-import { agentWith, destroyAgents, exchange, retireAgent, socketsOf, textOf } from '../../clients/http.ts'
+import { textOf } from '../../clients/http.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
 import type { ClusterAccess, Credentials } from './access/access.ts'
 import { ApiFailure, failureOf } from './api-failure.ts'
+import { ConnectionPool } from './connection-pool.ts'
+import type { HttpAnswer } from './shared-connection.ts'
 
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
@@ -19,10 +20,10 @@ export interface ApiRequest {
 }
 
 interface Exchange {
-  readonly answer: IncomingMessage
+  readonly answer: HttpAnswer
   /** The credentials with which the request was sent. */
   readonly credentials: Credentials
-  readonly agent: Agent
+  readonly pool: ConnectionPool
 }
 
 /** A Lease has a few hundred bytes, or a few thousand with many labels. */
@@ -31,9 +32,9 @@ const MAX_BODY_BYTES = 1024 * 1024
 export class ApiClient {
   readonly #access: ClusterAccess
   readonly #base: URL
-  #current: { readonly key: string; readonly agent: Agent } | undefined
-  /** Agents that only finish the requests which they have. */
-  #retired: readonly Agent[] = []
+  #current: { readonly key: string; readonly pool: ConnectionPool } | undefined
+  /** Pools that only finish the requests which they have. */
+  #retired: readonly ConnectionPool[] = []
   #isClosed = false
 
   constructor(access: ClusterAccess) {
@@ -52,30 +53,30 @@ export class ApiClient {
     }
   }
 
-  /** Resolves with the stream of a watch, which has one JSON value per line. @throws ApiFailure */
-  async stream(request: ApiRequest): Promise<IncomingMessage> {
+  /** Resolves when a 2xx answer begins. The body of a watch has one JSON value per line. @throws ApiFailure */
+  async stream(request: ApiRequest): Promise<HttpAnswer> {
     return (await this.#accepted(request)).answer
   }
 
   /** Ends every connection, including those with a request. Resolves when all are closed. */
-  close(): Promise<void> {
+  async close(): Promise<void> {
     this.#isClosed = true
-    this.#distrust(this.#current?.agent)
-    return destroyAgents(this.#retired)
+    this.#distrust(this.#current?.pool)
+    await Promise.all(this.#retired.map((pool) => pool.destroy()))
   }
 
   async #accepted(request: ApiRequest): Promise<Exchange> {
     let exchanged = await this.#send(request)
     // Credentials may expire while they are in use. So there is one more attempt with new ones.
-    if (exchanged.answer.statusCode === 401) {
-      exchanged.answer.resume()
+    if (exchanged.answer.status === 401) {
+      exchanged.answer.body.resume()
       exchanged = await this.#send(request, exchanged.credentials)
     }
-    const { statusCode = 0, headers } = exchanged.answer
-    if (statusCode >= 200 && statusCode < 300) return exchanged
-    const failure = failureOf(statusCode, headers, await this.#textOf(exchanged, request.signal))
+    const { status, headers } = exchanged.answer
+    if (status >= 200 && status < 300) return exchanged
+    const failure = failureOf(status, headers, await this.#textOf(exchanged, request.signal))
     // A server that is overloaded or shuts down sends this. A new connection may reach another one.
-    if (failure.retryAfterMs !== undefined) this.#distrust(exchanged.agent)
+    if (failure.retryAfterMs !== undefined) this.#distrust(exchanged.pool)
     throw failure
   }
 
@@ -91,11 +92,10 @@ export class ApiClient {
     signal.throwIfAborted()
     const body = request.body === undefined ? undefined : JSON.stringify(request.body)
     const { authorization } = credentials
-    const agent = this.#agentFor(credentials, access.authorities())
-    const { hostname, port, pathname } = this.#base
+    const pool = this.#poolFor(credentials, access.authorities())
     const options = {
-      ...{ method, signal, agent, port, host: hostname.replace(/^\[|\]$/g, '') },
-      path: pathname.replace(/\/$/, '') + path,
+      ...{ method, signal, body },
+      path: this.#base.pathname.replace(/\/$/, '') + path,
       headers: {
         ...{ ...credentials.headers, accept: 'application/json', 'user-agent': `mandate/${version}` },
         ...(authorization === undefined ? {} : { authorization }),
@@ -104,11 +104,11 @@ export class ApiClient {
           : { 'content-type': contentTypeOf(method), 'content-length': Buffer.byteLength(body) }),
       },
     }
-    const answer = await exchange(options, body).catch(async (error: unknown) => {
+    const answer = await pool.send(options).catch(async (error: unknown) => {
       if (/certificate/.test(messageOf(error))) await access.distrusted?.()
-      return this.#failed(agent, signal, error)
+      return this.#failed(pool, signal, error)
     })
-    return { answer, credentials, agent }
+    return answer === undefined ? this.#send(request) : { answer, credentials, pool }
   }
 
   async #credentials(signal: AbortSignal, renew: boolean): Promise<Credentials> {
@@ -119,37 +119,37 @@ export class ApiClient {
     }
   }
 
-  #textOf({ answer, agent }: Exchange, signal: AbortSignal): Promise<string> {
-    return textOf(answer, MAX_BODY_BYTES).catch((error: unknown) => this.#failed(agent, signal, error))
+  #textOf({ answer, pool }: Exchange, signal: AbortSignal): Promise<string> {
+    return textOf(answer.body, MAX_BODY_BYTES).catch((error: unknown) => this.#failed(pool, signal, error))
   }
 
-  #failed(agent: Agent, signal: AbortSignal, cause: unknown): never {
-    this.#distrust(agent)
+  #failed(pool: ConnectionPool, signal: AbortSignal, cause: unknown): never {
+    this.#distrust(pool)
     const why = signal.aborted ? 'no answer in time' : messageOf(cause)
     throw new ApiFailure(0, why, { cause })
   }
 
-  /** One pool for each set of keys, because an agent keeps the keys with which it connected. */
-  #agentFor({ certificate: cert, key: clientKey }: Credentials, ca: string | undefined): Agent {
+  /** One pool for each set of keys, because a connection keeps the keys with which it was opened. */
+  #poolFor({ certificate: cert, key: clientKey }: Credentials, ca: string | undefined): ConnectionPool {
     const key = JSON.stringify([ca, cert, clientKey])
-    if (this.#current?.key === key) return this.#current.agent
-    this.#distrust(this.#current?.agent)
+    if (this.#current?.key === key) return this.#current.pool
+    this.#distrust(this.#current?.pool)
     const { skipVerification, serverName: servername } = this.#access
     const tls = { ca, cert, key: clientKey, servername, rejectUnauthorized: !skipVerification }
     const isSecure = this.#base.protocol === 'https:'
-    const agent = agentWith(isSecure ? { ...tls, minVersion: 'TLSv1.2' } : undefined)
-    this.#current = { key, agent }
-    return agent
+    const pool = new ConnectionPool(this.#base, isSecure ? { ...tls, minVersion: 'TLSv1.2' } : undefined)
+    this.#current = { key, pool }
+    return pool
   }
 
   /**
    * After a failure, the idle connections of the pool may hang as well. So the next request gets a new one. Connections
    * with other requests stay open, because the time-out of one request must not end a renewal.
    */
-  #distrust(agent: Agent | undefined): void {
-    if (agent === undefined || this.#current?.agent !== agent) return
-    retireAgent(agent)
-    this.#retired = [...this.#retired.filter((each) => socketsOf(each).length > 0), agent]
+  #distrust(pool: ConnectionPool | undefined): void {
+    if (pool === undefined || this.#current?.pool !== pool) return
+    pool.retire()
+    this.#retired = [...this.#retired.filter(({ isEmpty }) => !isEmpty), pool]
     this.#current = undefined
   }
 }

@@ -2,7 +2,7 @@
  * The requests for the Leases of one namespace. They wait as long as the API server asks for, and their errors name the
  * fix.
  */
-import type { IncomingMessage } from 'node:http'
+import type { Readable } from 'node:stream'
 import { pause } from '../settled.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { ApiClient, ApiRequest } from './api-client.ts'
@@ -63,20 +63,21 @@ export class LeaseRequests {
   }
 
   /** Resolves with the events of this Lease, one JSON value per line. @throws ApiFailure */
-  stream(
+  async stream(
     lease: string,
     query: Readonly<Record<string, string>>,
     signal: AbortSignal,
-  ): Promise<IncomingMessage> {
+  ): Promise<Readable> {
     const parameters = new URLSearchParams({
       watch: 'true',
       fieldSelector: `metadata.name=${lease}`,
       allowWatchBookmarks: 'true',
       ...query,
     })
-    return this.#politely('watch', signal, () =>
+    const { body } = await this.#politely('watch', signal, () =>
       this.#options.client.stream({ method: 'GET', path: `${this.#path}?${parameters.toString()}`, signal }),
     )
+    return body
   }
 
   /** Adds the fix to the message of an error. */

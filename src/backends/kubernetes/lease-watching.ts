@@ -1,5 +1,5 @@
 /** Follows one Lease through a watch of the API server. Reports once if watching is forbidden. */
-import type { IncomingMessage } from 'node:http'
+import type { Readable } from 'node:stream'
 import type { BackendEnv } from '../backend.ts'
 import { pause } from '../settled.ts'
 import type { Timer } from '../../seams/clock.ts'
@@ -80,7 +80,7 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
     timeoutSeconds: String(Math.floor(between(env.random, ...TIMEOUT_SECONDS))),
     ...(from === null ? {} : { resourceVersion: from }),
   }
-  let stream: IncomingMessage
+  let stream: Readable
   try {
     stream = await open(watch, query)
   } catch (error) {
@@ -114,7 +114,7 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
 }
 
 /** A balancer may accept the connection and never answer. Afterwards `signal` still ends the stream. */
-async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>): Promise<IncomingMessage> {
+async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>): Promise<Readable> {
   const { requests, env, lease, signal } = watch
   const over = new AbortController()
   const end = (): void => over.abort()
@@ -149,7 +149,7 @@ function handle(watch: LeaseWatch, line: string, at: (version: string) => void):
   return undefined
 }
 
-async function* linesOf(stream: IncomingMessage): AsyncGenerator<string> {
+async function* linesOf(stream: Readable): AsyncGenerator<string> {
   let rest = ''
   stream.setEncoding('utf8')
   for await (const chunk of stream as AsyncIterable<string>) {

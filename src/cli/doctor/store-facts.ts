@@ -96,12 +96,12 @@ async function ofKubernetes(
   const client = new ApiClient(await findAccess({ env: process.env, context, ended: signal, ...clocks }))
   try {
     const answer = await client.stream({ method: 'GET', path: '/version', signal })
-    const text = await textOf(answer, TEXT_MAX_BYTES)
+    const text = await textOf(answer.body, TEXT_MAX_BYTES)
     const facts = { version: fieldOf(text, 'gitVersion'), wallMs: dateOf(answer.headers.date) }
     if (namespace === undefined) return facts
     const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}`
     const isMissing = await client.stream({ method: 'GET', path, signal }).then(
-      (found) => textOf(found, TEXT_MAX_BYTES).then(() => false),
+      (found) => textOf(found.body, TEXT_MAX_BYTES).then(() => false),
       (error: unknown) => (error as { readonly status?: number }).status === 404,
     )
     return isMissing ? { ...facts, missingNamespace: namespace } : facts

@@ -1,0 +1,65 @@
+/**
+ * The connections to an API server with one set of keys. A few requests get a connection each, so that one that hangs
+ * delays no other. Further requests share connections, because hundreds of TLS handshakes take longer than a lease.
+ */
+import type { Agent } from 'node:http'
+import type { ConnectionOptions } from 'node:tls'
+import { agentWith, destroyAgents, exchange, retireAgent, socketsOf } from '../../clients/http.ts'
+import { hostOf, SharedConnection, type HttpAnswer, type HttpRequest } from './shared-connection.ts'
+
+const OWN_CONNECTIONS_MAX = 8
+
+export class ConnectionPool {
+  readonly #server: URL
+  readonly #tls: ConnectionOptions | undefined
+  readonly #agent: Agent
+  #shared: readonly SharedConnection[] = []
+  #canShare = true
+
+  /** Without `tls` the connections are not encrypted, and none is shared. */
+  constructor(server: URL, tls: ConnectionOptions | undefined) {
+    this.#server = server
+    this.#tls = tls
+    this.#agent = agentWith(tls)
+  }
+
+  get isEmpty(): boolean {
+    return socketsOf(this.#agent).length === 0 && this.#shared.every(({ isClosed }) => isClosed)
+  }
+
+  /** Resolves with undefined if nothing was sent. The caller then sends the request again. */
+  async send(request: HttpRequest): Promise<HttpAnswer | undefined> {
+    const isBusy = Object.values(this.#agent.sockets).flat().length >= OWN_CONNECTIONS_MAX
+    if (this.#tls === undefined || !this.#canShare || !isBusy) return this.#sendAlone(request)
+    const connection = this.#shared.find(({ hasRoom }) => hasRoom) ?? this.#openShared(this.#tls)
+    const answer = await connection.send(request)
+    if (connection.capacity === 0) this.#canShare = false
+    return answer
+  }
+
+  /** Closes idle connections now, and the others when their requests end. */
+  retire(): void {
+    retireAgent(this.#agent)
+    for (const connection of this.#shared) connection.retire()
+  }
+
+  /** Ends every connection, including those with a request. Resolves when all are closed. */
+  async destroy(): Promise<void> {
+    await Promise.all([destroyAgents([this.#agent]), ...this.#shared.map((each) => each.destroy())])
+  }
+
+  #openShared(tls: ConnectionOptions): SharedConnection {
+    const connection = new SharedConnection(this.#server, tls)
+    this.#shared = [...this.#shared.filter(({ isClosed }) => !isClosed), connection]
+    return connection
+  }
+
+  async #sendAlone({ body, ...request }: HttpRequest): Promise<HttpAnswer> {
+    const server = this.#server
+    const answer = await exchange(
+      { ...request, agent: this.#agent, host: hostOf(server), port: server.port },
+      body,
+    )
+    return { status: answer.statusCode ?? 0, headers: answer.headers, body: answer }
+  }
+}
