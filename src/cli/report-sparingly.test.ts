@@ -10,7 +10,7 @@ it('a failure is repeated after a minute, and the return of the store is the las
   let isUp = false
   const report = reportSparingly(
     (text) => void told.push(text),
-    async () => isUp,
+    async () => (isUp ? 'vacant' : 'none'),
   )
   const failure = { during: 'renewal', error: new MandateError('BACKEND_UNAVAILABLE', 'no answer', {}) }
   for (let second = 0; second < 62; second++) {
@@ -30,7 +30,7 @@ it('reports no recovery while a store answers reads and refuses writes', async (
   const told: string[] = []
   const report = reportSparingly(
     (text) => void told.push(text),
-    async () => true,
+    async () => 'led',
   )
   const failure = { during: 'campaign', error: new MandateError('BACKEND_UNAVAILABLE', 'NOREPLICAS', {}) }
   for (let second = 0; second < 50; second += 2) {
@@ -39,5 +39,20 @@ it('reports no recovery while a store answers reads and refuses writes', async (
   }
   expect(told).toEqual(['campaign: NOREPLICAS'])
   await vi.advanceTimersByTimeAsync(30_000)
+  expect(told.slice(1)).toEqual(['the backend answers again'])
+})
+
+it('reports no recovery after one refused write while no candidate can win', async () => {
+  const told: string[] = []
+  let isLed = false
+  const report = reportSparingly(
+    (text) => void told.push(text),
+    async () => (isLed ? 'led' : 'vacant'),
+  )
+  report({ during: 'campaign', error: new MandateError('BACKEND_UNAVAILABLE', 'no space', {}) })
+  await vi.advanceTimersByTimeAsync(120_000)
+  expect(told).toEqual(['campaign: no space'])
+  isLed = true
+  await vi.advanceTimersByTimeAsync(1000)
   expect(told.slice(1)).toEqual(['the backend answers again'])
 })

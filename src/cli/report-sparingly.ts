@@ -10,9 +10,11 @@ const askAgainMs = 1000
 const answerLimitMs = 5000
 /**
  * A store may answer reads and refuse writes. If it answers at once after a failure, or fails again within this time, it
- * is back only after this time without a failure.
+ * is back only after this time without a failure. A failure that lasts is reported once, so a leader must exist, too.
  */
 const RELAPSE_MS = 30_000
+
+type StoreAnswer = 'led' | 'vacant' | 'none'
 
 /**
  * Reports a failure at once, and the same one again after a minute at the earliest. With `answers`, it also reports that
@@ -20,16 +22,17 @@ const RELAPSE_MS = 30_000
  */
 export function reportSparingly(
   say: (text: string) => void,
-  answers?: () => Promise<boolean>,
+  answers?: () => Promise<StoreAnswer>,
 ): (failure: BackgroundFailure) => void {
   const repetitions = new Repetitions()
   let isAway = false
   let [failedAt, backAt] = [-Infinity, -Infinity]
   const awaitReturn = async (): Promise<void> => {
-    const mayRefuseWrites = failedAt - backAt < RELAPSE_MS || (await answers?.()) === true
+    const mayRefuseWrites = failedAt - backAt < RELAPSE_MS || (await answers?.()) !== 'none'
     const quietMs = mayRefuseWrites ? RELAPSE_MS : 0
+    const isBack = (answer?: StoreAnswer): boolean => (mayRefuseWrites ? answer === 'led' : answer !== 'none')
     do await new Promise<void>((resolve) => void setTimeout(resolve, askAgainMs).unref())
-    while (performance.now() - failedAt < quietMs || (await answers?.()) === false)
+    while (performance.now() - failedAt < quietMs || !isBack(await answers?.()))
     isAway = false
     backAt = performance.now()
     // The next failure is a new one.
@@ -50,14 +53,14 @@ export function reportSparingly(
   }
 }
 
-/** Whether the store says who leads. */
-export async function storeAnswers(backend: Backend<Guarantee>, name: string): Promise<boolean> {
+/** Asks the store who leads. */
+export async function storeAnswers(backend: Backend<Guarantee>, name: string): Promise<StoreAnswer> {
   const election = createElection({ name, backend, logger: false })
   try {
-    await election.current({ signal: AbortSignal.timeout(answerLimitMs) })
-    return true
+    const { type } = await election.current({ signal: AbortSignal.timeout(answerLimitMs) })
+    return type === 'led' ? 'led' : 'vacant'
   } catch {
-    return false
+    return 'none'
   } finally {
     await election.close()
   }
