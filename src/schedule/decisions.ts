@@ -5,7 +5,16 @@ import type { Deferred } from '../backends/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import { Ends } from './ends.ts'
-import { begin, isCovered, isDamaged, readTicks, tickState, unknownUntil, writeTicks } from './ticks.ts'
+import {
+  begin,
+  isCovered,
+  isDamaged,
+  neverLeavesGap,
+  readTicks,
+  tickState,
+  unknownUntil,
+  writeTicks,
+} from './ticks.ts'
 import type { Begun, Ticks } from './ticks.ts'
 
 export interface DecisionOptions {
@@ -46,6 +55,8 @@ export class Decisions {
   readonly #unbegun = new Map<string, Pick<Waiting, 'tick' | 'untilMs'>>()
   /** The jobs of which a lost tick was reported, and none has run since. */
   readonly #lost = new Set<string>()
+  /** The jobs whose ticks were reported to be in another unit than ms. */
+  readonly #inOtherUnit = new Set<string>()
   #leadership: Leadership | undefined
   /** In ms since 1970. */
   #leadsSinceMs = 0
@@ -207,6 +218,7 @@ export class Decisions {
       const ranHere = tick === newest.tick || isCovered(tick, newest.tick, now.wallMs)
       const state = ranHere ? 'over' : tickState(ticks, job, tick, now)
       this.#noticeLoss(job, tick, state === 'due' ? ticks[job]?.tick : Infinity)
+      if (state === 'over' && !ranHere && neverLeavesGap(ticks, job, tick)) this.#reportUnit(job, tick)
       if (state === 'own') this.#newest.set(job, { tick, dueMs: nowMs - Math.max(0, now.wallMs - tick) })
       if (state === 'own' || state === 'over') this.#settle(job, state === 'own' ? leadership : undefined)
       else if (next !== undefined || (state === 'due' && nowMs >= untilMs)) this.#settle(job, undefined)
@@ -255,6 +267,13 @@ export class Decisions {
     const { memo, election, bytesMax } = this.#options
     const to = writeTicks(this.#ends.markedIn(ticks), bytesMax, (job) => this.#reportForgotten(job))
     await memo.write(election, { from, to, token }, this.#closed)
+  }
+
+  #reportUnit(job: string, tick: number): void {
+    if (this.#inOtherUnit.has(job)) return
+    this.#inOtherUnit.add(job)
+    const message = `job '${job}' runs no more, because its tick ${tick} is before a time at which the record of ticks was incomplete: give a Date, or ms since 1970`
+    this.#report(new MandateError('INVALID_OPTIONS', message, { option: 'tick', value: tick }))
   }
 
   #reportForgotten(job: string): void {

@@ -381,6 +381,25 @@ describe('a schedule', () => {
     await end()
   })
 
+  it('reports once that a job with ticks in seconds has stopped with its record', async () => {
+    const { cluster, start, end } = replicasOf('store')
+    const { process } = start('a')
+    let text = 'damaged'
+    const memo = {
+      read: async () => text,
+      write: async (_: string, { to }: { to: string }) => void (text = to),
+    }
+    const schedule = createSchedule({ name: 'other', backend: changed(process.backend, { memo }) })
+    for (const later of [1, 2, 3])
+      await cluster.run(schedule.run('report', process.clock.wallMs() / 1000 + later, () => 'ran'))
+    expect(process.failures).toMatchObject([
+      { error: { code: 'DATA_CORRUPT' } },
+      { error: { details: { option: 'tick' } } },
+    ])
+    await cluster.run(schedule.close())
+    await end()
+  })
+
   it('repeats a job once that returns after each leadership', async () => {
     const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
     const { schedule } = start('a')

@@ -179,7 +179,7 @@ class ElectedSchedule implements Schedule {
     return outcome
   }
 
-  /** An hour of the day works until midnight. A counter works for ever, so a small tick is not refused. */
+  /** An hour of the day works until midnight. A counter works while the record is whole, so a small tick is not refused. */
   #noteSmallTick(job: string, tick: number): void {
     const before = this.#smallTicks.get(job) ?? tick
     this.#smallTicks.set(job, tick)

@@ -128,3 +128,10 @@ export function tickState(
   const hasRun = spansOf(begun).some(([first, last]) => first <= tick && tick <= last)
   return hasRun && !now.repeats ? 'over' : 'due'
 }
+
+/** True for seconds or a counter below a gap in ms. The gap covers all their later ticks, too. */
+export function neverLeavesGap(ticks: Ticks, job: string, tick: number): boolean {
+  const gap = ticks[GAP]
+  const isNew = tick > (ticks[job]?.tick ?? -Infinity)
+  return isNew && gap !== undefined && gap.fromMs === undefined && tick < gap.tick / 100
+}
