@@ -50,7 +50,7 @@ export function hasLogin(url: string): boolean {
 }
 
 /** `password=x` in a query, and `"password": "x"` in JSON. */
-const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:=["']?|: ?["'])(?=[^\s&;,'"#])/g
+const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:(?:=|: ?)(["'])(?=[^\s'"])|=(?=[^\s&;,'"#]))/g
 const settingEnd = /[\s&;,'"#]|$/g
 /** `redis-cli` takes a login without a colon for the password. */
 const redisLogin = /\b(rediss?:\/\/)[^\s:/@]{1,500}@/gi
@@ -100,17 +100,23 @@ export function hideSecretsOfUrl(url: string): string {
 function hideSettings(text: string): string {
   let shown = ''
   let from = 0
-  for (const { 0: start, 2: name = '', index } of text.matchAll(settingName)) {
+  for (const { 0: start, 2: name = '', 3: quote, index } of text.matchAll(settingName)) {
     // `--if-token: 'x'` is a refused flag, and flags hold no secrets.
     const isFlag = start.startsWith('--') && start.includes(': ')
     if (index < from || isFlag || !isSecretName(name)) continue
     const valueAt = index + start.length
-    settingEnd.lastIndex = valueAt
-    const end = settingEnd.exec(text)?.index ?? text.length
+    const end = endOfValue(text, valueAt, quote)
     // A number is a fencing token, which is not a secret.
     if (name.endsWith('token') && /^\d+$/.test(text.slice(valueAt, end))) continue
     shown += text.slice(from, valueAt) + hidden
     from = end
   }
   return shown + text.slice(from)
+}
+
+/** A quoted value ends at its closing quote, or with its line. */
+function endOfValue(text: string, valueAt: number, quote: string | undefined): number {
+  const end = quote === undefined ? settingEnd : new RegExp(String.raw`(?<!\\)${quote}|$`, 'gm')
+  end.lastIndex = valueAt
+  return end.exec(text)?.index ?? text.length
 }

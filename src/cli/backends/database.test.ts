@@ -49,7 +49,7 @@ describe('the URL of a database', () => {
   it('of a local folder has an absolute path, and no host', () => {
     for (const url of ['local://./f', 'local://run/billing', 'local://f'])
       expect(() => parse(url)).toThrow(`'${url}' names no absolute folder`)
-    for (const url of ['local:///tmp/100%', 'local:///tmp/a#b'])
+    for (const url of ['local:///tmp/100%', 'local:///tmp/%E4', 'local:///tmp/a#b'])
       expect(() => parse(url)).toThrow('write # as %23, and % as %25')
     expect(() => parse('local:///run/f&lease=5s')).toThrow("write '?' before the first key")
     for (const url of ['local:///run/f', 'local://localhost/run/f'])

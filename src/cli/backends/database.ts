@@ -52,11 +52,11 @@ function databaseKind(
       if (type === 'local' && url === '') fields.problem('url is missing: write local:///run/billing')
       else if (!isDatabaseUrl(url))
         fields.problem(
-          `'${hideSecretsOfUrl(url)}' is not a URL: write ${type}://user@host/name; ${PASSWORD_HINT}`,
+          `'${hideSecretsOfUrl(url)}' is not a URL: write ${type}://${type === 'redis' ? 'host:6379/0' : 'user@host/name'}; ${PASSWORD_HINT}`,
         )
       else if (type === 'local' && !/^local:(\/\/(localhost)?)?\/(?!\/)/i.test(url))
         fields.problem(`'${url}' names no absolute folder: write three slashes, as in local:///run/billing`)
-      else if (type === 'local' && /#|%(?![\da-f]{2})/i.test(url))
+      else if (type === 'local' && (url.includes('#') || !isDecodable(url)))
         fields.problem(`'${url}' has a # or % in its folder: write # as %23, and % as %25`)
       else if (type === 'local' && /^[^?]*&[\w-]+=/.test(url))
         fields.problem(`'${url}' has a key in its folder: write '?' before the first key, or & as %26`)
@@ -70,6 +70,15 @@ function databaseKind(
       const { type: _type, url, ...options } = description
       return create({ database: url, ...options, onBackgroundFailure })
     },
+  }
+}
+
+function isDecodable(url: string): boolean {
+  try {
+    decodeURIComponent(url)
+    return true
+  } catch {
+    return false
   }
 }
 

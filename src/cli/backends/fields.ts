@@ -166,7 +166,9 @@ export class Fields {
   refuseUnknown(): void {
     const known = this.#known.length === 0 ? 'there are none' : `known: ${this.#known.join(', ')}`
     for (const name of this.#source.values.keys()) {
-      if (!this.#known.includes(name)) this.problem(`there is no key '${name}' (${known})`)
+      // Without a blank after the colon, YAML reads `password:x` as one key.
+      if (!this.#known.includes(name))
+        this.problem(`there is no key '${name.replace(/:.+/s, ':…')}' (${known})`)
     }
   }
 

@@ -257,7 +257,12 @@ test.each([
   expect(await messageOf(resolve({ config: file(name, text) }))).toContain(problem)
 })
 
-test.each(['curl -fsS -u admin:hunter2 http://db', 'mysqladmin -phunter2 ping'])(
-  'the options of the health command %s are not shown',
-  (command) => expect(settings.health.show(command)).toMatch(/^\w+ \*\*\*$/),
+test.each([
+  'curl -fsS -u admin:hunter2 http://db',
+  'mysqladmin -phunter2 ping',
+  'env SSHPASS=hunter2 ./check',
+  'curl admin:hunter2@db',
+  'curl http://db?key=hunter2',
+])('the secret in the health command %s is not shown', (command) =>
+  expect(settings.health.show(command)).toMatch(/^\w+ \*\*\*$/),
 )
