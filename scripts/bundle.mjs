@@ -99,6 +99,12 @@ await share(
 await share('raft', raft)
 await share('paxos', paxos)
 await share('bully', bully)
+await share(
+  'leases',
+  plainModules(moduleOf('backends/kubernetes')).filter((path) =>
+    /[/\\]backends[/\\]kubernetes[/\\]/.test(path),
+  ),
+)
 await Promise.all([
   bundle(inputOf([...entries, 'cli/main']), {
     format: 'esm',
