@@ -117,3 +117,21 @@ it('shows the addresses of its list, and those of the log for the other peers', 
   const { changes } = leader('abc', { voters: ['a', 'b', 'd'], wanted: { a: 'old:1', b: 'b:1', d: 'd:2' } })
   expect(changes.shown.wanted).toEqual({ a: 'a:1', b: 'b:1', d: 'd:2' })
 })
+
+it.each([
+  ['others were removed', { voters: ['a', 'b', 'd'], wanted: recordOf('abd') }],
+  ['others lost their disks', { voters: ['a', 'b', 'c'], learners: ['d', 'e'], wanted: recordOf('abcde') }],
+])('the earlier list of two peers removes no peer after %s', (_, members) => {
+  const { changes, wanted } = leader('abc', { ...members, list: 'abcde'.split('') })
+  changes.startedWith('b', recordOf('abc'))
+  changes.adoptList()
+  expect(wanted()).toBeUndefined()
+})
+
+it('all voters can take back a list whose new peers never started', () => {
+  const members = { voters: ['a', 'b', 'c'], wanted: recordOf('abcdefg'), list: 'abcdefg'.split('') }
+  const { changes, wanted } = leader('abc', members)
+  for (const peer of ['b', 'c']) changes.startedWith(peer, recordOf('abc'))
+  changes.adoptList()
+  expect(wanted()).toBe('abc')
+})

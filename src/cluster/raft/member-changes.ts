@@ -146,7 +146,7 @@ export class MemberChanges {
     )
     const agreeing = (list: object): number =>
       lists.filter((other) => isSame(Object.keys(other), Object.keys(list))).length
-    const newList = lists.find((list) => agreeing(list) >= majoritySize(voters.length))
+    const newList = lists.find((list) => agreeing(list) >= this.#votersNeededFor(list))
     if (newList === undefined) return
     const ids = Object.keys(newList)
     if (isSame(ids, this.#list)) return
@@ -162,6 +162,18 @@ export class MemberChanges {
       // The list of other peers may name other addresses. It counts when this peer was started with it, too.
       if (!isMandateError(error, 'INVALID_OPTIONS')) throw error
     }
+  }
+
+  /**
+   * Peers that still have an earlier list may become a majority when others are removed or lose their disks. So a list
+   * that removes a peer needs as many voters as a majority of the present list has, or all members.
+   */
+  #votersNeededFor(list: Readonly<Record<PeerId, string>>): number {
+    const { voters, learners } = membersOf(this.#raft.raft)
+    const wanted = this.#wanted
+    const removes = this.#list.some((peer) => wanted[peer] !== undefined && list[peer] === undefined)
+    const count = Math.max(voters.length, removes ? this.#list.length : 0)
+    return Math.min(majoritySize(count), voters.length + learners.length)
   }
 
   // ---- voters -----------------------------------------------------------------------------------------------------
