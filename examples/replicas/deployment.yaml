@@ -19,6 +19,8 @@ spec:
   selector: { matchLabels: { app: billing } }
   # A new replica is there to take over the vote before an old one stops.
   strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+  # An old replica needs this time to hand over its vote before the next one stops.
+  minReadySeconds: 15
   template:
     metadata: { labels: { app: billing } }
     spec:
