@@ -50,7 +50,7 @@ export function hasLogin(url: string): boolean {
 }
 
 /** `password=x` in a query, and `"password": "x"` in JSON. */
-const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:(?:=|: ?)(["'])(?=[^\s'"])|=(?=[^\s&;,'"#]))/g
+const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:(?:=|: ?)(\\?["'])(?!\3|[:,] |$)|=(?=[^\s&;,'"#]))/g
 const settingEnd = /[\s&;,'"#]|$/g
 /** `redis-cli` takes a login without a colon for the password. */
 const redisLogin = /\b(rediss?:\/\/)[^\s:/@]{1,500}@/gi
@@ -103,8 +103,10 @@ function hideSettings(text: string): string {
   for (const { 0: start, 2: name = '', 3: quote, index } of text.matchAll(settingName)) {
     // `--if-token: 'x'` is a refused flag, and flags hold no secrets.
     const isFlag = start.startsWith('--') && start.includes(': ')
-    if (index < from || isFlag || !isSecretName(name)) continue
+    if (isFlag || !isSecretName(name)) continue
     const valueAt = index + start.length
+    // A quote that was misread as the end of a value may begin the next one. So only hidden values are skipped.
+    if (valueAt < from) continue
     const end = endOfValue(text, valueAt, quote)
     // A number is a fencing token, which is not a secret.
     if (name.endsWith('token') && /^\d+$/.test(text.slice(valueAt, end))) continue
@@ -114,9 +116,17 @@ function hideSettings(text: string): string {
   return shown + text.slice(from)
 }
 
-/** A quoted value ends at its closing quote, or with its line. */
+/** A quoted value ends at its closing quote, or with its line. A quote within it is doubled, or follows a backslash. */
 function endOfValue(text: string, valueAt: number, quote: string | undefined): number {
-  const end = quote === undefined ? settingEnd : new RegExp(String.raw`(?<!\\)${quote}|$`, 'gm')
-  end.lastIndex = valueAt
-  return end.exec(text)?.index ?? text.length
+  if (quote === undefined) {
+    settingEnd.lastIndex = valueAt
+    return settingEnd.exec(text)?.index ?? text.length
+  }
+  let at = valueAt
+  for (; at < text.length && text[at] !== '\n'; at++) {
+    if (text.startsWith(quote + quote, at)) at++
+    else if (text.startsWith(quote, at)) break
+    else if (text[at] === '\\') at++
+  }
+  return at
 }
