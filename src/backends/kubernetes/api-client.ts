@@ -49,7 +49,13 @@ export class ApiClient {
     try {
       return JSON.parse(text) as unknown
     } catch (cause) {
-      throw new ApiFailure(0, 'the answer is not JSON: is this an API server?', { cause })
+      // In HTTP/2 the body of a broken connection ends without an error.
+      const isCut = text === '' || text.startsWith('{')
+      throw new ApiFailure(
+        0,
+        isCut ? 'the answer is incomplete' : 'the answer is not JSON: is this an API server?',
+        { cause },
+      )
     }
   }
 

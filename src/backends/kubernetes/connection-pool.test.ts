@@ -100,3 +100,10 @@ it('a signal ends a watch on a shared connection', async () => {
   stop.abort()
   await expect(text(body)).rejects.toThrow('aborted')
 })
+
+it('a request that crosses a GOAWAY is sent again', async () => {
+  const { watch, echo, sessions } = await start(100)
+  await watch(9)
+  for (const session of sessions) session.goaway()
+  expect(await echo()).toEqual({ holder: 'ä' })
+})

@@ -27,7 +27,7 @@ export class ConnectionPool {
     return socketsOf(this.#agent).length === 0 && this.#shared.every(({ isClosed }) => isClosed)
   }
 
-  /** Resolves with undefined if nothing was sent. The caller then sends the request again. */
+  /** Resolves with undefined if the server has not processed the request. The caller then sends it again. */
   async send(request: HttpRequest): Promise<HttpAnswer | undefined> {
     const isBusy = Object.values(this.#agent.sockets).flat().length >= OWN_CONNECTIONS_MAX
     if (this.#tls === undefined || !this.#canShare || !isBusy) return this.#sendAlone(request)

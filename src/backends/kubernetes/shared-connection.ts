@@ -1,6 +1,6 @@
 /** One connection of HTTP/2, which carries many requests. */
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http'
-import { connect, type ClientHttp2Session } from 'node:http2'
+import { connect, constants, type ClientHttp2Session } from 'node:http2'
 import { isIP } from 'node:net'
 import type { Readable } from 'node:stream'
 import { connect as connectTls, type ConnectionOptions, type TLSSocket } from 'node:tls'
@@ -56,7 +56,7 @@ export class SharedConnection {
     return this.#socket.destroyed
   }
 
-  /** Resolves with undefined if nothing was sent, because the server allows fewer requests than were expected. */
+  /** Resolves with undefined if the server has not processed the request: it allows fewer streams, or sent GOAWAY. */
   async send({ method, path, headers, body, signal }: HttpRequest): Promise<HttpAnswer | undefined> {
     this.#count(1)
     let stream
@@ -74,7 +74,11 @@ export class SharedConnection {
       stream.once('response', (head) =>
         resolve({ status: head[':status'] ?? 0, headers: head, body: stream }),
       )
-      stream.on('error', reject).once('close', () => reject(closedError()))
+      const fail = (error: Error): void =>
+        stream.rstCode === constants.NGHTTP2_REFUSED_STREAM && !this.#isUsable
+          ? resolve(undefined)
+          : reject(error)
+      stream.on('error', fail).once('close', () => fail(closedError()))
     })
   }
 
