@@ -40,3 +40,9 @@ it('a voter that is being replaced still counts as a member', () => {
   const [line] = outcomeOf({ add: { d: 'h4:7401' }, remove: ['c'] }, wanted, { c: 'h3:7401' })
   expect(line).toContain('d takes the place of c')
 })
+
+it('says how to take back a new address of a voter', () => {
+  const before = { a: 'a:1', b: 'b:1', d: 'd:1' }
+  expect(outcomeOf({ add: { d: 'e:1' } }, before).join()).toContain('mandate members add d=d:1')
+  expect(outcomeOf({ add: { d: 'd:1' } }, before)).toEqual([])
+})

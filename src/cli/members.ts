@@ -125,6 +125,11 @@ export function outcomeOf(
     if (next === undefined || next === id) return `${id} is not a member any more`
     return `${next} takes the place of ${id} as soon as it runs. To take this back: mandate members replace ${next} ${id}=${address}`
   })
+  for (const [id, address] of Object.entries(add))
+    if (voters[id] !== undefined && (before[id] ?? address) !== address)
+      lines.push(
+        `${id} was a voter already, and the peers will look for it at ${address}. If you meant a new peer, take this back before ${id} restarts: mandate members add ${id}=${before[id]}`,
+      )
   const wanted = Object.keys({ ...before, ...add }).filter((id) => !remove.includes(id))
   return wanted.length === 2 ? [...lines, TWO_PEERS] : lines
 }
