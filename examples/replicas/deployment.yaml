@@ -19,7 +19,7 @@ spec:
   selector: { matchLabels: { app: billing } }
   # A new replica is there to take over the vote before an old one stops.
   strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
-  # An old replica needs this time to hand over its vote before the next one stops.
+  # A replica hands over its vote only after its program has stopped. The next one should not stop before that.
   minReadySeconds: 15
   template:
     metadata: { labels: { app: billing } }
