@@ -14,7 +14,7 @@ import type { BackendDescription } from './backends/description.ts'
 /** In seconds. A fast SSD needs less than 1 ms, and a hard disk about 10 ms. */
 const WRITE_BOUNDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
 
-/** A new replica waits so long for a vote that is missing. After that it is not likely to move. */
+/** The longest time that a new replica stays unready while a voter is being replaced. */
 const TAKEOVER_MS = 60_000
 
 /** Undefined for a process without a peer. A replica that finds the others is a peer without `self`, too. */

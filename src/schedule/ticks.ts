@@ -129,7 +129,7 @@ export function tickState(
   return hasRun && !now.repeats ? 'over' : 'due'
 }
 
-/** True for seconds or a counter below a gap in ms. The gap covers all their later ticks, too. */
+/** True if the tick is far too small to be a time in ms. The ticks of such a job never pass the end of the gap. */
 export function neverLeavesGap(ticks: Ticks, job: string, tick: number): boolean {
   const gap = ticks[GAP]
   const isNew = tick > (ticks[job]?.tick ?? -Infinity)

@@ -20,7 +20,7 @@ beforeAll(() => {
   rmSync(folder, { recursive: true })
 })
 
-/** `maxConcurrentStreams` 0: a server without HTTP/2. */
+/** If `maxConcurrentStreams` is 0, the server does not offer HTTP/2. */
 async function start(maxConcurrentStreams: number) {
   const watches: Writable[] = []
   const handle = (request: Readable & { url?: string | undefined }, response: Writable): void => {

@@ -116,7 +116,7 @@ export class ReplicaSearch {
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
-  /** True if a replica without a vote runs, or may be about to start. `voters`: their last addresses. */
+  /** True if a replica without a vote runs, or may be about to start. `voters` lists the voters' addresses. */
   hasNewcomer(voters: readonly string[]): boolean {
     const now = this.#options.clock.monotonicMs()
     return [...this.#namedSince].some(([address, since]) => {
