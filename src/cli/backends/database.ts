@@ -75,8 +75,8 @@ function databaseKind(
 
 function isDecodable(url: string): boolean {
   try {
-    decodeURIComponent(url)
-    return true
+    // The bundler drops this call if its result is not used.
+    return decodeURIComponent(url) !== ''
   } catch {
     return false
   }
