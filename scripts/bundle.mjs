@@ -65,6 +65,9 @@ async function share(name, modules) {
   })
 }
 
+const plainModulesIn = (folder, entry) =>
+  plainModules(moduleOf(entry)).filter((path) => path.startsWith(join(from, folder, '/')))
+
 const inputOf = (names) => Object.fromEntries(names.map((name) => [name, moduleOf(name)]))
 
 /** The declarations that users compile against; a CommonJS program reads the same ones. */
@@ -99,12 +102,10 @@ await share(
 await share('raft', raft)
 await share('paxos', paxos)
 await share('bully', bully)
-await share(
-  'leases',
-  plainModules(moduleOf('backends/kubernetes')).filter((path) =>
-    /[/\\]backends[/\\]kubernetes[/\\]/.test(path),
-  ),
-)
+await share('leases', plainModulesIn('backends/kubernetes', 'backends/kubernetes'))
+await share('etcd-election', plainModulesIn('backends/etcd', 'backends/etcd'))
+await share('consul-election', plainModulesIn('backends/consul', 'backends/consul'))
+await share('database', plainModulesIn('backends/database', 'backends/redis'))
 await Promise.all([
   bundle(inputOf([...entries, 'cli/main']), {
     format: 'esm',
