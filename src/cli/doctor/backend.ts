@@ -37,10 +37,12 @@ export async function elects(
     const isOnlyRead = name !== undefined || (hasStatus(backend) && backend.engine === 'bully')
     if (isOnlyRead) await election.current({ signal })
     else await (await win(election, backend.timing.leaseMs, signal)).resign()
-    // `resign()` never rejects. A release may need another right than a first win.
-    const failure = lastFailure()
-    if (failure?.during.startsWith('release') === true) return failed('backend', failure.error)
     const tookMs = Math.round(performance.now() - startMs)
+    await election.close()
+    // `resign()` and `close()` never reject. They may need other rights than a first win.
+    const failure = lastFailure()
+    if (failure !== undefined && /^(release|close of a session)/.test(failure.during))
+      return failed('backend', failure.error)
     const done = isOnlyRead ? `'${election.name}' can be read` : 'a test election was won and released'
     // A store may elect, and still warn: of a pooler, for example. The peers of a cluster have their own check.
     const isWarned = failure !== undefined && !hasStatus(backend)

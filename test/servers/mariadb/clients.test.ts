@@ -3,9 +3,11 @@ import { createPool as createPoolWithCallbacks } from 'mysql2'
 import { createConnection, createPool } from 'mysql2/promise'
 import type { Connection, RowDataPacket } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { BackgroundFailure } from '../../../src/backends/backend.ts'
 import { mysql, mysqlSchema } from '../../../src/backends/mysql.ts'
 import type { MysqlDatabase } from '../../../src/backends/mysql.ts'
 import { sourceOf } from '../../../src/backends/mysql/clients.ts'
+import { elects } from '../../../src/cli/doctor/backend.ts'
 import { storeFacts } from '../../../src/cli/doctor/store-facts.ts'
 import { createElection } from '../../../src/election/election.ts'
 import type { Leadership } from '../../../src/election/leadership.ts'
@@ -209,6 +211,19 @@ describe('mysql()', () => {
     expect((await next).isValid()).toBe(true)
     await Promise.all([first.close(), second.close()])
     await connection.query('SELECT 1')
+  })
+
+  it('fails `doctor` for a user who may not delete a session', async () => {
+    await operator.query('CREATE USER keeper')
+    await operator.query('GRANT CREATE, SELECT, INSERT, UPDATE ON app.* TO keeper')
+    const failures: BackgroundFailure[] = []
+    const backend = mysql({
+      database: url.replace('mandate@', 'keeper@'),
+      prefix: 'undeleted',
+      onBackgroundFailure: (failure) => void failures.push(failure),
+    })
+    const check = await elects(backend, undefined, '', () => failures.at(-1))
+    expect(check).toMatchObject({ ok: false, found: expect.stringContaining('DELETE') })
   })
 
   it('shows the schema to a user who may not create tables, and works once they exist', async () => {
