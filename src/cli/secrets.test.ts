@@ -110,6 +110,7 @@ describe('secrets in the URL of a database', () => {
 
 test('hides a Redis login without a colon, because it may be the password', () => {
   expect(hideSecretsOfUrl('redis://hunter2@cache:6379')).toBe('redis://***@cache:6379')
+  expect(hideSecretsOfUrl('redis://hun/ter2=@cache')).toBe('redis://***@cache')
 })
 
 test('hides the password of a URL that was cut before its @', () => {
