@@ -1,5 +1,5 @@
 /** Looks up where the replicas are, and asks each who it is. */
-import { askReplica, type Asking } from '../../cluster/discovery/ask-replica.ts'
+import { askReplica, askReplicas, type Asking } from '../../cluster/discovery/ask-replica.ts'
 import type { Replica } from '../../cluster/discovery/replica.ts'
 import {
   replicasIn,
@@ -134,10 +134,8 @@ export class ReplicaSearch {
   async #ask(addresses: readonly string[], proposal: ClusterPlan | null, news?: News): Promise<View> {
     const { connector, clock, signal } = this.#options
     const question = { proposal, bootstrap: false, ...(news && { news }) }
-    const answers = [...new Set(addresses)].map(
-      async (address) => [address, await this.#askOne(address, { connector, clock, question })] as const,
-    )
-    return new Map(await settledOrAborted(Promise.all(answers), signal))
+    const view = askReplicas(addresses, { connector, clock, question }, this.#askOne.bind(this))
+    return settledOrAborted(view, signal)
   }
 
   /**

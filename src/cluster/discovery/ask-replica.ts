@@ -19,8 +19,12 @@ export interface Asking {
   readonly engine?: EngineName
 }
 
-export async function askReplicas(addresses: readonly string[], asking: Asking): Promise<View> {
-  const answers = [...new Set(addresses)].map(async (each) => [each, await askReplica(each, asking)] as const)
+export async function askReplicas(
+  addresses: readonly string[],
+  asking: Asking,
+  ask = askReplica,
+): Promise<View> {
+  const answers = [...new Set(addresses)].map(async (each) => [each, await ask(each, asking)] as const)
   return new Map(await Promise.all(answers))
 }
 
