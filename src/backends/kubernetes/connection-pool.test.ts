@@ -107,3 +107,14 @@ it('a request that crosses a GOAWAY is sent again', async () => {
   for (const session of sessions) session.goaway()
   expect(await echo()).toEqual({ holder: 'ä' })
 })
+
+it('an answer that is cut off on a shared connection is a failure', async () => {
+  const { client, watch, watches, request, echo, sessions } = await start(100)
+  await watch(9)
+  const failed = client.call(request('/watch')).catch((error: unknown) => error)
+  await expect.poll(() => watches, PATIENT).toHaveLength(10)
+  // The first part of the answer arrives before this one.
+  await echo()
+  for (const session of sessions) session.destroy()
+  expect(await failed).toMatchObject({ name: 'ApiFailure', status: 0 })
+})
