@@ -30,7 +30,7 @@ interface MemberReport {
 }
 
 export async function members(context: CommandContext): Promise<number> {
-  const change = changeOf(context.operands)
+  const change = changeOf(context.operands.map((word) => word.trim()))
   const waitMs = await waitOf(context)
   const backend = await openReader(context)
   try {

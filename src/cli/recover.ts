@@ -44,7 +44,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     if (answers.some(({ quorum }) => quorum))
       return end(false, 'there is nothing to recover: the cluster has a quorum')
     if (left.length === 0)
-      return end(false, `no voter is left: ${outages(silent).join('; ')}`, exitCode.unreachable)
+      return end(false, `no voter answers this command: ${outages(silent).join('; ')}`, exitCode.unreachable)
     if (lost.length === 0)
       return end(false, 'there is nothing to recover: all peers answer, so wait for their quorum')
     const gone = silent.map(({ peer, address }) => `${peer} at ${address}`).join(' and ')
