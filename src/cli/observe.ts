@@ -28,7 +28,7 @@ export async function observe(context: CommandContext): Promise<number> {
   const [name = ''] = context.operands
   checkElectionName(name)
   const stop = stopper()
-  const backend = await openReader(context)
+  const backend = await openReader(context, Infinity)
   const election = createElection({ name, backend })
   let told = false
   const tell = (type: Line['type'], leader: LeaderJson | null, reason: string | null): void => {

@@ -5,6 +5,7 @@ import type { AdvisoryRank } from '../backends/advisory-rank.ts'
 import { MandateError, isMandateError } from '../errors.ts'
 import type { Election, LeaderOf } from '../index.ts'
 import { backendFrom } from './backends/index.ts'
+import { MODULE_LIMIT_MS } from './backends/module.ts'
 import type { CommandContext } from './command.ts'
 import { requireBackend, resolveConfig } from './config/config.ts'
 import { asClient } from './backends/description.ts'
@@ -17,11 +18,13 @@ export async function backendType(context: CommandContext): Promise<string> {
   return type === 'module' ? 'custom' : type
 }
 
-export async function openReader(context: CommandContext): Promise<Backend<Guarantee>> {
+/** `waitMs`: how long the user has asked the command to wait. */
+export async function openReader(context: CommandContext, waitMs = 0): Promise<Backend<Guarantee>> {
   const description = asClient(requireBackend(await resolveConfig(context)))
   return backendFrom(description, {
     onBackgroundFailure: tellMistake,
     warn: tell,
+    moduleLimitMs: Math.max(MODULE_LIMIT_MS, waitMs),
   })
 }
 

@@ -40,7 +40,7 @@ export async function status(given: CommandContext): Promise<number> {
   const { context, waitMs } = readWait(given)
   const [name] = context.operands
   if (name !== undefined) checkElectionName(name)
-  const backend = await openReader(context)
+  const backend = await openReader(context, waitMs)
   try {
     const look = (): Promise<Found> => lookAt(context, backend, name)
     const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)

@@ -12,6 +12,8 @@ export interface BackendContext {
   readonly leaseMs?: number | undefined
   /** This process has no session from which its peer could learn `leaseMs`. */
   readonly onlyVotes?: boolean
+  /** How long a module may take to make its backend. @default Infinity */
+  readonly moduleLimitMs?: number
 }
 
 /** The consequences of a lease for a leader, in ms. */

@@ -1,7 +1,6 @@
 /** Every backend that the CLI knows: reads its URL or its part of a configuration file, and makes it. */
 import { isAbsolute, resolve } from 'node:path'
 import type { Backend, Guarantee } from '../../backends/backend.ts'
-import { isMandateError, MandateError } from '../../errors.ts'
 import { describe, isRecord } from '../config/file-values.ts'
 import { hasLogin, isSecretName, refusedSecret } from '../secrets.ts'
 import type { BackendContext, BackendKind, LeaseTimes } from './backend-kind.ts'
@@ -12,11 +11,9 @@ import { embeddedKinds } from './embedded.ts'
 import { etcdKind } from './etcd.ts'
 import { Fields } from './fields.ts'
 import { kubernetesKind } from './kubernetes.ts'
+import { moduleFrom } from './module.ts'
 import { splitUrl } from './url-grammar.ts'
-import { importUserModule } from '../user-module.ts'
 import { zookeeperKind } from './zookeeper.ts'
-
-const SLOW_MODULE_MS = 3000
 
 const memoryKind: BackendKind<MemoryDescription> = {
   type: 'memory',
@@ -121,37 +118,4 @@ export async function backendFrom(
 ): Promise<Backend<Guarantee>> {
   if (description.type === 'module') return moduleFrom(description, context)
   return kinds.find(({ type }) => type === description.type)!.create(description, context)
-}
-
-async function moduleFrom(
-  { module, options }: ModuleDescription,
-  { onBackgroundFailure, warn }: BackendContext,
-): Promise<Backend<Guarantee>> {
-  const loaded = await importUserModule(module).catch((cause: unknown) => {
-    const hint = isAbsolute(module) ? '' : ' as a package beside Mandate. For a file, begin the name with ./'
-    throw isMandateError(cause) ? cause : wrongModule(module, `it cannot be loaded${hint}`, cause)
-  })
-  // Node finds only some of the names that a CommonJS module exports. All are in `default`.
-  const create = loaded['createBackend'] ?? Object(loaded['default']).createBackend ?? loaded['default']
-  if (typeof create !== 'function') throw wrongModule(module, 'it exports no function createBackend(options)')
-  const slow = `createBackend of '${module}' has not returned yet: check that its server can be reached`
-  const timer = setTimeout(() => warn(slow), SLOW_MODULE_MS)
-  const backend: unknown = await (async () => create(options, { onBackgroundFailure }))()
-    .catch((cause: unknown) => {
-      if (isMandateError(cause)) throw cause
-      throw new MandateError('BACKEND_UNAVAILABLE', `createBackend of '${module}' has failed`, {}, { cause })
-    })
-    .finally(() => clearTimeout(timer))
-  if (isBackend(backend)) return backend
-  throw wrongModule(module, 'createBackend(options) did not give a backend: return what defineBackend gives')
-}
-
-function isBackend(value: unknown): value is Backend<Guarantee> {
-  const methods = ['share', 'shareObserver', 'start', 'close']
-  return methods.every((name) => typeof (value as Record<string, unknown> | undefined)?.[name] === 'function')
-}
-
-function wrongModule(module: string, why: string, cause?: unknown): MandateError<'INVALID_OPTIONS'> {
-  const message = `The backend module '${module}' cannot be used: ${why}.`
-  return new MandateError('INVALID_OPTIONS', message, { option: 'backend.module', value: module }, { cause })
 }

@@ -7,6 +7,7 @@ import type { CommandContext } from '../command.ts'
 import { backendFrom } from '../backends/index.ts'
 import { isEmbedded } from '../backends/description.ts'
 import type { BackendDescription } from '../backends/description.ts'
+import { MODULE_LIMIT_MS } from '../backends/module.ts'
 import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
 import { checkElectionName } from '../election-name.ts'
 import { exitCode } from '../exit-codes.ts'
@@ -64,7 +65,11 @@ async function backendChecks(
     const client = forDoctor(description)
     let last: BackgroundFailure | undefined
     const onBackgroundFailure = (failure: BackgroundFailure): void => tellMistake((last = failure))
-    const backend = await backendFrom(client, { onBackgroundFailure, warn: tell })
+    const backend = await backendFrom(client, {
+      onBackgroundFailure,
+      warn: tell,
+      moduleLimitMs: MODULE_LIMIT_MS,
+    })
     try {
       const { heartbeatMs } = { ...timingPresets.default, ...backend.timing }
       // Before the test election, whose end closes the connections.

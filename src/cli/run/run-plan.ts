@@ -11,6 +11,8 @@ export interface RunPlan extends Omit<SettingValues, 'exclusivity'> {
   readonly leaseMs: number
   readonly graceMs: number
   readonly marginMs: number
+  /** The part of `wait` that has passed before the first campaign. */
+  readonly waitedMs: number
   readonly command: CommandLine
   readonly backend: BackendDescription
 }

@@ -86,6 +86,7 @@ async function start(
   const peerFailure = new AbortController()
   const inbox = context.inbox ?? new SignalInbox()
   const isModule = description.type === 'module'
+  const startMs = performance.now()
   const creating = backendFrom(description, {
     onBackgroundFailure: (failure) => {
       answers?.backendFailed()
@@ -112,6 +113,7 @@ async function start(
     ...valuesOf(resolved),
     ...{ election: name, id, exclusivity: isAdvisory ? 'none' : resolved.exclusivity.value },
     ...{ ...times, command, backend: description },
+    waitedMs: isModule ? performance.now() - startMs : 0,
   }
   announce(plan, log, !isModule || backend.releaseSession !== undefined)
   if (isModule)

@@ -97,8 +97,8 @@ export class Supervisor {
     })
     const endChecks = health?.use()
     try {
-      for (;;) {
-        const ending = await this.#campaignOnce()
+      for (let { waitedMs } = this.#plan; ; waitedMs = 0) {
+        const ending = await this.#campaignOnce(waitedMs)
         if (ending !== undefined) return ending
         const pauseMs =
           this.#request === undefined && !this.#short.isLasting ? AFTER_LOSS_MS : AFTER_REQUEST_MS
@@ -118,13 +118,13 @@ export class Supervisor {
   }
 
   /** Undefined: campaign again. */
-  async #campaignOnce(): Promise<Ending | undefined> {
+  async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
     const { backend, log, health } = this.#parts
     const { election, id, wait: waitMs = 0 } = this.#plan
     this.#handover = new AbortController()
     this.#resignMs = 0
     log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
-    const leadership = await this.#campaign()
+    const leadership = await this.#campaign(waitedMs)
     if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
     if (leadership === 'stopped') return this.#stoppedEnding()
     if (leadership === 'not-elected') {
@@ -159,8 +159,9 @@ export class Supervisor {
     return this.#endingOf(end)
   }
 
-  #campaign(): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
-    const { wait: waitMs, election, id, backend: description } = this.#plan
+  #campaign(waitedMs: number): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
+    const { wait, election, id, backend: description } = this.#plan
+    const waitMs = wait === undefined ? undefined : Math.max(0, wait - waitedMs)
     return untilElected({
       ...{ ...this.#parts, election, id, waitMs, stop: this.#stopOrFailure },
       // A module of the user's own throws BACKEND_UNAVAILABLE if waiting does not help.

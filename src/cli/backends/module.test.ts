@@ -1,0 +1,31 @@
+import { beforeEach, expect, it, vi } from 'vitest'
+import { importUserModule } from '../user-module.ts'
+import { moduleFrom } from './module.ts'
+
+vi.mock('../user-module.ts')
+
+const forEver = (): Promise<never> => new Promise(() => undefined)
+
+beforeEach(() => {
+  vi.useFakeTimers()
+  return () => void vi.useRealTimers()
+})
+
+it.each([
+  ['while it is loaded', forEver],
+  ['in createBackend', async () => ({ createBackend: forEver })],
+])('a module that hangs %s is reported, and given up only after a limit', async (_, load) => {
+  vi.mocked(importUserModule).mockImplementation(load)
+  const warnings: string[] = []
+  const failures: unknown[] = []
+  for (const moduleLimitMs of [40_000, Infinity])
+    moduleFrom(
+      { type: 'module', module: 'own', options: {} },
+      { moduleLimitMs, warn: (text) => warnings.push(text), onBackgroundFailure: () => undefined },
+    ).catch((error: unknown) => failures.push({ moduleLimitMs, error }))
+  await vi.advanceTimersByTimeAsync(39_000)
+  expect(warnings).toHaveLength(2)
+  expect(failures).toEqual([])
+  await vi.runAllTimersAsync()
+  expect(failures).toMatchObject([{ moduleLimitMs: 40_000, error: { code: 'BACKEND_UNAVAILABLE' } }])
+})
