@@ -222,7 +222,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   }
 
   /** The release waits for `drained`. Until then the lease is renewed. */
-  drainFirst(drained: Promise<void>): void {
+  drainFirst(drained: Promise<void> | undefined): void {
     this.#drained = drained
   }
 

@@ -1,4 +1,6 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { testCluster } from '../../testing/test-cluster.ts'
+import { remainingUntil } from './guard-protocol.ts'
 import type { FromGuard, ToGuard } from './guard-protocol.ts'
 import type { GuardEvents } from './guard-link.ts'
 import { CommandRun } from './command-run.ts'
@@ -93,6 +95,46 @@ test.each([
   guard.tell({ type: 'gone' })
   await ended
 })
+
+test.each([
+  { stepMs: 200, hasGrace: true },
+  { stepMs: 3_600_000, hasGrace: false },
+])(
+  'after a clock step of $stepMs ms, the next leader waits for the command',
+  async ({ stepMs, hasGrace }) => {
+    const cluster = testCluster({ leaseMs })
+    const [a, b] = [cluster.process('a'), cluster.process('b')]
+    const leadership = await cluster.run(a.election('job').campaign())
+    const elected = vi.fn<() => void>()
+    void b.election('job').campaign().then(elected)
+    const guard = new Guard()
+    const ended = new CommandRun({
+      ...{
+        leadership,
+        guard,
+        exclusivity: 'time',
+        leaseMs,
+        graceMs: 50_000,
+        marginMs,
+        killSignal: 'SIGTERM',
+      },
+      command: { file: 'true', args: [], env: {} },
+      log: { event: () => undefined, lost: () => undefined },
+    }).run()
+    guard.tell({ type: 'started', pid: 1 })
+    a.clock.stepWall(stepMs)
+    vi.setSystemTime(Date.now() + stepMs)
+    onTestFinished(() => void vi.useRealTimers())
+    await cluster.advance(leaseMs / 2)
+    expect(elected).not.toHaveBeenCalled()
+    const { deadline } = guard.heard.findLast((message) => message.type === 'deadline')!
+    expect(remainingUntil(deadline) > 0).toBe(hasGrace)
+    guard.tell({ type: 'gone' })
+    expect(await ended).toEqual({ is: 'lost', reason: 'suspended' })
+    await cluster.advance(100)
+    expect(elected).toHaveBeenCalled()
+  },
+)
 
 const resign = (): Promise<unknown> => Promise.resolve()
 const transfer = (): Promise<'done'> => Promise.resolve('done')

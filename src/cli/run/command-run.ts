@@ -23,8 +23,10 @@ export interface HeldLeadership {
   readonly rank?: AdvisoryRank
   remainingMs(): number
   readonly lost: Promise<LossReason>
-  /** Ends the leadership for another reason than `resign()`. Leaderships have it, and their public type does not. */
+  // Leaderships have the next three members, and their public type does not: see `HeldLeadershipBase`.
+  readonly reason?: LossReason | undefined
   end?(reason: LossReason): void
+  drainFirst?(drained: Promise<void> | undefined): void
   resign(): Promise<unknown>
   transfer(to: string): Promise<'done' | 'refused' | 'unknown'>
 }
@@ -63,6 +65,7 @@ export class CommandRun {
   #stopping: { readonly for: 'shutdown' | 'loss' | 'leftover'; readonly signal: NodeJS.Signals } | undefined
   #lossReason: string | undefined
   #hasGrace = true
+  #killAtWallMs = 0
   #exit: Extract<CommandEnd, { is: 'ended' }> | undefined
   #renewal: NodeJS.Timeout | undefined
   #strays: NodeJS.Timeout | undefined
@@ -77,6 +80,8 @@ export class CommandRun {
   async run(): Promise<CommandEnd> {
     const { guard, command, leadership } = this.#options
     const ended = new Promise<CommandEnd>((resolve) => (this.#resolve = resolve))
+    // A leadership may end long before its lease, as after a step of the clock.
+    leadership.drainFirst?.(ended.then(() => undefined))
     guard.attach({
       message: (message) => this.#receive(message),
       lost: (reason) => this.#end({ is: 'guard-lost', reason }),
@@ -93,6 +98,7 @@ export class CommandRun {
     clearTimeout(this.#renewal)
     clearTimeout(this.#strays)
     guard.detach()
+    leadership.drainFirst?.(undefined)
     return end
   }
 
@@ -203,10 +209,12 @@ export class CommandRun {
 
   #lost(reason: LossReason): void {
     if (this.#state === 'over') return
-    const hasNoTime = this.#options.exclusivity === 'time' && alreadyReplaced.includes(reason)
     this.giveUp(reason)
+    if (this.#options.exclusivity !== 'time') return
     // Also if the leadership is being given up already, with a grace.
-    if (hasNoTime) this.#grantGrace(0)
+    if (alreadyReplaced.includes(reason)) this.#grantGrace(0)
+    // The clocks of the guard stand still in a paused virtual machine. Only the wall clock shows that time.
+    if (reason === 'suspended') this.#grantGrace(Math.max(0, this.#killAtWallMs - Date.now()))
   }
 
   #loseUnstarted(reason: string): void {
@@ -244,8 +252,11 @@ export class CommandRun {
   /** Reads how much of the lease remains, and returns it. */
   #renew(): number {
     // The clocks are read first, so that a pause of this process makes the deadline too early, and never too late.
-    const clocks = readClocks()
-    const remainingMs = this.#options.leadership.remainingMs()
+    const [clocks, wallMs] = [readClocks(), Date.now()]
+    const { leadership, marginMs } = this.#options
+    const remainingMs = leadership.remainingMs()
+    if (remainingMs > 0) this.#killAtWallMs = wallMs + remainingMs - marginMs
+    else leadership.end?.('expired')
     this.#kill.renew(clocks, remainingMs)
     return remainingMs
   }
@@ -261,7 +272,7 @@ export class CommandRun {
     const delayMs = this.#stopping === undefined ? Math.max(1, Math.min(everyMs, untilStepDownMs)) : everyMs
     this.#renewal = setTimeout(() => {
       if (this.#state === 'over') return
-      if (this.#renew() <= this.#stepDownMs) this.giveUp(NOT_RENEWED)
+      if (this.#renew() <= this.#stepDownMs && leadership.reason !== 'suspended') this.giveUp(NOT_RENEWED)
       this.#sendDeadline()
       this.#checkGuard()
       this.#scheduleRenewal()
