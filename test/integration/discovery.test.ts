@@ -196,3 +196,27 @@ it('a replica reports an expect that its cluster was not founded with', async ()
   )
   expect(report).toContain('was founded with expect=1')
 })
+
+it('a spare takes over a vote while look-ups fail', async () => {
+  let isDown = false
+  const failures: string[] = []
+  const discover = (): readonly string[] => {
+    if (isDown) throw new Error('no name server')
+    return addresses
+  }
+  const [a, b] = await Promise.all(addresses.slice(0, 3).map((at, id) => start(`r${id}`, at, { discover })))
+  await clusterOf(a!)
+  const spare = await start('spare', addresses[3]!, {
+    discover,
+    onBackgroundFailure: ({ error }) => void failures.push(String(error)),
+  })
+  await clusterOf(spare)
+  isDown = true
+  await b!.close()
+  await eventually(
+    'its vote',
+    async () => (await a!.status()).answers.find(({ peer, quorum }) => peer === 'spare' && quorum),
+    { everyMs: 100 },
+  )
+  await eventually('the report', () => failures.find((text) => text.includes('no name server')))
+})

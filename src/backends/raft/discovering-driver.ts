@@ -189,10 +189,13 @@ export class DiscoveringDriver implements BackendDriver {
   async #watch(): Promise<void> {
     const { signal } = this.#closed
     while (!signal.aborted) {
-      await this.#look().then(
-        () => (this.#lives.current === undefined ? this.#reportSilence() : this.#reportIfUnnamed()),
-        (error: unknown) => this.#lives.report('looking for other replicas', error),
+      const failure = await this.#look().then(
+        () => this.#search.failure,
+        (error: unknown) => ({ error }),
       )
+      if (failure !== undefined) this.#lives.report('looking for other replicas', failure.error)
+      else if (this.#lives.current === undefined) this.#reportSilence()
+      else this.#reportIfUnnamed()
       await pause(this.#env.clock, this.#pauseMs, signal).catch(() => undefined)
     }
   }

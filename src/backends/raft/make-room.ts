@@ -8,7 +8,7 @@ import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { ClusterView, StatusRequest } from '../embedded/cluster-view.ts'
-import { pause } from '../settled.ts'
+import { answerWithin, pause } from '../settled.ts'
 import type { ReplicaSearch } from './replica-search.ts'
 
 /** Docker kills a process that needs longer than 10 s. */
@@ -33,17 +33,26 @@ interface Leaving {
   look(): Promise<LeftCluster | undefined>
 }
 
-export async function makeRoom({ replica, search, clock, look }: Leaving): Promise<void> {
+export async function makeRoom(leaving: Leaving): Promise<void> {
+  const { replica, search, clock } = leaving
   const { storageId, hasDisk } = replica.shown
   replica.isStopping = true
   if (!replica.isMember || hasDisk) return
+  try {
+    // A single look may take longer, if the name server hangs.
+    await answerWithin(untilSpared(leaving), undefined, { clock, ms: LONGEST_MS })
+  } finally {
+    await search.tell({ storageId, isStopping: true })
+  }
+}
+
+async function untilSpared({ replica, search, clock, look }: Leaving): Promise<void> {
   for (const start = clock.monotonicMs(); clock.monotonicMs() < start + LONGEST_MS;) {
     const cluster = await look()
     if (cluster === undefined || !replica.isMember) break
     if (await canSpare(cluster, search, replica.voter, clock.monotonicMs() >= start + STALEMATE_MS)) break
     await pause(clock, PAUSE_MS)
   }
-  await search.tell({ storageId, isStopping: true })
 }
 
 /** `own`: the voter that this process is. In a stalemate, the voters with higher ids stay until the lower ones are replaced. */

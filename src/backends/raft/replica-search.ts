@@ -22,7 +22,7 @@ const START_MS = 60_000
 /** While all voters answer, a member looks for other replicas as often. */
 const OTHERS_LOOK_MS = 10_000
 const LOOK_UP_MS = 30_000
-/** A look waits only so long for an address that was silent before. */
+/** A look waits only so long for an address that was silent before, or a look-up after a failed one. */
 const STILL_SILENT_MS = 50
 
 export interface SearchOptions {
@@ -44,6 +44,9 @@ export class ReplicaSearch {
   view: View = new Map()
   /** The addresses that were looked up last. */
   named: ReadonlySet<string> = new Set()
+  /** Set while look-ups fail and a cluster is known. */
+  failure: { readonly error: unknown } | undefined
+  #lookingUp: Promise<readonly string[] | undefined> | undefined
   #lookedUpAt = -Infinity
   readonly #startedAt: number
   /** A look-up has led to the replica in this process. */
@@ -94,7 +97,9 @@ export class ReplicaSearch {
         ? [...addresses, ...(replica.shown.voters ?? []).map(({ address }) => address)]
         : replicas.map(({ address }) => address)
     }
-    const named = new Set(await this.#lookUp())
+    const found = cluster === null ? await this.#lookUp() : await this.#tryLookUp()
+    if (found === undefined) return this.#lookWithoutNames(known, cluster)
+    const named = new Set(found)
     this.#lookedUpAt = this.#options.clock.monotonicMs()
     this.view = await this.#ask([...named, ...known], proposal)
     this.named = named
@@ -106,12 +111,34 @@ export class ReplicaSearch {
       if (!this.#namedSince.has(address)) this.#namedSince.set(address, this.#lookedUpAt)
   }
 
+  /** Old addresses serve to take over a vote. They are never the reason to found a cluster, or to give up a voter. */
+  async #lookWithoutNames(known: readonly string[], cluster: KnownCluster | null): Promise<void> {
+    const { failure } = this
+    if (this.#options.signal.aborted) throw cancelled(this.#options.signal)
+    const view = await this.#ask([...this.#namedSince.keys(), ...known], null)
+    if (cluster === null || votersIn(replicasIn(view), cluster.plan).length === 0) throw failure?.error
+    this.view = view
+    this.named = new Set(view.keys())
+  }
+
+  /** Undefined: it has failed. After a failure, no look waits long for the next attempt. */
+  #tryLookUp(): Promise<readonly string[] | undefined> {
+    this.#lookingUp ??= this.#lookUp()
+      .catch((error: unknown) => void (this.failure = { error }))
+      .finally(() => (this.#lookingUp = undefined))
+    if (this.failure === undefined) return this.#lookingUp
+    return answerWithin(this.#lookingUp, undefined, { clock: this.#options.clock, ms: STILL_SILENT_MS })
+  }
+
   /** The function of a user may never settle. */
   async #lookUp(): Promise<readonly string[]> {
     const { lookUp, clock, signal } = this.#options
     const found = await answerWithin(lookUp(), undefined, { clock, ms: LOOK_UP_MS, signal })
     if (signal.aborted) throw cancelled(signal)
-    if (found !== undefined) return found
+    if (found !== undefined) {
+      this.failure = undefined
+      return found
+    }
     const message = `\`discover\` gave no answer within ${LOOK_UP_MS / 1000} s, and is called again`
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
