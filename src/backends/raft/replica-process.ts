@@ -49,6 +49,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
     const replica = new Replica({
       ...{ ...options, clock, random, saved: folder?.saved ?? null, hasDisk: folder !== undefined },
       save: (saved) => folder?.save(saved),
+      saveLater: folder?.saveLater,
     })
     const asked: AnswerQuestion = ({ proposal, bootstrap, news, recover }, identity) => {
       try {

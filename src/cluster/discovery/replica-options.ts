@@ -29,4 +29,6 @@ export interface ReplicaOptions extends Pick<ShownReplica, 'id' | 'cluster' | 'e
   readonly saved: SavedReplica | null
   /** Returns once it is on the disk, if there is one. */
   save(saved: SavedReplica): void
+  /** Resolves once it is on the disk. @default `save` */
+  readonly saveLater?: ((saved: SavedReplica) => Promise<void>) | undefined
 }

@@ -139,6 +139,34 @@ describe('Replica', () => {
     return { world, restart, first: stopped[0]?.[1].replica.cluster?.id }
   }
 
+  it('tokens rise in a cluster of spares, although the clock of a founder was ahead', () => {
+    const world = new World()
+    const ahead = world.start('a', {
+      clock: { ...world.clock, wallMs: () => world.clock.wallMs() + 300_000 },
+    })
+    for (const id of 'bc') world.start(id)
+    world.run(3000)
+    const [spare] = ['d', 'e', 'f'].map((id) => world.start(id))
+    world.run(1000)
+    for (const id of 'abc') world.processes.delete(id)
+    world.run(3000)
+    expect(spare?.cluster?.tokenFloor).toBeGreaterThan(ahead.cluster!.tokenFloor + 1_000_000)
+  })
+
+  it('writes the voters again after a write in the background has failed', async () => {
+    const world = new World()
+    for (const id of 'abc') world.start(id, { saveLater: () => Promise.reject(diskFull) })
+    world.run(3000)
+    world.start('d')
+    world.stop('c')
+    world.run(2000)
+    const written = () => world.processes.get('a')?.saved?.voters?.map(({ id }) => id)
+    expect(written()).toContain('c')
+    await Promise.resolve()
+    world.run(250)
+    expect(written()).toContain('d')
+  })
+
   it('spares wait for voters with folders, until the user founds a cluster', () => {
     const { world } = withoutVoters(true)
     world.run(60_000)

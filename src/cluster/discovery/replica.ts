@@ -38,6 +38,8 @@ export class Replica {
   #found: ClusterPlan | null = null
   /** The replicas that had its votes. */
   #foundVoters: readonly VoterReplica[] | undefined
+  /** The highest token floor of a cluster that this replica has found, and when it found it. */
+  #foundFloor: { readonly tokenFloor: number; readonly at: number } | undefined
   /** It ran when this replica looked last. */
   #seesCluster = false
   #waits: string | null = 'it has not looked for the others yet'
@@ -54,6 +56,8 @@ export class Replica {
   #isLeaving = false
   /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
   #cannotWrite = false
+  /** A write in the background has failed. */
+  #isUnsaved = false
   /** Set once this process stops soon. It takes over nothing any more. */
   isStopping = false
 
@@ -87,9 +91,16 @@ export class Replica {
       ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
       ...(this.#isUnavailable && { isStopping: true }),
       // The clock stays ahead of the tokens, because no cluster gives one each microsecond.
-      highestToken: Math.max(highestToken, Math.floor(clock.wallMs()) * MICROS - 1),
+      highestToken: Math.max(highestToken, Math.floor(clock.wallMs()) * MICROS - 1, this.#highestFoundToken),
       longestLeaseMs: Math.max(longestLeaseMs, leaseMaxMs),
     })
+  }
+
+  /** The clock of a founder may have been ahead of this one. So its time is counted on. */
+  get #highestFoundToken(): number {
+    if (this.#foundFloor === undefined) return 0
+    const { tokenFloor, at } = this.#foundFloor
+    return tokenFloor + Math.floor(this.#options.clock.monotonicMs() - at) * MICROS
   }
 
   /** The cluster in which this replica takes part, or of which it is a client; null: it has seen none. */
@@ -144,7 +155,7 @@ export class Replica {
       const voters = learnVoters(plan, view, this.#saved.voters)
       const own = { ...this.shown, voters }
       this.#isLeaving = this.#watch.saw(own, view, named, this.#options.clock.monotonicMs())
-      if (voters !== this.#saved.voters) this.#keep({ ...this.#saved, voters })
+      if (voters !== this.#saved.voters || this.#isUnsaved) this.#keepLater({ ...this.#saved, voters })
     }
   }
 
@@ -182,6 +193,8 @@ export class Replica {
       const { plan, voter } = decision
       this.#foundVoters = learnVoters(plan, view, this.#found?.id === plan.id ? this.#foundVoters : undefined)
       this.#found = plan
+      if (plan.tokenFloor > this.#highestFoundToken)
+        this.#foundFloor = { tokenFloor: plan.tokenFloor, at: now }
       if (voter !== undefined && !this.#isUnavailable)
         this.#keep({ ...this.#saved, plan, voter, voters: learnVoters(plan, view) })
     }
@@ -238,8 +251,16 @@ export class Replica {
   #keep(saved: SavedReplica): void {
     this.#cannotWrite = true
     this.#options.save(saved)
-    this.#cannotWrite = false
+    this.#cannotWrite = this.#isUnsaved = false
     this.#saved = saved
+  }
+
+  /** A leader in this process must not wait for the disk. After a failure `#keep` writes, and throws the error. */
+  #keepLater(saved: SavedReplica): void {
+    const { saveLater } = this.#options
+    if (saveLater === undefined || this.#isUnsaved) return this.#keep(saved)
+    this.#saved = saved
+    saveLater(saved).catch(() => (this.#isUnsaved = true))
   }
 
   // ---- between a plan and its cluster -----------------------------------------------------------------------------

@@ -13,6 +13,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
+import { open, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
 import { makeFolders } from '../../system/make-folders.ts'
@@ -48,6 +49,8 @@ export interface ReplicaFolder {
   readonly saved: SavedReplica | null
   /** Returns when it is durable. @throws DISK_FULL, … */
   save(saved: SavedReplica): void
+  /** As `save`, but the event loop runs while the disk flushes. */
+  readonly saveLater: (saved: SavedReplica) => Promise<void>
   /** The folder for the log of this cluster. */
   logOf(plan: ClusterPlan): string
   /** The log of this cluster exists. */
@@ -80,6 +83,19 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
       throw diskError(folder, error)
     }
   }
+  const contentOf = (saved: SavedReplica): Content => ({
+    ...saved,
+    hasLog: content?.hasLog === true && content.plan?.id === saved.plan?.id,
+  })
+  let writing: Promise<unknown> = Promise.resolve()
+  const writeUnlessOutdated = async (next: Content): Promise<void> => {
+    const draft = `${file}.later`
+    await writeFile(draft, contents.encode(next), { mode: 0o600, flush: true })
+    if (content !== next) return rmSync(draft)
+    renameSync(draft, file)
+    const handle = await open(folder)
+    await handle.sync().finally(() => handle.close())
+  }
   try {
     content = readReplicaFile(folder)
   } catch (error) {
@@ -88,8 +104,13 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
   }
   return {
     saved: content,
-    save: (saved) =>
-      write({ ...saved, hasLog: content?.hasLog === true && content.plan?.id === saved.plan?.id }),
+    save: (saved) => write(contentOf(saved)),
+    saveLater: (saved) => {
+      const next = (content = contentOf(saved))
+      const written = writing.then(() => writeUnlessOutdated(next))
+      writing = written.catch(() => undefined)
+      return written
+    },
     logOf,
     get hasLog() {
       return content?.hasLog === true
@@ -103,7 +124,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
         if (LOG_NAME.test(name) && path !== own) rmSync(path, { recursive: true, force: true })
       }
     },
-    close: () => lock.release(),
+    close: () => writing.then(() => lock.release()),
   }
 }
 
