@@ -2,5 +2,5 @@ import { expect, it } from 'vitest'
 import { pemOf } from './http.ts'
 
 it('joins a list of authorities', () => {
-  expect(pemOf(['first', Buffer.from('second')] as never)).toBe('first\nsecond')
+  expect(pemOf(['first', Buffer.from('second')])).toBe('first\nsecond')
 })

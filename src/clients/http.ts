@@ -14,10 +14,12 @@ import { storeLookup } from '../system/store-lookup.ts'
 export type Pem = string | Uint8Array
 
 /** In the type that `node:tls` declares, which has `Buffer` in place of `Uint8Array`. */
-export function pemOf(pem: Pem | undefined): string | Buffer | undefined {
+export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined {
   // Node also takes a list of authorities.
   if (Array.isArray(pem)) return pem.map((each: Pem) => String(pemOf(each))).join('\n')
-  return pem === undefined || typeof pem === 'string' ? pem : Buffer.from(pem)
+  const text = pem === undefined || typeof pem === 'string' ? pem : Buffer.from(pem as Uint8Array).toString()
+  // `cat` joins two files in one line if the first has no last line break. OpenSSL then reads neither.
+  return text?.replaceAll('----------BEGIN', '-----\n-----BEGIN')
 }
 
 /** An agent that keeps connections for later requests. Without `tls` they are not encrypted. */

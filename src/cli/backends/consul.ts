@@ -52,7 +52,7 @@ export const consulKind: BackendKind<ConsulDescription> = {
     const { consul } = await import('../../backends/consul.ts')
     return consul({
       ...options,
-      tls: tls === true ? {} : await renewedTls(tls),
+      tls: tls === true ? {} : await renewedTls(tls, onBackgroundFailure),
       tokenBase: bigIntOf(tokenBase),
       onBackgroundFailure,
     })

@@ -50,7 +50,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       ...options,
       password: options.user === undefined ? undefined : password,
       tokenBase: bigIntOf(tokenBase),
-      tls: await renewedTls(tls),
+      tls: await renewedTls(tls, onBackgroundFailure),
       onBackgroundFailure,
     })
   },

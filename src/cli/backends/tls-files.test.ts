@@ -1,10 +1,11 @@
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { Authority } from '../../../test/integration/authority.ts'
+import { pemOf } from '../../clients/http.ts'
 import { Fields } from './fields.ts'
-import { renewedTls } from './tls-files.ts'
+import { readTls, renewedTls } from './tls-files.ts'
 
 it('a renewed certificate replaces the former one, together with its key', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
@@ -15,17 +16,29 @@ it('a renewed certificate replaces the former one, together with its key', async
   })
   const authority = new Authority(join(folder, 'ca'))
   const [files, next] = [authority.issue('app'), authority.issue('next')]
-  const texts = await renewedTls(files)
+  const reported: string[] = []
+  const texts = await renewedTls(files, ({ error }) => reported.push(String(error)))
   const pair = () => [texts.cert, texts.key]
   const former = pair()
   const passTime = () => vi.advanceTimersByTimeAsync(5000)
   copyFileSync(next.certFile, files.certFile)
+  while (reported.length === 0) await passTime()
   for (let look = 0; look < 20; look++) await passTime()
   expect(pair()).toEqual(former)
   copyFileSync(next.keyFile, files.keyFile)
   const renewed = [next.certFile, next.keyFile].map((file) => readFileSync(file, 'utf8'))
   while (texts.cert === former[0]) await passTime()
   expect(pair()).toEqual(renewed)
+  expect(reported).toEqual([expect.stringContaining(`${files.keyFile}: the key does not belong`)])
+})
+
+it('reads certificates that were joined without a line break', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const { caFile } = new Authority(join(folder, 'ca')).issue('app')
+  const pem = readFileSync(caFile, 'utf8')
+  writeFileSync(caFile, pem.trimEnd() + pem)
+  expect([(await readTls({ caFile })).ca, pemOf(readFileSync(caFile))]).toEqual([pem + pem, pem + pem])
 })
 
 it.each([

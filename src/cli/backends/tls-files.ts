@@ -1,7 +1,9 @@
 /** The files of a TLS setting, as texts. */
 import { readFile, stat } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
-import { isDeepStrictEqual } from 'node:util'
+import type { BackgroundFailure } from '../../backends/backend.ts'
+import { pemOf } from '../../clients/http.ts'
+import { READING_AGAIN, unreadable } from '../../cluster/tcp/credential-files.ts'
 import { MandateError } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { TlsFiles } from './description.ts'
@@ -20,21 +22,24 @@ const READ_AGAIN_MS = 5000
  */
 export async function renewedTls<Tls extends true | TlsFiles | undefined>(
   tls: Tls,
+  report: (failure: BackgroundFailure) => void,
 ): Promise<TlsTexts | Exclude<Tls, TlsFiles>> {
   const texts = await readTls(tls)
   if (typeof tls !== 'object') return texts
+  let failures = 0
   const renew = async (): Promise<void> => {
     // A pipe can be read once, and the second read would block a thread for ever.
     for (const file of [tls.caFile, tls.certFile, tls.keyFile])
       if (file !== undefined && !(await stat(file)).isFile()) return
-    const next = await readTls<TlsFiles>(tls)
-    if (isDeepStrictEqual(next, texts)) return
-    // Throws while only one of the certificate and its key is replaced.
-    createSecureContext(next)
-    Object.assign(texts as TlsTexts, next)
+    Object.assign(texts as TlsTexts, await readTls<TlsFiles>(tls))
+    failures = 0
   }
-  // The former texts stay in use while the files cannot be used.
-  const later = (): void => void setTimeout(() => void renew().then(later, later), READ_AGAIN_MS).unref()
+  // A single failure may come between the replacement of the certificate and that of its key.
+  const failed = (error: unknown): void => {
+    if (++failures === 2) report({ during: READING_AGAIN, error })
+  }
+  const later = (): void =>
+    void setTimeout(() => void renew().catch(failed).finally(later), READ_AGAIN_MS).unref()
   later()
   return texts
 }
@@ -50,6 +55,11 @@ export async function readTls<Tls extends true | TlsFiles | undefined>(
     readPem(certFile, 'CERTIFICATE'),
     readPem(keyFile, 'PRIVATE KEY'),
   ])
+  try {
+    if (cert !== undefined && key !== undefined) createSecureContext({ cert, key })
+  } catch (error) {
+    throw unreadable([certFile ?? '', keyFile ?? ''], error)
+  }
   return { ca, cert, key }
 }
 
@@ -68,7 +78,7 @@ async function readPem(file: string | undefined, what: string): Promise<string |
   })
   try {
     const text = decodeText(bytes)
-    if (new RegExp(`-----BEGIN [A-Z0-9 ]*${what}-----`).test(text)) return text
+    if (new RegExp(`-----BEGIN [A-Z0-9 ]*${what}-----`).test(text)) return pemOf(text)
   } catch {
     // Not a text, such as DER.
   }

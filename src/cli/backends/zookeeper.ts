@@ -51,7 +51,7 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
       ...options,
       auth,
       tokenBase: bigIntOf(tokenBase),
-      tls: tls === true ? {} : await renewedTls(tls),
+      tls: tls === true ? {} : await renewedTls(tls, onBackgroundFailure),
       onBackgroundFailure,
     })
   },

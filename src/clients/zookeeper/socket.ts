@@ -1,7 +1,7 @@
 import { connect as connectTcp, isIP } from 'node:net'
 import type { Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
-import type { ConnectionOptions } from 'node:tls'
+import { pemOf } from '../http.ts'
 import { anyServerLookup as lookup } from '../../system/store-lookup.ts'
 import { FrameReader } from './frame-reader.ts'
 import type { Frame } from './frame-reader.ts'
@@ -83,9 +83,10 @@ function dial(server: string, tls: TlsOptions | undefined): Socket {
   const host = server.slice(0, colon).replace(/^\[(.*)\]$/, '$1')
   const port = Number(server.slice(colon + 1))
   if (tls === undefined) return connectTcp({ host, port, lookup })
-  const { ca, cert, key, servername } = tls
+  const { key, servername } = tls
+  const [ca, cert] = [tls.ca, tls.cert].map((pem) => pem && pemOf(pem))
   return connectTls({
-    ...{ host, port, lookup, cert, key, ca: ca as ConnectionOptions['ca'] },
+    ...{ host, port, lookup, cert, key, ca },
     // TLS can request a certificate for a host name, but not for an IP address.
     servername: servername ?? (isIP(host) === 0 ? host : undefined),
   })

@@ -8,6 +8,7 @@ export type ReportUnusable = (failure: { readonly during: string; readonly error
 
 /** OpenSSL trusts only a chain that ends at a root. */
 export const NO_ROOT = 'caFile has an intermediate authority without its root; add the root'
+export const READING_AGAIN = 'reading changed credentials, while the former ones stay in use'
 export const SECRET_LENGTH_MIN = 32
 /** The first byte of a binary certificate. A length of several bytes follows, which is no text. */
 const DER_SEQUENCE = 0x30
@@ -29,8 +30,7 @@ export function fresh<Content>(
     } catch (error) {
       const problem = error instanceof MandateError ? error : unreadable(files, error)
       if (read === undefined) throw problem
-      const during = 'reading changed credentials, while the former ones stay in use'
-      if (reported !== stamp) report({ during, error: problem })
+      if (reported !== stamp) report({ during: READING_AGAIN, error: problem })
       reported = stamp
     }
     return read.content
@@ -58,7 +58,7 @@ const OPENSSL_FIXES = [
 ] as const
 
 /** A long path whose first part does not exist may be the secret or the key itself, so it is not shown. */
-function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
+export function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
   const mayBeSecret = (file: string): boolean =>
     file.length >= SECRET_LENGTH_MIN && !existsSync(/^\/*[^/]*/.exec(file)?.[0] ?? '')
   const [, fix] = OPENSSL_FIXES.find(([words]) => String(error).includes(words)) ?? []
