@@ -3,8 +3,10 @@ import { readFile } from 'node:fs/promises'
 import { PEM_CERTIFICATE } from '../../cluster/tcp/certificate-expiry.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { BackendDescription } from '../backends/description.ts'
+import { answerLimitMs } from '../reader.ts'
 import { bad, failed, good } from './check.ts'
 import type { Check } from './check.ts'
+import { kubernetesAccess } from './store-facts.ts'
 
 const DAY_MS = 86_400_000
 /** Enough to notice it, and to renew the certificate. */
@@ -12,6 +14,7 @@ const SOON_MS = 14 * DAY_MS
 
 /** One check for each file that the backend names. */
 export async function certificates(description: BackendDescription): Promise<readonly Check[]> {
+  if (description.type === 'kubernetes') return ofKubeconfig(description.context)
   const tls = 'tls' in description && typeof description.tls === 'object' ? description.tls : {}
   const { certFile, caFile } = tls
   return Promise.all([
@@ -20,26 +23,46 @@ export async function certificates(description: BackendDescription): Promise<rea
   ])
 }
 
-/** A chain needs all its certificates. A bundle may hold authorities that are not in use. */
-async function checkFile(file: string, kind: 'chain' | 'bundle'): Promise<Check> {
-  const name = 'certificate'
+/** The check of the backend reports a kubeconfig that cannot be used. */
+async function ofKubeconfig(context: string | undefined): Promise<readonly Check[]> {
+  const signal = AbortSignal.timeout(answerLimitMs)
   try {
-    const text = decodeText(await readFile(file))
-    const all = text.match(PEM_CERTIFICATE) ?? []
-    if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
-    const parsed = all.map((pem) => new X509Certificate(pem))
-    const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]
-    const fromMs = begin(...parsed.map(({ validFrom }) => Date.parse(validFrom)))
-    const untilMs = end(...parsed.map(({ validTo }) => Date.parse(validTo)))
-    const day = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
-    if (fromMs > Date.now())
-      return bad(name, `${file} is valid only from ${day(fromMs)}`, 'check the clock, or replace the file')
-    if (untilMs < Date.now()) return bad(name, `${file} expired on ${day(untilMs)}`, 'replace the file')
-    const found = `${file} is valid until ${day(untilMs)}`
-    return untilMs - Date.now() < SOON_MS
-      ? bad(name, found, 'replace the file before that day')
-      : good(name, found)
-  } catch (error) {
-    return failed(name, error, `let this user read ${file}, which must be PEM`)
+    const { certificate } = await (
+      await kubernetesAccess(context, signal)
+    ).credentials({ renew: false, signal })
+    if (certificate === undefined) return []
+    const { validFrom, validTo } = new X509Certificate(certificate)
+    // A plugin renews its short-lived certificates by itself.
+    const soonMs = Date.parse(validTo) - Date.parse(validFrom) > 2 * SOON_MS ? SOON_MS : 0
+    return [checkDates('the client certificate of the kubeconfig', certificate, 'chain', soonMs)]
+  } catch {
+    return []
   }
+}
+
+async function checkFile(file: string, kind: 'chain' | 'bundle'): Promise<Check> {
+  try {
+    return checkDates(file, decodeText(await readFile(file)), kind, SOON_MS)
+  } catch (error) {
+    return failed('certificate', error, `let this user read ${file}, which must be PEM`)
+  }
+}
+
+/** A chain needs all its certificates. A bundle may hold authorities that are not in use. */
+function checkDates(file: string, text: string, kind: 'chain' | 'bundle', soonMs: number): Check {
+  const name = 'certificate'
+  const all = text.match(PEM_CERTIFICATE) ?? []
+  if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
+  const parsed = all.map((pem) => new X509Certificate(pem))
+  const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]
+  const fromMs = begin(...parsed.map(({ validFrom }) => Date.parse(validFrom)))
+  const untilMs = end(...parsed.map(({ validTo }) => Date.parse(validTo)))
+  const day = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
+  if (fromMs > Date.now())
+    return bad(name, `${file} is valid only from ${day(fromMs)}`, 'check the clock, or replace the file')
+  if (untilMs < Date.now()) return bad(name, `${file} expired on ${day(untilMs)}`, 'replace the file')
+  const found = `${file} is valid until ${day(untilMs)}`
+  return untilMs - Date.now() < soonMs
+    ? bad(name, found, 'replace the file before that day')
+    : good(name, found)
 }

@@ -1,4 +1,5 @@
 /** The version and the clock of a store, if it reports them to a client with these rights. */
+import type { ClusterAccess } from '../../backends/kubernetes/access/access.ts'
 import { loadIoRedis, typedKeys } from '../../backends/redis/clients.ts'
 import { settledOrAborted } from '../../backends/settled.ts'
 import { once } from 'node:events'
@@ -85,15 +86,22 @@ const dateOf = (header: string | undefined): number => Date.parse(header ?? '') 
 const fieldOf = (json: string, name: string): string | undefined =>
   new RegExp(`"${name}"\\s*:\\s*"([^"]+)"`).exec(json)?.[1]
 
+export async function kubernetesAccess(
+  context: string | undefined,
+  ended: AbortSignal,
+): Promise<ClusterAccess> {
+  const { findAccess } = await import('../../backends/kubernetes/access/find-access.ts')
+  const clocks = { nowMs: () => performance.now(), wallMs: () => Date.now() }
+  return findAccess({ env: process.env, context, ended, ...clocks })
+}
+
 async function ofKubernetes(
   { context, namespace }: KubernetesDescription,
   signal: AbortSignal,
 ): Promise<StoreFacts> {
-  const { findAccess } = await import('../../backends/kubernetes/access/find-access.ts')
   const { ApiClient } = await import('../../backends/kubernetes/api-client.ts')
   const { textOf } = await import('../../clients/http.ts')
-  const clocks = { nowMs: () => performance.now(), wallMs: () => Date.now() }
-  const client = new ApiClient(await findAccess({ env: process.env, context, ended: signal, ...clocks }))
+  const client = new ApiClient(await kubernetesAccess(context, signal))
   try {
     const answer = await client.stream({ method: 'GET', path: '/version', signal })
     const text = await textOf(answer.body, TEXT_MAX_BYTES)
