@@ -21,4 +21,6 @@ const worker = new Worker('reports', send, { connection })
 
 await once(shutdownSignal(), 'abort')
 await cron.shutdown()
-await Promise.all([jobs.close(), worker.close(), queue.close()])
+// A last tick may still need the queue.
+await jobs.close()
+await Promise.all([worker.close(), queue.close()])

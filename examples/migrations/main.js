@@ -24,7 +24,8 @@ const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
 const election = createElection({ name: 'migrations', backend: postgres({ database: pool }) })
 
 // Each replica leads once, one after the other. The first one migrates, and the others find nothing to do.
-await election.lead(() => migrate(pool), { onError: () => 'stop' })
+// A migration cannot be aborted. So a replica that loses its leadership waits for it, for an hour at most.
+await election.lead(() => migrate(pool), { onError: () => 'stop', drainMs: 3_600_000 })
 await election.close()
 
 console.log(`${process.pid} starts`)

@@ -24,4 +24,6 @@ await boss.work('reports', async ([{ data }]) => {
 
 await once(shutdownSignal(), 'abort')
 await cron.shutdown()
-await Promise.all([jobs.close(), boss.stop()])
+// A last tick may still need the queue.
+await jobs.close()
+await boss.stop()
