@@ -37,6 +37,13 @@ const clusterOf = (backend: RaftBackend): Promise<readonly string[]> =>
     return answers.some(({ quorum }) => quorum) ? answers.map(({ peer }) => peer) : undefined
   })
 
+const voteOf = (id: string, asked: RaftBackend): Promise<unknown> =>
+  eventually(
+    `the vote of ${id}`,
+    async () => (await asked.status()).answers.find(({ peer, quorum }) => peer === id && quorum),
+    { everyMs: 100 },
+  )
+
 it('three replicas found a cluster, a fourth one and a client campaign in it, and a member comes back elsewhere', async () => {
   const [first = '', second = '', third = '', fourth = ''] = addresses
   addresses = [first, second, third]
@@ -213,10 +220,20 @@ it('a spare takes over a vote while look-ups fail', async () => {
   await clusterOf(spare)
   isDown = true
   await b!.close()
-  await eventually(
-    'its vote',
-    async () => (await a!.status()).answers.find(({ peer, quorum }) => peer === 'spare' && quorum),
-    { everyMs: 100 },
-  )
+  await voteOf('spare', a!)
   await eventually('the report', () => failures.find((text) => text.includes('no name server')))
+})
+
+it('a spare takes over a vote although another cluster has the address of that voter', async () => {
+  const [first = '', second = '', third = '', fourth = ''] = addresses
+  const voters = [first, second, third].map((at, id) =>
+    start(`r${id}`, at, { dataDir: stage.dataDir(`r${id}`) }),
+  )
+  const [gone, left] = await Promise.all(voters)
+  await clusterOf(left!)
+  await clusterOf(await start('spare', fourth))
+  await gone!.close()
+  addresses = [second, third, fourth]
+  await start('stranger', first, { cluster: 'other', discover: [first], expect: 1 })
+  await voteOf('spare', left!)
 })

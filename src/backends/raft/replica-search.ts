@@ -101,7 +101,7 @@ export class ReplicaSearch {
     if (found === undefined) return this.#lookWithoutNames(known, cluster)
     const named = new Set(found)
     this.#lookedUpAt = this.#options.clock.monotonicMs()
-    this.view = await this.#ask([...named, ...known], proposal)
+    this.view = withoutStrangers(await this.#ask([...named, ...known], proposal), cluster, named)
     this.named = named
     for (const address of this.#silent.keys()) if (!this.view.has(address)) this.#silent.delete(address)
     if (replica !== undefined)
@@ -117,7 +117,7 @@ export class ReplicaSearch {
     if (this.#options.signal.aborted) throw cancelled(this.#options.signal)
     const view = await this.#ask([...this.#namedSince.keys(), ...known], null)
     if (cluster === null || votersIn(replicasIn(view), cluster.plan).length === 0) throw failure?.error
-    this.view = view
+    this.view = withoutStrangers(view, cluster)
     this.named = new Set(view.keys())
   }
 
@@ -179,4 +179,13 @@ export class ReplicaSearch {
     if (silence === undefined) return asked
     return answerWithin(asked, silence, { clock: asking.clock, ms: STILL_SILENT_MS })
   }
+}
+
+/** An old address may belong to another cluster by now. That is a mistake only if `discover` names it. */
+function withoutStrangers(view: View, cluster: KnownCluster | null, named?: ReadonlySet<string>): View {
+  const isStranger = (address: string, answer: Answer): boolean =>
+    answer.is === 'replica' &&
+    answer.replica.cluster !== cluster?.plan.cluster &&
+    named?.has(address) !== true
+  return new Map([...view].map(([at, answer]) => [at, isStranger(at, answer) ? { is: 'refused' } : answer]))
 }

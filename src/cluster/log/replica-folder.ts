@@ -94,7 +94,11 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     if (content !== next) return rmSync(draft)
     renameSync(draft, file)
     const handle = await open(folder)
-    await handle.sync().finally(() => handle.close())
+    try {
+      await handle.sync()
+    } finally {
+      await handle.close()
+    }
   }
   try {
     content = readReplicaFile(folder)
