@@ -165,13 +165,19 @@ function announce(
   log: RunLog,
   canRelease: boolean,
 ): void {
-  const { usedMs, takeoverMs } = leaseTimes(backend, leaseMs)
+  const { usedMs, takeoverMs, leastRemainingMs } = leaseTimes(backend, leaseMs)
   const stop = formatDuration(usedMs - graceMs - marginMs)
   const kill = formatDuration(usedMs - marginMs)
   const mode = exclusivity === 'none' ? 'no exclusivity' : `${exclusivity} mode`
   log.note(
     `${mode}, lease ${formatDuration(leaseMs)}: without contact for ${stop} the command is asked to stop, after ${kill} it is dead`,
   )
+  if (leastRemainingMs < 0.8 * usedMs) {
+    const least = formatDuration(Math.floor(leastRemainingMs - graceMs - marginMs))
+    log.note(
+      `that counts from the last renewal, so an outage of more than ${least} may stop the command; a longer lease allows more`,
+    )
+  }
   const when = canRelease
     ? 'a whole machine dies; when only this process dies, as soon as its command is dead'
     : 'this process or its machine dies'

@@ -3,6 +3,8 @@ import type { Random } from '../../seams/random.ts'
 
 const FIRST_DELAY_MS = 50
 const LONGEST_DELAY_MS = 500
+/** Rounds with the first delay after a lost connection. The servers need about that long to elect their leader. */
+const QUICK_ROUNDS = 16
 
 /** True for host:port with a valid port. */
 export function isServerAddress(address: unknown): boolean {
@@ -22,6 +24,7 @@ export class ServerList {
   readonly #reasons = new Map<string, string>()
   #next = 0
   #failures = 0
+  #quickRounds = 1
 
   constructor(servers: readonly string[], random: Random) {
     // Shuffled, so that clients with the same configuration spread over the servers.
@@ -46,6 +49,7 @@ export class ServerList {
 
   succeeded(): void {
     this.#failures = 0
+    this.#quickRounds = QUICK_ROUNDS
     this.#reasons.clear()
   }
 
@@ -54,7 +58,10 @@ export class ServerList {
     this.#reasons.set(server, reason)
     this.#failures += 1
     if (this.#failures % this.#servers.length !== 0) return 0
-    const pauseMs = Math.min(LONGEST_DELAY_MS, FIRST_DELAY_MS * 2 ** (this.rounds - 1))
+    const pauseMs = Math.min(
+      LONGEST_DELAY_MS,
+      FIRST_DELAY_MS * 2 ** Math.max(0, this.rounds - this.#quickRounds),
+    )
     return between(this.#random, pauseMs / 2, pauseMs)
   }
 
