@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import type { ShownReplica } from '../../cluster/discovery/shown-replica.ts'
 import type { Connector } from '../../seams/connector.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
+import { pause } from '../settled.ts'
 import { ReplicaSearch } from './replica-search.ts'
 
 it('the search times out if the `discover` function never settles', async () => {
@@ -63,4 +64,21 @@ it('a replica that takes over a vote is a newcomer, although it has the address 
   expect(search.hasNewcomer(['a:1'])).toBe(false)
   search.view = new Map([['a:1', { is: 'replica', replica: { isMember: false } as ShownReplica }]])
   expect(search.hasNewcomer(['a:1'])).toBe(true)
+})
+
+it('uses a slow answer after a failed look-up, if no voter is at the old addresses', async () => {
+  const clock = manualClock()
+  const dial: Connector['dial'] = (_address, _bytes, on) =>
+    clock.setTimer(1, () => on.failed('connection refused', 'refused'))
+  let calls = 0
+  const search = new ReplicaSearch({
+    ...{ clock, connector: { dial } as Connector, signal: new AbortController().signal },
+    lookUp: () =>
+      ++calls === 1 ? Promise.reject(new Error('down')) : pause(clock, 2000).then(() => ['new:1']),
+  })
+  const cluster = { plan: { members: [{}] } as never, peers: { a: 'old:1' } }
+  const looks = search.look(cluster, undefined).catch(() => search.look(cluster, undefined))
+  await clock.advanceAsync(3000)
+  await looks
+  expect([...search.named]).toEqual(['new:1'])
 })

@@ -22,7 +22,9 @@ const START_MS = 60_000
 /** While all voters answer, a member looks for other replicas as often. */
 const OTHERS_LOOK_MS = 10_000
 const LOOK_UP_MS = 30_000
-/** A look waits only so long for an address that was silent before, or a look-up after a failed one. */
+/** After this time, a look goes on with the old addresses. A later look uses the answer. */
+const SLOW_LOOK_UP_MS = 1000
+/** A look waits only so long for an address that was silent before, or a look-up that was slow or failed. */
 const STILL_SILENT_MS = 50
 
 export interface SearchOptions {
@@ -44,9 +46,10 @@ export class ReplicaSearch {
   view: View = new Map()
   /** The addresses that were looked up last. */
   named: ReadonlySet<string> = new Set()
-  /** Set while look-ups fail and a cluster is known. */
+  /** Set while look-ups fail. */
   failure: { readonly error: unknown } | undefined
-  #lookingUp: Promise<readonly string[] | undefined> | undefined
+  /** The look-up whose answer no look has used yet. */
+  #unread: Promise<readonly string[]> | undefined
   #lookedUpAt = -Infinity
   readonly #startedAt: number
   /** A look-up has led to the replica in this process. */
@@ -90,6 +93,7 @@ export class ReplicaSearch {
       if (isComplete && isSettled) {
         this.view = view
         this.named = new Set(addresses)
+        this.#unread = this.failure = undefined
         return
       }
       // To a client a silent voter that `discover` does not name is of no use.
@@ -97,8 +101,8 @@ export class ReplicaSearch {
         ? [...addresses, ...(replica.shown.voters ?? []).map(({ address }) => address)]
         : replicas.map(({ address }) => address)
     }
-    const found = cluster === null ? await this.#lookUp() : await this.#tryLookUp()
-    if (found === undefined) return this.#lookWithoutNames(known, cluster)
+    const found = await this.#names(known, cluster)
+    if (found === undefined) return
     const named = new Set(found)
     this.#lookedUpAt = this.#options.clock.monotonicMs()
     this.view = withoutStrangers(await this.#ask([...named, ...known], proposal), cluster, named)
@@ -111,23 +115,37 @@ export class ReplicaSearch {
       if (!this.#namedSince.has(address)) this.#namedSince.set(address, this.#lookedUpAt)
   }
 
-  /** Old addresses serve to take over a vote. They are never the reason to found a cluster, or to give up a voter. */
-  async #lookWithoutNames(known: readonly string[], cluster: KnownCluster | null): Promise<void> {
-    const { failure } = this
-    if (this.#options.signal.aborted) throw cancelled(this.#options.signal)
-    const view = await this.#ask([...this.#namedSince.keys(), ...known], null)
-    if (cluster === null || votersIn(replicasIn(view), cluster.plan).length === 0) throw failure?.error
-    this.view = withoutStrangers(view, cluster)
-    this.named = new Set(view.keys())
+  /** Undefined: the look-up is slow or has failed, and `view` shows the old addresses. */
+  async #names(
+    known: readonly string[],
+    cluster: KnownCluster | null,
+  ): Promise<readonly string[] | undefined> {
+    const ms = this.#unread === undefined && this.failure === undefined ? SLOW_LOOK_UP_MS : STILL_SILENT_MS
+    const lookingUp = (this.#unread ??= this.#lookUp().catch((error: unknown) => {
+      this.failure = { error }
+      this.#unread = undefined
+      throw error
+    }))
+    if (cluster !== null) {
+      const found = await answerWithin(lookingUp, undefined, { clock: this.#options.clock, ms }).catch(
+        () => undefined,
+      )
+      if (found === undefined && (await this.#lookAtOldAddresses(known, cluster))) return undefined
+    }
+    const names = await lookingUp
+    this.#unread = this.failure = undefined
+    return names
   }
 
-  /** Undefined: it has failed. After a failure, no look waits long for the next attempt. */
-  #tryLookUp(): Promise<readonly string[] | undefined> {
-    this.#lookingUp ??= this.#lookUp()
-      .catch((error: unknown) => void (this.failure = { error }))
-      .finally(() => (this.#lookingUp = undefined))
-    if (this.failure === undefined) return this.#lookingUp
-    return answerWithin(this.#lookingUp, undefined, { clock: this.#options.clock, ms: STILL_SILENT_MS })
+  /** False if no voter answers there, because a cluster is never founded from old addresses. */
+  async #lookAtOldAddresses(known: readonly string[], cluster: KnownCluster): Promise<boolean> {
+    if (this.#options.signal.aborted) return false
+    const view = await this.#ask([...this.#namedSince.keys(), ...known], null)
+    if (votersIn(replicasIn(view), cluster.plan).length === 0) return false
+    this.view = withoutStrangers(view, cluster)
+    // Otherwise a silent voter would count as deleted.
+    this.named = new Set(view.keys())
+    return true
   }
 
   /** The function of a user may never settle. */
@@ -135,16 +153,14 @@ export class ReplicaSearch {
     const { lookUp, clock, signal } = this.#options
     const found = await answerWithin(lookUp(), undefined, { clock, ms: LOOK_UP_MS, signal })
     if (signal.aborted) throw cancelled(signal)
-    if (found !== undefined) {
-      this.failure = undefined
-      return found
-    }
+    if (found !== undefined) return found
     const message = `\`discover\` gave no answer within ${LOOK_UP_MS / 1000} s, and is called again`
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
   /** True if a replica without a vote runs, or may be about to start. `voters` lists the voters' addresses. */
   hasNewcomer(voters: readonly string[]): boolean {
+    if (this.#unread !== undefined && this.failure === undefined) return true
     const now = this.#options.clock.monotonicMs()
     return [...this.#namedSince].some(([address, since]) => {
       const answer = this.view.get(address)
