@@ -3,7 +3,7 @@
  * request can delay a renewal. A connection that hung once is never used again.
  */
 import { messageOf } from '../../errors.ts'
-import { textOf } from '../../clients/http.ts'
+import { pemOf, textOf } from '../../clients/http.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
 import type { ClusterAccess, Credentials } from './access/access.ts'
@@ -141,7 +141,13 @@ export class ApiClient {
     if (this.#current?.key === key) return this.#current.pool
     this.#distrust(this.#current?.pool)
     const { skipVerification, serverName: servername } = this.#access
-    const tls = { ca, cert, key: clientKey, servername, rejectUnauthorized: !skipVerification }
+    const tls = {
+      ca: pemOf(ca),
+      cert: pemOf(cert),
+      key: pemOf(clientKey),
+      servername,
+      rejectUnauthorized: !skipVerification,
+    }
     const isSecure = this.#base.protocol === 'https:'
     const pool = new ConnectionPool(this.#base, isSecure ? { ...tls, minVersion: 'TLSv1.2' } : undefined)
     this.#current = { key, pool }

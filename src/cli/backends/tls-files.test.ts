@@ -32,13 +32,15 @@ it('a renewed certificate replaces the former one, together with its key', async
   expect(reported).toEqual([expect.stringContaining(`${files.keyFile}: the key does not belong`)])
 })
 
-it('reads certificates that were joined without a line break', async () => {
+it('reads certificates that were joined without a line break, and refuses one that is cut off', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const { caFile } = new Authority(join(folder, 'ca')).issue('app')
   const pem = readFileSync(caFile, 'utf8')
   writeFileSync(caFile, pem.trimEnd() + pem)
   expect([(await readTls({ caFile })).ca, pemOf(readFileSync(caFile))]).toEqual([pem + pem, pem + pem])
+  writeFileSync(caFile, pem.slice(0, 200))
+  await expect(readTls({ caFile })).rejects.toThrow('holds no CERTIFICATE')
 })
 
 it.each([

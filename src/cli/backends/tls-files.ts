@@ -78,9 +78,9 @@ async function readPem(file: string | undefined, what: string): Promise<string |
   })
   try {
     const text = decodeText(bytes)
-    if (new RegExp(`-----BEGIN [A-Z0-9 ]*${what}-----`).test(text)) return pemOf(text)
+    if (new RegExp(`-----BEGIN ([A-Z0-9 ]*${what})-----[^]+-----END \\1-----`).test(text)) return pemOf(text)
   } catch {
     // Not a text, such as DER.
   }
-  throw refused(`holds no ${what} in PEM, which begins with -----BEGIN`)
+  throw refused(`holds no ${what} in PEM, which begins with -----BEGIN and ends with -----END`)
 }

@@ -83,8 +83,10 @@ function dial(server: string, tls: TlsOptions | undefined): Socket {
   const host = server.slice(0, colon).replace(/^\[(.*)\]$/, '$1')
   const port = Number(server.slice(colon + 1))
   if (tls === undefined) return connectTcp({ host, port, lookup })
-  const { key, servername } = tls
-  const [ca, cert] = [tls.ca, tls.cert].map((pem) => pem && pemOf(pem))
+  const { servername } = tls
+  const [cert, key] = [tls.cert, tls.key].map((pem) => pem && pemOf(pem))
+  // An empty list trusts nobody. An empty text would mean the authorities of the system.
+  const ca = Array.isArray(tls.ca) && tls.ca.length === 0 ? [] : tls.ca && pemOf(tls.ca)
   return connectTls({
     ...{ host, port, lookup, cert, key, ca },
     // TLS can request a certificate for a host name, but not for an IP address.
