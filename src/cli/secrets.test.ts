@@ -104,13 +104,15 @@ describe('secrets in the URL of a database', () => {
     'postgres://admin@server@db:5432/x',
     'mysql://db:3306/x?ssl-mode=x&user=a@b',
     'redis://[::1]:6379',
+    'redis://cache/0?name=a@b',
     'local:///run/a:b@c',
   ])('none in %s', (url) => expect(hideSecretsOfUrl(url)).toBe(url))
 })
 
 test('hides a Redis login without a colon, because it may be the password', () => {
   expect(hideSecretsOfUrl('redis://hunter2@cache:6379')).toBe('redis://***@cache:6379')
-  expect(hideSecretsOfUrl('redis://hun/ter2=@cache')).toBe('redis://***@cache')
+  for (const password of ['hun/ter2=', 'hun?ter2'])
+    expect(hideSecretsOfUrl(`redis://${password}@cache`)).toBe('redis://***@cache')
 })
 
 test('hides the password of a URL that was cut before its @', () => {
