@@ -30,3 +30,8 @@ it.each([
   vi.setSystemTime(Date.now() + day * 86_400_000)
   expect(await certificates({ type: 'kubernetes', context: 'c' })).toMatchObject([{ ok }])
 })
+
+it('checks the files that a URL of PostgreSQL names', async () => {
+  const checks = await certificates({ type: 'postgres', url: 'postgres://db/app?sslcert=/missing.pem' })
+  expect(checks).toMatchObject([{ ok: false, found: expect.stringContaining('/missing.pem') }])
+})

@@ -16,11 +16,16 @@ const SOON_MS = 14 * DAY_MS
 export async function certificates(description: BackendDescription): Promise<readonly Check[]> {
   if (description.type === 'kubernetes') return ofKubeconfig(description.context)
   const tls = 'tls' in description && typeof description.tls === 'object' ? description.tls : {}
-  const { certFile, caFile } = tls
+  const { certFile, caFile } = description.type === 'postgres' ? filesOfPostgres(description.url) : tls
   return Promise.all([
     ...(certFile ? [checkFile(certFile, 'chain')] : []),
     ...(caFile ? [checkFile(caFile, 'bundle')] : []),
   ])
+}
+
+function filesOfPostgres(url: string): Readonly<Record<'certFile' | 'caFile', string | null>> {
+  const keys = new URLSearchParams(url.split('?')[1])
+  return { certFile: keys.get('sslcert'), caFile: keys.get('sslrootcert') }
 }
 
 /** The check of the backend reports a kubeconfig that cannot be used. */
