@@ -29,12 +29,12 @@ export class JumpPause {
 
   /** Runs a step of the proposer now, or after the pause. `renewal` is the newest one. */
   run(renewal: Renewal | null, step: () => void): void {
-    if (this.check(renewal)) this.#delayed?.push(step)
+    if (this.update(renewal)) this.#delayed?.push(step)
     else step()
   }
 
   /** Begins or ends the pause. Returns true while it lasts. */
-  check(renewal: Renewal | null): boolean {
+  update(renewal: Renewal | null): boolean {
     if (renewal === null) return false
     const { sentAt, grantedMs } = renewal
     if (sentAt !== this.#jumpedAfter?.sentAt && this.#clock.elapsedMs(sentAt) === Infinity) {

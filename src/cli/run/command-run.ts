@@ -249,7 +249,7 @@ export class CommandRun {
     this.#sendDeadline()
   }
 
-  /** Reads how much of the lease remains, and returns it. */
+  /** Reads how much of the lease remains, and returns it. If nothing remains, the leadership ends with its own reason. */
   #renew(): number {
     // The clocks are read first, so that a pause of this process makes the deadline too early, and never too late.
     const [clocks, wallMs] = [readClocks(), Date.now()]
@@ -272,6 +272,7 @@ export class CommandRun {
     const delayMs = this.#stopping === undefined ? Math.max(1, Math.min(everyMs, untilStepDownMs)) : everyMs
     this.#renewal = setTimeout(() => {
       if (this.#state === 'over') return
+      // `#lost` reports a jump of the clock under its own name.
       if (this.#renew() <= this.#stepDownMs && leadership.reason !== 'suspended') this.giveUp(NOT_RENEWED)
       this.#sendDeadline()
       this.#checkGuard()

@@ -96,7 +96,7 @@ export class Replica {
     })
   }
 
-  /** The clock of a founder may have been ahead of this one. So its time is counted on. */
+  /** The clock of a founder may have been ahead of this one. So this adds the elapsed time to its token floor. */
   get #highestFoundToken(): number {
     if (this.#foundFloor === undefined) return 0
     const { tokenFloor, at } = this.#foundFloor
