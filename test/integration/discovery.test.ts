@@ -204,14 +204,15 @@ it('a replica reports an expect that its cluster was not founded with', async ()
   expect(report).toContain('was founded with expect=1')
 })
 
-it('a spare takes over a vote while look-ups fail', async () => {
+it('a spare takes over a vote while look-ups fail, although no voter has looked it up', async () => {
   let isDown = false
   const failures: string[] = []
   const discover = (): readonly string[] => {
     if (isDown) throw new Error('no name server')
     return addresses
   }
-  const [a, b] = await Promise.all(addresses.slice(0, 3).map((at, id) => start(`r${id}`, at, { discover })))
+  const ofVoters = { discover: () => discover().slice(0, 3) }
+  const [a, b] = await Promise.all(addresses.slice(0, 3).map((at, id) => start(`r${id}`, at, ofVoters)))
   await clusterOf(a!)
   const spare = await start('spare', addresses[3]!, {
     discover,

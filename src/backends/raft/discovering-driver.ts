@@ -3,6 +3,7 @@
  * vote (`cluster-lives.ts`).
  */
 import { replicasIn, votersIn } from '../../cluster/discovery/shown-replica.ts'
+import type { News } from '../../cluster/links/handshake.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import { MandateError } from '../../errors.ts'
 import { clientLeaseRefusal } from '../../lease/timing-rules.ts'
@@ -50,7 +51,7 @@ export interface DiscoveringOptions extends ClusterLivesOptions {
   /** To ask other replicas. */
   readonly connector: Connector
   /** Null: this process is a client, which never votes. */
-  readonly startReplica: ((othersChanged: () => void) => Promise<ReplicaProcess>) | null
+  readonly startReplica: ((othersChanged: (news?: News) => void) => Promise<ReplicaProcess>) | null
 }
 
 export class DiscoveringDriver implements BackendDriver {
@@ -82,7 +83,10 @@ export class DiscoveringDriver implements BackendDriver {
   }
 
   async start(): Promise<void> {
-    this.#lives.process = await this.#options.startReplica?.(() => this.followNews())
+    this.#lives.process = await this.#options.startReplica?.((news) => {
+      if (news?.address !== undefined) this.#search.remember(news.address)
+      this.followNews()
+    })
     try {
       // A member votes as soon as it is back, whether or not the others can be found.
       await this.#lives.follow()

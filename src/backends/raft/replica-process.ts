@@ -4,6 +4,7 @@ import { ramStorage } from '../../cluster/discovery/ram-storage.ts'
 import { Replica } from '../../cluster/discovery/replica.ts'
 import type { ReplicaOptions } from '../../cluster/discovery/replica-options.ts'
 import type { ClusterPlan } from '../../cluster/discovery/shown-replica.ts'
+import type { News } from '../../cluster/links/handshake.ts'
 import { mayActAs } from '../../cluster/links/identity.ts'
 import { PeerListener, type AnswerQuestion } from '../../cluster/links/listener.ts'
 import { logStorage } from '../../cluster/log/log-storage.ts'
@@ -22,7 +23,7 @@ export interface ReplicaProcessOptions extends Omit<
   readonly listen: string
   readonly connector: Connector
   /** Another replica takes over a vote, or stops. */
-  othersChanged(): void
+  othersChanged(news?: News): void
 }
 
 export interface ReplicaProcess {
@@ -62,7 +63,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
         }
         if (news !== undefined && mayActAs(identity, 'peer')) {
           if (news.isStopping) replica.stopped(news.storageId)
-          options.othersChanged()
+          options.othersChanged(news)
         }
       } catch (error) {
         report({ during: 'founding a cluster', error })

@@ -111,8 +111,12 @@ export class ReplicaSearch {
     if (replica !== undefined)
       this.#hasFoundOwn ||= [...named].some((at) => isAt(at, replica.shown, this.view))
     for (const address of this.#namedSince.keys()) if (!named.has(address)) this.#namedSince.delete(address)
-    for (const address of named)
-      if (!this.#namedSince.has(address)) this.#namedSince.set(address, this.#lookedUpAt)
+    for (const address of named) this.remember(address)
+  }
+
+  /** Until a look-up does not name this address. */
+  remember(address: string): void {
+    if (!this.#namedSince.has(address)) this.#namedSince.set(address, this.#options.clock.monotonicMs())
   }
 
   /** Undefined: the look-up is slow or has failed, and `view` shows the old addresses. */
@@ -171,7 +175,8 @@ export class ReplicaSearch {
 
   /** To all that were found. */
   async tell(news: News): Promise<void> {
-    await this.#ask([...this.view.keys()], null, news)
+    const addresses = [...this.view.keys()]
+    await this.#ask(addresses, null, { ...news, address: addresses.find((at) => isAt(at, news, this.view)) })
   }
 
   async #ask(addresses: readonly string[], proposal: ClusterPlan | null, news?: News): Promise<View> {

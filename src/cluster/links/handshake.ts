@@ -83,6 +83,8 @@ export interface Question {
 export interface News {
   readonly storageId: string
   readonly isStopping: boolean
+  /** As `discover` has named it. The look-ups of the others may fail. */
+  readonly address?: string | undefined
 }
 
 export interface Welcome extends ProcessIdentity {
@@ -140,7 +142,7 @@ const clientHellos = jsonCodec(
     question: optional(
       object<Question>({
         ...{ proposal: nullable(clusterPlan), bootstrap: flag },
-        news: optional(object<News>({ storageId: label, isStopping: flag })),
+        news: optional(object<News>({ storageId: label, isStopping: flag, address: optional(text(512)) })),
         recover: optional(flag),
       }),
     ),
