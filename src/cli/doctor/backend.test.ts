@@ -3,8 +3,16 @@ import type { BackgroundFailure } from '../../backends/backend.ts'
 import { memory, memorySpace } from '../../backends/memory.ts'
 import { createElection } from '../../election/election.ts'
 import { MandateError } from '../../errors.ts'
-import { elects, versionCheck } from './backend.ts'
+import { elects, storeChecks, versionCheck } from './backend.ts'
 import { TEST_ELECTION } from './test-election.ts'
+
+vi.mock('./store-facts.ts', () => ({ storeFacts: () => new Promise(() => undefined) }))
+
+it('does not wait beyond its time limit for the facts of a store', async () => {
+  const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
+  onTestFinished(() => limits.mockRestore())
+  expect(await storeChecks({ type: 'postgres', url: 'postgres://db/app' })).toEqual([])
+})
 
 it('a release that was refused is a problem', async () => {
   const error = new MandateError('FORBIDDEN', 'no update', { reason: 'no update' })

@@ -1,6 +1,7 @@
 /** Checks of what arbitrates: a store, or the peers of a cluster. */
 import type { Backend, BackgroundFailure, Guarantee } from '../../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
+import { settledOrAborted } from '../../backends/settled.ts'
 import { isMandateError } from '../../errors.ts'
 import { createElection } from '../../election/election.ts'
 import type { Election } from '../../election/election.ts'
@@ -108,7 +109,9 @@ export function versionCheck(store: string, told: string): Check {
 
 /** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
 export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
-  const facts = await storeFacts(description, AbortSignal.timeout(answerLimitMs)).catch(() => undefined)
+  const signal = AbortSignal.timeout(answerLimitMs)
+  // The SQL clients take no signal.
+  const facts = await settledOrAborted(storeFacts(description, signal), signal).catch(() => undefined)
   const { version: told, wallMs = Number.NaN, missingNamespace, isLoginCached } = facts ?? {}
   const checks = told === undefined ? [] : [versionCheck(description.type, told)]
   if (missingNamespace !== undefined)
