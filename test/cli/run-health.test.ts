@@ -29,6 +29,30 @@ describe('run --health', { concurrent: true }, () => {
     expect(await mandate.ended).toBe(143)
   })
 
+  test('gives up in the pause before a restart, even if the check recovers in that pause', async ({
+    stage,
+  }) => {
+    const sick = join(stage.folder, 'sick')
+    const flags = ['--log-format', 'json', '--restart', 'always', '--health', `test ! -e ${sick}`, ...quick]
+    const mandate = stage.start([
+      'run',
+      'job',
+      '--backend',
+      'memory://',
+      '--lease',
+      '1m',
+      ...flags,
+      '--',
+      'true',
+    ])
+    await until(() => mandate.events('exited').length >= 6, 'a long pause')
+    writeFileSync(sick, '')
+    await until(isUnhealthy(mandate), 'the failed check')
+    rmSync(sick)
+    await until(() => mandate.events('lost').length > 0, 'the loss')
+    expect(mandate.events('lost')[0]).toMatchObject({ reason: 'unhealthy' })
+  })
+
   test('hands over when its check fails: the command stops in order, then another replica leads', async ({
     stage,
   }) => {

@@ -138,7 +138,10 @@ export class Supervisor {
     log.event({ event: 'elected', token, msg: `elected, ${mark}` })
     this.#informed = undefined
     this.#leads = true
-    const unwatch = health?.onceUnhealthy(() => this.#commandRun?.giveUp('unhealthy'))
+    const unwatch = health?.onceUnhealthy(() => {
+      if (this.#commandRun === undefined) leadership.end?.('unhealthy')
+      else this.#commandRun.giveUp('unhealthy')
+    })
     const electedAtMs = performance.now()
     const end = await this.#lead(leadership)
     const warning = this.#short.ended(
