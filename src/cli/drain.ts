@@ -115,9 +115,10 @@ async function untilNothingLeads(
   signal: AbortSignal,
 ): Promise<readonly StillLed[] | Interrupted | 'undrained'> {
   const startMs = performance.now()
+  let left: readonly StillLed[] = []
   for (;;) {
     if (!isMachineDrained(folder)) return 'undrained'
-    const left = stillLed(folder)
+    left = stillLed(folder, left)
     const passedMs = performance.now() - startMs
     // A process that has not looked for the drain yet may still lead until then.
     if (left.length === 0 && passedMs > NOTICE_MS) return left

@@ -6,9 +6,10 @@ import {
   rmSync,
   statSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import {
@@ -117,4 +118,15 @@ it('a leader that cannot write its note says so once', () => {
   expect(drain.takeProblem()?.message).toContain('cannot wait for this process')
   drain.watch(() => undefined)()
   expect(drain.takeProblem()).toBeUndefined()
+})
+
+it('an old note counts while the process runs that was seen before', () => {
+  const before = [process.pid, 2 ** 30].map((pid) => ({ host: hostname(), pid, elections: ['job'] }))
+  for (const note of before) {
+    const path = join(folder, `leads-${note.pid}-x.json`)
+    writeFileSync(path, JSON.stringify(note))
+    utimesSync(path, 1, 1)
+  }
+  expect(stillLed(folder)).toEqual([])
+  expect(stillLed(folder, before)).toEqual([before[0]])
 })

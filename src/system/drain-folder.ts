@@ -6,6 +6,7 @@
 import {
   chmodSync,
   existsSync,
+  lstatSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -22,6 +23,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { MandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
 import { makeFolders } from './make-folders.ts'
+import { processExists } from './process-exists.ts'
 import { systemRandom } from './random.ts'
 
 /** A reboot does not empty it. */
@@ -211,26 +213,37 @@ export function undrainMachine(folder: string): boolean {
   return true
 }
 
-/** Every user can put files there, so it skips those that are not notes of a candidate. */
-export function stillLed(folder: string): readonly StillLed[] {
-  const names = readdirSync(folder).filter((name) => isNote.test(name))
+/**
+ * Every user can put files there, so it skips those that are not notes of a candidate. `before` is the last result. An
+ * old note of its processes counts while they run, because their event loop may be blocked.
+ */
+export function stillLed(folder: string, before: readonly StillLed[] = []): readonly StillLed[] {
+  const running = before.filter(({ host, pid }) => host === hostname() && processExists(pid))
+  const counts = (name: string): boolean =>
+    running.some(({ pid }) => pid === pidIn(name)) || isFresh(join(folder, name))
+  const names = readdirSync(folder).filter((name) => isNote.test(name) && counts(name))
   const notes = names.flatMap((name) => (name.startsWith('.') ? [] : (noteAt(join(folder, name)) ?? [])))
   const drafts = names.flatMap((name) => (name.startsWith('.') ? (draftAt(join(folder, name)) ?? []) : []))
   return [...notes, ...drafts.filter((draft) => !notes.some(({ pid }) => pid === draft.pid))]
 }
 
+const pidIn = (name: string): number => Number(name.split('-')[1])
+
+const isFresh = (path: string): boolean =>
+  Date.now() - (lstatSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) <= NOTICE_MS
+
 /** On a full disk a process can only create an empty file, which does not say what it leads. */
 function draftAt(path: string): StillLed | undefined {
   const stats = statSync(path, { throwIfNoEntry: false })
-  if (stats?.isFile() !== true || Date.now() - stats.mtimeMs > NOTICE_MS) return undefined
-  return { host: hostname(), pid: Number(basename(path).split('-')[1]), elections: [] }
+  if (stats?.isFile() !== true) return undefined
+  return { host: hostname(), pid: pidIn(basename(path)), elections: [] }
 }
 
 function noteAt(path: string): StillLed | undefined {
   try {
     const stats = statSync(path)
     // To read a pipe would block.
-    if (!stats.isFile() || Date.now() - stats.mtimeMs > NOTICE_MS) return undefined
+    if (!stats.isFile()) return undefined
     const { host, pid, elections } = JSON.parse(readFileSync(path, 'utf8')) as Record<string, unknown>
     if (typeof host !== 'string' || typeof pid !== 'number' || !Array.isArray(elections)) return undefined
     return elections.every((name) => typeof name === 'string') ? { host, pid, elections } : undefined

@@ -1,6 +1,7 @@
 /** `mandate demo`: elects a leader among real processes of this machine, and shows what happens when things go wrong. */
 import { existsSync, readdirSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { processExists } from '../../system/process-exists.ts'
 import type { Exclusivity } from '../../backends/backend.ts'
 import { MandateError } from '../../errors.ts'
 import { resolveTiming } from '../../lease/timing.ts'
@@ -151,13 +152,5 @@ async function playScenarios(
 
 function leftoverOf({ folder, pids }: DemoCluster): number {
   const files = existsSync(folder) ? readdirSync(folder, { recursive: true }).length + 1 : 0
-  return files + pids.filter(exists).length
-}
-
-function exists(pid: number): boolean {
-  try {
-    return process.kill(pid, 0)
-  } catch {
-    return false
-  }
+  return files + pids.filter(processExists).length
 }

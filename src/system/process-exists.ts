@@ -1,0 +1,8 @@
+/** Also true for a process of another user. */
+export function processExists(pid: number): boolean {
+  try {
+    return pid > 0 && process.kill(pid, 0)
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM'
+  }
+}
