@@ -97,7 +97,7 @@ export class PostgresLink {
       const [cause, fix] = isLent
         ? [
             'notices of other connections do not arrive, as behind PgBouncer in transaction mode',
-            'Give the address of the server itself, or of a pooler in session mode',
+            'Give the address of the server itself, or of a pooler in session mode. If you cannot, set a lock_timeout for this role: see docs/postgres.md',
           ]
         : [
             'no second connection was free to test notices, as with a busy pool or a pool of one connection',
