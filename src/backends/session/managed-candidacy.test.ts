@@ -199,6 +199,9 @@ describe('a managed session', () => {
     const candidacy = await store.win(1n)
     await store.win(2n, 'other')
     expect(await candidacy.leave({})).toBe('unknown')
+    // The work of the other election may still drain.
+    await store.pass(LEASE_MS)
+    expect(store.story).not.toContain('close')
     await store.pass(10 * LEASE_MS)
     expect(store.story.slice(4)).toEqual([
       `report release of election 'e'`,
