@@ -138,7 +138,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
         return undefined
       }
       const leave = (): void => whenEnded(response, performance.now() + drainMs, entered.leave)
-      if (response.closed) leave()
+      if (isClosed(response)) leave()
       else response.once('close', leave)
       return entered.fence
     },
@@ -160,6 +160,13 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       )
     },
   }
+}
+
+/** A response of HTTP/2 has no `closed`. */
+function isClosed(
+  response: ServerResponse & { readonly stream?: { readonly destroyed?: boolean } },
+): boolean {
+  return response.closed || response.stream?.destroyed === true
 }
 
 /**
