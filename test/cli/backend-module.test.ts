@@ -54,9 +54,13 @@ describe('a backend module', { concurrent: true }, () => {
     const module = `module.exports = { createBackend: async () => (await import('${memory}')).memory() }`
     writeFileSync(join(stage.folder, 'own.cjs'), module)
     const config = join(stage.folder, 'own.yaml')
-    writeFileSync(config, 'backend: { module: ./own.cjs, options: { tls: { key: hunter2 } } }')
+    writeFileSync(
+      config,
+      `backend: { module: ./own.cjs, options: { tls: { key: hunter2 }, urls: ["pg://a@b:it's-hunter2@db"] } }`,
+    )
     expect(await stage.finish(['status', '--config', config])).toMatchObject({ code: 0 })
     const { stdout } = await stage.finish(['config', 'print', '--config', config])
+    expect(stdout).not.toContain('hunter2')
     expect(stdout).toMatch(/backend\.options\.tls\.key +\*\*\*/)
     writeFileSync(config, 'backend: { module: own.cjs }')
     expect((await stage.finish(['status', '--config', config])).stderr).toContain('begin the name with ./')

@@ -81,10 +81,22 @@ function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
     return [{ key, value: hidden, source }]
   if (key === 'backend.url') return [{ key, value: hideSecretsOfUrl(String(value)), source }]
   const isLeaf = Array.isArray(value) ? !value.some(isObject) : !isObject(value)
-  if (isLeaf) return [{ key, value: hideSecrets(show(key, value)), source }]
+  if (isLeaf)
+    return [
+      {
+        key,
+        value: hideSecrets(show(key, key.startsWith('backend.options.') ? withoutLogins(value) : value)),
+        source,
+      },
+    ]
   return Object.entries(value as BackendDescription).flatMap(([name, child]) =>
     backendRows(child, source, `${key}.${name}`),
   )
+}
+
+function withoutLogins(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutLogins)
+  return typeof value === 'string' && /^[\w+.-]+:\/\//.test(value) ? hideSecretsOfUrl(value) : value
 }
 
 function isObject(value: unknown): boolean {

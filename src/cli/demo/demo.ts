@@ -1,10 +1,10 @@
 /** `mandate demo`: elects a leader among real processes of this machine, and shows what happens when things go wrong. */
 import { existsSync, readdirSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { processExists } from '../../system/process-exists.ts'
 import type { Exclusivity } from '../../backends/backend.ts'
 import { MandateError } from '../../errors.ts'
 import { resolveTiming } from '../../lease/timing.ts'
+import { processExists } from '../../system/process-exists.ts'
 import { version } from '../../version.ts'
 import { paletteFor } from '../colour.ts'
 import type { CommandContext } from '../command.ts'
