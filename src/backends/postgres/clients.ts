@@ -49,9 +49,14 @@ export interface ConnectionEvents extends Opening {
   lost(): void
 }
 
+interface ListeningConnection extends SqlConnection {
+  /** The process id that the server gave at the login. A pooler makes one up. Absent if the connection is shared. */
+  readonly pid?: unknown
+}
+
 export interface ConnectionSource {
   /** Listens to the channel. */
-  connect(channel: string, on: ConnectionEvents): Promise<SqlConnection>
+  connect(channel: string, on: ConnectionEvents): Promise<ListeningConnection>
   /** Opens another connection, which does not listen. Absent if there is only one. */
   connectAside?(o: Opening): Promise<SqlConnection>
   /** True if all statements of a connection reach the same session of the server, which keeps locks. */
@@ -182,7 +187,11 @@ function connectionOf({ client, close, isShared = false }: OpenClient): SqlConne
   }
 }
 
-async function listenBy(open: OpenClient, channel: string, on: ConnectionEvents): Promise<SqlConnection> {
+async function listenBy(
+  open: OpenClient,
+  channel: string,
+  on: ConnectionEvents,
+): Promise<ListeningConnection> {
   const { client } = open
   const notice = ({ payload = '' }: { readonly payload?: string | undefined }): void => on.notice(payload)
   const lost = (): void => on.lost()
@@ -197,7 +206,11 @@ async function listenBy(open: OpenClient, channel: string, on: ConnectionEvents)
   }
   try {
     await client.query(`LISTEN "${channel}"`)
-    return { ...connectionOf(open), close }
+    return {
+      ...connectionOf(open),
+      close,
+      pid: open.isShared === true ? undefined : Reflect.get(client, 'processID'),
+    }
   } catch (error) {
     // A standby refuses to listen.
     await close()

@@ -6,6 +6,9 @@ import type { SqlConnection } from '../database/sql-table.ts'
 import { answerWithin } from '../settled.ts'
 import type { ConnectionSource } from './clients.ts'
 
+/** Sets nothing behind a pooler, whose process id is not that of the server. */
+const TIMEOUT_IF_DIRECT = "SELECT set_config('lock_timeout', $1, false) WHERE pg_backend_pid() = $2::bigint"
+
 export interface PostgresLinkOptions extends TableEnv {
   readonly source: ConnectionSource
   readonly channel: string
@@ -43,6 +46,10 @@ export class PostgresLink {
       // Behind a pooler the setting would reach other clients.
       if (this.keepsLocks)
         await connection.query(`SET lock_timeout = ${Math.ceil(connectMs)}`).catch(() => undefined)
+      else if (typeof connection.pid === 'number')
+        await connection
+          .query(TIMEOUT_IF_DIRECT, [`${Math.ceil(connectMs)}`, `${connection.pid}`])
+          .catch(() => undefined)
       if (this.keepsLocks && this.locked.size > 0)
         await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
       return connection

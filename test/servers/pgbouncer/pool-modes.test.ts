@@ -1,4 +1,5 @@
 /** With a pooler that lends a connection for one transaction, notices and locks are lost. */
+import { Pool, type PoolClient } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
@@ -50,3 +51,22 @@ it.each([
   await Promise.all(processes.flatMap(({ billing, own }) => [billing, ...own]).map((each) => each.close()))
   await pooler.close()
 })
+
+it.each([
+  { isPooled: false, timeout: '5s' },
+  { isPooled: true, timeout: '0' },
+])(
+  'without notices, lock_timeout is $timeout (behind a pooler: $isPooled)',
+  async ({ isPooled, timeout }) => {
+    const pooler = await PgBouncer.before(server.address, 'transaction')
+    const database = new Pool({ connectionString: isPooled ? pooler.url : server.url, max: 1 })
+    const lent: PoolClient[] = []
+    database.on('acquire', (client) => lent.push(client))
+    const backend = postgres({ database, leaseMs, onBackgroundFailure: () => undefined })
+    await createElection({ name: 'timeout', backend }).campaign()
+    expect((await lent.at(-1)?.query('SHOW lock_timeout'))?.rows).toEqual([{ lock_timeout: timeout }])
+    await backend.close()
+    await database.end()
+    await pooler.close()
+  },
+)
