@@ -1,5 +1,5 @@
 /** Finds the addresses of the replicas, again for each look-up, because replicas come and go. */
-import { lookup, resolveSrv } from 'node:dns/promises'
+import dns, { lookup, Resolver } from 'node:dns/promises'
 import { MandateError, messageOf } from '../../errors.ts'
 import { parseAddress, type Address } from './address.ts'
 
@@ -20,7 +20,12 @@ export interface NameServer {
 const system: NameServer = {
   // Like other programs, this uses `/etc/hosts` and the search domains of a container.
   addresses: async (name) => (await lookup(name, { all: true })).map(({ address }) => address),
-  services: resolveSrv,
+  services: (name) => {
+    // A used resolver fits its time limit to earlier answers, and then never waits for a server that has become slow.
+    const resolver = new Resolver()
+    resolver.setServers(dns.getServers())
+    return resolver.resolveSrv(name)
+  },
 }
 
 /** @throws INVALID_OPTIONS for a text or a list that names no address */
