@@ -51,13 +51,15 @@ async function untilSpared({ replica, search, clock, look }: Leaving): Promise<v
     const cluster = await look()
     if (cluster === undefined || !replica.isMember) break
     if (await canSpare(cluster, search, replica.voter, clock.monotonicMs() >= start + STALEMATE_MS)) break
+    // Where no other replica may start, nobody takes over.
+    if (!search.awaitsNames(start) && !search.hasNewcomer(Object.values(cluster.peers))) break
     await pause(clock, PAUSE_MS)
   }
 }
 
 /** `own`: the voter that this process is. In a stalemate, the voters with higher ids stay until the lower ones are replaced. */
 async function canSpare(
-  { driver, plan, peers }: LeftCluster,
+  { driver, plan }: LeftCluster,
   search: ReplicaSearch,
   own: PeerId | null,
   isStalemate: boolean,
@@ -67,7 +69,5 @@ async function canSpare(
   const { answers } = await driver.status({ timeoutMs: ANSWER_MS })
   const stays = (peer: PeerId): boolean => !stopping.includes(peer) || (isStalemate && peer > (own ?? peer))
   const staying = answers.filter(({ peer, quorum }) => quorum && peer !== own && stays(peer))
-  if (staying.length >= majoritySize(plan.members.length)) return true
-  // Where no other replica may start, nobody takes over.
-  return !search.hasNewcomer(Object.values(peers))
+  return staying.length >= majoritySize(plan.members.length)
 }

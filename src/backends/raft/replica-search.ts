@@ -162,9 +162,13 @@ export class ReplicaSearch {
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
+  /** True if no look-up has answered or failed since this instant. */
+  awaitsNames(sinceMs: number): boolean {
+    return this.failure === undefined && this.#lookedUpAt < sinceMs
+  }
+
   /** True if a replica without a vote runs, or may be about to start. `voters` lists the voters' addresses. */
   hasNewcomer(voters: readonly string[]): boolean {
-    if (this.#unread !== undefined && this.failure === undefined) return true
     const now = this.#options.clock.monotonicMs()
     return [...this.#namedSince].some(([address, since]) => {
       const answer = this.view.get(address)
