@@ -35,6 +35,8 @@ describe('secrets in a text', () => {
   test.each([
     ['postgres://app:hunter2@db/x', 'postgres://app:***@db/x'],
     ["cannot reach 'redis://:hunter2@r:6379/0'", "cannot reach 'redis://:***@r:6379/0'"],
+    ['redis://r?password=p@ssw0rd', 'redis://r?password=***'],
+    ['redis://r?password=@ssw0rd', 'redis://r?password=***'],
     ['etcd://root:a/b@c?d@127.0.0.1:2379', 'etcd://root:***@127.0.0.1:2379'],
     ['https://h/x?user=a&access_token=abc&page=2', 'https://h/x?user=a&access_token=***&page=2'],
     ['host=db user=app password=hunter2 port=5432', 'host=db user=app password=*** port=5432'],

@@ -53,7 +53,7 @@ export function hasLogin(url: string): boolean {
 const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:(?:=|: ?)(\\?["'])(?!\3|[:,] |$)|=(?=[^\s&;,'"#]))/g
 const settingEnd = /[\s&;,'"#]|$/g
 /** `redis-cli` takes a login without a colon for the password. */
-const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\/\d*\?[\w-]+=)[^\s:@]{1,500}@/gi
+const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\?[\w-]+=)[^\s:@]{1,500}@/gi
 const httpLogin = /\b(bearer|basic) +[\w.~+/=-]{8,}/gi
 /** `mysql2` takes a private key and its passphrase as JSON in the URL, perhaps percent-encoded. */
 const tlsWithKey = /^ssl=.*("|%22)(key|pfx|passphrase)("|%22)/s
