@@ -213,6 +213,17 @@ describe('a managed session', () => {
     expect(store.story.at(-1)).toBe('ended late session-lost')
   })
 
+  it('gives another leader its lease to stop after two forbidden releases', async () => {
+    const store = new Store({ release: forbidden })
+    const leaving = [await store.win(1n), await store.win(2n, 'second')]
+    await store.win(3n, 'other')
+    await Promise.all(leaving.map((candidacy) => candidacy.leave({})))
+    await store.pass(LEASE_MS)
+    expect(store.story).not.toContain('close')
+    await store.pass(LEASE_MS)
+    expect(store.story).toContain('close')
+  })
+
   it('goes on after a forbidden release where each election has its own lease', async () => {
     const store = new Store({ release: forbidden, grantedMs: undefined })
     const candidacy = store.enter()
