@@ -1,10 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { importUserModule } from '../user-module.ts'
 import { moduleFrom } from './module.ts'
-
-vi.mock('../user-module.ts')
-
-const forEver = (): Promise<never> => new Promise(() => undefined)
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -12,15 +7,15 @@ beforeEach(() => {
 })
 
 it.each([
-  ['while it is loaded', forEver],
-  ['in createBackend', async () => ({ createBackend: forEver })],
-])('a module that hangs %s is reported, and given up only after a limit', async (_, load) => {
-  vi.mocked(importUserModule).mockImplementation(load)
+  ['while it is loaded', 'await new Promise(() => {})'],
+  ['in createBackend', 'export const createBackend = () => new Promise(() => {})'],
+])('a module that hangs %s is reported, and given up only after a limit', async (_, source) => {
+  const module = `data:text/javascript,${source}`
   const warnings: string[] = []
   const failures: unknown[] = []
   for (const moduleLimitMs of [40_000, Infinity])
     moduleFrom(
-      { type: 'module', module: 'own', options: {} },
+      { type: 'module', module, options: {} },
       { moduleLimitMs, warn: (text) => warnings.push(text), onBackgroundFailure: () => undefined },
     ).catch((error: unknown) => failures.push({ moduleLimitMs, error }))
   await vi.advanceTimersByTimeAsync(39_000)

@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { createServer, type AddressInfo, type Socket } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { BackgroundFailure } from '../../backends/backend.ts'
 import { memory, memorySpace } from '../../backends/memory.ts'
@@ -6,12 +8,24 @@ import { MandateError } from '../../errors.ts'
 import { elects, storeChecks, versionCheck } from './backend.ts'
 import { TEST_ELECTION } from './test-election.ts'
 
-vi.mock('./store-facts.ts', () => ({ storeFacts: () => new Promise(() => undefined) }))
+/** The messages AuthenticationOk and ReadyForQuery of PostgreSQL. */
+const LOGGED_IN = Buffer.from('5200000008000000005a0000000549', 'hex')
 
 it('does not wait beyond its time limit for the facts of a store', async () => {
-  const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
+  const server = createServer()
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const limit = new AbortController()
+  const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(limit.signal)
   onTestFinished(() => limits.mockRestore())
-  expect(await storeChecks({ type: 'postgres', url: 'postgres://db/app' })).toEqual([])
+  const url = `postgres://app@127.0.0.1:${(server.address() as AddressInfo).port}/app`
+  const checks = storeChecks({ type: 'postgres', url })
+  const [socket] = (await once(server, 'connection')) as [Socket]
+  socket
+    .on('error', () => undefined)
+    .once('data', () => socket.once('data', () => limit.abort()).write(LOGGED_IN))
+  expect(await checks).toEqual([])
+  socket.destroy()
+  server.close()
 })
 
 it('a release that was refused is a problem', async () => {
