@@ -4,6 +4,7 @@ import type { SignalListener } from './signals.ts'
 
 /** Signals as Node delivers them, without sending any to the test's own process. */
 const send = (signal: NodeJS.Signals): boolean => process.emit(signal)
+/** SIGPIPE keeps its listeners. Without the last one it would kill this worker when a later test writes to a closed socket. */
 const handled = [
   'SIGTERM',
   'SIGINT',
@@ -13,7 +14,6 @@ const handled = [
   'SIGUSR2',
   'SIGWINCH',
   'SIGCONT',
-  'SIGPIPE',
 ] as const
 let before: Map<NodeJS.Signals, readonly (() => void)[]>
 let told: string[]
