@@ -162,7 +162,7 @@ export class ReplicaSearch {
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
-  /** True if no look-up has answered or failed since this instant. */
+  /** True while the last answer of a look-up is older than `sinceMs`. False while look-ups fail. */
   awaitsNames(sinceMs: number): boolean {
     return this.failure === undefined && this.#lookedUpAt < sinceMs
   }

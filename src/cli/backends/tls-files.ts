@@ -34,7 +34,7 @@ export async function renewedTls<Tls extends true | TlsFiles | undefined>(
     Object.assign(texts as TlsTexts, await readTls<TlsFiles>(tls))
     failures = 0
   }
-  // A single failure may come between the replacement of the certificate and that of its key.
+  // The first failure is not reported, because the certificate may be replaced before its key.
   const failed = (error: unknown): void => {
     if (++failures === 2) report({ during: READING_AGAIN, error })
   }

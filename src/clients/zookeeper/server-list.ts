@@ -3,7 +3,7 @@ import type { Random } from '../../seams/random.ts'
 
 const FIRST_DELAY_MS = 50
 const LONGEST_DELAY_MS = 500
-/** Rounds with the first delay after a lost connection. The servers need about that long to elect their leader. */
+/** After a lost connection, the delay stays short for this many rounds, while the servers elect their leader. */
 const QUICK_ROUNDS = 16
 
 /** True for host:port with a valid port. */
