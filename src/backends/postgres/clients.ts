@@ -49,14 +49,9 @@ export interface ConnectionEvents extends Opening {
   lost(): void
 }
 
-interface ListeningConnection extends SqlConnection {
-  /** The process id that the server gave at the login. A pooler makes one up. Absent if the connection is shared. */
-  readonly pid?: unknown
-}
-
 export interface ConnectionSource {
   /** Listens to the channel. */
-  connect(channel: string, on: ConnectionEvents): Promise<ListeningConnection>
+  connect(channel: string, on: ConnectionEvents): Promise<SqlConnection>
   /** Opens another connection, which does not listen. Absent if there is only one. */
   connectAside?(o: Opening): Promise<SqlConnection>
   /** True if all statements of a connection reach the same session of the server, which keeps locks. */
@@ -187,11 +182,7 @@ function connectionOf({ client, close, isShared = false }: OpenClient): SqlConne
   }
 }
 
-async function listenBy(
-  open: OpenClient,
-  channel: string,
-  on: ConnectionEvents,
-): Promise<ListeningConnection> {
+async function listenBy(open: OpenClient, channel: string, on: ConnectionEvents): Promise<SqlConnection> {
   const { client } = open
   const notice = ({ payload = '' }: { readonly payload?: string | undefined }): void => on.notice(payload)
   const lost = (): void => on.lost()
@@ -206,11 +197,7 @@ async function listenBy(
   }
   try {
     await client.query(`LISTEN "${channel}"`)
-    return {
-      ...connectionOf(open),
-      close,
-      pid: open.isShared === true ? undefined : Reflect.get(client, 'processID'),
-    }
+    return { ...connectionOf(open), close }
   } catch (error) {
     // A standby refuses to listen.
     await close()
@@ -220,7 +207,8 @@ async function listenBy(
 
 function fromPostgresJs(sql: PostgresJs): ConnectionSource {
   const query: SqlConnection['query'] = async (text, values = []) =>
-    (await sql.unsafe(text, values as never[], { prepare: false })).map(withColumnNames)
+    // A text with several statements has several results.
+    (await sql.unsafe(text, values as never[], { prepare: false })).flat().map(withColumnNames)
   let hasListened = false
   return {
     hasSessions: false,

@@ -5,9 +5,7 @@ import type { LinkOptions } from '../database/link.ts'
 import type { SqlConnection } from '../database/sql-table.ts'
 import { answerWithin } from '../settled.ts'
 import type { ConnectionSource } from './clients.ts'
-
-/** Sets nothing behind a pooler, whose process id is not that of the server. */
-const TIMEOUT_IF_DIRECT = "SELECT set_config('lock_timeout', $1, false) WHERE pg_backend_pid() = $2::bigint"
+import { withLockTimeout } from './lock-timeout.ts'
 
 export interface PostgresLinkOptions extends TableEnv {
   readonly source: ConnectionSource
@@ -42,15 +40,11 @@ export class PostgresLink {
       const connection = await source.connect(channel, { notice, lost, signal: o.signal })
       this.#isNotified ??= await this.#isProbeReceived(connection, o.signal)
       notices.arrive = this.#isNotified === true
-      // A server that waits for a lock does not notice that its client has left, so abandoned connections would pile up.
-      // Behind a pooler the setting would reach other clients.
-      if (this.keepsLocks)
-        await connection.query(`SET lock_timeout = ${Math.ceil(connectMs)}`).catch(() => undefined)
-      else if (typeof connection.pid === 'number')
-        await connection
-          .query(TIMEOUT_IF_DIRECT, [`${Math.ceil(connectMs)}`, `${connection.pid}`])
-          .catch(() => undefined)
-      if (this.keepsLocks && this.locked.size > 0)
+      const timeoutMs = Math.ceil(connectMs)
+      // The only Client of an application is never abandoned.
+      if (!this.keepsLocks) return source.connectAside ? withLockTimeout(connection, timeoutMs) : connection
+      await connection.query(`SET lock_timeout = ${timeoutMs}`).catch(() => undefined)
+      if (this.locked.size > 0)
         await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
       return connection
     }
@@ -104,7 +98,7 @@ export class PostgresLink {
       const [cause, fix] = isLent
         ? [
             'notices of other connections do not arrive, as behind PgBouncer in transaction mode',
-            'Give the address of the server itself, or of a pooler in session mode. If you cannot, set a lock_timeout for this role: see docs/postgres.md',
+            'Give the address of the server itself, or of a pooler in session mode',
           ]
         : [
             'no second connection was free to test notices, as with a busy pool or a pool of one connection',

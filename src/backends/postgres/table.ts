@@ -9,7 +9,7 @@ import type { PostgresLink } from './link.ts'
 import type { Statements } from './statements.ts'
 
 const UNKNOWN_AUTHORITY =
-  "its certificate is self-signed, or of an unknown authority. Add 'sslrootcert=FILE' to the URL"
+  "its certificate is self-signed, or of an unknown authority. Add 'sslrootcert=FILE' to the URL, with that authority as PEM in UTF-8"
 
 const SERVER = {
   name: 'PostgreSQL',

@@ -1,5 +1,6 @@
 /** With a pooler that lends a connection for one transaction, notices and locks are lost. */
-import { Pool, type PoolClient } from 'pg'
+import { Client, Pool } from 'pg'
+import postgresJs from 'postgres'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
@@ -52,21 +53,33 @@ it.each([
   await pooler.close()
 })
 
-it.each([
-  { isPooled: false, timeout: '5s' },
-  { isPooled: true, timeout: '0' },
-])(
-  'without notices, lock_timeout is $timeout (behind a pooler: $isPooled)',
-  async ({ isPooled, timeout }) => {
+it.each(['PgBouncer', 'a pool of one', 'the package postgres'] as const)(
+  'with %s, a statement stops waiting for a lock, and other clients keep their settings',
+  async (way) => {
     const pooler = await PgBouncer.before(server.address, 'transaction')
-    const database = new Pool({ connectionString: isPooled ? pooler.url : server.url, max: 1 })
-    const lent: PoolClient[] = []
-    database.on('acquire', (client) => lent.push(client))
-    const backend = postgres({ database, leaseMs, onBackgroundFailure: () => undefined })
-    await createElection({ name: 'timeout', backend }).campaign()
-    expect((await lent.at(-1)?.query('SHOW lock_timeout'))?.rows).toEqual([{ lock_timeout: timeout }])
+    const pool = new Pool({ connectionString: server.url, max: 1 })
+    const sql = postgresJs(server.url, { max: 1, onnotice: () => undefined })
+    const database = { PgBouncer: pooler.url, 'a pool of one': pool, 'the package postgres': sql }[way]
+    const backend = postgres({ database, leaseMs: 4000, onBackgroundFailure: () => undefined })
+    const candidate = { id: way.replaceAll(' ', '-'), metadata: { note: "it's \\' $1 $& ü\n'; --" } }
+    const election = createElection({ name: candidate.id, backend, candidate })
+    await election.campaign()
+    expect(await election.current()).toMatchObject({ leader: candidate })
+
+    const other = new Client(pooler.url)
+    await other.connect()
+    expect((await other.query('SHOW lock_timeout')).rows).toEqual([{ lock_timeout: '0' }])
+    expect([...(await sql`SHOW lock_timeout`)]).toEqual([{ lock_timeout: '0' }])
+    await other.query('BEGIN; LOCK mandate_session')
+    const waits = async (): Promise<readonly string[]> =>
+      (await server.run('SELECT virtualtransaction FROM pg_locks WHERE NOT granted')).rows.map((row) =>
+        JSON.stringify(row),
+      )
+    let first: string | undefined
+    await server.process.until('waiting', async () => (first = (await waits())[0]) !== undefined)
+    await server.process.until('given up', async () => !(await waits()).includes(first!))
+    await other.end()
     await backend.close()
-    await database.end()
-    await pooler.close()
+    await Promise.all([pool.end(), sql.end(), pooler.close()])
   },
 )
