@@ -71,5 +71,9 @@ export async function destroyAgents(agents: readonly Agent[]): Promise<void> {
 /** Closes idle connections now, and the others when their request ends. */
 export function retireAgent(agent: Agent): void {
   agent.maxFreeSockets = 0
+  closeIdleSockets(agent)
+}
+
+export function closeIdleSockets(agent: Agent): void {
   for (const list of Object.values(agent.freeSockets)) for (const socket of list ?? []) socket.destroy()
 }

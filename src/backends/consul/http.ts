@@ -6,10 +6,10 @@ import { setMaxListeners } from 'node:events'
 import type { Agent } from 'node:http'
 import type { ConsulReply, ConsulRequest, ConsulTransport } from '../../clients/consul/requests.ts'
 import { bigintOf } from '../../clients/consul/exact-json.ts'
-import { agentWith, destroyAgents, exchange, pemOf, textOf } from '../../clients/http.ts'
+import { agentWith, closeIdleSockets, destroyAgents, exchange, pemOf, textOf } from '../../clients/http.ts'
 import { MandateError, messageOf } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { requestWithin } from '../request-within.ts'
+import { NoAnswer, requestWithin } from '../request-within.ts'
 import { cancelled, pause } from '../settled.ts'
 import type { ConsulSettings } from './options.ts'
 
@@ -49,6 +49,8 @@ export class ConsulHttp implements ConsulTransport {
       } catch (error) {
         if (this.#closed.signal.aborted)
           throw new MandateError('CLOSED', 'the Consul backend is closed', { what: 'backend' })
+        // The idle connections may hang as well, and each would cost another time-out.
+        if (error instanceof NoAnswer) Object.values(this.#agents).forEach(closeIdleSockets)
         if (signal?.aborted === true) throw cancelled(signal)
         const { code } = error as NodeJS.ErrnoException
         // The server may have closed an idle connection just before this request used it.
