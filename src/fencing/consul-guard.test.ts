@@ -140,3 +140,14 @@ it.each([
 it('refuses a layout that does not exist', () => {
   expect(() => consulGuard({ layout: 'keys' as never })).toThrow("expected 'lock' or 'key'")
 })
+
+it('cancels the question for the datacentre with the signal of the write', async () => {
+  const stop = new AbortController()
+  const abort: typeof fetch = async (_url, request) => {
+    stop.abort(new Error('too late'))
+    request?.signal?.throwIfAborted()
+    return new Promise(() => undefined)
+  }
+  const fence = { token: 1n, scope: 'consul:dc1', election: 'billing' }
+  await expect(consulGuard({ fetch: abort }).write(fence, [], stop)).rejects.toThrow('too late')
+})

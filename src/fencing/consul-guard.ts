@@ -99,13 +99,11 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
     throw invalidOption('prefix', 'one without slashes at its ends, as that of the backend')
   const api = new ConsulApi(transportOf(options))
   const inTurn = atMost(CONCURRENT_MAX)
-  let agentDatacenter: Promise<string> | undefined
+  let { datacenter } = options
   const scopeNow = async (signal: AbortSignal | undefined): Promise<string> => {
     if (options.scope !== undefined) return options.scope
     const call = { timeoutMs: REQUEST_MS, signal }
-    agentDatacenter ??= Promise.resolve(options.datacenter ?? api.datacenter({ timeoutMs: REQUEST_MS }))
-    agentDatacenter.catch(() => (agentDatacenter = undefined))
-    const datacenter = await agentDatacenter
+    datacenter ??= await api.datacenter(call)
     // The mark exists if the store went back in time. The ACL token may lack the right to read it.
     const mark = await api.getKey(`${rootOf({ prefix })}${SCOPE_MARK}`, call).catch((error: unknown) => {
       if (isMandateError(error, 'FORBIDDEN')) return undefined

@@ -110,3 +110,16 @@ it.each([
   await write()
   expect(sent.at(-1)).toBe(`${next}/v3/kv/txn`)
 })
+
+it('does not wait for the login at an endpoint that it has left', async () => {
+  const answer: typeof fetch = async (url) =>
+    (url as string).includes('one:') ? new Promise(() => undefined) : Response.json({ ...found, token: 't' })
+  const guard = etcdGuard({ endpoints: ['http://one:2379', 'http://two:2379'], user: 'app', fetch: answer })
+  const stop = new AbortController()
+  const first = guard.condition(fence, stop)
+  const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 1000)
+  onTestFinished(() => now.mockRestore())
+  stop.abort(new Error('too late'))
+  await expect(first).rejects.toThrow('too late')
+  expect(await guard.condition(fence)).toEqual({ key: 'billing/a1', createRevision: 7n })
+})

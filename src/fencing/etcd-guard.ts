@@ -160,7 +160,8 @@ interface Reply {
 
 class Gateway {
   readonly #endpoints: readonly string[]
-  readonly #login: SharedLogin | undefined
+  /** By endpoint, so that no request waits for a login at a silent one. Empty without a user. */
+  readonly #logins = new Map<string, SharedLogin>()
   readonly #fetch: typeof fetch
   /** The endpoint for the next request. After a failure it is the following one. */
   #next = 0
@@ -169,12 +170,9 @@ class Gateway {
     this.#endpoints = Array.isArray(endpoints) ? endpoints.map((each) => String(each).replace(/\/$/, '')) : []
     if (this.#endpoints.length === 0 || !this.#endpoints.every(isServerUrl))
       throw invalidOption('endpoints', "a list such as ['http://127.0.0.1:2379'], without passwords")
-    if (user !== undefined) this.#login = new SharedLogin(() => this.#logIn({ name: user, password }))
+    for (const endpoint of user === undefined ? [] : this.#endpoints)
+      this.#logins.set(endpoint, new SharedLogin(() => this.#logIn(endpoint, { name: user, password })))
     this.#fetch = fetchWith
-  }
-
-  get #current(): string {
-    return this.#endpoints[this.#next % this.#endpoints.length]!
   }
 
   /**
@@ -214,8 +212,9 @@ class Gateway {
   }
 
   async #ask(endpoint: string, path: string, body: unknown, signal: AbortSignal | undefined): Promise<Reply> {
+    const login = this.#logins.get(endpoint)
     for (let attempt = 0; ; attempt++) {
-      const token = await this.#login?.token(signal)
+      const token = await login?.token(signal)
       const answer = await this.#send(`${endpoint}${path}`, body, token, signal)
       if ('reply' in answer) return answer.reply
       const { said, status } = answer
@@ -223,13 +222,13 @@ class Gateway {
       if (refusal?.is === 'final') throw refusal.error
       if (status === 404) throw noGateway(endpoint)
       if (refusal?.is !== 'login') throw new Error(`${status} ${said}`)
-      if (this.#login === undefined || attempt > 0) throw unauthorized(said)
-      this.#login.refused(token)
+      if (login === undefined || attempt > 0) throw unauthorized(said)
+      login.refused(token)
     }
   }
 
-  async #logIn(credentials: object): Promise<string | undefined> {
-    const answer = await this.#send(`${this.#current}/v3/auth/authenticate`, credentials)
+  async #logIn(endpoint: string, credentials: object): Promise<string | undefined> {
+    const answer = await this.#send(`${endpoint}/v3/auth/authenticate`, credentials)
     if ('reply' in answer) return answer.reply.token
     const refusal = refusalOf(answer.said)
     // As in the backend: without access control there is no auth token.
