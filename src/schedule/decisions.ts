@@ -1,5 +1,6 @@
 /** Decides for each tick that is due in this process whether it runs here. */
 import type { BackendEnv, Memo } from '../backends/backend.ts'
+import { isForbidden } from '../backends/session/failures.ts'
 import { deferred, pause } from '../backends/settled.ts'
 import type { Deferred } from '../backends/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
@@ -26,6 +27,8 @@ export interface DecisionOptions {
   readonly catchUpMs: number
   /** Whether a tick runs again if its leader did not end it. */
   readonly repeats: boolean
+  /** Called when this leader lacks the right to read or write the memo. */
+  readonly onForbidden: (error: unknown) => void
 }
 
 interface Waiting {
@@ -106,6 +109,7 @@ export class Decisions {
 
   lead(leadership: Leadership): void {
     this.#leadership = leadership
+    this.#failures = 0
     this.#leadsSinceMs = this.#options.env.clock.wallMs()
     this.#wake.abort()
   }
@@ -174,7 +178,8 @@ export class Decisions {
         // The others only wait for the leader, and their election reports that the backend is out of reach.
         this.#failures = this.leadership === undefined ? 0 : this.#failures + 1
         // The next look is soon, and may find what has just started.
-        if (this.#failures === 2) this.#report(error)
+        if (this.#failures >= 2 && isForbidden(error)) this.#options.onForbidden(error)
+        else if (this.#failures === 2) this.#report(error)
         this.#settleOverdue()
       }
     }

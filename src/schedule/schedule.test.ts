@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '../backends/backend.ts'
 import type { Leadership } from '../election/leadership.ts'
+import { MandateError } from '../errors.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 import { createSchedule } from './schedule.ts'
 import type { Schedule, ScheduleOptions } from './schedule.ts'
@@ -724,5 +725,25 @@ it.each([
     expect(recorded?.includes('"isDone":true')).toBe(isDone)
     expect(failures.filter(({ error }) => String(error).includes('may repeat it'))).toHaveLength(reports)
     await cluster.run(schedule.close())
+  },
+)
+
+it.each(['read', 'write'])(
+  'a leader that may not %s the memo lets another replica run the tick',
+  async (call) => {
+    const { cluster, start, runs, end } = replicasOf('store')
+    const { backend, clock, failures } = cluster.process('a')
+    const refuse = () => Promise.reject(new MandateError('FORBIDDEN', 'no right', { reason: 'no right' }))
+    const memo = { read: backend.memo!.read.bind(backend.memo), [call]: refuse }
+    const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
+    const tick = clock.wallMs()
+    const run = schedule.run('report', tick, () => 'ran')
+    await cluster.advance(10_000)
+    await cluster.run(start('b').fire(tick))
+    expect(runs).toMatchObject([{ id: 'b' }])
+    expect(await cluster.run(run)).toBeUndefined()
+    expect(failures.map(({ error }) => String(error))).toEqual([expect.stringContaining('no right')])
+    await cluster.run(schedule.close())
+    await end()
   },
 )

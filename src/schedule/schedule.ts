@@ -104,6 +104,8 @@ class ElectedSchedule implements Schedule {
   #end: Error | undefined
   /** The error that ended the schedule. Ticks that wait reject with it. */
   #failure: Error | undefined
+  /** A missing right on the memo was reported, and no tick has run here since. */
+  #isForbidden = false
   readonly #env: BackendEnv
   /** For each job, its latest tick below `SMALL_TICK`. */
   readonly #smallTicks = new Map<string, number>()
@@ -142,6 +144,7 @@ class ElectedSchedule implements Schedule {
       bytesMax: carried?.bytesMax ?? MEMO_BYTES,
       catchUpMs: catchUpMs ?? Math.max(CATCH_UP_MS, leaseMs * CATCH_UP_LEASES),
       repeats: onInterrupted === 'repeat',
+      onForbidden: (error) => this.#forbidden(error),
     })
     const isWorking = (): boolean => this.#running.size > 0
     this.#giveWay =
@@ -242,6 +245,13 @@ class ElectedSchedule implements Schedule {
     await carried?.close()
   }
 
+  /** Another replica may have the right that this leader lacks. */
+  #forbidden(error: unknown): void {
+    if (!this.#isForbidden) this.#env.report({ during: `schedule '${this.#election.name}'`, error })
+    this.#isForbidden = true
+    if (this.#running.size === 0) this.leadership?.resign().catch(() => undefined)
+  }
+
   #closed(): Error {
     return new MandateError('CLOSED', `schedule '${this.#election.name}' is closed`, { what: 'schedule' })
   }
@@ -255,6 +265,7 @@ class ElectedSchedule implements Schedule {
     const leadership = await this.#decisions.decide(job, tick)
     if (leadership === undefined)
       return this.#failure === undefined ? undefined : Promise.reject(this.#failure)
+    this.#isForbidden = false
     const { promise: ended, resolve: end } = deferred<void>()
     this.#running.set(`${job}:${tick}`, { leadership, end, ended })
     return leadership
