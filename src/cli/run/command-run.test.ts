@@ -136,5 +136,22 @@ test.each([
   },
 )
 
+test('keeps the exit code if `run` is asked to stop while the command stops for a loss', async () => {
+  const guard = new Guard()
+  const run = new CommandRun({
+    leadership: { remainingMs: () => leaseMs, lost: new Promise(() => undefined), resign, transfer },
+    command: { file: 'true', args: [], env: {} },
+    ...{ guard, exclusivity: 'time', leaseMs, graceMs: 1000, marginMs, killSignal: 'SIGTERM' },
+    log: { event: () => undefined, lost: () => undefined },
+  })
+  const ended = run.run()
+  guard.tell({ type: 'started', pid: 1 })
+  run.giveUp('unhealthy')
+  run.stop('SIGTERM')
+  guard.tell({ type: 'exited', code: 3, signal: null, leftover: false })
+  guard.tell({ type: 'gone' })
+  expect(await ended).toMatchObject({ is: 'lost', exit: { exitCode: 3 } })
+})
+
 const resign = (): Promise<unknown> => Promise.resolve()
 const transfer = (): Promise<'done'> => Promise.resolve('done')

@@ -52,7 +52,8 @@ export type CommandEnd =
   /** `run` was asked to stop before the command was started. */
   | { readonly is: 'stopped' }
   | { readonly is: 'cannot-run'; readonly exitCode: number; readonly why: string }
-  | { readonly is: 'lost' | 'guard-lost'; readonly reason: string }
+  /** `exit`: how the command ended, if `run` was asked to stop while it still ran. */
+  | { readonly is: 'lost' | 'guard-lost'; readonly reason: string; readonly exit?: CommandEnd | undefined }
 
 /** After these, another candidate may lead already, so there is no time for a grace. */
 const alreadyReplaced: readonly LossReason[] = ['transferred', 'superseded', 'revoked', 'health-check']
@@ -65,6 +66,7 @@ export class CommandRun {
   #stopping: { readonly for: 'shutdown' | 'loss' | 'leftover'; readonly signal: NodeJS.Signals } | undefined
   #lossReason: string | undefined
   #hasGrace = true
+  #isShutdown = false
   #killAtWallMs = 0
   #exit: Extract<CommandEnd, { is: 'ended' }> | undefined
   #renewal: NodeJS.Timeout | undefined
@@ -117,6 +119,7 @@ export class CommandRun {
   /** Called when `run` was asked to stop. */
   stop(signal: NodeJS.Signals): void {
     const { killSignal, graceMs } = this.#options
+    this.#isShutdown = true
     this.#askToStop('shutdown', signal === 'SIGTERM' ? killSignal : signal, graceMs)
   }
 
@@ -291,7 +294,8 @@ export class CommandRun {
 
   #outcome(): CommandEnd {
     const isLost = this.#stopping?.for === 'loss' && this.#exit?.byItself !== true
-    if (isLost) return { is: 'lost', reason: this.#lossReason ?? 'expired' }
+    const exit = this.#isShutdown ? this.#exit : undefined
+    if (isLost) return { is: 'lost', reason: this.#lossReason ?? 'expired', exit }
     const unseen = { exitCode: exitCode.internal, why: 'the command ended unseen', byItself: false }
     return this.#exit ?? { is: 'ended', ...unseen }
   }

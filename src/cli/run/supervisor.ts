@@ -263,7 +263,7 @@ export class Supervisor {
       case 'cannot-run':
         return { code: end.exitCode, whose: 'mandate', why: end.why }
       case 'lost':
-        if (this.#stop.signal.aborted) return this.#stoppedEnding()
+        if (this.#stop.signal.aborted) return this.#endingOf(end.exit ?? { is: 'stopped' })
         if (this.#plan.onLoss === 'campaign') return undefined
         return { code: exitCode.leadershipLost, whose: 'mandate', why: `leadership lost (${end.reason})` }
       case 'guard-lost': {
