@@ -61,3 +61,12 @@ it.each([
 ])('tells the versions of %s that are too old', (store, old, recent) => {
   expect([...old, ...recent].filter((told) => !versionCheck(store, told).ok)).toEqual(old)
 })
+
+it('waits for a store that lets nobody win after its start', async () => {
+  const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
+  onTestFinished(() => limits.mockRestore())
+  const failure = { during: 'waiting for a lease to end', error: new Error('just started') }
+  expect(await elects(memory({ space: memorySpace() }), undefined, '', () => failure)).toMatchObject({
+    ok: true,
+  })
+})

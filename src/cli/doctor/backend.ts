@@ -33,11 +33,12 @@ export async function elects(
   const election = createElection({ name: name ?? TEST_ELECTION, backend, logger: false })
   const signal = AbortSignal.timeout(answerLimitMs)
   const startMs = performance.now()
+  const isQuiet = (): boolean => lastFailure()?.during === 'waiting for a lease to end'
   try {
     // With bully only the peers can win.
     const isOnlyRead = name !== undefined || (hasStatus(backend) && backend.engine === 'bully')
     if (isOnlyRead) await election.current({ signal })
-    else await (await win(election, backend.timing.leaseMs, signal)).resign()
+    else await (await win(election, backend.timing.leaseMs, signal, isQuiet)).resign()
     const tookMs = Math.round(performance.now() - startMs)
     await election.close()
     // `resign()` and `close()` never reject. They may need other rights than a first win.
@@ -64,18 +65,19 @@ export async function elects(
   }
 }
 
-/** A test election that an earlier `doctor` could not release is free only after its lease. */
+/** Waits a lease if an earlier `doctor` could not release the election, or if the store was just started. */
 async function win(
   election: Election<Guarantee>,
   leaseMs: number,
   signal: AbortSignal,
+  isQuiet: () => boolean,
 ): Promise<{ resign(): Promise<void> }> {
   try {
     return await election.campaign({ signal })
   } catch (error) {
     if (!isMandateError(error, 'CANCELLED')) throw error
     const state = await election.current({ signal: AbortSignal.timeout(HELD_ASK_MS) }).catch(() => undefined)
-    if (state?.type !== 'led') throw error
+    if (state?.type !== 'led' && !isQuiet()) throw error
     return election.campaign({ signal: AbortSignal.timeout(answerLimitMs + leaseMs) })
   }
 }
