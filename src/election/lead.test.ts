@@ -223,6 +223,16 @@ describe('work that throws', () => {
     await rejected
   })
 
+  it('reports a word of onError that is no verdict', async () => {
+    const cluster = testCluster()
+    const a = cluster.process('a')
+    const errors = [new Error('a')]
+    const work = async () => (errors.length === 0 ? 'done' : Promise.reject(errors.pop()))
+    const result = a.election('billing').lead(work, { onError: () => 'STOP' as 'stop' })
+    expect(await cluster.run(result)).toBe('done')
+    expect(a.failures.map(({ error }) => String(error))).toEqual([expect.stringContaining('STOP')])
+  })
+
   it('after a loss does not call onError; errors other than the abort are reported', async () => {
     for (const quiet of [true, false]) {
       const { arbiter, election, win } = scripted()

@@ -116,7 +116,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
         break
       case 'error':
         failures++
-        if ((await verdictOn(result.error, failures, plan)) === 'stop') throw result.error
+        if ((await verdictOn(result.error, failures, plan, env)) === 'stop') throw result.error
         if (plan.onError === undefined && reported !== messageOf(result.error)) {
           reported = messageOf(result.error)
           env.report({
@@ -139,9 +139,17 @@ async function verdictOn<T>(
   error: unknown,
   attempt: number,
   { onError, stop }: LeadPlan<T>,
+  env: BackendEnv,
 ): Promise<Verdict | undefined> {
-  const verdict = onError?.(error, attempt)
-  return verdict instanceof Object ? orAborted(Promise.resolve(verdict), stop) : verdict
+  const given = onError?.(error, attempt)
+  const verdict = given instanceof Object ? await orAborted(Promise.resolve(given), stop) : given
+  // A function that only logs may return anything, but a word was meant as a verdict.
+  if (typeof verdict === 'string' && !['retry', 'stop'].includes(verdict)) {
+    const message = `it returned ${shown(verdict)}, so the work runs again: return 'stop' or 'retry'`
+    const details = { option: 'onError', value: verdict }
+    env.report({ during: 'onError of lead()', error: new MandateError('INVALID_OPTIONS', message, details) })
+  }
+  return verdict
 }
 
 /** Gives undefined if the arbiter cannot be reached, or after `stop`. */
