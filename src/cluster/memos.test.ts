@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -51,9 +51,13 @@ it('a peer remembers the newest version after a restart', async () => {
   expect(await peer(path).ask({})).toEqual({ newest })
 })
 
-it('a peer with a damaged file reports it, and learns from the others', async () => {
+it.each([
+  ['}]', ''],
+  ['"2"', '"3"'],
+])('a peer reports a file in which %s became %s, and learns from the others', async (sound, damaged) => {
   const path = place()
-  writeFileSync(path, '[{')
+  await peer(path).ask({ newest })
+  writeFileSync(path, readFileSync(path, 'utf8').replace(sound, damaged))
   const { ask, failures } = peer(path)
   expect(failures).toEqual(['reading the memos of elections'])
   expect(await ask({})).toEqual({})
@@ -63,6 +67,7 @@ it('a peer with a damaged file reports it, and learns from the others', async ()
 it('a peer that cannot write does not answer, and its status says so until it can', async () => {
   const folder = place()
   const { ask, failures, problem } = peer(join(folder, 'missing'))
+  void ask({ newest })
   void ask({ newest })
   await expect.poll(() => failures).toEqual(['writing the memos of elections'])
   expect(await problem()).toContain("cannot write the file 'memos'")

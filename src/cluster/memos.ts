@@ -5,6 +5,7 @@
  */
 import { MandateError, messageOf } from '../errors.ts'
 import type { StoredFile } from '../seams/storage.ts'
+import { withChecksum } from './checksum.ts'
 import { jsonCodec } from './codec.ts'
 import { election, memoVersion, type MemoField, type MemoVersion } from './fields.ts'
 import type { PeerStatus } from './messages.ts'
@@ -47,7 +48,7 @@ interface MemosHost {
 /** Beyond it the one that was written longest ago is forgotten. */
 const MEMOS_MAX = 1000
 
-const memos = jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX))
+const memos = withChecksum(jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX)))
 
 export class Memos {
   readonly #host: MemosHost
@@ -103,7 +104,7 @@ export class Memos {
         this.#host.enqueue(() =>
           link.send({ type: 'status', id, status, memo: newest === undefined ? {} : { newest } }),
         ),
-      (error: unknown) => this.#host.report({ during: 'writing the memos of elections', error }),
+      () => undefined,
     )
   }
 
@@ -127,7 +128,9 @@ export class Memos {
         this.#problem = undefined
       } catch (error) {
         this.#isSaved = false
-        this.#problem = `it cannot write the file 'memos', which schedules need: ${messageOf(error)}`
+        const problem = `it cannot write the file 'memos', which schedules need: ${messageOf(error)}`
+        if (problem !== this.#problem) this.#host.report({ during: 'writing the memos of elections', error })
+        this.#problem = problem
         throw error
       }
     }

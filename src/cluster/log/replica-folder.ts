@@ -17,6 +17,7 @@ import { open, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
 import { makeFolders } from '../../system/make-folders.ts'
+import { withChecksum } from '../checksum.ts'
 import { jsonCodec } from '../codec.ts'
 import { id } from '../fields.ts'
 import { lockFolder } from './lock-folder.ts'
@@ -35,13 +36,15 @@ interface Content extends SavedReplica {
   readonly hasLog: boolean
 }
 
-const contents = jsonCodec(
-  FILE_NAME,
-  object<Content>({
-    ...{ storageId: id, plan: nullable(clusterPlan), isMember: flag, voter: optional(voter), hasLog: flag },
-    voters: optional(voterReplicas),
-    ...{ highestToken: count, longestLeaseMs: duration },
-  }),
+const contents = withChecksum(
+  jsonCodec(
+    FILE_NAME,
+    object<Content>({
+      ...{ storageId: id, plan: nullable(clusterPlan), isMember: flag, voter: optional(voter), hasLog: flag },
+      voters: optional(voterReplicas),
+      ...{ highestToken: count, longestLeaseMs: duration },
+    }),
+  ),
 )
 
 export interface ReplicaFolder {
