@@ -27,6 +27,12 @@ test('prints only objects for kubectl on stdout', async () => {
   expect(kinds(stdout)).toEqual(['ServiceAccount', 'Role', 'RoleBinding', 'Service', 'Deployment'])
 })
 
+test('warns of a flag that a shell has left empty', async () => {
+  const { code, stderr } = await stage.finish(['manifests', 'billing', '--image', ''])
+  expect(stderr).toContain('--image is empty')
+  expect(code).toBe(0)
+})
+
 test('writes the same objects as files, with a kustomization that lists them', async () => {
   const printed = await stage.finish(['manifests', 'billing', '--sidecar'])
   const written = await stage.finish(['manifests', 'billing', '--json', '--out', 'deploy'], {

@@ -28,6 +28,9 @@ export async function manifests(context: CommandContext): Promise<number> {
     printError(
       `mandate: --command is split at blanks, and started without a shell: if it is a line for one, write "sh -c '…'"`,
     )
+  // A variable of the shell may not have been set.
+  for (const flag of ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset'])
+    if (context.flags[flagKey(flag)] === '') printError(`mandate: --${flag} is empty, so its default is used`)
   if (plan.shape !== 'sidecar' && context.flags['mandate-image'] !== undefined)
     printError('mandate: --mandate-image has no effect without --sidecar')
   const objects = objectsFor(plan)
