@@ -5,7 +5,6 @@
  */
 import { MandateError, messageOf } from '../errors.ts'
 import type { StoredFile } from '../seams/storage.ts'
-import { withChecksum } from './checksum.ts'
 import { jsonCodec } from './codec.ts'
 import { election, memoVersion, type MemoField, type MemoVersion } from './fields.ts'
 import type { PeerStatus } from './messages.ts'
@@ -48,7 +47,7 @@ interface MemosHost {
 /** Beyond it the one that was written longest ago is forgotten. */
 const MEMOS_MAX = 1000
 
-const memos = withChecksum(jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX)))
+const memos = jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX))
 
 export class Memos {
   readonly #host: MemosHost

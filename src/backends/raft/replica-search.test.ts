@@ -82,3 +82,19 @@ it('uses a slow answer after a failed look-up, if no voter is at the old address
   await looks
   expect([...search.named]).toEqual(['new:1'])
 })
+
+it('shows no old address while `discover` fails and no voter answers, so that no cluster is founded there', async () => {
+  const clock = manualClock()
+  const dial: Connector['dial'] = (_address, _bytes, on) =>
+    clock.setTimer(1, () => on.failed('connection refused', 'refused'))
+  const search = new ReplicaSearch({
+    ...{ clock, connector: { dial } as Connector, signal: new AbortController().signal },
+    lookUp: () => Promise.reject(new Error('down')),
+  })
+  search.remember('spare:1')
+  const look = search
+    .look({ plan: { members: [{}] } as never, peers: { a: 'old:1' } }, undefined)
+    .catch(String)
+  await clock.advanceAsync(3000)
+  expect([await look, search.view.size]).toEqual(['Error: down', 0])
+})

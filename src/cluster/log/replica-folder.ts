@@ -2,24 +2,13 @@
  * The data folder of a replica that finds the others by itself. It holds the state of the replica, and the log of its
  * cluster below it.
  */
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { open, writeFile } from 'node:fs/promises'
+import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
 import { makeFolders } from '../../system/make-folders.ts'
-import { withChecksum } from '../checksum.ts'
 import { jsonCodec } from '../codec.ts'
 import { id } from '../fields.ts'
+import { durableFile, writeDurably, writeDurablySync } from './durable-file.ts'
 import { lockFolder } from './lock-folder.ts'
 import { diskError } from './log-writer.ts'
 import { count, duration, flag, nullable, object, optional } from '../shapes.ts'
@@ -36,15 +25,13 @@ interface Content extends SavedReplica {
   readonly hasLog: boolean
 }
 
-const contents = withChecksum(
-  jsonCodec(
-    FILE_NAME,
-    object<Content>({
-      ...{ storageId: id, plan: nullable(clusterPlan), isMember: flag, voter: optional(voter), hasLog: flag },
-      voters: optional(voterReplicas),
-      ...{ highestToken: count, longestLeaseMs: duration },
-    }),
-  ),
+const contents = jsonCodec(
+  FILE_NAME,
+  object<Content>({
+    ...{ storageId: id, plan: nullable(clusterPlan), isMember: flag, voter: optional(voter), hasLog: flag },
+    voters: optional(voterReplicas),
+    ...{ highestToken: count, longestLeaseMs: duration },
+  }),
 )
 
 export interface ReplicaFolder {
@@ -80,7 +67,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     join(folder, `${LOG_PREFIX}${plan}${content?.voter === undefined ? '' : `-${content.storageId}`}`)
   const write = (next: Content): void => {
     try {
-      writeDurably(folder, file, contents.encode(next))
+      writeDurablySync(file, contents.encode(next))
       content = next
     } catch (error) {
       throw diskError(folder, error)
@@ -91,18 +78,6 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     hasLog: content?.hasLog === true && content.plan?.id === saved.plan?.id,
   })
   let writing: Promise<unknown> = Promise.resolve()
-  const writeUnlessOutdated = async (next: Content): Promise<void> => {
-    const draft = `${file}.later`
-    await writeFile(draft, contents.encode(next), { mode: 0o600, flush: true })
-    if (content !== next) return rmSync(draft)
-    renameSync(draft, file)
-    const handle = await open(folder)
-    try {
-      await handle.sync()
-    } finally {
-      await handle.close()
-    }
-  }
   try {
     content = readReplicaFile(folder)
   } catch (error) {
@@ -114,7 +89,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     save: (saved) => write(contentOf(saved)),
     saveLater: (saved) => {
       const next = (content = contentOf(saved))
-      const written = writing.then(() => writeUnlessOutdated(next))
+      const written = writing.then(() => writeDurably(file, contents.encode(next), () => content !== next))
       writing = written.catch(() => undefined)
       return written
     },
@@ -148,9 +123,9 @@ export function checkNoReplicaIn(folder: string): void {
 /** Null: the folder has no such file. @throws DATA_CORRUPT */
 export function readReplicaFile(folder: string): Content | null {
   const file = join(folder, FILE_NAME)
-  if (!existsSync(file)) return null
   try {
-    return contents.decode(readFileSync(file))
+    const bytes = durableFile(file).read()
+    return bytes === undefined ? null : contents.decode(bytes)
   } catch (cause) {
     const reason = messageOf(cause)
     const fix = 'remove the data folder: a replica without data is let in'
@@ -160,19 +135,6 @@ export function readReplicaFile(folder: string): Content | null {
       { file, offset: 0, reason },
       { cause },
     )
-  }
-}
-
-/** A crash leaves the old content or the new one. */
-function writeDurably(folder: string, file: string, bytes: Uint8Array): void {
-  const draft = `${file}.new`
-  writeFileSync(draft, bytes, { mode: 0o600, flush: true })
-  renameSync(draft, file)
-  const fd = openSync(folder, 'r')
-  try {
-    fsyncSync(fd)
-  } finally {
-    closeSync(fd)
   }
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { withChecksum } from './checksum.ts'
-import { jsonCodec } from './codec.ts'
-import { count, list, object } from './shapes.ts'
+import { verified, withChecksum } from './checksum.ts'
+import { jsonCodec } from '../codec.ts'
+import { count, list, object } from '../shapes.ts'
 
 const record = object({ token: count })
 
@@ -10,7 +10,10 @@ describe.each([
   { shape: list(record, 2), content: [{ token: 12 }, { token: 7 }] },
 ])('a file with $content', ({ shape, content }) => {
   const plain = jsonCodec<unknown>('file', shape)
-  const checked = withChecksum(plain)
+  const checked: typeof plain = {
+    encode: (value) => withChecksum(plain.encode(value)),
+    decode: (bytes) => plain.decode(verified(bytes)),
+  }
 
   it('is never read as something else after a bit has flipped', () => {
     const bytes = checked.encode(content)
