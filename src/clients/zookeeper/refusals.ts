@@ -21,8 +21,8 @@ interface Refused extends Attempt {
 
 const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Promise<MandateError>>> = {
   NOAUTH: async ({ error, client, what, whole }) => {
-    // If the client may not create a znode, the ACL of its parent is the reason.
-    const blamed = await client.nearestAcl(error.path ?? whole)
+    // If the client may not create or delete a znode, the ACL of its parent is the reason.
+    const blamed = await client.nearestAcl(what.startsWith('delete') ? whole : (error.path ?? whole))
     const acl = blamed.acl === undefined ? 'that cannot be read either' : describeAcl(blamed.acl)
     const reason = `ZooKeeper refuses to ${what}: ${blamed.path} has the ACL ${acl}`
     return client.hasCredentials
