@@ -7,7 +7,7 @@
 import type { KvEntry, TxnRefusal, TxnResult } from '../../clients/consul/answers.ts'
 import { encode64 } from '../../clients/consul/api.ts'
 import type { ConsulApi, KvOperation } from '../../clients/consul/api.ts'
-import { encodeLockValue, foreignUse, LOCK_FLAG } from '../../clients/consul/lock-value.ts'
+import { encodeLockValue, foreignUse, LOCK_FLAG, type LockValue } from '../../clients/consul/lock-value.ts'
 import { MandateError } from '../../errors.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv, Metadata } from '../backend.ts'
@@ -15,6 +15,7 @@ import { isRefusal, sessionGone } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
 import { FollowedKey } from './followed-key.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
+import { LeftServerWait } from './left-server.ts'
 
 export interface LockOptions {
   readonly api: ConsulApi
@@ -27,6 +28,7 @@ export interface LockOptions {
   readonly requestMs: number
   readonly leaseMs: number
   readonly lockDelayMs: number
+  readonly server?: LockValue['server']
   /** Called if the servers don't know the session. */
   readonly sessionGone: () => void
 }
@@ -62,6 +64,7 @@ export class ConsulLock {
   readonly #claim: Claim
   readonly #options: LockOptions
   readonly #followed: FollowedKey
+  readonly #leftServer: LeftServerWait
   #acquired: Acquired | undefined
   /** The ModifyIndex that an unanswered transaction was based on. That transaction may still take the key. */
   #unanswered: bigint | undefined
@@ -74,6 +77,7 @@ export class ConsulLock {
     this.#claim = claim
     this.#options = options
     this.#metadata = claim.metadata
+    this.#leftServer = new LeftServerWait(options.api, options.env.clock)
     // The states may be outdated, which is harmless: every write names the index that it was based on.
     this.#followed = new FollowedKey(watches, key, (state) => {
       if (this.#acquired !== undefined) this.#check(this.#acquired, state)
@@ -87,6 +91,7 @@ export class ConsulLock {
   async acquire(): Promise<bigint> {
     const { signal, waiting } = this.#claim
     const { clock } = this.#options.env
+    const call = { timeoutMs: this.#options.requestMs, signal }
     const pace: Pace = { isContested: false, jitterMs: 0, delayedMs: DELAYED_FIRST_MS }
     this.#acquired = undefined
     for (;;) {
@@ -110,7 +115,9 @@ export class ConsulLock {
           // Consul keeps a lock delay when an operator ends a session, but not when one deletes its key.
           const { env, lockDelayMs } = this.#options
           retryMs = entry === undefined ? lockDelayMs : between(env.random, 0, pace.jitterMs)
-        } else {
+        } else if ((retryMs = await this.#leftServer.leftMs(entry, call)) > 0) waiting()
+        else {
+          signal.throwIfAborted()
           const result = await this.#take(entry)
           if (result.is === 'applied') return this.#record(result.index())
           retryMs = this.#retryMs(result.why, pace)
@@ -274,7 +281,8 @@ export class ConsulLock {
 
   #lock(Verb: 'lock' | 'unlock', metadata = this.#metadata): Step {
     const { candidateId: id, session } = this.#options
-    const value = encodeLockValue({ id, metadata, session, index: this.#acquired?.index ?? null })
+    const server = Verb === 'lock' ? this.#options.server : undefined
+    const value = encodeLockValue({ id, metadata, session, server, index: this.#acquired?.index ?? null })
     return { Verb, Value: encode64(value), Session: session, Flags: LOCK_FLAG }
   }
 

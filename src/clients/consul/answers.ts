@@ -1,5 +1,5 @@
 /** The answers of Consul as data, with every digit of their numbers. */
-import { fieldsOf } from '../foreign-data.ts'
+import { fieldsOf, jsonIn } from '../foreign-data.ts'
 import { bigintOf, listOf, malformed, parseExact } from './exact-json.ts'
 
 export interface KvEntry {
@@ -88,6 +88,13 @@ export function datacenterIn(text: string): string {
   const name = textOf(fieldsOf(fieldsOf(parseExact(text))['Config'])['Datacenter'])
   if (name !== '') return name
   throw malformed('the agent told no datacentre; give the scope')
+}
+
+/** The Raft address of an agent. Undefined if it is not a server. */
+export function serverAddressIn(text: string): string | undefined {
+  const { Addr, Tags } = fieldsOf(fieldsOf(jsonIn(text))['Member'])
+  const [host, { role, port }] = [textOf(Addr), fieldsOf(Tags)]
+  return role === 'consul' ? `${host.includes(':') ? `[${host}]` : host}:${textOf(port)}` : undefined
 }
 
 function textOf(value: unknown): string {

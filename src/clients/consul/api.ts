@@ -1,7 +1,15 @@
 /** The few endpoints of Consul that an election and its guard need, with types. */
 import { MandateError } from '../../errors.ts'
-import { fieldsOf } from '../foreign-data.ts'
-import { datacenterIn, entriesIn, lastIndexIn, sessionsIn, txnErrorsIn, txnRefusalOf } from './answers.ts'
+import { fieldsOf, jsonIn } from '../foreign-data.ts'
+import {
+  datacenterIn,
+  entriesIn,
+  lastIndexIn,
+  serverAddressIn,
+  sessionsIn,
+  txnErrorsIn,
+  txnRefusalOf,
+} from './answers.ts'
 import type { KvEntry, SessionInfo, TxnResult } from './answers.ts'
 import { malformed, parseExact } from './exact-json.ts'
 import { keyPath } from './layout.ts'
@@ -64,6 +72,20 @@ export class ConsulApi {
   async leader(call: Call): Promise<string> {
     const { text } = await this.#requests.get('/v1/status/leader', LEADER, call)
     return text.trim()
+  }
+
+  /** The Raft addresses of the servers. Needs no right. Empty if a proxy refuses the question. */
+  async servers(call: Call): Promise<readonly string[]> {
+    const asked = { what: 'its servers', rule: 'no rule', accepts: isRefused }
+    const list = jsonIn((await this.#requests.get('/v1/status/peers', asked, call)).text)
+    return Array.isArray(list) ? list.map(String) : []
+  }
+
+  /** The Raft address of the agent, if it is one of several servers and the token may read that. */
+  async ownServer(call: Call): Promise<string | undefined> {
+    if ((await this.servers(call)).length < 2) return undefined
+    const asked = { what: "the agent's address", rule: 'no rule', accepts: isRefused }
+    return serverAddressIn((await this.#requests.get('/v1/agent/self', asked, call)).text)
   }
 
   // ---- the agent ------------------------------------------------------------------------------------------------
@@ -232,3 +254,5 @@ export const durationText = (ms: number): string => `${Math.round(ms)}ms`
 
 export const encode64 = (text: string): string => Buffer.from(text, 'utf8').toString('base64')
 export const decode64 = (value64: string): string => Buffer.from(value64, 'base64').toString('utf8')
+
+const isRefused = ({ status }: ConsulReply): boolean => status >= 400 && status < 500 && status !== 429

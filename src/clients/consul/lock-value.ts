@@ -21,22 +21,26 @@ export interface LockValue {
   readonly session: string
   /** The ModifyIndex of the win, if the value was rewritten since. Null: that of the entry. */
   readonly index: bigint | null
+  /** Set if the session's agent is one of several servers: its Raft address, and the session's time to live. */
+  readonly server?: { readonly address: string; readonly ttlMs: number } | undefined
 }
 
 const FORMAT = 1
 
-export function encodeLockValue({ id, metadata, session, index }: LockValue): string {
-  return JSON.stringify({ mandate: FORMAT, id, session, metadata, index: index?.toString() })
+export function encodeLockValue({ id, metadata, session, index, server }: LockValue): string {
+  return JSON.stringify({ mandate: FORMAT, id, session, metadata, index: index?.toString(), server })
 }
 
 /** Returns undefined for a value that Mandate did not write. */
 export function decodeLockValue(text: string): LockValue | undefined {
-  const { mandate, id, session, metadata, index } = fieldsOf(jsonIn(text))
+  const { mandate, id, session, metadata, index, server } = fieldsOf(jsonIn(text))
+  const { address, ttlMs } = fieldsOf(server)
   if (mandate !== FORMAT || typeof id !== 'string' || typeof session !== 'string') return undefined
   if (index !== undefined && !(typeof index === 'string' && /^\d{1,20}$/.test(index))) return undefined
   return {
     ...{ id, session, metadata: isMetadata(metadata) ? metadata : {} },
     index: index === undefined ? null : BigInt(index),
+    ...(typeof address === 'string' && typeof ttlMs === 'number' && { server: { address, ttlMs } }),
   }
 }
 

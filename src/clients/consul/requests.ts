@@ -101,8 +101,8 @@ export class ConsulRequests {
     let reply = await send()
     // An agent checks the ACL token for its own endpoints. Until some time after it has found its servers, it denies
     // every token.
-    const isOwn = request.path.startsWith('/v1/agent/')
-    for (let leftMs = request.timeoutMs; reply.status === 403 && isOwn && leftMs > 0;) {
+    const mayPass = request.path.startsWith('/v1/agent/') && accepts?.(reply) !== true
+    for (let leftMs = request.timeoutMs; reply.status === 403 && mayPass && leftMs > 0;) {
       await this.get('/v1/status/leader', LEADER, request)
       await this.#agent.pause(DENIED_RETRY_MS, request.signal)
       leftMs -= DENIED_RETRY_MS
