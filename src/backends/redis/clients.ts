@@ -147,6 +147,7 @@ function isCluster(database: RedisDatabase): boolean {
 
 /** How long to wait for a silent server before a socket is destroyed. */
 const DISCONNECT_MS = 200
+const SENTINEL_RECONNECT_MS = 500
 
 interface Opened {
   readonly run: Connection['run']
@@ -168,6 +169,8 @@ async function overIoRedis(
     ...{ disconnectTimeout: DISCONNECT_MS, connectionName: 'mandate', stringNumbers: false },
     // After a planned fail-over of Sentinel, the old master renews leases for ten more seconds.
     failoverDetector: true,
+    // By default the detector is deaf to a restarted sentinel for a minute.
+    sentinelReconnectStrategy: () => SENTINEL_RECONNECT_MS,
   }
   const given = typeof database === 'string' ? undefined : (database as unknown as IoRedisClient)
   // In version 5 these replace the options of the application, with its password.

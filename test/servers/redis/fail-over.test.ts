@@ -127,6 +127,11 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
   open.push(backend, election)
   await election.campaign()
   void election.observe()[Symbol.asyncIterator]().next()
+  // As at a restart of the sentinel.
+  const listeners = () => sentinel.operator.client('LIST', 'TYPE', 'PUBSUB')
+  await expect.poll(listeners, { timeout: 30_000 }).not.toBe('')
+  await sentinel.operator.client('KILL', 'TYPE', 'PUBSUB')
+  await expect.poll(listeners, { timeout: 30_000 }).not.toBe('')
   await sentinel.process.until(
     'a fail-over',
     async () => (await sentinel.operator.call('SENTINEL', 'FAILOVER', 'shop')) === 'OK',
