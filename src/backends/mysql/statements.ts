@@ -28,8 +28,11 @@ const leftMs = (until: string): string => `greatest(0, timestampdiff(MICROSECOND
  */
 const SERVER = `/*!80000 @@server_uuid */ /*M! concat(@@server_id, '@', @@hostname, ':', @@port) */`
 
-/** `read_only` does not bind users such as root, who would go on at a former primary. */
-const IS_WRITABLE = `concat(@@global.read_only) IN ('0', 'OFF')`
+/**
+ * Part of every write. `read_only` does not bind users such as root, who would go on at a former primary. A write there
+ * also breaks its replication.
+ */
+export const IS_WRITABLE = `concat(@@global.read_only) IN ('0', 'OFF')`
 
 export type Statements = ReturnType<typeof statementsFor>
 
@@ -52,21 +55,22 @@ export function statementsFor(prefix: string) {
     quiet: `UPDATE ${store} SET server = ${SERVER}, quiet_until = greatest(${inMs('$1')},
   ${NOW} + INTERVAL (SELECT coalesce(max(lease_us), 0) FROM ${session}
     WHERE expires_at + INTERVAL lease_us MICROSECOND > ${NOW}) MICROSECOND)
-WHERE one = 1 AND server <> ${SERVER}`,
+WHERE one = 1 AND server <> ${SERVER} AND ${IS_WRITABLE}`,
     // Each assignment sees the earlier ones.
-    join: `INSERT INTO ${session} VALUES ($1, $2, ${inMs('$3')}, ceil($4 * 1000)) ON DUPLICATE KEY UPDATE
+    join: `INSERT INTO ${session} SELECT $1, $2, ${inMs('$3')}, ceil($4 * 1000) FROM dual WHERE ${IS_WRITABLE}
+ON DUPLICATE KEY UPDATE
   id = if(expires_at <= ${NOW}, $2, id), lease_us = if(id = $2, ceil($4 * 1000), lease_us),
   expires_at = if(id = $2, ${inMs('$3')}, expires_at + INTERVAL 0 * last_insert_id(ceil(${leftMs('expires_at')})) SECOND)`,
     renew: `UPDATE ${session} SET expires_at = ${inMs('$2')} + INTERVAL 0 * last_insert_id(crc32(${SERVER})) SECOND
 WHERE id = $1 AND expires_at > ${NOW} AND ${IS_WRITABLE}`,
     /** No row: the server takes writes. */
     isReadOnly: `SELECT 1 FROM dual WHERE NOT ${IS_WRITABLE}`,
-    leave: `DELETE FROM ${session} WHERE id = $1`,
+    leave: `DELETE FROM ${session} WHERE id = $1 AND ${IS_WRITABLE}`,
     read: `SELECT e.token, e.session, e.holder, e.metadata, o.server <> ${SERVER} AS is_moved, s.expires_at > ${NOW} AS is_held,
   ${leftMs('greatest(coalesce(s.expires_at, o.quiet_until), o.quiet_until)')} AS free_in_ms,
   is_used_lock(coalesce(e.session, '-')) <> connection_id() AS can_hear, @@global.read_only AS read_only
 FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON s.id = e.session`,
-    make: `INSERT IGNORE INTO ${election} (name, token) VALUES ($1, 0)`,
+    make: `INSERT IGNORE INTO ${election} (name, token) SELECT $1, 0 FROM dual WHERE ${IS_WRITABLE}`,
     // $1: election, $2: the token that was read. No row: it has changed, or a transaction holds it.
     test: `SELECT 1 FROM ${election} WHERE name = $1 AND token = $2 FOR UPDATE SKIP LOCKED`,
     take: `UPDATE ${election} e LEFT JOIN ${session} s ON s.id = e.session JOIN ${session} m ON m.id = $3 JOIN ${store} o
@@ -75,10 +79,10 @@ SET s.expires_at = ${LONG_AGO}, m.expires_at = ${inMs('$4')}, e.seen = $2, e.ses
 WHERE e.name = $1 AND e.token = $2 AND (s.id IS NULL OR s.expires_at <= ${NOW}) AND m.expires_at > ${NOW}
   AND o.server = ${SERVER} AND o.quiet_until <= ${NOW} AND ${IS_WRITABLE}`,
     free: `UPDATE ${election} SET token = token + 1 + 0 * last_insert_id(session <=> $2), session = NULL
-WHERE name = $1 AND (token = $3 OR session = $2 AND (seen = $3 OR token < $3))`,
-    publish: `UPDATE ${election} SET metadata = $3 WHERE name = $1 AND session = $2`,
+WHERE name = $1 AND (token = $3 OR session = $2 AND (seen = $3 OR token < $3)) AND ${IS_WRITABLE}`,
+    publish: `UPDATE ${election} SET metadata = $3 WHERE name = $1 AND session = $2 AND ${IS_WRITABLE}`,
     readMemo: `SELECT metadata FROM ${election} WHERE name = $1`,
-    writeMemo: `INSERT INTO ${election} (name, token, metadata) VALUES ($1, 0, $3)
+    writeMemo: `INSERT INTO ${election} (name, token, metadata) SELECT $1, 0, $3 FROM dual WHERE ${IS_WRITABLE}
 ON DUPLICATE KEY UPDATE metadata = if(metadata = $2, $3, metadata)`,
     // There are no notices. Each process holds a lock with the name of its session, and gives it up for a moment when
     // it frees an election.

@@ -8,7 +8,7 @@ import type { SqlServer } from '../database/sql-failure.ts'
 import { SqlTable } from '../database/sql-table.ts'
 import type { Row, SqlTableOptions } from '../database/sql-table.ts'
 import type { Connection } from './clients.ts'
-import type { Statements } from './statements.ts'
+import { IS_WRITABLE, type Statements } from './statements.ts'
 
 export const MYSQL: SqlServer = {
   name: 'MySQL',
@@ -58,14 +58,6 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
   override async renew(session: LivingSession, o: Call): Promise<string | undefined> {
     const server = await super.renew(session, o)
     if (server !== undefined) await this.#lock('hold', session.id, o)
-    else if ((await this.ask(this.options.statements.isReadOnly, [], o)).length > 0) {
-      await this.#abandon(o)
-      throw new MandateError(
-        'BACKEND_UNAVAILABLE',
-        'this server only reads, as a replica does: read_only is set',
-        {},
-      )
-    }
     return server
   }
 
@@ -105,6 +97,16 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
     void this.#lock('ring', claimed.session, o)
     // Some servers count only the rows that a statement has really changed.
     return isWritten || (await this.read(claimed.election, o)).session === claimed.session
+  }
+
+  /** A write that has changed nothing may have met a server that only reads. */
+  protected override async ask(text: string, values: readonly unknown[], o: Call): Promise<readonly Row[]> {
+    const rows = await super.ask(text, values, o)
+    if (rows.length > 0 || !text.includes(IS_WRITABLE)) return rows
+    if ((await super.ask(this.options.statements.isReadOnly, [], o)).length === 0) return rows
+    await this.#abandon(o)
+    const message = 'this server only reads, as a replica does: read_only is set'
+    throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
   protected override async inspect(o: Call): Promise<void> {

@@ -181,6 +181,38 @@ it('a privileged leader does not renew at a primary that was made read-only', as
   await election.close()
 })
 
+it.each(['resign', 'proclaim', 'join', 'make', 'memo', 'quiet'] as const)(
+  'a privileged process writes nothing to a primary that was made read-only: %s',
+  async (write) => {
+    const [own, operator] = [backend(), await primary.client()]
+    const election = (name: string, id: string = write) =>
+      createElection({ name, backend: own, candidate: { id } })
+    const leadership = await election(write).campaign()
+    if (write === 'quiet') await operator.query("UPDATE mandate_store SET server = 'promoted'")
+    await operator.query('SET GLOBAL read_only = 1')
+    onTestFinished(async () => void (await operator.query('SET GLOBAL read_only = 0')))
+    const stored = async () =>
+      (
+        await operator.query(
+          `SELECT (SELECT group_concat(id) FROM mandate_session), o.*, e.* FROM mandate_store o, mandate_election e`,
+        )
+      )[0]
+    const before = await stored()
+    const o = { signal: AbortSignal.timeout(300) }
+    const writes = {
+      resign: () => leadership.resign(),
+      proclaim: () => leadership.proclaim({ state: 'late' }),
+      join: () => election('late', 'late').campaign(o),
+      make: () => election('late').campaign(o),
+      quiet: () => election('late').campaign(o),
+      memo: () => own.memo!.write(write, { from: null, to: '{}', token: leadership.token }, o),
+    }
+    await writes[write]().catch(() => undefined)
+    await own.close()
+    expect(await stored()).toEqual(before)
+  },
+)
+
 it('an observer leaves a primary that was made read-only, although it writes nothing', async () => {
   const [observer, next] = [candidate('demoted'), candidate('demoted')]
   expect(await observer.current()).toMatchObject({ type: 'vacant' })
