@@ -44,7 +44,7 @@ export interface BackgroundFailure {
   readonly error: unknown
   /** A function that you passed in threw the error, such as the work of `lead()`. */
   readonly fromCallback?: true
-  /** The peer in this process stopped because of the failure. It stays stopped until you start it again. */
+  /** The peer in this process, or a schedule, stopped because of the failure. It does not start again by itself. */
   readonly stopped?: true
 }
 

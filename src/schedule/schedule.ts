@@ -5,7 +5,7 @@ import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { checkKeys, ELECTION_OPTIONS } from '../election/options.ts'
 import type { ElectionOptions } from '../election/options.ts'
-import { MandateError, shown } from '../errors.ts'
+import { isMandateError, MandateError, shown } from '../errors.ts'
 import type { Clock } from '../seams/clock.ts'
 import { machineDrain } from '../system/drain-folder.ts'
 import { CarriedMemo } from './carried-memo.ts'
@@ -236,7 +236,8 @@ class ElectedSchedule implements Schedule {
     } catch (error) {
       this.#failure = error as Error
       this.#end ??= this.#failure
-      backend.env.report({ during: `schedule '${name}', which runs nothing any more`, error })
+      const during = `schedule '${name}', which runs nothing any more`
+      backend.env.report({ during, error, ...(!isMandateError(error, 'CLOSED') && { stopped: true }) })
     }
     // The backend may have been closed.
     this.#end ??= this.#closed()
