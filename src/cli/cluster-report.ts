@@ -5,7 +5,7 @@ import { majoritySize } from '../protocols/quorum/majority.ts'
 import type { PeerStatus } from '../cluster/messages.ts'
 import { ownProblem } from '../cluster/own-problem.ts'
 import { electionReports, electionsOf, type ElectionReport } from './election-reports.ts'
-import { wrongAddress } from './peer-lists.ts'
+import { wrongAddress } from '../backends/embedded/connection-problems.ts'
 
 export interface PeerReport {
   readonly id: string

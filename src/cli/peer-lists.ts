@@ -66,30 +66,6 @@ async function listOf(backend: EmbeddedBackend<Guarantee>, address: string): Pro
   })
 }
 
-/** Why `peer` cannot reach another one: its list has an address at which nobody else finds that peer. */
-export function wrongAddress(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
-  const lost = answers.find((answer) => answer.peer === peer)?.peers.filter(({ reachable }) => !reachable)
-  for (const { id, address } of lost ?? []) {
-    for (const other of answers) {
-      const known = other.peers.find((each) => each.id === id && each.reachable)
-      if (known !== undefined && known.address !== address)
-        return `no connection to ${id} at ${address}; ${other.peer} has ${known.address} for it: give all processes the same list of peers`
-    }
-  }
-  return undefined
-}
-
-/** For a peer that runs, and to which no peer of the quorum can connect. */
-export function closedPort(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
-  const seen = answers.flatMap((other) =>
-    other.peer === peer || !other.quorum ? [] : other.peers.filter(({ id }) => id === peer),
-  )
-  const [first] = seen
-  if (first === undefined || seen.some(({ reachable }) => reachable)) return undefined
-  const cause = first.problem ? ` (${first.problem})` : ''
-  return `no connection from the other peers, which dial ${first.address}${cause}: check that address, the firewall and \`listen\``
-}
-
 /** Undefined if the lists are the same. */
 export function differenceOf(theirs: Peers, ours: Peers): string | undefined {
   const ids = [...new Set([...Object.keys(ours), ...Object.keys(theirs)])].toSorted()

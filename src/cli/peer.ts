@@ -52,8 +52,13 @@ export async function peer(context: CommandContext): Promise<number> {
     }))
   try {
     await backend.start()
-    if (wantsJson(context)) printJson('peer', version, { ...identity, url: server?.url ?? null })
-    else print(readyLine(identity, server?.url))
+    try {
+      if (wantsJson(context)) printJson('peer', version, { ...identity, url: server?.url ?? null })
+      else print(readyLine(identity, server?.url))
+    } catch (error) {
+      // A full disk for logs must not cost a vote.
+      tell(readable(error))
+    }
     const watch = hasStatus(backend)
       ? watchQuorum(backend, tell, undefined, (view) => {
           health.update(view)

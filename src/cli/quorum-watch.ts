@@ -1,9 +1,10 @@
 /** Says why no candidate can be elected: which peers do not answer, and why. */
 import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
+import { connectionProblems } from '../backends/embedded/connection-problems.ts'
 import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
 import { ownProblems } from '../cluster/own-problem.ts'
-import { closedPort, statusOf, wrongAddress } from './peer-lists.ts'
+import { statusOf } from './peer-lists.ts'
 
 export interface QuorumWatch {
   /** `afterMs`: before the first question. @default the time in which a new cluster begins */
@@ -72,16 +73,6 @@ export function watchQuorum(
 
 /** The roles change with each election that fails. */
 const withoutRoles = (line: string): string => line.replaceAll(/ \((follower|candidate|leader)\)/g, '')
-
-function connectionProblems(view: ClusterView): readonly string[] {
-  const found = (problemOf: typeof wrongAddress): readonly string[] =>
-    view.answers.flatMap(({ peer }) => {
-      const problem = problemOf(peer, view)
-      return problem === undefined ? [] : `${peer} has ${problem}`
-    })
-  const wrong = found(wrongAddress)
-  return wrong.length > 0 ? wrong : found(closedPort)
-}
 
 export function hasStatus(backend: Backend<Guarantee>): backend is EmbeddedBackend<Guarantee> {
   return 'status' in backend && typeof backend.status === 'function'

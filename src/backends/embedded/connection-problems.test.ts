@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { PeerStatus } from '../cluster/messages.ts'
-import { closedPort, wrongAddress } from './peer-lists.ts'
+import type { PeerStatus } from '../../cluster/messages.ts'
+import { closedPort, wrongAddress } from './connection-problems.ts'
 
 it('a peer that has a wrong address for another one is told the right one', () => {
   const answer = (peer: string, b: string, reachable: boolean): PeerStatus => {

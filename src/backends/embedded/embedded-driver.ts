@@ -25,7 +25,7 @@ import { askOverLink, type Question } from './ask-over-link.ts'
 import { CandidateSessions } from './candidate-sessions.ts'
 import { ClusterAccess, type AccessOptions } from './cluster-access.ts'
 import type { ClusterView, StatusRequest } from './cluster-access.ts'
-import { missingQuorum, quorumFailure, watchQuorum } from './missing-quorum.ts'
+import { watchQuorum } from './missing-quorum.ts'
 import { PeerMemos } from './peer-memos.ts'
 import type { EmbeddedSession, EmbeddedSessionOptions } from './session-lifecycle.ts'
 
@@ -112,7 +112,7 @@ export abstract class EmbeddedDriver<
   async #openSession(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<EmbeddedSession> {
     const { candidateId, leaseMs = this.#options.timing.leaseMs } = request
     const own = { candidateId, leaseMs, env: this.env }
-    const watch = watchQuorum(on, this.env.clock, () => void this.#reportMissingQuorum())
+    const watch = watchQuorum(on, this.env, () => this.status({}))
     const create = (): EmbeddedSession =>
       this.createSession({ ...own, on: watch.on, connect: this.#access.connect('candidate', leaseMs) })
     try {
@@ -176,13 +176,6 @@ export abstract class EmbeddedDriver<
     const connect =
       peer === undefined ? this.#access.connect(role) : this.#access.connectTo(peer, role, () => undefined)
     return askOverLink(connect, question, { clock: this.env.clock, everyMs, signal })
-  }
-
-  async #reportMissingQuorum(): Promise<void> {
-    // The peer of this process may have stopped, which is reported elsewhere.
-    const view = await this.status({}).catch(() => undefined)
-    const line = view && missingQuorum(view)
-    if (line !== undefined) this.env.report(quorumFailure(line))
   }
 
   #observe(election: string, on: ObserveEvents): Observation {

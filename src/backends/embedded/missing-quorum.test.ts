@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest'
+import { manualClock } from '../../testing/manual-clock.ts'
 import { raftWorld } from '../../testing/raft-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { defineBackend } from '../define-backend.ts'
 import { RaftDriver } from '../raft/driver.ts'
+import type { ClusterView } from './cluster-view.ts'
+import { watchQuorum } from './missing-quorum.ts'
 
 function client() {
   const world = raftWorld({ timing: 'default' })
@@ -54,4 +57,27 @@ it('a quorum that is lost later is reported once', async () => {
   const told = reports.filter((report) => report.startsWith('looking for a quorum'))
   expect(told).toEqual([expect.stringMatching(/1 of 3 peers answer, 2 must.*no answer from b at b/)])
   await close()
+})
+
+it('a peer that the others cannot reach reports that once, and later the loss of their quorum', async () => {
+  const clock = manualClock()
+  const reports: string[] = []
+  const other = { peer: 'a', quorum: true, peers: [{ id: 'c', address: 'h:3', reachable: false }] }
+  const view = {
+    answers: [other, { peer: 'c', quorum: false, peers: [] }],
+    silent: [],
+  } as unknown as ClusterView
+  const watch = watchQuorum(
+    {} as never,
+    { clock, random: seededRandom(1), report: ({ error }) => void reports.push(String(error)) },
+    () => Promise.resolve(view),
+  )
+  await clock.advanceAsync(60_000)
+  other.quorum = false
+  await clock.advanceAsync(60_000)
+  watch.stop()
+  expect(reports).toEqual([
+    expect.stringContaining('c has no connection from the other peers, which dial h:3'),
+    expect.stringContaining('no quorum'),
+  ])
 })

@@ -1,8 +1,9 @@
 import { majoritySize } from '../../protocols/quorum/majority.ts'
-import type { Clock, Timer } from '../../seams/clock.ts'
-import type { BackgroundFailure } from '../backend.ts'
+import type { Timer } from '../../seams/clock.ts'
+import type { BackendEnv, BackgroundFailure } from '../backend.ts'
 import type { SessionEvents } from '../session/store-driver.ts'
 import type { ClusterView } from './cluster-view.ts'
+import { connectionProblems } from './connection-problems.ts'
 
 const LOOKING = 'looking for a quorum'
 
@@ -49,20 +50,37 @@ export function isQuorumFailure({ during }: BackgroundFailure): boolean {
   return during === LOOKING
 }
 
-/** Calls `missing` when no majority has answered a session for a while. `on`: for the driver of that session. */
+/** Reports once why no majority answers a session. `on`: for the driver of that session. */
 export function watchQuorum(
   on: SessionEvents,
-  clock: Clock,
-  missing: () => void,
+  env: BackendEnv,
+  status: () => Promise<ClusterView>,
 ): { readonly on: SessionEvents; stop(): void } {
+  const { clock } = env
   let answeredAt = clock.monotonicMs()
   let timer: Timer | undefined
+  let isStopped = false
+  /** A problem of a connection was reported since the last answer. */
+  let isReported = false
   const leftMs = (): number => answeredAt + SILENT_MS - clock.monotonicMs()
-  const watch = (): void => {
-    timer = clock.setTimer(leftMs(), () => {
+  const look = async (): Promise<void> => {
+    // The peer of this process may have stopped, which is reported elsewhere.
+    const view = await status().catch(() => undefined)
+    if (view === undefined) return
+    const line = missingQuorum(view)
+    if (line !== undefined) return env.report(quorumFailure(line))
+    if (isStopped || timer !== undefined) return
+    const problems = connectionProblems(view).join('; ')
+    if (problems !== '' && !isReported) env.report(quorumFailure(problems))
+    isReported ||= problems !== ''
+    // The others may lose their quorum later.
+    watch(SILENT_MS)
+  }
+  const watch = (afterMs = leftMs()): void => {
+    timer = clock.setTimer(afterMs, () => {
       timer = undefined
       if (leftMs() > 0) watch()
-      else missing()
+      else void look()
     })
   }
   watch()
@@ -71,12 +89,16 @@ export function watchQuorum(
       // There are ten renewals a second, so they leave the timer as it is.
       renewed: (renewal) => {
         answeredAt = clock.monotonicMs()
+        isReported = false
         if (timer === undefined) watch()
         on.renewed(renewal)
       },
       ended: (reason, cause) => on.ended(reason, cause),
       handoverRequested: (request) => on.handoverRequested(request),
     },
-    stop: () => timer?.cancel(),
+    stop: () => {
+      isStopped = true
+      timer?.cancel()
+    },
   }
 }

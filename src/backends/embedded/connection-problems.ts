@@ -1,0 +1,36 @@
+/** Why peers that run cannot reach each other. */
+import type { ClusterView } from './cluster-view.ts'
+
+export function connectionProblems(view: ClusterView): readonly string[] {
+  const found = (problemOf: typeof wrongAddress): readonly string[] =>
+    view.answers.flatMap(({ peer }) => {
+      const problem = problemOf(peer, view)
+      return problem === undefined ? [] : `${peer} has ${problem}`
+    })
+  const wrong = found(wrongAddress)
+  return wrong.length > 0 ? wrong : found(closedPort)
+}
+
+/** Why `peer` cannot reach another one: its list has an address at which nobody else finds that peer. */
+export function wrongAddress(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
+  const lost = answers.find((answer) => answer.peer === peer)?.peers.filter(({ reachable }) => !reachable)
+  for (const { id, address } of lost ?? []) {
+    for (const other of answers) {
+      const known = other.peers.find((each) => each.id === id && each.reachable)
+      if (known !== undefined && known.address !== address)
+        return `no connection to ${id} at ${address}; ${other.peer} has ${known.address} for it: give all processes the same list of peers`
+    }
+  }
+  return undefined
+}
+
+/** For a peer that runs, and to which no peer of the quorum can connect. */
+export function closedPort(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
+  const seen = answers.flatMap((other) =>
+    other.peer === peer || !other.quorum ? [] : other.peers.filter(({ id }) => id === peer),
+  )
+  const [first] = seen
+  if (first === undefined || seen.some(({ reachable }) => reachable)) return undefined
+  const cause = first.problem ? ` (${first.problem})` : ''
+  return `no connection from the other peers, which dial ${first.address}${cause}: check that address, the firewall and \`listen\``
+}
