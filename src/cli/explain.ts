@@ -31,6 +31,7 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
 
 /** The fix for every error of this kind. */
 export function fixOf(error: unknown): string | undefined {
+  if (messageOf(error).includes('this server only reads')) return 'give the address of the primary'
   return isMandateError(error) && !error.message.endsWith(TABLE_DROPPED) ? fixes[error.code] : undefined
 }
 

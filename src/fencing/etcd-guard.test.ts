@@ -123,3 +123,10 @@ it('does not wait for the login at an endpoint that it has left', async () => {
   await expect(first).rejects.toThrow('too late')
   expect(await guard.condition(fence)).toEqual({ key: 'billing/a1', createRevision: 7n })
 })
+
+it('says how to mend a full store', async () => {
+  const { write } = guardWith(
+    () => new Response('etcdserver: mvcc: database space exceeded', { status: 429 }),
+  )
+  await expect(write()).rejects.toThrow('etcdctl alarm disarm')
+})

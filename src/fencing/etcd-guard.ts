@@ -221,7 +221,8 @@ class Gateway {
       const refusal = refusalOf(said)
       if (refusal?.is === 'final') throw refusal.error
       if (status === 404) throw noGateway(endpoint)
-      if (refusal?.is !== 'login') throw new Error(`${status} ${said}`)
+      if (refusal?.is !== 'login')
+        throw new Error(`${status} ${refusal?.is === 'busy' ? refusal.reason : said}`)
       if (login === undefined || attempt > 0) throw unauthorized(said)
       login.refused(token)
     }

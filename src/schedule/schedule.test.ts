@@ -747,3 +747,14 @@ it.each(['read', 'write'])(
     await end()
   },
 )
+
+it('reports an error that ends the schedule with `stopped`', async () => {
+  const cluster = testCluster()
+  const { backend, failures } = cluster.process('a')
+  const error = new MandateError('DISK_FULL', 'the disk is full', { dataDir: 'data' })
+  backend.share = () => Promise.reject(error)
+  const schedule = createSchedule({ name: 'jobs', backend })
+  await expect(cluster.run(schedule.run('report', MINUTE_MS, () => 'ran'))).rejects.toBe(error)
+  expect(failures).toMatchObject([{ error, stopped: true }])
+  await cluster.run(schedule.close())
+})
