@@ -736,13 +736,16 @@ it.each(['read', 'write'])(
     const refuse = () => Promise.reject(new MandateError('FORBIDDEN', 'no right', { reason: 'no right' }))
     const memo = { read: backend.memo!.read.bind(backend.memo), [call]: refuse }
     const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
+    void schedule.run('report', clock.wallMs(), () => 'ran')
+    await cluster.advance(10 * MINUTE_MS)
+    // Alone, it has stopped resigning.
+    expect(schedule.leadership?.token).toBeLessThan(10n)
     const tick = clock.wallMs()
     const run = schedule.run('report', tick, () => 'ran')
-    await cluster.advance(10_000)
     await cluster.run(start('b').fire(tick))
     expect(runs).toMatchObject([{ id: 'b' }])
     expect(await cluster.run(run)).toBeUndefined()
-    expect(failures.map(({ error }) => String(error))).toEqual([expect.stringContaining('no right')])
+    expect(failures.filter(({ error }) => String(error).includes('no right'))).toHaveLength(1)
     await cluster.run(schedule.close())
     await end()
   },

@@ -69,6 +69,8 @@ export interface Schedule {
 const CATCH_UP_MIN_MS = 1000
 const CATCH_UP_MS = 30_000
 const CATCH_UP_LEASES = 3
+/** For each tick, because perhaps no replica has the rights on the memo. */
+const RESIGNATIONS_MAX = 3
 /** The least that a store takes for one value, less some reserve. */
 const MEMO_BYTES = 60_000
 /** What node-cron puts behind the name of a job: a colon, and the tick as `Date.toISOString()` gives it. */
@@ -106,6 +108,8 @@ class ElectedSchedule implements Schedule {
   #failure: Error | undefined
   /** A missing right on the memo was reported, and no tick has run here since. */
   #isForbidden = false
+  /** For that reason, since the last tick came. */
+  #resignations = 0
   readonly #env: BackendEnv
   /** For each job, its latest tick below `SMALL_TICK`. */
   readonly #smallTicks = new Map<string, number>()
@@ -250,7 +254,8 @@ class ElectedSchedule implements Schedule {
   #forbidden(error: unknown): void {
     if (!this.#isForbidden) this.#env.report({ during: `schedule '${this.#election.name}'`, error })
     this.#isForbidden = true
-    if (this.#running.size === 0) this.leadership?.resign().catch(() => undefined)
+    if (this.#running.size === 0 && this.#resignations++ < RESIGNATIONS_MAX)
+      this.leadership?.resign().catch(() => undefined)
   }
 
   #closed(): Error {
@@ -263,6 +268,7 @@ class ElectedSchedule implements Schedule {
 
   async #begin(job: string, tick: number): Promise<Leadership | undefined> {
     if (this.#end !== undefined) throw this.#end
+    this.#resignations = 0
     const leadership = await this.#decisions.decide(job, tick)
     if (leadership === undefined)
       return this.#failure === undefined ? undefined : Promise.reject(this.#failure)
