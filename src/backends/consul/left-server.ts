@@ -4,15 +4,15 @@
  * release and that server is gone, a successor waits until the old session would have expired.
  */
 import type { KvEntry } from '../../clients/consul/answers.ts'
-import { decode64, type ConsulApi } from '../../clients/consul/api.ts'
-import { decodeLockValue } from '../../clients/consul/lock-value.ts'
+import { decode64, durationText, encode64, type ConsulApi } from '../../clients/consul/api.ts'
+import { decodeLockValue, encodeLockValue } from '../../clients/consul/lock-value.ts'
 import type { Call } from '../../clients/consul/requests.ts'
 import type { Clock } from '../../seams/clock.ts'
 
 export class LeftServerWait {
   readonly #api: ConsulApi
   readonly #clock: Clock
-  #wait: { readonly index: bigint; readonly untilMs: number } | undefined
+  #wait: { readonly session: string; readonly untilMs: number } | undefined
 
   constructor(api: ConsulApi, clock: Clock) {
     this.#api = api
@@ -21,12 +21,29 @@ export class LeftServerWait {
 
   /** How long the last holder of a free key may still count on its lease. */
   async leftMs(entry: KvEntry | undefined, call: Call): Promise<number> {
-    const server = entry && decodeLockValue(decode64(entry.value64))?.server
-    if (entry === undefined || server === undefined) return 0
-    if (this.#wait?.index !== entry.modifyIndex) {
-      if ((await this.#api.servers(call)).includes(server.address)) return 0
-      this.#wait = { index: entry.modifyIndex, untilMs: this.#clock.monotonicMs() + server.ttlMs }
+    const value = entry && decodeLockValue(decode64(entry.value64))
+    if (entry === undefined || value?.server === undefined) return 0
+    const { session, server } = value
+    if (this.#wait?.session !== session) {
+      const present = await this.#api.servers(call)
+      if (server.oneOf.every((address) => present.includes(address))) return 0
+      if (server.timer === undefined) {
+        const timer = await this.#startTimer(server.ttlMs, call)
+        const Value = encode64(encodeLockValue({ ...value, server: { ...server, timer } }))
+        const { key: Key, flags: Flags, modifyIndex: Index } = entry
+        await this.#api.transact([{ Verb: 'cas', Key, Value, Flags, Index }], call)
+      } else if ((await this.#api.sessions(server.timer, call)).length === 0) return 0
+      this.#wait = { session, untilMs: this.#clock.monotonicMs() + server.ttlMs }
     }
     return Math.max(0, this.#wait.untilMs - this.#clock.monotonicMs())
+  }
+
+  /** A session that is never renewed. Without it, campaigns that are shorter than the wait would never win. */
+  #startTimer(ttlMs: number, call: Call): Promise<string | undefined> {
+    const Name = 'timer of mandate for a server that left'
+    return this.#api.createSession(
+      { Name, TTL: durationText(ttlMs), LockDelay: '0s', Behavior: 'release', NodeChecks: [] },
+      call,
+    )
   }
 }

@@ -29,7 +29,8 @@ const leftMs = (until: string): string => `greatest(0, timestampdiff(MICROSECOND
 const SERVER = `/*!80000 @@server_uuid */ /*M! concat(@@server_id, '@', @@hostname, ':', @@port) */`
 
 /**
- * Part of every write. `read_only` does not bind users such as root, who would go on at a former primary. A write there
+ * Part of every write except the schema.
+ * `read_only` does not bind users such as root, who would go on at a former primary. A write there
  * also breaks its replication.
  */
 export const IS_WRITABLE = `concat(@@global.read_only) IN ('0', 'OFF')`

@@ -81,11 +81,13 @@ export class ConsulApi {
     return Array.isArray(list) ? list.map(String) : []
   }
 
-  /** The Raft address of the agent, if it is one of several servers and the token may read that. */
-  async ownServer(call: Call): Promise<string | undefined> {
-    if ((await this.servers(call)).length < 2) return undefined
+  /** The Raft address of the agent, if it is one of several servers. Those of all servers, if the token may not read that. */
+  async possibleServers(call: Call): Promise<readonly string[]> {
+    const all = await this.servers(call)
+    if (all.length < 2) return []
     const asked = { what: "the agent's address", rule: 'no rule', accepts: isRefused }
-    return serverAddressIn((await this.#requests.get('/v1/agent/self', asked, call)).text)
+    const { status, text } = await this.#requests.get('/v1/agent/self', asked, call)
+    return status === 200 ? [serverAddressIn(text) ?? []].flat() : all
   }
 
   // ---- the agent ------------------------------------------------------------------------------------------------

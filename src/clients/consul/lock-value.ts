@@ -21,8 +21,17 @@ export interface LockValue {
   readonly session: string
   /** The ModifyIndex of the win, if the value was rewritten since. Null: that of the entry. */
   readonly index: bigint | null
-  /** Set if the session's agent is one of several servers: its Raft address, and the session's time to live. */
-  readonly server?: { readonly address: string; readonly ttlMs: number } | undefined
+  /** Set if the session's agent may be one of several servers. */
+  readonly server?: LockServer | undefined
+}
+
+interface LockServer {
+  /** Its possible Raft addresses. */
+  readonly oneOf: readonly string[]
+  /** The time to live of the holder's session. */
+  readonly ttlMs: number
+  /** A session with the same time to live, which a successor has created after that server left. */
+  readonly timer?: string | undefined
 }
 
 const FORMAT = 1
@@ -34,14 +43,19 @@ export function encodeLockValue({ id, metadata, session, index, server }: LockVa
 /** Returns undefined for a value that Mandate did not write. */
 export function decodeLockValue(text: string): LockValue | undefined {
   const { mandate, id, session, metadata, index, server } = fieldsOf(jsonIn(text))
-  const { address, ttlMs } = fieldsOf(server)
   if (mandate !== FORMAT || typeof id !== 'string' || typeof session !== 'string') return undefined
   if (index !== undefined && !(typeof index === 'string' && /^\d{1,20}$/.test(index))) return undefined
   return {
     ...{ id, session, metadata: isMetadata(metadata) ? metadata : {} },
     index: index === undefined ? null : BigInt(index),
-    ...(typeof address === 'string' && typeof ttlMs === 'number' && { server: { address, ttlMs } }),
+    server: serverIn(server),
   }
+}
+
+function serverIn(value: unknown): LockServer | undefined {
+  const { oneOf, ttlMs, timer } = fieldsOf(value)
+  if (!Array.isArray(oneOf) || typeof ttlMs !== 'number') return undefined
+  return { oneOf: oneOf.map(String), ttlMs, timer: typeof timer === 'string' ? timer : undefined }
 }
 
 /**

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -16,4 +16,15 @@ it('a write in the background never replaces a newer one, and ends before the fo
   expect(readReplicaFile(path)?.highestToken).toBe(2)
   await folder.close()
   expect(readReplicaFile(path)?.highestToken).toBe(3)
+})
+
+it('refuses a file with a changed digit', async () => {
+  const path = mkdtempSync(join(tmpdir(), 'mandate-replica-'))
+  onTestFinished(() => rmSync(path, { recursive: true }))
+  const folder = await openReplicaFolder(path)
+  folder.save({ storageId: 's', plan: null, isMember: false, longestLeaseMs: 0, highestToken: 3 })
+  await folder.close()
+  const file = join(path, 'replica.json')
+  writeFileSync(file, readFileSync(file, 'utf8').replace(':3', ':1'))
+  await expect(openReplicaFolder(path)).rejects.toMatchObject({ code: 'DATA_CORRUPT' })
 })
