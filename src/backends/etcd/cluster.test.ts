@@ -6,7 +6,7 @@ import { EtcdCluster, type Endpoint } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
 import { withdraw } from './requests.ts'
 
-function stage(count = 1) {
+function stage(count = 1, credentials?: { readonly user: string; readonly password: string }) {
   const clock = manualClock()
   let drops = 0
   const link = { drop: () => void drops++, close: () => Promise.resolve() }
@@ -17,12 +17,12 @@ function stage(count = 1) {
   )
   const reports: string[] = []
   const cluster = new EtcdCluster({
-    ...{ endpoints, credentials: undefined, attemptMs: 1000, clock },
+    ...{ endpoints, credentials, attemptMs: 1000, clock },
     random: seededRandom(1),
     history: new StoreHistory(),
     onWentBack: ({ message }) => void reports.push(message),
   })
-  return { clock, cluster, reports, drops: () => drops }
+  return { clock, cluster, endpoints, reports, drops: () => drops }
 }
 
 const never = (): Promise<never> => new Promise(() => undefined)
@@ -124,4 +124,17 @@ describe('the removal of a key', () => {
     expect(await withdraw('x/1', undefined)({ kv } as unknown as EtcdApi, context)).toBe(false)
     expect(compared).toEqual([42n])
   })
+})
+
+it('a login leaves a silent server in time, and waits for a slow one', async () => {
+  const { clock, cluster, endpoints } = stage(2, { user: 'app', password: 'secret' })
+  const slowly = () => new Promise((resolve) => clock.setTimer(3000, () => resolve({ token: 't' })))
+  for (const endpoint of endpoints) {
+    const isSilent = endpoint === cluster.current
+    Object.assign(endpoint.link, { awaitsGreeting: isSilent })
+    Object.assign(endpoint.api, { auth: { authenticate: isSilent ? never : slowly } })
+  }
+  const called = cluster.call(async (_, { headers }) => headers, { withinMs: 5000 }).catch(String)
+  await clock.advanceAsync(10_000)
+  expect(await called).toEqual({ token: 't' })
 })

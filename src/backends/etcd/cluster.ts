@@ -239,10 +239,15 @@ export class EtcdCluster {
   async #logIn({ user: name, password }: { readonly user: string; readonly password: string }) {
     const endpoint = this.current
     try {
-      const reply = await this.#within(LOGIN_MS, undefined, (signal) =>
+      const reply = this.#within(LOGIN_MS, undefined, (signal) =>
         endpoint.api.auth.authenticate({ name, password }, { signal }),
       )
-      return reply.token
+      reply.catch(() => undefined)
+      // Only a server that has shown life gets the whole time. Otherwise none would be left for the others.
+      await this.#within(this.attemptMs, undefined, () => reply).catch((error: unknown) => {
+        if (endpoint.link.awaitsGreeting && this.#endpoints.length > 1) throw error
+      })
+      return (await reply).token
     } catch (error) {
       const failure = failureOf(error)
       // As etcd's own client does: if the cluster has no users, no token is needed.

@@ -20,6 +20,7 @@ export class Link {
   readonly #open = new Map<Socket, ClientHttp2Session>()
   #session: Promise<ClientHttp2Session> | undefined
   #current: ClientHttp2Session | undefined
+  #greeted: ClientHttp2Session | undefined
   #closed = false
   #heardMs = Number.NEGATIVE_INFINITY
 
@@ -32,6 +33,11 @@ export class Link {
   /** When the connection last received data, by the given clock. */
   get heardMs(): number {
     return this.#heardMs
+  }
+
+  /** True while a new connection has received nothing of HTTP/2. */
+  get awaitsGreeting(): boolean {
+    return this.#greeted !== this.#current
   }
 
   async request(method: string, path: string, headers: OutgoingHttpHeaders): Promise<ClientHttp2Stream> {
@@ -95,6 +101,7 @@ export class Link {
         session.destroy()
         over()
       })
+      session.once('remoteSettings', () => (this.#greeted = session))
       session.once('connect', () => resolve(session))
       this.#current = session
     })
