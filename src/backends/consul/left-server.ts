@@ -1,6 +1,7 @@
 /**
  * Consul ends the sessions of an agent that leaves. A server first leaves the Raft of the others, so it cannot report
- * that end to its clients. A leader at such a server therefore names it in the key. If the key became free without a
+ * that end to its clients. Neither can a failed server, which autopilot removes.
+ * A leader at a server therefore names it in the key. If the key became free without a
  * release and that server is gone, a successor waits until the old session would have expired.
  */
 import type { KvEntry } from '../../clients/consul/answers.ts'

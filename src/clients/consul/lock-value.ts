@@ -21,7 +21,7 @@ export interface LockValue {
   readonly session: string
   /** The ModifyIndex of the win, if the value was rewritten since. Null: that of the entry. */
   readonly index: bigint | null
-  /** Set if the session's agent may be one of several servers. */
+  /** Set if the session's agent may be a server. */
   readonly server?: LockServer | undefined
 }
 
