@@ -74,7 +74,11 @@ export abstract class EmbeddedDriver<
     this.env = env
     this.#options = options
     this.#access = new ClusterAccess(options, env)
-    this.memo = new PeerMemos(options.peers, (peer, question) => this.#access.ask(peer, question))
+    this.memo = new PeerMemos(
+      options.peers,
+      (peer, question) => this.#access.ask(peer, question),
+      (failure) => env.report(failure),
+    )
   }
 
   /** @throws UNSUPPORTED where this process may not stand */

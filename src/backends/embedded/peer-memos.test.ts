@@ -116,3 +116,15 @@ it('a leader whose token is below that of the memo is told why it cannot write',
     "has the token 9, above this leader's 2",
   )
 })
+
+it('reports once that a peer of an earlier version keeps no memo', async () => {
+  const reports: string[] = []
+  const memos = new PeerMemos(
+    { a: 'a:1' },
+    async () => ({ type: 'status', id: 1, status }),
+    ({ error }) => void reports.push(String(error)),
+  )
+  await memos.write('jobs', { from: null, to: 'one', token: 1n }, { signal })
+  await memos.read('jobs', { signal })
+  expect(reports).toEqual([expect.stringContaining('peer a has a version that keeps no ticks')])
+})

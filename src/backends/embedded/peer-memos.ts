@@ -8,7 +8,7 @@ import { newerOf, type Memos, type TellStatus } from '../../cluster/memos.ts'
 import { MandateError } from '../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock } from '../../seams/clock.ts'
-import type { Cancellable, Memo, MemoChange } from '../backend.ts'
+import type { BackendEnv, Cancellable, Memo, MemoChange } from '../backend.ts'
 import { SHOWN_MEMO } from '../memo.ts'
 import { deferred, pause, settledOrAborted } from '../settled.ts'
 import type { ClusterAccess } from './cluster-access.ts'
@@ -33,8 +33,14 @@ export class PeerMemos implements Memo {
   /** By peer, what the latest `passOn` gives to it. */
   readonly #passing = new Map<string, Memos['all']>()
   readonly #closed = new AbortController()
+  #reportOnce: BackendEnv['report'] | undefined
 
-  constructor(peers: Readonly<Record<string, string>>, ask: ClusterAccess<never, never, never>['ask']) {
+  constructor(
+    peers: Readonly<Record<string, string>>,
+    ask: ClusterAccess<never, never, never>['ask'],
+    report?: BackendEnv['report'],
+  ) {
+    this.#reportOnce = report
     this.#peers = peers
     this.#ask = ask
     // One for each question to each peer.
@@ -106,6 +112,7 @@ export class PeerMemos implements Memo {
       const answer = await this.#ask(peer, question)
       if (typeof answer === 'string') return void silent.push(`${peer}: ${answer}`)
       if (!counts(answer)) return
+      if (answer.memo === undefined) this.#reportOld(peer)
       answers.set(peer, versionIn(answer, election))
       const { quorum, members } = answer.status
       if (quorum && members !== undefined) voters = members.voters
@@ -117,6 +124,13 @@ export class PeerMemos implements Memo {
       reject(new MandateError('BACKEND_UNAVAILABLE', [reason, ...silent.toSorted(), ...hint].join('; '), {}))
     })
     return promise
+  }
+
+  #reportOld(peer: string): void {
+    const message = `peer ${peer} has a version that keeps no ticks, so the next leader may run a tick again: upgrade all peers`
+    const error = new MandateError('UNSUPPORTED', message, { feature: 'memo' })
+    this.#reportOnce?.({ during: 'keeping the ticks of a schedule', error })
+    this.#reportOnce = undefined
   }
 }
 
