@@ -1,11 +1,11 @@
 /** Decides for each tick that is due in this process whether it runs here. */
 import type { BackendEnv, Memo } from '../backends/backend.ts'
-import { isForbidden } from '../backends/session/failures.ts'
 import { deferred, pause } from '../backends/settled.ts'
 import type { Deferred } from '../backends/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import { Ends } from './ends.ts'
+import { MemoFailures, type MemoFailureOptions } from './memo-failures.ts'
 import {
   begin,
   isCovered,
@@ -18,7 +18,7 @@ import {
 } from './ticks.ts'
 import type { Begun, Ticks } from './ticks.ts'
 
-export interface DecisionOptions {
+export interface DecisionOptions extends Pick<MemoFailureOptions, 'leaseMs' | 'isWorking'> {
   readonly election: string
   readonly env: BackendEnv
   readonly memo: Memo
@@ -27,8 +27,6 @@ export interface DecisionOptions {
   readonly catchUpMs: number
   /** Whether a tick runs again if its leader did not end it. */
   readonly repeats: boolean
-  /** Called when this leader lacks the right to read or write the memo. */
-  readonly onForbidden: (error: unknown) => void
 }
 
 interface Waiting {
@@ -65,8 +63,7 @@ export class Decisions {
   #leadsSinceMs = 0
   #isDeciding = false
   #wake = new AbortController()
-  /** Looks that failed one after the other while this process leads. */
-  #failures = 0
+  readonly #failures: MemoFailures
   #hasForgotten = false
   #hadRecord = false
   /** Set while the memo is damaged. Any tick up to this time may have begun. In ms since 1970. */
@@ -81,6 +78,11 @@ export class Decisions {
 
   constructor(options: DecisionOptions) {
     this.#options = options
+    this.#failures = new MemoFailures({
+      ...options,
+      clock: options.env.clock,
+      report: this.#report.bind(this),
+    })
   }
 
   /** Undefined while this process does not lead. */
@@ -109,13 +111,13 @@ export class Decisions {
 
   lead(leadership: Leadership): void {
     this.#leadership = leadership
-    this.#failures = 0
     this.#leadsSinceMs = this.#options.env.clock.wallMs()
     this.#wake.abort()
   }
 
   /** Gives the leadership with which the tick runs here, or undefined if it does not. */
   decide(job: string, tick: number): Promise<Leadership | undefined> {
+    this.#failures.tickCame()
     // An interrupted tick is decided again, perhaps after the next one.
     const older = this.#waiting.get(job)
     if (older !== undefined && (older.next ?? older).tick > tick) return Promise.resolve(undefined)
@@ -173,13 +175,11 @@ export class Decisions {
       try {
         // A write may fail, and its answer may be lost. Only what is read counts.
         if (await this.#look()) await this.#look()
-        this.#failures = 0
+        if (this.leadership !== undefined) this.#failures.clear()
       } catch (error) {
+        const { leadership } = this
         // The others only wait for the leader, and their election reports that the backend is out of reach.
-        this.#failures = this.leadership === undefined ? 0 : this.#failures + 1
-        // The next look is soon, and may find what has just started.
-        if (this.#failures >= 2 && isForbidden(error)) this.#options.onForbidden(error)
-        else if (this.#failures === 2) this.#report(error)
+        if (leadership !== undefined) this.#failures.add(error, leadership)
         this.#settleOverdue()
       }
     }

@@ -745,7 +745,10 @@ it.each(['read', 'write'])(
     await cluster.run(start('b').fire(tick))
     expect(runs).toMatchObject([{ id: 'b' }])
     expect(await cluster.run(run)).toBeUndefined()
-    expect(failures.filter(({ error }) => String(error).includes('no right'))).toHaveLength(1)
+    // A tick that expires ends a row of refused writes.
+    expect(failures.filter(({ error }) => String(error).includes('no right'))).toHaveLength(
+      call === 'read' ? 1 : 2,
+    )
     await cluster.run(schedule.close())
     await end()
   },
@@ -760,4 +763,22 @@ it('reports an error that ends the schedule with `stopped`', async () => {
   await expect(cluster.run(schedule.run('report', MINUTE_MS, () => 'ran'))).rejects.toBe(error)
   expect(failures).toMatchObject([{ error, stopped: true }])
   await cluster.run(schedule.close())
+})
+
+it('a leader that cannot reach the memo for a lease resigns, but only after its running job', async () => {
+  const { cluster, start, runs, end } = replicasOf('store')
+  const { backend, clock } = cluster.process('a')
+  const memo = { read: backend.memo!.read.bind(backend.memo), write: backend.memo!.write.bind(backend.memo) }
+  const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
+  const long = schedule.run('long', clock.wallMs(), async ({ signal }) => {
+    memo.read = () => Promise.reject(new Error('away'))
+    await new Promise<void>((resolve) => clock.setTimer(25_000, resolve))
+    return signal.aborted
+  })
+  await cluster.advance(3000)
+  void schedule.run('report', clock.wallMs(), () => 'ran')
+  await cluster.run(start('b').fire(clock.wallMs()))
+  expect([await long, runs]).toMatchObject([false, [{ id: 'b' }]])
+  await cluster.run(schedule.close())
+  await end()
 })

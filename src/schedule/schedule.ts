@@ -69,8 +69,6 @@ export interface Schedule {
 const CATCH_UP_MIN_MS = 1000
 const CATCH_UP_MS = 30_000
 const CATCH_UP_LEASES = 3
-/** For each tick, because perhaps no replica has the rights on the memo. */
-const RESIGNATIONS_MAX = 3
 /** The least that a store takes for one value, less some reserve. */
 const MEMO_BYTES = 60_000
 /** What node-cron puts behind the name of a job: a colon, and the tick as `Date.toISOString()` gives it. */
@@ -106,10 +104,6 @@ class ElectedSchedule implements Schedule {
   #end: Error | undefined
   /** The error that ended the schedule. Ticks that wait reject with it. */
   #failure: Error | undefined
-  /** A missing right on the memo was reported, and no tick has run here since. */
-  #isForbidden = false
-  /** For that reason, since the last tick came. */
-  #resignations = 0
   readonly #env: BackendEnv
   /** For each job, its latest tick below `SMALL_TICK`. */
   readonly #smallTicks = new Map<string, number>()
@@ -141,16 +135,17 @@ class ElectedSchedule implements Schedule {
     const carried =
       backend.memo === undefined ? new CarriedMemo(backend, name, candidate?.metadata) : undefined
     this.remembers = carried === undefined ? 'store' : 'replicas'
+    const isWorking = (): boolean => this.#running.size > 0
     this.#decisions = new Decisions({
+      leaseMs,
+      isWorking,
       election: name,
       env: backend.env,
       memo: backend.memo ?? carried!,
       bytesMax: carried?.bytesMax ?? MEMO_BYTES,
       catchUpMs: catchUpMs ?? Math.max(CATCH_UP_MS, leaseMs * CATCH_UP_LEASES),
       repeats: onInterrupted === 'repeat',
-      onForbidden: (error) => this.#forbidden(error),
     })
-    const isWorking = (): boolean => this.#running.size > 0
     this.#giveWay =
       onInterrupted === 'repeat' ? new GiveWay(this.#decisions, backend.env, isWorking) : undefined
     this.#env = backend.env
@@ -250,14 +245,6 @@ class ElectedSchedule implements Schedule {
     await carried?.close()
   }
 
-  /** Another replica may have the right that this leader lacks. */
-  #forbidden(error: unknown): void {
-    if (!this.#isForbidden) this.#env.report({ during: `schedule '${this.#election.name}'`, error })
-    this.#isForbidden = true
-    if (this.#running.size === 0 && this.#resignations++ < RESIGNATIONS_MAX)
-      this.leadership?.resign().catch(() => undefined)
-  }
-
   #closed(): Error {
     return new MandateError('CLOSED', `schedule '${this.#election.name}' is closed`, { what: 'schedule' })
   }
@@ -268,11 +255,9 @@ class ElectedSchedule implements Schedule {
 
   async #begin(job: string, tick: number): Promise<Leadership | undefined> {
     if (this.#end !== undefined) throw this.#end
-    this.#resignations = 0
     const leadership = await this.#decisions.decide(job, tick)
     if (leadership === undefined)
       return this.#failure === undefined ? undefined : Promise.reject(this.#failure)
-    this.#isForbidden = false
     const { promise: ended, resolve: end } = deferred<void>()
     this.#running.set(`${job}:${tick}`, { leadership, end, ended })
     return leadership
