@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
 import { checkOf, connect, sentinelsAfter, typedKeys } from './clients.ts'
+import { keySlot } from './key-slot.ts'
 
 it('gives the times and the family of a URL as numbers, and leaves out tls=false', () => {
   expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
@@ -35,12 +36,13 @@ it('begins with the next sentinel after each attempt that failed', () => {
   expect(sentinelsAfter(1, { options: {} })).toEqual({})
 })
 
+const clientOf = (more: object = {}): object =>
+  Object.assign(new EventEmitter(), { connect: async () => undefined, subscribe: vi.fn() }, more)
+
 it.each([
   ['goes on to the next root node', true, 'open'],
   ['names the error of the last root node', false, 'connect ECONNREFUSED'],
 ])('a cluster of the package redis %s', async (_, isOneLeft, outcome) => {
-  const clientOf = (more: object = {}): object =>
-    Object.assign(new EventEmitter(), { connect: async () => undefined, subscribe: vi.fn() }, more)
   const cluster = clientOf({
     nodeClient: vi.fn(),
     duplicate: clientOf,
@@ -54,4 +56,29 @@ it.each([
   const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), lost })
   expect(await opening.then(() => 'open', messageOf)).toBe(outcome)
   expect(lost).not.toHaveBeenCalled()
+})
+
+it('leaves a master that has lost the keys, or was removed from its cluster', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const slots: object[] = []
+  const [lost, run] = [vi.fn(), vi.fn(async () => 1)]
+  const cluster = clientOf({ slots, nodeClient: vi.fn(), duplicate: clientOf, eval: run })
+  const database = { evalSha: vi.fn(), duplicate: () => cluster }
+  const open = () =>
+    connect({ database, channel: 'c', signal: new AbortController().signal, heard: vi.fn(), lost })
+  await expect(open()).rejects.toThrow('knows no master')
+
+  slots[keySlot('c')] = { master: { id: 'old' } }
+  const connection = await open()
+  await connection.run('', [], [])
+  expect(lost).not.toHaveBeenCalled()
+  slots[keySlot('c')] = { master: { id: 'new' } }
+  await connection.run('', [], [])
+  expect(lost).toHaveBeenCalledTimes(1)
+
+  vi.advanceTimersByTime(5000)
+  run.mockRejectedValue(new Error('CLUSTERDOWN Hash slot not served'))
+  await expect(connection.run('', [], [])).rejects.toThrow('CLUSTERDOWN')
+  expect(lost).toHaveBeenCalledTimes(2)
 })

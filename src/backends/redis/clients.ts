@@ -58,8 +58,7 @@ interface IoRedisClient extends Client {
   subscribe(channel: string): Promise<unknown>
 }
 interface NodeRedisClient extends Client {
-  readonly masters?: readonly object[]
-  readonly slots?: readonly ({ readonly master: object } | undefined)[]
+  readonly slots?: readonly ({ readonly master: { readonly id?: string } } | undefined)[]
   nodeClient?(node: object): Promise<NodeRedisClient>
   readonly options?: { readonly legacyMode?: boolean }
   duplicate(overrides?: object): NodeRedisClient
@@ -93,14 +92,14 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   signal.addEventListener('abort', giveUp)
   try {
     const isIoRedis = typeof database === 'string' || 'defineCommand' in database
-    const { run, ears } = await (isIoRedis
+    const { run, ears, hasMoved } = await (isIoRedis
       ? overIoRedis(database, open, options)
       : overNodeRedis(database, open, options))
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
-      // A former master keeps its connections, as a replica or without one. A new connection to the same address may
-      // reach the new master. The true master may lack its replica, too.
-      const codes = performance.now() - openedMs < CHECK_MS ? /READONLY/ : /READONLY|NOREPLICAS/
+      // A former master keeps its connections: as a replica, without one, or outside of its cluster. A new connection
+      // may reach the new master. The true master may lack its replica, too.
+      const codes = performance.now() - openedMs < CHECK_MS ? /READONLY/ : /READONLY|NOREPLICAS|CLUSTERDOWN/
       if (codes.test(String(error))) lost()
       // For a cluster client a redirection is an outage, and not a wrong option.
       if (isCluster(database) && /MOVED|ASK /.test(String(error)))
@@ -108,7 +107,12 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
       throw error
     }
     const check = checkOf(ears, lost)
-    return { run: (...request) => run(...request).then(check, refused), close }
+    const answered = (answer: unknown): unknown => {
+      // The former master passes on notices only until it is removed from the cluster.
+      if (hasMoved()) lost()
+      return check(answer)
+    }
+    return { run: (...request) => run(...request).then(answered, refused), close }
   } catch (error) {
     await close()
     throw signal.aborted ? signal.reason : error
@@ -153,6 +157,8 @@ interface Opened {
   readonly run: Connection['run']
   /** The connection for notices. */
   readonly ears: Client
+  /** True if the keys have got another master in their cluster. */
+  readonly hasMoved: () => boolean
 }
 
 type Open = <G extends Client>(client: G) => Promise<G>
@@ -187,12 +193,14 @@ async function overIoRedis(
         : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
   )
   const masters = commands.nodes?.('master') ?? []
-  const [owner] = commands.slots?.[keySlot(channel)] ?? []
+  const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
+  const owner = ownerNow()
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
   const ears = await open((node ?? commands).duplicate(own))
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
-  return { ears, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
+  const hasMoved = (): boolean => ownerNow() !== owner
+  return { ears, hasMoved, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
 }
 
 /** By client of the application, the attempts to connect that were given up. Those at the same time count once. */
@@ -250,13 +258,18 @@ async function overNodeRedis(
   const modern = given.options?.legacyMode ? { legacyMode: false } : undefined
   // Otherwise the copy of a cluster waits for every master, also for a dead one that has none of the keys.
   const commands = await open(given.duplicate(isCluster(database) ? { minimizeConnections: true } : modern))
-  const master = commands.slots?.[keySlot(channel)]?.master ?? commands.masters?.[0]
-  const node = master === undefined ? commands : await commands.nodeClient?.(master)
+  const ownerNow = () => commands.slots?.[keySlot(channel)]?.master
+  const owner = ownerNow()
+  // The client never asks again. The next attempt may begin at another root node.
+  if (commands.slots !== undefined && owner === undefined)
+    throw new Error('a root node knows no master for the keys: perhaps it was removed from the cluster')
+  const node = owner === undefined ? commands : await commands.nodeClient?.(owner)
   const ears = await open((node ?? commands).duplicate())
   await ears.subscribe(channel, heard)
   // The application may want its own answers as buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
-  return { ears, run: (script, keys, args) => plain.eval(script, { keys, arguments: args }) }
+  const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
+  return { ears, hasMoved, run: (script, keys, args) => plain.eval(script, { keys, arguments: args }) }
 }
 
 /** Rejects at the first failure, because some clients try for ever. */
