@@ -9,6 +9,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   writeFileSync,
@@ -218,6 +219,15 @@ describe('local', () => {
       if (isRoot) process.seteuid?.(0)
       geteuid.mockRestore()
     }
+  })
+
+  it('does not take a memo with a changed digit', () => {
+    const own = new Folder(folder)
+    own.prepare()
+    own.writeMemo('jobs', '{"tick":3}')
+    expect(own.readMemo('jobs')).toBe('{"tick":3}')
+    writeFileSync(own.at('jobs.memo'), readFileSync(own.at('jobs.memo'), 'utf8').replace(':3', ':1'))
+    expect(own.readMemo('jobs')).toBe('wrong checksum')
   })
 
   it('refuses a folder that other machines may share', () => {

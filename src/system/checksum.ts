@@ -5,15 +5,14 @@ const FIELD = /(?<=^\[?\{)"crc32":"([^"]*)",/
 
 const sumOf = (text: string): string => crc32(text.trimEnd()).toString(16).padStart(8, '0')
 
-export function withChecksum(json: Uint8Array): Buffer {
-  const text = Buffer.from(json).toString()
-  return Buffer.from(text.replace('{', `{"crc32":"${sumOf(text)}",`))
+/** A text that does not begin with a field gets none. */
+export function withChecksum(json: string): string {
+  return json.replace(/^\[?\{(?=")/, `$&"crc32":"${sumOf(json)}",`)
 }
 
-/** Throws for a wrong checksum. A file of an earlier release has none. */
-export function verified(json: Uint8Array): Uint8Array {
-  const text = Buffer.from(json).toString()
+/** Undefined if the checksum is wrong. A file of an earlier release has none. */
+export function withoutChecksum(text: string): string | undefined {
   const [, sum] = FIELD.exec(text) ?? []
-  if (sum === undefined || sum === sumOf(text.replace(FIELD, ''))) return json
-  throw new Error('its checksum does not match')
+  const json = text.replace(FIELD, '')
+  return sum === undefined || sum === sumOf(json) ? json : undefined
 }

@@ -16,6 +16,7 @@ import * as fs from 'node:fs'
 import { hostname } from 'node:os'
 import { dirname, join } from 'node:path'
 import { MandateError } from '../../errors.ts'
+import { withChecksum, withoutChecksum } from '../../system/checksum.ts'
 import { makeFolders, missingFolders, syncFolder } from '../../system/make-folders.ts'
 import type { Metadata } from '../backend.ts'
 
@@ -179,13 +180,14 @@ export class Folder {
   readMemo(place: string): string | null {
     let text: string | null = null
     unless(['ENOENT'], () => (text = fs.readFileSync(this.at(`${place}.memo`), 'utf8')))
-    return text
+    // A schedule takes a text that is not JSON for damaged.
+    return text === null ? null : (withoutChecksum(text) ?? 'wrong checksum')
   }
 
   /** Only a leader writes, and a stopped process keeps its election, so no write comes late. */
   writeMemo(place: string, text: string): void {
     const [draft, file] = [this.at(`${place}.memo.new`), this.at(`${place}.memo`)]
-    this.put(draft, text, { flush: true })
+    this.put(draft, withChecksum(text), { flush: true })
     fs.renameSync(draft, file)
     syncFolder(dirname(file))
   }

@@ -12,13 +12,20 @@ import {
 import { open, rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { StoredFile } from '../../seams/storage.ts'
-import { verified, withChecksum } from './checksum.ts'
+import { withChecksum, withoutChecksum } from '../../system/checksum.ts'
 
 const FLUSHED = { mode: 0o600, flush: true }
 
+const textOf = (content: Uint8Array): string => withChecksum(Buffer.from(content).toString())
+
 export function durableFile(path: string): StoredFile {
   return {
-    read: () => (existsSync(path) ? verified(readFileSync(path)) : undefined),
+    read: () => {
+      if (!existsSync(path)) return undefined
+      const json = withoutChecksum(readFileSync(path, 'utf8'))
+      if (json === undefined) throw new Error('its checksum does not match')
+      return Buffer.from(json)
+    },
     write: (content) => writeDurably(path, content),
   }
 }
@@ -30,7 +37,7 @@ export async function writeDurably(
   isOutdated?: () => boolean,
 ): Promise<void> {
   const draft = `${path}.later`
-  await writeFile(draft, withChecksum(content), FLUSHED)
+  await writeFile(draft, textOf(content), FLUSHED)
   if (isOutdated === undefined) await rename(draft, path)
   else if (isOutdated()) return rmSync(draft)
   else renameSync(draft, path)
@@ -44,7 +51,7 @@ export async function writeDurably(
 
 export function writeDurablySync(path: string, content: Uint8Array): void {
   const draft = `${path}.new`
-  writeFileSync(draft, withChecksum(content), FLUSHED)
+  writeFileSync(draft, textOf(content), FLUSHED)
   renameSync(draft, path)
   const folder = openSync(dirname(path), 'r')
   try {
