@@ -62,6 +62,8 @@ export abstract class EmbeddedDriver<
 > implements BackendDriver<G> {
   abstract readonly capabilities: BackendCapabilities<G>
   readonly memo: PeerMemos
+  /** Gives the peers the names by which people know them, for reports. */
+  named = (view: ClusterView): ClusterView => view
   protected readonly env: BackendEnv
   readonly #options: EmbeddedOptions<ToPeer, FromHolder, ToHolder>
   readonly #access: ClusterAccess<ToPeer, Asked<FromHolder>, Told<ToHolder>>
@@ -116,7 +118,7 @@ export abstract class EmbeddedDriver<
   async #openSession(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<EmbeddedSession> {
     const { candidateId, leaseMs = this.#options.timing.leaseMs } = request
     const own = { candidateId, leaseMs, env: this.env }
-    const watch = watchQuorum(on, this.env, () => this.status({}))
+    const watch = watchQuorum(on, this.env, () => this.status({}).then(this.named))
     const create = (): EmbeddedSession =>
       this.createSession({ ...own, on: watch.on, connect: this.#access.connect('candidate', leaseMs) })
     try {

@@ -16,6 +16,7 @@ import { deferred, settledOrAborted } from '../settled.ts'
 import type { RaftDriver } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import type { ReplicaSearch } from './replica-search.ts'
+import { viewOfReplicas } from './view-of-replicas.ts'
 import { reasonIn } from './view-without-cluster.ts'
 
 export interface ClusterLivesOptions {
@@ -164,6 +165,7 @@ export class ClusterLives {
     const observer = await driver.openObserver()
     const { voters = [] } = this.process?.replica.shown ?? {}
     const life: Life = { plan, isMember, driver, peers, observer, voters, replicas: new Map() }
+    driver.named = (view) => viewOfReplicas(view, life.replicas)
     this.current = life
     this.#reported = undefined
     this.#reportOtherSize(plan)
