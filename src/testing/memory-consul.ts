@@ -112,6 +112,7 @@ export class MemoryConsul {
     if (room === 'kv') return this.#read([verb, ...rest].join('/'), query, signal)
     if (room === 'txn') return this.#transact(parseExact(body) as readonly { readonly KV: Operation }[])
     if (room === 'status') return reply(200, this.leader)
+    if (room === 'agent') return reply(200, {})
     if (room === 'session') return this.#session(verb, rest[0] ?? '', body)
     throw new TypeError(`${method} ${path}: not in this Consul`)
   }

@@ -28,7 +28,7 @@ export interface LockOptions {
   readonly requestMs: number
   readonly leaseMs: number
   readonly lockDelayMs: number
-  readonly server?: LockValue['server']
+  readonly server: LockValue['server']
   /** Called if the servers don't know the session. */
   readonly sessionGone: () => void
 }

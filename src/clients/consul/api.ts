@@ -83,11 +83,9 @@ export class ConsulApi {
 
   /** The Raft address of the agent, if it is a server. Those of all servers, if the token may not read that. */
   async possibleServers(call: Call): Promise<readonly string[]> {
-    const all = await this.servers(call)
-    if (all.length === 0) return []
     const asked = { what: "the agent's address", rule: 'no rule', accepts: isRefused }
     const { status, text } = await this.#requests.get('/v1/agent/self', asked, call)
-    return status === 200 ? [serverAddressIn(text) ?? []].flat() : all
+    return status === 200 ? [serverAddressIn(text) ?? []].flat() : this.servers(call)
   }
 
   // ---- the agent ------------------------------------------------------------------------------------------------
