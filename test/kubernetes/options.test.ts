@@ -34,6 +34,19 @@ describe('kubernetes()', () => {
     },
   )
 
+  it('takes a server that even refuses its version for one that starts', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { api } = await stage(onTestFinished)
+    const backend = kubernetes({ kubeconfig: configFor(api), onBackgroundFailure: () => undefined })
+    onTestFinished(() => backend.close())
+    api.fault = () => ({ is: 'refused', status: 403 })
+    await expect(createElection({ name: 'billing', backend }).current()).rejects.toMatchObject({
+      code: 'BACKEND_UNAVAILABLE',
+    })
+  })
+
   it('accepts a KubeConfig object, and reports the Lease of an election', async ({
     expect,
     onTestFinished,

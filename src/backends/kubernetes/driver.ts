@@ -234,6 +234,8 @@ export class KubernetesDriver implements StoreDriver {
     } catch (error) {
       if (signal?.aborted === true) throw cancelled(signal)
       if (isMandateError(error)) throw error
+      // Everybody may read the version, once the server has read its Roles.
+      if (error instanceof ApiFailure && error.status === 403) this.#options.start.missed()
       // The server exists, although it refuses this request. The first request for a Lease shows which rights there
       // are.
       if (error instanceof ApiFailure && error.isStatus) return
