@@ -6,7 +6,7 @@
  */
 import type { KvEntry } from '../../clients/consul/answers.ts'
 import { decode64, durationText, encode64, type ConsulApi } from '../../clients/consul/api.ts'
-import { decodeLockValue, encodeLockValue } from '../../clients/consul/lock-value.ts'
+import { decodeLockValue, encodeLockValue, type LockServer } from '../../clients/consul/lock-value.ts'
 import type { Call } from '../../clients/consul/requests.ts'
 import type { Clock } from '../../seams/clock.ts'
 
@@ -30,13 +30,21 @@ export class LeftServerWait {
       if (server.oneOf.every((address) => present.includes(address))) return 0
       if (server.timer === undefined) {
         const timer = await this.#startTimer(server.ttlMs, call)
-        const Value = encode64(encodeLockValue({ ...value, server: { ...server, timer } }))
+        const Value = encode64(
+          encodeLockValue({ ...value, server: { ...server, timer, timerAtMs: this.#clock.wallMs() } }),
+        )
         const { key: Key, flags: Flags, modifyIndex: Index } = entry
         await this.#api.transact([{ Verb: 'cas', Key, Value, Flags, Index }], call)
-      } else if ((await this.#api.sessions(server.timer, call)).length === 0) return 0
+      } else if (await this.#isOver(server, call)) return 0
       this.#wait = { session, untilMs: this.#clock.monotonicMs() + server.ttlMs }
     }
     return Math.max(0, this.#wait.untilMs - this.#clock.monotonicMs())
+  }
+
+  /** Neither sign is enough alone. Clocks differ, and a session may end with its agent or be hidden by an ACL. */
+  async #isOver({ timer, timerAtMs = Infinity, ttlMs }: LockServer, call: Call): Promise<boolean> {
+    if (this.#clock.wallMs() < timerAtMs + 2 * ttlMs) return false
+    return (await this.#api.sessions(timer, call)).length === 0
   }
 
   /** A session that is never renewed. Without it, campaigns that are shorter than the wait would never win. */

@@ -25,13 +25,15 @@ export interface LockValue {
   readonly server?: LockServer | undefined
 }
 
-interface LockServer {
+export interface LockServer {
   /** Its possible Raft addresses. */
   readonly oneOf: readonly string[]
   /** The time to live of the holder's session. */
   readonly ttlMs: number
   /** A session with the same time to live, which a successor has created after that server left. */
   readonly timer?: string | undefined
+  /** When it did so, in ms since 1970. */
+  readonly timerAtMs?: number
 }
 
 const FORMAT = 1
@@ -53,9 +55,13 @@ export function decodeLockValue(text: string): LockValue | undefined {
 }
 
 function serverIn(value: unknown): LockServer | undefined {
-  const { oneOf, ttlMs, timer } = fieldsOf(value)
+  const { oneOf, ttlMs, timer, timerAtMs } = fieldsOf(value)
   if (!Array.isArray(oneOf) || typeof ttlMs !== 'number') return undefined
-  return { oneOf: oneOf.map(String), ttlMs, timer: typeof timer === 'string' ? timer : undefined }
+  return {
+    oneOf: oneOf.map(String),
+    ttlMs,
+    ...(typeof timer === 'string' && typeof timerAtMs === 'number' && { timer, timerAtMs }),
+  }
 }
 
 /**
