@@ -117,7 +117,6 @@ export class Decisions {
 
   /** Gives the leadership with which the tick runs here, or undefined if it does not. */
   decide(job: string, tick: number): Promise<Leadership | undefined> {
-    this.#failures.tickCame()
     // An interrupted tick is decided again, perhaps after the next one.
     const older = this.#waiting.get(job)
     if (older !== undefined && (older.next ?? older).tick > tick) return Promise.resolve(undefined)
@@ -179,7 +178,7 @@ export class Decisions {
       } catch (error) {
         const { leadership } = this
         // The others only wait for the leader, and their election reports that the backend is out of reach.
-        if (leadership !== undefined) this.#failures.add(error, leadership)
+        if (leadership !== undefined) this.#failures.add(error, leadership, [...this.#waiting.values()])
         this.#settleOverdue()
       }
     }
@@ -258,7 +257,7 @@ export class Decisions {
       // Ticks of this leadership ran here, and are known without the record.
       const othersUntilMs = this.leadership === undefined ? Infinity : this.#leadsSinceMs + CLOCKS_DIFFER_MS
       this.#damagedAtMs = Math.min(env.clock.wallMs(), othersUntilMs)
-      const reason = hasVanished ? 'it has vanished' : 'it is not a JSON object'
+      const reason = hasVanished ? 'it has vanished' : 'it is not a JSON object, or has a wrong checksum'
       const result = repeats ? 'a tick may run again' : 'no tick runs that another leader may have begun'
       const message = `the record of the ticks that ran is damaged (${reason}), so ${result}; later ticks run`
       this.#report(

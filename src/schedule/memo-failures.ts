@@ -10,8 +10,12 @@ export interface MemoFailureOptions {
   readonly report: (error: unknown) => void
 }
 
-/** For each tick, because all replicas may have the same problem. */
-const RESIGNATIONS_MAX = 3
+interface WaitingTick {
+  readonly untilMs: number
+  readonly isBeingWritten?: true
+  readonly next?: WaitingTick
+}
+
 const PATIENCE_MIN_MS = 5000
 
 export class MemoFailures {
@@ -19,14 +23,9 @@ export class MemoFailures {
   /** The first of the failures in a row. */
   #first: { readonly leadership: Leadership; readonly atMs: number } | undefined
   #isReported = false
-  #resignations = 0
 
   constructor(options: MemoFailureOptions) {
     this.#options = options
-  }
-
-  tickCame(): void {
-    this.#resignations = 0
   }
 
   /** Called when this process has used the memo as the leader. */
@@ -35,17 +34,20 @@ export class MemoFailures {
     this.#isReported = false
   }
 
-  /** Never resigns while a job runs here. */
-  add(error: unknown, leadership: Leadership): void {
+  /** Resigns only while another replica could still begin a tick, and no job runs here. */
+  add(error: unknown, leadership: Leadership, waiting: readonly WaitingTick[]): void {
     const { clock, leaseMs, isWorking, report } = this.#options
     const nowMs = clock.monotonicMs()
     // The next look is soon, and may find what has just started.
     if (this.#first?.leadership !== leadership) return void (this.#first = { leadership, atMs: nowMs })
     if (!this.#isReported) report(error)
     this.#isReported = true
+    const open = waiting.flatMap((tick) => [tick, tick.next ?? tick]).filter(({ untilMs }) => nowMs < untilMs)
+    if (open.length === 0 || isWorking()) return
     // An outage of the whole backend ends the leadership within a lease.
-    const lasts = isForbidden(error) || nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
-    if (lasts && !isWorking() && this.#resignations++ < RESIGNATIONS_MAX)
+    const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
+    // Only this leadership can run a tick that it has written down.
+    if (isForbidden(error) || (lasts && !open.some(({ isBeingWritten }) => isBeingWritten)))
       leadership.resign().catch(() => undefined)
   }
 }

@@ -739,9 +739,10 @@ it.each(['read', 'write'])(
     void schedule.run('report', clock.wallMs(), () => 'ran')
     await cluster.advance(10 * MINUTE_MS)
     // Alone, it has stopped resigning.
-    expect(schedule.leadership?.token).toBeLessThan(10n)
+    expect(schedule.leadership?.token).toBeLessThan(30n)
     const tick = clock.wallMs()
     const run = schedule.run('report', tick, () => 'ran')
+    await cluster.advance(10_000)
     await cluster.run(start('b').fire(tick))
     expect(runs).toMatchObject([{ id: 'b' }])
     expect(await cluster.run(run)).toBeUndefined()
@@ -781,4 +782,19 @@ it('a leader that cannot reach the memo for a lease resigns, but only after its 
   expect([await long, runs]).toMatchObject([false, [{ id: 'b' }]])
   await cluster.run(schedule.close())
   await end()
+})
+
+it('a leader that has written a tick down waits for the memo, and runs that tick', async () => {
+  const cluster = testCluster()
+  const { backend, clock } = cluster.process('a')
+  const stored = backend.memo!
+  let backAtMs = -Infinity
+  const memo: typeof stored = {
+    read: (...asked) =>
+      clock.monotonicMs() < backAtMs ? Promise.reject(new Error('away')) : stored.read(...asked),
+    write: (...asked) => stored.write(...asked).then(() => void (backAtMs = clock.monotonicMs() + 20_000)),
+  }
+  const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
+  expect(await cluster.run(schedule.run('report', clock.wallMs(), () => 'ran'))).toBe('ran')
+  await cluster.run(schedule.close())
 })
