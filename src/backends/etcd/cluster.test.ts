@@ -126,15 +126,18 @@ describe('the removal of a key', () => {
   })
 })
 
-it('a login leaves a silent server in time, and waits for a slow one', async () => {
-  const { clock, cluster, endpoints } = stage(2, { user: 'app', password: 'secret' })
-  const slowly = () => new Promise((resolve) => clock.setTimer(3000, () => resolve({ token: 't' })))
-  for (const endpoint of endpoints) {
-    const isSilent = endpoint === cluster.current
-    Object.assign(endpoint.link, { awaitsGreeting: isSilent })
-    Object.assign(endpoint.api, { auth: { authenticate: isSilent ? never : slowly } })
-  }
-  const called = cluster.call(async (_, { headers }) => headers, { withinMs: 5000 }).catch(String)
-  await clock.advanceAsync(10_000)
-  expect(await called).toEqual({ token: 't' })
-})
+it.each(['server', 'connection'])(
+  'a login leaves a silent server in time, and waits for a slow %s',
+  async (slow) => {
+    const { clock, cluster, endpoints } = stage(2, { user: 'app', password: 'secret' })
+    const slowly = () => new Promise((resolve) => clock.setTimer(3000, () => resolve({ token: 't' })))
+    for (const endpoint of endpoints) {
+      const isSilent = endpoint === cluster.current
+      Object.assign(endpoint.link, { awaitsGreeting: isSilent || slow === 'connection' })
+      Object.assign(endpoint.api, { auth: { authenticate: isSilent ? never : slowly } })
+    }
+    const called = cluster.call(async (_, { headers }) => headers, { withinMs: 5000 }).catch(String)
+    await clock.advanceAsync(10_000)
+    expect(await called).toEqual({ token: 't' })
+  },
+)

@@ -8,7 +8,7 @@ import { SharedLogin } from '../../clients/etcd/shared-login.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { shuffled, type Random } from '../../seams/random.ts'
-import { requestWithin } from '../request-within.ts'
+import { NoAnswer, requestWithin } from '../request-within.ts'
 import { retryDelayMs } from '../session/failures.ts'
 import { cancelled, pause } from '../settled.ts'
 import { wentBack } from '../store-history.ts'
@@ -69,6 +69,7 @@ export class EtcdCluster {
   readonly #login: SharedLogin | undefined
   readonly #closed = new AbortController()
   #index = 0
+  #silentLogins = 0
   /** The newest term of the servers' own election in any answer so far. */
   #term = 0n
   #leaseEndedMs = -Infinity
@@ -245,9 +246,13 @@ export class EtcdCluster {
       reply.catch(() => undefined)
       // Only a server that has shown life gets the whole time. Otherwise none would be left for the others.
       await this.#within(this.attemptMs, undefined, () => reply).catch((error: unknown) => {
-        if (endpoint.link.awaitsGreeting && this.#endpoints.length > 1) throw error
+        if (!(error instanceof NoAnswer) || !endpoint.link.awaitsGreeting) return
+        // If most servers seem silent, connections are slow to open.
+        if (++this.#silentLogins <= this.#endpoints.length / 2) throw error
       })
-      return (await reply).token
+      const { token } = await reply
+      this.#silentLogins = 0
+      return token
     } catch (error) {
       const failure = failureOf(error)
       // As etcd's own client does: if the cluster has no users, no token is needed.
