@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, it } from 'vitest'
+import { manualClock } from '../../src/testing/manual-clock.ts'
 import { kubernetes, type KubernetesOptions } from '../../src/backends/kubernetes.ts'
 import { createElection } from '../../src/election/election.ts'
 import type { FakeApiServer } from './fake-api-server.ts'
@@ -34,14 +35,18 @@ describe('kubernetes()', () => {
     },
   )
 
-  it('takes a server that even refuses its version for one that starts', async ({
+  it('takes a server that refuses its version after a wait for one that starts', async ({
     expect,
     onTestFinished,
   }) => {
     const { api } = await stage(onTestFinished)
-    const backend = kubernetes({ kubeconfig: configFor(api), onBackgroundFailure: () => undefined })
+    const clock = manualClock()
+    const backend = kubernetes({ kubeconfig: configFor(api), clock, onBackgroundFailure: () => undefined })
     onTestFinished(() => backend.close())
-    api.fault = () => ({ is: 'refused', status: 403 })
+    api.fault = () => {
+      clock.advance(1000)
+      return { is: 'refused', status: 403 }
+    }
     await expect(createElection({ name: 'billing', backend }).current()).rejects.toMatchObject({
       code: 'BACKEND_UNAVAILABLE',
     })

@@ -33,6 +33,8 @@ import { lockFormats, type KubernetesObject, type LeaseVersion, type LockKind } 
 import { scaledPace } from './pace-options.ts'
 import type { ServerStart } from './server-start.ts'
 
+const WAITED_MS = 500
+
 export const kubernetesCapabilities: BackendCapabilities = {
   guarantee: 'linearizable',
   exclusivity: ['time'],
@@ -221,6 +223,7 @@ export class KubernetesDriver implements StoreDriver {
 
   /** Requests the version, which needs no rights. So a wrong address and missing rights cause different errors. */
   async #reach(client: ApiClient, access: ClusterAccess, { signal }: Cancellable): Promise<void> {
+    const startMs = this.#env.clock.monotonicMs()
     try {
       // A program may need time to log in.
       await settledOrAborted(access.credentials({ renew: false, signal: this.#ended.signal }), signal)
@@ -234,8 +237,9 @@ export class KubernetesDriver implements StoreDriver {
     } catch (error) {
       if (signal?.aborted === true) throw cancelled(signal)
       if (isMandateError(error)) throw error
-      // Everybody may read the version, once the server has read its Roles.
-      if (error instanceof ApiFailure && error.status === 403) this.#options.start.missed()
+      // A server that starts lets requests wait at its open port, and refuses them until it has read its Roles.
+      const hasWaited = this.#env.clock.monotonicMs() - startMs >= WAITED_MS
+      if (hasWaited && error instanceof ApiFailure && error.status === 403) this.#options.start.missed()
       // The server exists, although it refuses this request. The first request for a Lease shows which rights there
       // are.
       if (error instanceof ApiFailure && error.isStatus) return
