@@ -113,6 +113,9 @@ test('all votes of a peer that takes over thousands of elections at once can be 
   }
   stage.wake(2 * timing.leaseMs)
   stage.hear('p2', { type: 'withdraw-answer', session: 'p3~1', epoch: 1, voter: 'p2' })
+  const view = { promised: 2, won: 1, held: [], withdrawn: [], freed: [] }
+  for (const election of elections)
+    stage.hear('p2', { type: 'vote-reply', election, session: 'p1~1', epoch: 2, granted: true, view })
   const votes = stage.written.flatMap(({ records }) => records).filter(({ type }) => type === 'vote')
   expect(votes).toHaveLength(elections.length)
   const log = encodeRecords(

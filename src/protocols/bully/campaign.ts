@@ -44,7 +44,7 @@ export function advance(bully: Bully, election: Election): void {
   const local = bestLocal(bully, election)
   if (election.round !== null && election.round.session !== local?.candidate.of.session)
     giveUp(bully, election)
-  if (local === null || election.leading !== null) return
+  if (local === null || election.leading !== null || !bully.pacing.admit(election)) return
   const { round } = election
   if (isLedInOtherMode(bully, election, local)) refuse(bully, election, local)
   else if (!local.isAnnounced) ask(bully, election, local)

@@ -3,6 +3,7 @@ import { createVoter } from '../support/voter.ts'
 import { createWithdrawals } from '../support/withdrawals.ts'
 import { Agenda } from './agenda.ts'
 import { createDamping } from './damping.ts'
+import { Pacing } from './pacing.ts'
 import { learn } from './sessions.ts'
 import { electionOf, type Bully } from './state.ts'
 import type { BullyOptions, BullyRecord } from './types.ts'
@@ -33,6 +34,7 @@ export function createBully(options: BullyOptions, records: readonly BullyRecord
     damping: createDamping(DAMPING_HALF_LIFE * heartbeatMs),
     forgotAt: startedAt,
     elections: new Map(),
+    pacing: new Pacing(),
     agenda: new Agenda(),
     announcements: new Map(),
     lastNote: 0,

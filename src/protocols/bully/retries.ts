@@ -70,5 +70,6 @@ export function defer(bully: Bully, election: Election, local: LocalCandidate): 
     clearMs = Math.max(0, since + grantorSilenceMs(leaseMs, bounds) - bully.now)
   }
   const ahead = Math.max(1, betterThan(bully, election, local.candidate).length)
-  wait(bully, election, local, clearMs + 2 * heartbeatMs + ahead * rankStepMs)
+  const heartbeats = 2 + bully.pacing.queueHeartbeats
+  wait(bully, election, local, clearMs + heartbeats * heartbeatMs + ahead * rankStepMs)
 }

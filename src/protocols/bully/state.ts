@@ -5,6 +5,7 @@ import type { Voter } from '../support/voter.ts'
 import type { Withdrawals } from '../support/withdrawals.ts'
 import type { Agenda } from './agenda.ts'
 import type { Damping } from './damping.ts'
+import type { Pacing } from './pacing.ts'
 import type {
   Answer,
   Ballot,
@@ -130,6 +131,7 @@ export interface Bully {
   readonly damping: Damping
   forgotAt: number
   readonly elections: Map<string, Election>
+  readonly pacing: Pacing<Election>
   /** When an election continues without a message, and when a session counts as silent. */
   readonly agenda: Agenda<Election | SessionKey>
   readonly announcements: Map<number, Announcement>

@@ -42,13 +42,20 @@ export function step(bully: Bully, input: BullyInput, now: number): BullyEffect[
     for (const election of changed) {
       changed.delete(election)
       advance(bully, election)
-      agenda.set(election, dueAt(election))
+      makeRoom(bully, election)
+      agenda.set(election, dueAt(bully, election))
     }
   }
   const at = nextWake(bully)
   if (at !== bully.wakeAt) bully.effects.push({ type: 'wake-at', at })
   bully.wakeAt = at
   return bully.effects
+}
+
+function makeRoom({ pacing, changed }: Bully, election: Election): void {
+  if (election.round?.phase === 'asking' || election.round?.phase === 'voting') return
+  const next = pacing.next(election)
+  if (next !== undefined) changed.add(next)
 }
 
 function take(bully: Bully, input: BullyInput): void {
@@ -210,8 +217,9 @@ function onWake(bully: Bully): void {
 }
 
 /** When an election continues without a message. */
-function dueAt({ round, announcements }: Election): number {
-  let at = round?.dueAt ?? Infinity
+function dueAt({ pacing }: Bully, election: Election): number {
+  const { round, announcements } = election
+  let at = round === null || pacing.isQueued(election) ? Infinity : round.dueAt
   for (const announcement of announcements) at = Math.min(at, announcement.dueAt)
   return at
 }

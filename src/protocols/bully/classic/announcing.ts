@@ -40,16 +40,19 @@ export function tellWhenKnown(
   classic.pendingNews.push({ session, news, revision: classic.revision, missing, dueAt })
 }
 
+/** Runs with every message, so it stops at the first one that has to wait. */
 export function tellPendingNews(classic: Classic): void {
-  classic.pendingNews = classic.pendingNews.filter(({ session, news, revision, missing, dueAt }) => {
+  const { pendingNews } = classic
+  while (pendingNews[0] !== undefined) {
+    const { session, news, revision, missing, dueAt } = pendingNews[0]
     for (const peer of missing) {
       const { isLinked, confirmed } = classic.contacts.get(peer) as Contact
       if (!isLinked || confirmed >= revision) missing.delete(peer)
     }
-    if (missing.size > 0 && classic.now < dueAt) return true
+    if (missing.size > 0 && classic.now < dueAt) return
     tell(classic, session, news)
-    return false
-  })
+    pendingNews.shift()
+  }
 }
 
 /** Called when a session that leads is alive. Sends at most two heartbeats per heartbeat interval. */
@@ -76,7 +79,11 @@ export function nextLastBeatAt({ contacts, now, changedAt, beatAt, revision, opt
 
 export function onHeard(classic: Classic, contact: Contact, { of, known }: Body<'heard'>): void {
   contact.confirmed = Math.max(contact.confirmed, known)
-  if (known < of) tellAll(classic, contact.peer)
+  // After one missed change, the answer to each of thousands of later ones asks for the whole list.
+  const pauseMs = Math.min(answerMs(classic), classic.elections.size - 1)
+  if (known >= of || classic.now < contact.listedAt + pauseMs) return
+  contact.listedAt = classic.now
+  tellAll(classic, contact.peer)
 }
 
 /** The peer missed a change. */

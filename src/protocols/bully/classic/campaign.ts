@@ -47,6 +47,10 @@ export function begin(classic: Classic, election: Election): void {
 
 /** Asks all peers, because any of them may have a better candidate. */
 export function ask(classic: Classic, election: Election, { stand }: LocalCandidate): void {
+  if (!classic.pacing.admit(election)) {
+    election.round = { phase: 'waiting', dueAt: Infinity }
+    return
+  }
   const number = ++election.rounds
   const missing = new Set<PeerId>()
   for (const contact of classic.contacts.values()) if (!isDead(contact)) missing.add(contact.peer)
@@ -118,7 +122,8 @@ function defer(classic: Classic, election: Election): boolean {
   if (election.round?.phase === 'deferring') return true
   if (election.round?.phase === 'writing' || election.deferrals >= DEFERRALS_MAX) return false
   election.deferrals += 1
-  election.round = { phase: 'deferring', dueAt: classic.now + 2 * answerMs(classic) }
+  const queueMs = classic.pacing.queueHeartbeats * classic.options.heartbeatMs
+  election.round = { phase: 'deferring', dueAt: classic.now + 2 * answerMs(classic) + queueMs }
   return true
 }
 

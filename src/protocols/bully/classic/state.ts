@@ -2,6 +2,7 @@
 import type { PeerId } from '../../quorum/types.ts'
 import type { SessionKey } from '../../support/types.ts'
 import { Agenda } from '../agenda.ts'
+import { Pacing } from '../pacing.ts'
 import { compareRanks } from '../rank.ts'
 import type {
   Candidate,
@@ -33,6 +34,8 @@ export interface Contact {
   parts: { readonly revision: number; readonly elections: Set<string> } | null
   /** The revision of this peer's leaderships that the other one knows. */
   confirmed: number
+  /** When this peer last sent it all of its leaderships. */
+  listedAt: number
 }
 
 export interface LocalSession {
@@ -129,7 +132,9 @@ export interface Classic {
   readonly changed: Set<Election>
   /** Elections that wait for the write with that number. */
   readonly writes: Map<number, Election>
-  pendingNews: PendingNews[]
+  readonly pacing: Pacing<Election>
+  /** Oldest first. */
+  readonly pendingNews: PendingNews[]
   /** Counts the changes to what this peer leads. */
   revision: number
   changedAt: number
@@ -154,6 +159,7 @@ export function createClassic(options: ClassicOptions, records: readonly Classic
     agenda: new Agenda(),
     changed: new Set(),
     writes: new Map(),
+    pacing: new Pacing(),
     pendingNews: [],
     revision: 0,
     changedAt: -Infinity,
@@ -183,6 +189,7 @@ function newContact(peer: PeerId): Contact {
     known: 0,
     parts: null,
     confirmed: 0,
+    listedAt: -Infinity,
   }
 }
 

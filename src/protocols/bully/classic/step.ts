@@ -6,7 +6,7 @@ import { advance, onReign, onReigns } from './following.ts'
 import { linkedUntil, noteDeath, noteStamp, updateLink } from './links.ts'
 import { campaign, leave, proclaim } from './requests.ts'
 import { close, end, onClaim, onClaimed, onKeepalive, onSessionsDue, open, sessionDueAt } from './sessions.ts'
-import { send, type Classic, type Contact } from './state.ts'
+import { send, type Classic, type Contact, type Election } from './state.ts'
 import type { ClassicBody, ClassicEffect, ClassicInput, ClassicMessage } from './types.ts'
 
 /**
@@ -20,6 +20,7 @@ export function step(classic: Classic, input: ClassicInput, now: number): Classi
   for (const election of classic.changed) {
     classic.changed.delete(election)
     advance(classic, election)
+    makeRoom(classic, election)
     classic.agenda.set(election, roundDueAt(election))
   }
   tellPendingNews(classic)
@@ -27,6 +28,14 @@ export function step(classic: Classic, input: ClassicInput, now: number): Classi
   if (at !== classic.wakeAt) classic.effects.push({ type: 'wake-at', at })
   classic.wakeAt = at
   return classic.effects
+}
+
+function makeRoom(classic: Classic, election: Election): void {
+  if (election.round?.phase === 'asking' || election.round?.phase === 'writing') return
+  const next = classic.pacing.next(election)
+  if (next === undefined) return
+  if (next.round?.phase === 'waiting' && next.round.dueAt === Infinity) onDue(classic, next)
+  classic.changed.add(next)
 }
 
 function take(classic: Classic, input: ClassicInput): void {
@@ -115,6 +124,6 @@ function nextWake(classic: Classic): number | null {
   for (const contact of classic.contacts.values())
     if (contact.isLinked) at = Math.min(at, linkedUntil(classic, contact))
   for (const session of classic.sessions.values()) at = Math.min(at, sessionDueAt(session))
-  for (const { dueAt } of classic.pendingNews) at = Math.min(at, dueAt)
+  at = Math.min(at, classic.pendingNews[0]?.dueAt ?? Infinity)
   return at === Infinity ? null : at
 }
