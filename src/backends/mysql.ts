@@ -19,6 +19,7 @@ import { sourceOf } from './mysql/clients.ts'
 import type { Connection, MysqlDatabase } from './mysql/clients.ts'
 import { statementsFor } from './mysql/statements.ts'
 import { MysqlTable } from './mysql/table.ts'
+import { withTlsBackOff } from './mysql/tls-back-off.ts'
 
 export type { MysqlConnection, MysqlDatabase, MysqlPool, MysqlWithCallbacks } from './mysql/clients.ts'
 
@@ -64,8 +65,8 @@ export function mysql(options: MysqlOptions): Backend {
   const { database, prefix = 'mandate' } = options
   const statements = statementsFor(prefix)
   const source = sourceOf(database)
+  const open = withTlsBackOff(source.connect)
   return defineDatabase(options, (o) => {
-    const open = source.connect
     const link = new Link({ clock: o.env.clock, open, hint: source.hint, ...o })
     const wait = async ({ query }: Connection, { election, seen }: Claimed): Promise<readonly string[]> => {
       await query(statements.hear, [election, seen, LOCK_WAIT_S])

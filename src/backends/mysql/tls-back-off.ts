@@ -1,0 +1,33 @@
+/**
+ * Slows down attempts whose TLS handshake fails. MySQL blocks all clients of a host after 100 such failures in a row
+ * (`max_connect_errors`), and a wrong option would cause them within two minutes.
+ */
+import { codeOf } from '../database/sql-failure.ts'
+
+/** So many failures cause no pause, because a server that stops breaks handshakes, too. */
+const FREE_FAILURES = 3
+const PAUSE_FIRST_MS = 1000
+const PAUSE_MAX_MS = 60_000
+
+/** During a pause, the returned function rejects with the last error. */
+export function withTlsBackOff<Options, Open>(
+  connect: (options: Options) => Promise<Open>,
+  nowMs = (): number => performance.now(),
+): (options: Options) => Promise<Open> {
+  let failures = 0
+  let last: { readonly error: unknown; readonly untilMs: number } | undefined
+  return async (options) => {
+    if (last !== undefined && nowMs() < last.untilMs) throw last.error
+    try {
+      const open = await connect(options)
+      failures = 0
+      return open
+    } catch (error) {
+      if (/^HANDSHAKE_(SSL_ERROR|NO_SSL_SUPPORT)$/.test(codeOf(error)) && ++failures > FREE_FAILURES) {
+        const pauseMs = Math.min(PAUSE_MAX_MS, PAUSE_FIRST_MS * 2 ** (failures - FREE_FAILURES - 1))
+        last = { error, untilMs: nowMs() + pauseMs }
+      }
+      throw error
+    }
+  }
+}
