@@ -11,6 +11,8 @@ import type { RunLog } from './run-log.ts'
 
 /** Between two attempts to reach a store. */
 const WHILE_AWAY_MS = 1000
+/** So many different causes are logged. A store that comes up may still be unusable, for another reason. */
+const CAUSES_MAX = 10
 
 export interface Candidacy {
   readonly election: string
@@ -68,13 +70,18 @@ async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<He
 }
 
 async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise<HeldLeadership> {
-  for (let isFirst = true; ; isFirst = false) {
+  const told = new Set<string>()
+  for (;;) {
     try {
       return await candidacy.campaign(signal)
     } catch (error) {
       const isAway = isTransient(error) && candidacy.waitsForStore
       if (signal.aborted || !isAway) throw error
-      if (isFirst) candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
+      const cause = messageOf(error).replaceAll(/\d+/g, '')
+      if (!told.has(cause) && told.size < CAUSES_MAX) {
+        told.add(cause)
+        candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
+      }
       await pauseUnless(signal, WHILE_AWAY_MS)
     }
   }
