@@ -23,3 +23,7 @@ it.each([
 ])('does not take a refusal for silence: %s', (error, said) => {
   expect(String(failureOf(error, 'mandate'))).toContain(said)
 })
+
+it.each(['write EPIPE', 'the connection was closed'])('names the likely causes of "%s"', (text) => {
+  expect(String(failureOf(new Error(text), 'mandate'))).toContain("'maxclients', in protected mode")
+})

@@ -32,8 +32,13 @@ export function failureOf(error: unknown, prefix: string): unknown {
     )
   const known = Object.entries(MEANINGS).find(([code]) => message.includes(code))?.[1]
   const meaning = known ?? (/^[A-Z]{3,} /.test(message) ? 'Redis refuses it' : 'Redis does not answer')
-  return new MandateError('BACKEND_UNAVAILABLE', `${meaning}: ${message}`, {}, cause)
+  // `ioredis` drops the reason that a server sends before it closes a new connection.
+  const hint = /write EPIPE|^the connection was closed/.test(message) ? CLOSED_AT_ONCE : ''
+  return new MandateError('BACKEND_UNAVAILABLE', `${meaning}: ${message}${hint}`, {}, cause)
 }
+
+const CLOSED_AT_ONCE =
+  " (Redis closes new connections at 'maxclients', in protected mode, or if it expects TLS: redis-cli shows why)"
 
 const MEANINGS = {
   READONLY:
