@@ -20,7 +20,7 @@ export interface GatewayLinkEvents<ToHolder = GatewayMessage> {
   beat?(): void
   /**
    * The peer in this process has lost all leaderships. If it stopped by itself, no event follows. With the code
-   * BACKEND_UNAVAILABLE its cluster starts over, and `up` follows. With FORBIDDEN, no peer allows this client its role.
+   * BACKEND_UNAVAILABLE its cluster starts over, and `up` follows. With FORBIDDEN, the peers deny this client its role.
    */
   gone(error: MandateError): void
 }

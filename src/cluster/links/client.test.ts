@@ -6,7 +6,7 @@ import { connectAsClient, type PeerProblem } from './client.ts'
 
 const refusal = new MandateError('FORBIDDEN', 'not for observers', { reason: 'not for observers' })
 
-/** The events of a client in ten seconds, while the peers 'a' and 'b' answer like this. */
+/** The events of a client in ten seconds, while the peers answer like this. */
 async function told(answers: Readonly<Record<string, Error>>): Promise<readonly string[]> {
   const clock = manualClock()
   const events: string[] = []
@@ -20,7 +20,8 @@ async function told(answers: Readonly<Record<string, Error>>): Promise<readonly 
   }
   const link = connectAsClient(
     {
-      ...{ peers: { a: 'a', b: 'b' }, cluster: undefined, clock, random: seededRandom(1), unreachable: note },
+      peers: Object.fromEntries(Object.keys(answers).map((id) => [id, id])),
+      ...{ cluster: undefined, clock, random: seededRandom(1), unreachable: note },
       connect: ({ address }) => Promise.reject(answers[address] as Error),
     },
     {
@@ -37,6 +38,12 @@ async function told(answers: Readonly<Record<string, Error>>): Promise<readonly 
 
 it('ends with the reason when every peer refuses the role', async () => {
   expect(await told({ a: refusal, b: refusal })).toEqual(['gone FORBIDDEN'])
+})
+
+it('ends with the reason when a majority refuses the role, and one peer is down', async () => {
+  expect(await told({ a: refusal, b: new Error('connection refused'), c: refusal })).toEqual([
+    'gone FORBIDDEN',
+  ])
 })
 
 it('goes on while one peer does not answer, because that one may accept the credentials', async () => {

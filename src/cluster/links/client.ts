@@ -2,7 +2,7 @@
  * A client of a cluster. It keeps a connection to one of the peers, in a random order. It changes to the next one if
  * the connection breaks, or if the peer turns out to be cut off from the others.
  */
-import { isMandateError, messageOf, type MandateErrorCode } from '../../errors.ts'
+import { isMandateError, MandateError, messageOf, type MandateErrorCode } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Role } from '../../seams/connector.ts'
@@ -202,10 +202,12 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     }
     const problems = this.#problems
     this.#problems = []
-    // Other attempts would have the same answer.
-    if (isMandateError(error) && problems.every((each) => each.code === 'FORBIDDEN')) {
+    const refusals = problems.filter((each) => each.code === 'FORBIDDEN')
+    // A silent peer may accept the credentials. Only a client that may lead waits for it if a majority refuses them.
+    if (refusals.length > (this.#mayLead ? problems.length - 1 : problems.length / 2)) {
+      const why = refusals[0]!.reason
       this.close()
-      return this.#events.gone(error)
+      return this.#events.gone(new MandateError('FORBIDDEN', why, { reason: why }))
     }
     this.#options.unreachable?.(problems)
     this.#events.down(
