@@ -70,6 +70,14 @@ test('with a quorum the election is led, and its token is a decimal string', () 
   expect(JSON.stringify(report)).not.toContain('undefined')
 })
 
+test('a peer that cannot connect to the others is not counted, though it answers', () => {
+  const link = { id: 'a', address: 'h:1', reachable: false, lastHeardMs: 9, problem: 'ECONNREFUSED' }
+  const answers = [peerStatus('a', { quorum: true }), peerStatus('b', {}), peerStatus('c', { peers: [link] })]
+  const { cluster } = reportOf(backend, { answers, silent: [] }, undefined, 7)
+  expect(cluster?.quorum.reachable).toBe(2)
+  expect(cluster?.peers[2]?.problem).toBe('it has no connection to a: ECONNREFUSED')
+})
+
 test('a peer that the others shut out is not counted, though it answers', () => {
   const shutOut = { id: 'c', address: 'h:3', reachable: false, lastHeardMs: 9, problem: 'another folder' }
   const best = peerStatus('a', { role: 'leader', quorum: true, peers: [shutOut] })

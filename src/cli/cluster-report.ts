@@ -131,8 +131,16 @@ function countOfParts({ answers }: ClusterView, best: PeerStatus | undefined): n
     best?.peers.some((peer) => peer.id === id && !peer.reachable && peer.problem !== null) === true
   const voters = membersOf(best)?.voters
   // With a wrong address one peer answers for two.
-  const ids = new Set(answers.map(({ peer }) => peer))
+  const ids = new Set(answers.filter((answer) => cutOff(answer, best) === undefined).map(({ peer }) => peer))
   return [...ids].filter((peer) => !isShutOut(peer) && voters?.includes(peer) !== false).length
+}
+
+/** The problem of a peer that accepts connections, and cannot open its own. */
+function cutOff(answer: PeerStatus | undefined, best: PeerStatus | undefined): string | undefined {
+  if (answer?.quorum !== false || best?.quorum !== true) return undefined
+  const link = answer.peers.find(({ id }) => id === best.peer)
+  if (link === undefined || link.reachable || link.problem === null) return undefined
+  return `it has no connection to ${best.peer}: ${link.problem}`
 }
 
 /** A Raft peer that answers with a quorum has applied everything that was committed when it was asked. */
@@ -184,6 +192,7 @@ function peerReport(
       ownProblem(answer) ??
       heard?.problem ??
       wrongAddress(id, view) ??
+      cutOff(answer, best) ??
       fullLog(answer),
     logBytes: answer?.logBytes ?? null,
     logBytesMax: answer === undefined || isEndless(answer) ? null : answer.logBytesMax,
