@@ -8,6 +8,7 @@ import type { Setting } from './config/setting.ts'
 import {
   cleanSettings,
   flagName,
+  markedVariables,
   misspeltVariables,
   quotedVariables,
   unusedSecretFile,
@@ -53,6 +54,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     const warnings = [
       ...misspeltVariables(process.env, variables),
       ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0]) : []),
+      ...markedVariables(process.env),
       ...quotedVariables(process.env, variables),
       ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
     ]

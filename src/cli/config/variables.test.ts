@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { cleanSettings, misspeltVariables, quotedVariables } from './variables.ts'
+import { cleanSettings, markedVariables, misspeltVariables, quotedVariables } from './variables.ts'
 
 const settings = ['MANDATE_ON_LOSS', 'MANDATE_EXCLUSIVITY', 'MANDATE_DATA']
 const misspelt = (...names: string[]) =>
@@ -57,5 +57,11 @@ test('quotes that an env file left around a value are reported, if no shell remo
   const env = { MANDATE_DATA: '"/data"\r', MANDATE_HEALTH: '"/a b/c"', MANDATE_SELF: 'a', OTHER: '"x"' }
   expect(quotedVariables(env, ['MANDATE_DATA', 'MANDATE_HEALTH', 'MANDATE_SELF', 'MANDATE_LEASE'])).toEqual([
     'the quotes around the value of MANDATE_DATA belong to it: leave them out',
+  ])
+})
+
+test('the first variable of a file with a BOM is reported', () => {
+  expect(markedVariables({ '\uFEFFMANDATE_HEALTH': 'x', '\uFEFFHOME': 'x', MANDATE_DATA: 'x' })).toEqual([
+    'the variable MANDATE_HEALTH has no effect: save its file as UTF-8 without a BOM',
   ])
 })

@@ -72,6 +72,13 @@ export function misspeltVariables(env: Environment, settings: readonly string[])
     })
 }
 
+/** `node --env-file` takes the byte order mark of an env file for a part of its first name. */
+export function markedVariables(env: Environment): readonly string[] {
+  return Object.keys(env)
+    .filter((name) => name.startsWith(`\uFEFF${prefix}`))
+    .map((name) => `the variable ${name.slice(1)} has no effect: save its file as UTF-8 without a BOM`)
+}
+
 /** Docker and Kubernetes keep the quotes of an env file, and shells remove them. */
 export const isQuoted = (value: string): boolean => /^(["']).*\1$/s.test(value)
 
