@@ -78,6 +78,24 @@ test('a peer that cannot connect to the others is not counted, though it answers
   expect(cluster?.peers[2]?.problem).toBe('it has no connection to a: ECONNREFUSED')
 })
 
+test('a peer without a quorum is not counted if its messages are dropped', () => {
+  const peers = ['b', 'c'].map((id) => ({
+    id,
+    address: '',
+    reachable: true,
+    lastHeardMs: 8000,
+    problem: null,
+  }))
+  const answers = [
+    peerStatus('a', { quorum: true, peers }),
+    peerStatus('b', { quorum: true }),
+    peerStatus('c', {}),
+  ]
+  const { cluster } = reportOf(backend, { answers, silent: [] }, undefined, 7)
+  expect(cluster?.quorum.reachable).toBe(2)
+  expect(cluster?.peers[2]?.problem).toBe('its messages do not reach a; check the firewall')
+})
+
 test('a peer that the others shut out is not counted, though it answers', () => {
   const shutOut = { id: 'c', address: 'h:3', reachable: false, lastHeardMs: 9, problem: 'another folder' }
   const best = peerStatus('a', { role: 'leader', quorum: true, peers: [shutOut] })

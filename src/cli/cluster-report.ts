@@ -135,12 +135,18 @@ function countOfParts({ answers }: ClusterView, best: PeerStatus | undefined): n
   return [...ids].filter((peer) => !isShutOut(peer) && voters?.includes(peer) !== false).length
 }
 
-/** The problem of a peer that accepts connections, and cannot open its own. */
+/** Longer than the heartbeats of all presets. */
+const SILENT_MS = 3000
+
+/** The problem of a peer that answers this process, and does not reach the others. */
 function cutOff(answer: PeerStatus | undefined, best: PeerStatus | undefined): string | undefined {
   if (answer?.quorum !== false || best?.quorum !== true) return undefined
   const link = answer.peers.find(({ id }) => id === best.peer)
-  if (link === undefined || link.reachable || link.problem === null) return undefined
-  return `it has no connection to ${best.peer}: ${link.problem}`
+  if (link?.reachable === false && link.problem !== null)
+    return `it has no connection to ${best.peer}: ${link.problem}`
+  // A connection whose packets are dropped stays open for a while.
+  const silentMs = best.peers.find(({ id }) => id === answer.peer)?.lastHeardMs ?? 0
+  return silentMs > SILENT_MS ? `its messages do not reach ${best.peer}; check the firewall` : undefined
 }
 
 /** A Raft peer that answers with a quorum has applied everything that was committed when it was asked. */
