@@ -40,7 +40,9 @@ export async function main(args: readonly string[], inbox: SignalInbox | undefin
 }
 
 function usageError({ message }: CommanderError): UsageError {
-  return new UsageError(`${message.replace(/^error: /, '')}\n  fix: see --help of the command`)
+  // The value of a misspelt flag may be a secret of any form.
+  const text = message.replace(/^error: /, '').replace(/^(unknown option '[^=']*)=.*'/s, "$1'")
+  return new UsageError(`${text}\n  fix: see --help of the command`)
 }
 
 async function dispatch(args: readonly string[], inbox: SignalInbox | undefined): Promise<number> {
