@@ -42,6 +42,20 @@ describe.each([
   })
 })
 
+it.each([2, 3])('a silent peer of %i does not slow down each hundred of the classic bully', (peers) => {
+  const world = new ClassicWorld({ peers, heartbeatMs: 100, leaseMs: 1000 })
+  const many = Array.from({ length: 8 * ROUNDS_MAX }, (_, index) => `e${index}`)
+  const ids = world.ids.toReversed()
+  for (const id of ids) {
+    world.run(1000)
+    for (const name of many) world.campaign(id, name)
+  }
+  world.run(1000)
+  world.crash(ids[0]!, false)
+  world.run(1700)
+  expect(new Set(many.map((name) => world.leaders(name).join()))).toEqual(new Set([ids[1]]))
+})
+
 it('the classic bully does not send all leaderships for each change behind a lost one', () => {
   const world = new ClassicWorld({ peers: 2 })
   world.run(400)

@@ -24,19 +24,24 @@ export class Pacing<Election> {
   /** False: the election is queued until `next` returns it. */
   admit(election: Election): boolean {
     if (this.#running.has(election) || this.#running.size < ROUNDS_MAX) {
-      this.#queued.delete(election)
-      this.#running.add(election)
+      this.start(election)
       return true
     }
     this.#backlog = Math.max(this.#backlog, this.#queued.add(election).size)
     return false
   }
 
+  /** Admits an election, also above the limit. */
+  start(election: Election): void {
+    this.#queued.delete(election)
+    this.#running.add(election)
+  }
+
   /** Called for an election that awaits no answers. Returns the one that takes its place. */
   next(idle: Election): Election | undefined {
-    if (!this.#running.delete(idle)) return undefined
+    if (!this.#running.delete(idle) || this.#running.size >= ROUNDS_MAX) return undefined
     const [next] = this.#queued
-    if (next !== undefined) this.admit(next)
+    if (next !== undefined) this.start(next)
     else if (this.#running.size === 0) this.#backlog = 0
     return next
   }

@@ -88,7 +88,11 @@ export function onElection(classic: Classic, contact: Contact, message: Body<'el
   if (own !== null || election.followed !== null || best === undefined) return
   // A better candidate holds an election of its own (Garcia-Molina 1982).
   if (!isBetter) defer(classic, election)
-  else if (election.round === null || election.round.phase === 'waiting') ask(classic, election, best)
+  else if (election.round === null || election.round.phase === 'waiting') {
+    // The other candidate defers only a few times. If this one were queued for longer, both could win.
+    classic.pacing.start(election)
+    ask(classic, election, best)
+  }
 }
 
 function noteCandidate({ candidates }: Election, peer: PeerId, candidate: Candidate): void {
@@ -134,8 +138,10 @@ export function onDue(classic: Classic, election: Election): void {
   if (round === null) return
   if (best === undefined) election.round = null
   else if (round.phase !== 'asking') ask(classic, election, best)
-  else if (classic.now >= round.dueAt) win(classic, election)
-  else {
+  else if (classic.now >= round.dueAt) {
+    for (const peer of round.missing) (classic.contacts.get(peer) as Contact).missedAt = classic.now
+    win(classic, election)
+  } else {
     round.repeatAt = classic.now + repeatMs(classic)
     const { stand } = best
     for (const peer of round.missing)

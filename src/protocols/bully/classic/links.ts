@@ -58,6 +58,11 @@ export function isDead({ deadAt, receivedAt }: Contact): boolean {
   return deadAt > receivedAt
 }
 
+/** True for a peer that will probably not answer, although there is no evidence of its death. */
+export function isSilent({ isLinked, missedAt, receivedAt }: Contact): boolean {
+  return !isLinked && missedAt > receivedAt
+}
+
 /** When the link ends if no message comes. */
 export function linkedUntil({ options }: Classic, { leaseMs, receivedAt, echoedAt }: Contact): number {
   const silenceMs = grantorSilenceMs(Math.max(options.leaseMs, leaseMs), options.bounds)

@@ -36,6 +36,8 @@ export interface Contact {
   confirmed: number
   /** When this peer last sent it all of its leaderships. */
   listedAt: number
+  /** When a round last ended without its answer. */
+  missedAt: number
 }
 
 export interface LocalSession {
@@ -190,6 +192,7 @@ function newContact(peer: PeerId): Contact {
     parts: null,
     confirmed: 0,
     listedAt: -Infinity,
+    missedAt: -Infinity,
   }
 }
 

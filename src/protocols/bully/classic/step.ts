@@ -3,7 +3,7 @@ import type { PeerId } from '../../quorum/types.ts'
 import { beatForLast, nextLastBeatAt, onHeard, tellPendingNews } from './announcing.ts'
 import { onAnswer, onDue, onElection, onLeft, onPersisted, roundDueAt } from './campaign.ts'
 import { advance, onReign, onReigns } from './following.ts'
-import { linkedUntil, noteDeath, noteStamp, updateLink } from './links.ts'
+import { isSilent, linkedUntil, noteDeath, noteStamp, updateLink } from './links.ts'
 import { campaign, leave, proclaim } from './requests.ts'
 import { close, end, onClaim, onClaimed, onKeepalive, onSessionsDue, open, sessionDueAt } from './sessions.ts'
 import { send, type Classic, type Contact, type Election } from './state.ts'
@@ -31,7 +31,9 @@ export function step(classic: Classic, input: ClassicInput, now: number): Classi
 }
 
 function makeRoom(classic: Classic, election: Election): void {
-  if (election.round?.phase === 'asking' || election.round?.phase === 'writing') return
+  const { round } = election
+  const mayAnswer = (peer: PeerId): boolean => !isSilent(classic.contacts.get(peer) as Contact)
+  if (round?.phase === 'writing' || (round?.phase === 'asking' && [...round.missing].some(mayAnswer))) return
   const next = classic.pacing.next(election)
   if (next === undefined) return
   if (next.round?.phase === 'waiting' && next.round.dueAt === Infinity) onDue(classic, next)
