@@ -18,15 +18,13 @@ import {
 } from './ticks.ts'
 import type { Begun, Ticks } from './ticks.ts'
 
-export interface DecisionOptions extends Pick<MemoFailureOptions, 'leaseMs' | 'isWorking'> {
+export interface DecisionOptions extends Pick<MemoFailureOptions, 'leaseMs' | 'repeats' | 'isWorking'> {
   readonly election: string
   readonly env: BackendEnv
   readonly memo: Memo
   /** The longest text of the memo. */
   readonly bytesMax: number
   readonly catchUpMs: number
-  /** Whether a tick runs again if its leader did not end it. */
-  readonly repeats: boolean
 }
 
 interface Waiting {
@@ -62,6 +60,8 @@ export class Decisions {
   /** In ms since 1970. */
   #leadsSinceMs = 0
   #isDeciding = false
+  /** The last request of a look. */
+  #request: 'read' | 'write' = 'read'
   #wake = new AbortController()
   readonly #failures: MemoFailures
   #hasForgotten = false
@@ -178,7 +178,8 @@ export class Decisions {
       } catch (error) {
         const { leadership } = this
         // The others only wait for the leader, and their election reports that the backend is out of reach.
-        if (leadership !== undefined) this.#failures.add(error, leadership, [...this.#waiting.values()])
+        if (leadership !== undefined)
+          this.#failures.add(error, leadership, [...this.#waiting.values()], this.#request)
         this.#settleOverdue()
       }
     }
@@ -209,6 +210,7 @@ export class Decisions {
   /** Settles the ticks whose fate is known. A leader writes down the others; then this gives true, because they may have begun. */
   async #look(): Promise<boolean> {
     const { env, repeats } = this.#options
+    this.#request = 'read'
     const from = await this.#read()
     const ticks = this.#ticksIn(from)
     const { leadership } = this
@@ -236,6 +238,7 @@ export class Decisions {
     // A damaged record is replaced at once. Otherwise each new process would skip its first tick.
     if (leadership === undefined || (Object.keys(begun).length === 0 && this.#damagedAtMs === undefined))
       return false
+    this.#request = 'write'
     await this.#write(from, { ...begun, ...ticks, ...begun }, leadership)
     return true
   }

@@ -6,23 +6,29 @@ import type { Clock } from '../seams/clock.ts'
 export interface MemoFailureOptions {
   readonly clock: Clock
   readonly leaseMs: number
+  /** Whether a tick runs again if its leader did not end it. */
+  readonly repeats: boolean
   readonly isWorking: () => boolean
   readonly report: (error: unknown) => void
 }
 
 interface WaitingTick {
+  readonly tick: number
   readonly untilMs: number
   readonly isBeingWritten?: true
   readonly next?: WaitingTick
 }
 
 const PATIENCE_MIN_MS = 5000
+/** Between two resignations for the same ticks. It doubles, because all replicas may have the same fault. */
+const PAUSE_FIRST_MS = 2000
 
 export class MemoFailures {
   readonly #options: MemoFailureOptions
   /** The first of the failures in a row. */
   #first: { readonly leadership: Leadership; readonly atMs: number } | undefined
   #isReported = false
+  #resigned: { readonly tick: number; readonly atMs: number; readonly pauseMs: number } | undefined
 
   constructor(options: MemoFailureOptions) {
     this.#options = options
@@ -31,23 +37,36 @@ export class MemoFailures {
   /** Called when this process has used the memo as the leader. */
   clear(): void {
     this.#first = undefined
+    this.#resigned = undefined
     this.#isReported = false
   }
 
   /** Resigns only while another replica could still begin a tick, and no job runs here. */
-  add(error: unknown, leadership: Leadership, waiting: readonly WaitingTick[]): void {
-    const { clock, leaseMs, isWorking, report } = this.#options
+  add(
+    error: unknown,
+    leadership: Leadership,
+    waiting: readonly WaitingTick[],
+    failed: 'read' | 'write',
+  ): void {
+    const { clock, leaseMs, repeats, isWorking, report } = this.#options
     const nowMs = clock.monotonicMs()
     // The next look is soon, and may find what has just started.
     if (this.#first?.leadership !== leadership) return void (this.#first = { leadership, atMs: nowMs })
     if (!this.#isReported) report(error)
     this.#isReported = true
-    const open = waiting.flatMap((tick) => [tick, tick.next ?? tick]).filter(({ untilMs }) => nowMs < untilMs)
+    const open = waiting
+      .flatMap((tick) => [tick, tick.next ?? tick])
+      .filter(({ untilMs }) => repeats || nowMs < untilMs)
     if (open.length === 0 || isWorking()) return
     // An outage of the whole backend ends the leadership within a lease.
     const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
-    // Only this leadership can run a tick that it has written down.
-    if (isForbidden(error) || (lasts && !open.some(({ isBeingWritten }) => isBeingWritten)))
-      leadership.resign().catch(() => undefined)
+    // Only this leadership can run a tick that it has written down. A write follows a read that did not show the tick.
+    const mayBeOwn = failed === 'read' && open.some(({ isBeingWritten }) => isBeingWritten)
+    if (!isForbidden(error) && (!lasts || mayBeOwn)) return
+    const tick = Math.max(...open.map((each) => each.tick))
+    const last = this.#resigned?.tick === tick ? this.#resigned : undefined
+    if (last !== undefined && nowMs < last.atMs + last.pauseMs) return
+    this.#resigned = { tick, atMs: nowMs, pauseMs: last === undefined ? PAUSE_FIRST_MS : 2 * last.pauseMs }
+    leadership.resign().catch(() => undefined)
   }
 }

@@ -798,3 +798,35 @@ it('a leader that has written a tick down waits for the memo, and runs that tick
   expect(await cluster.run(schedule.run('report', clock.wallMs(), () => 'ran'))).toBe('ran')
   await cluster.run(schedule.close())
 })
+
+it('a leader that reads the memo and cannot write it lets another replica run the tick', async () => {
+  const { cluster, start, runs, end } = replicasOf('store')
+  const { backend, clock } = cluster.process('a')
+  const memo = { read: backend.memo!.read.bind(backend.memo), write: () => Promise.reject(new Error('away')) }
+  const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
+  const tick = clock.wallMs()
+  void schedule.run('report', tick, () => 'ran')
+  await cluster.advance(1000)
+  await cluster.run(start('b').fire(tick))
+  expect(runs).toMatchObject([{ id: 'b' }])
+  await cluster.run(schedule.close())
+  await end()
+})
+
+it.each([{ catchUpMs: Infinity }, { onInterrupted: 'repeat' } as const])(
+  'a leader without the right to the memo resigns at growing intervals with %o',
+  async (options) => {
+    const cluster = testCluster()
+    const { backend, clock } = cluster.process('a')
+    const read = () => Promise.reject(new MandateError('FORBIDDEN', 'no right', { reason: 'no right' }))
+    const schedule = createSchedule({
+      name: 'jobs',
+      backend: changed(backend, { memo: { read } }),
+      ...options,
+    })
+    void schedule.run('report', clock.wallMs(), () => 'ran')
+    await cluster.advance(3 * MINUTE_MS)
+    expect(schedule.leadership?.token).toBe(8n)
+    await cluster.run(schedule.close())
+  },
+)
