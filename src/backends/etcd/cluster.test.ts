@@ -141,3 +141,20 @@ it.each(['server', 'connection'])(
     expect(await called).toEqual({ token: 't' })
   },
 )
+
+it('a login leaves a silent server in time after an outage of all servers', async () => {
+  const { clock, cluster, endpoints } = stage(3, { user: 'app', password: 'secret' })
+  const callWithout = async (silent: readonly unknown[]): Promise<string> => {
+    for (const endpoint of endpoints) {
+      const awaitsGreeting = silent.includes(endpoint)
+      Object.assign(endpoint.link, { awaitsGreeting })
+      Object.assign(endpoint.api, {
+        auth: { authenticate: awaitsGreeting ? never : async () => ({ token: 't' }) },
+      })
+    }
+    const called = cluster.call(async () => 'done', { withinMs: 5000 }).catch(() => 'failed')
+    await clock.advanceAsync(20_000)
+    return called
+  }
+  expect([await callWithout(endpoints), await callWithout([cluster.current])]).toEqual(['failed', 'done'])
+})
