@@ -28,3 +28,9 @@ test.each([
   expect(refusal).toMatchObject({ code: 'INVALID_OPTIONS' })
   expect(inspect(refusal)).not.toMatch(/hunter2|hunt\/er2/)
 })
+
+test.each(['secretFile', 'dataDir'])('the bytes of a file that is given as %s are not shown', (option) => {
+  const create = () =>
+    raft({ self: 'a', peers: { a: 'a:1' }, dataDir: 'd', [option]: Buffer.from('hunter2') })
+  expect(create).toThrow(`${option} is '…': expected`)
+})

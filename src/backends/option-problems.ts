@@ -75,7 +75,9 @@ export function checkOptions<Options extends object>(
   checkMore?: (add: AddProblem) => void,
 ): void {
   const problems: { message: string; option: string; value: unknown; expected: string }[] = []
-  const add: AddProblem = (option, value, expected) => {
+  const add: AddProblem = (option, wrong, expected) => {
+    // Bytes are probably the content of a file with a secret.
+    const value = /<Buffer |Array\(\d+\) \[/.test(inspect(wrong)) ? NOT_SHOWN : wrong
     const shown =
       value === undefined ? 'absent' : withoutLogin(inspect(value, { depth: 1, breakLength: Infinity }))
     const message = `${option} is ${shown}: expected ${expected}`

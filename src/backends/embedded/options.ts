@@ -61,7 +61,7 @@ export const EMBEDDED_RULES: OptionRules<EmbeddedOptions> = {
   ],
   timing: anything,
   tls: [isTlsFiles, 'the paths { certFile, keyFile, caFile }, all three', 'secret'],
-  secretFile: [isText, 'the path of a file that holds the secret'],
+  secretFile: [isText, 'the path of a file that holds the secret', 'secret'],
   insecure: oneOf(true, false),
   onClockStep: oneOf('lose', 'ignore'),
 }
