@@ -18,6 +18,9 @@ import type { PeerRecord } from '../messages.ts'
 const CONNECTED_LIVE_MS = 2000
 const CONNECTED_LIVE_HEARTBEATS = 5
 
+/** After a network cut or a power failure, the connection of a dead process is still open. */
+const OR_RAN = ', or ran until a moment ago. If this message keeps coming'
+
 const WAY_OUT = 'Give it back its own folder, or delete this one: a peer without data is let in'
 
 interface Known extends Start {
@@ -85,7 +88,7 @@ export class PeerIdentities {
 function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: boolean): string | undefined {
   if (known.storageId !== shown.storageId) {
     return isLive
-      ? `another process runs as peer '${peer}' with another folder; give each process an id of its own`
+      ? `another process runs as peer '${peer}' with another folder${OR_RAN}, give each process an id of its own`
       : undefined
   }
   if (known.run === shown.run) return undefined
@@ -93,7 +96,7 @@ function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: b
   // connections.
   if (isLive) {
     return (
-      `another process runs as peer '${peer}' on the same data: one of the two folders is a copy; ` +
+      `another process runs as peer '${peer}' on the same data${OR_RAN}, one of the two folders is a copy; ` +
       'stop the copy, and never start a peer on it'
     )
   }
