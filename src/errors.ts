@@ -105,11 +105,11 @@ export function isError(value: unknown): value is Error {
   )
 }
 
-/** The code of an error that shows that a store has answered. Undefined for an outage. */
-export function answerCode(error: unknown): MandateErrorCode | undefined {
-  return (['FORBIDDEN', 'UNAUTHORIZED', 'PROTOCOL_ERROR'] as const).find((code) =>
-    isMandateError(error, code),
-  )
+/** The kind of a failure that needs an operator. Undefined for an outage, which has many texts and may end by itself. */
+export function lastingCause(error: unknown): string | undefined {
+  const codes = ['FORBIDDEN', 'UNAUTHORIZED', 'PROTOCOL_ERROR'] as const
+  const ofConnection = /certificate|\bSSL\b|secure connection|ENOTFOUND/.exec(textOfError(error) ?? '')?.[0]
+  return codes.find((code) => isMandateError(error, code)) ?? ofConnection
 }
 
 /** The text of an error, also of a thrown object. Undefined if it has none. */

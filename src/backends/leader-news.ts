@@ -1,4 +1,4 @@
-import { answerCode } from '../errors.ts'
+import { lastingCause } from '../errors.ts'
 import type { LeaderRecord, ObserveEvents } from './backend.ts'
 import { wentBack } from './store-history.ts'
 
@@ -27,7 +27,7 @@ export class LeaderNews implements ObserveEvents {
 
   unknown(cause: unknown): void {
     // An outage may end in a refusal.
-    this.#tell(`unknown ${answerCode(cause)}`, () => this.#on.unknown(cause))
+    this.#tell(`unknown ${lastingCause(cause)}`, () => this.#on.unknown(cause))
   }
 
   #tell(state: string, event: () => void): void {

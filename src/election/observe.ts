@@ -9,7 +9,7 @@ import type {
 import { AdvisoryLeader, Leader, type LeaderOf } from './leader.ts'
 import { Mailbox } from './mailbox.ts'
 import { backOffMs, cancelled, isTransient, linkSignals, pause } from './waiting.ts'
-import { answerCode, isMandateError, MandateError } from '../errors.ts'
+import { isMandateError, lastingCause, MandateError } from '../errors.ts'
 
 /** Delay before the next attempt to open an observer, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
@@ -110,11 +110,11 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
     // The store may come back without its data, or with an older backup, and count from there.
     this.#newest = undefined
     const last = this.#last
-    const code = answerCode(cause)
+    const kind = lastingCause(cause)
     if (last?.type !== 'unknown')
       this.#put({ type: 'unknown', since: this.#source.env.clock.wallMs(), cause })
-    // The store answers again, so the outage is not the cause any more.
-    else if (code !== undefined && code !== answerCode(last.cause)) this.#put({ ...last, cause })
+    // The outage is not the cause any more.
+    else if (kind !== undefined && kind !== lastingCause(last.cause)) this.#put({ ...last, cause })
   }
 
   #put(state: AnyState): void {

@@ -89,6 +89,16 @@ function alone(replaced: Partial<SessionDriver>) {
   return { clock, session, heard, enter }
 }
 
+it.each(['acquire', 'renew'])('reports a certificate that %s meets after an outage', async (call) => {
+  const causes = ['reset', 'refused']
+  const fail = (): Promise<never> =>
+    Promise.reject(new Error(`it does not answer: ${causes.shift() ?? 'certificate has expired'}`))
+  const { clock, work, reports } = stage(() => sessionWith({ [call]: fail }))
+  work('e')
+  await clock.advanceAsync(10_000)
+  expect(reports.slice(0, 2)).toEqual([expect.stringContaining('reset'), expect.stringContaining('expired')])
+})
+
 it('a campaign reports an outage once, and then the refusal that follows it', async () => {
   const texts = ['it does not answer: reset', 'it does not answer: refused', 'it only reads']
   const acquire = (): Promise<never> => Promise.reject(new Error(texts.shift() ?? 'it only reads'))

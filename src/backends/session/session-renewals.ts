@@ -1,5 +1,6 @@
 /** Renews one session at the store, and notices when the store does not answer any more. */
 import type { BackendEnv, Renewal } from '../backend.ts'
+import { lastingCause } from '../../errors.ts'
 import type { Instant, Timer } from '../../seams/clock.ts'
 import { wrongAnswer } from './failures.ts'
 import type { SessionDriver } from './store-driver.ts'
@@ -44,7 +45,8 @@ export class SessionRenewals {
   readonly #over: AbortSignal
   #renewTimer: Timer | undefined
   #silenceTimer: Timer | undefined
-  #isTroubled = false
+  /** The kinds of failure since the last renewal. */
+  readonly #reported = new Set<string | undefined>()
 
   constructor(driver: SessionDriver, options: RenewalOptions, on: RenewalEvents) {
     const { env, leaseMs, sentAt, over } = options
@@ -71,7 +73,7 @@ export class SessionRenewals {
     if (this.#over.aborted || renewal.sentAt.monotonicMs < (this.newest?.sentAt.monotonicMs ?? 0)) return
     this.newest = renewal
     this.leaseMs = renewal.grantedMs
-    this.#isTroubled = false
+    this.#reported.clear()
     this.#awaitRenewal()
     this.#on.renewed(renewal)
   }
@@ -101,8 +103,9 @@ export class SessionRenewals {
         throw wrongAnswer('renew', grantedMs, 'the time to live in ms, or undefined if the session has ended')
       this.renewed({ sentAt, grantedMs })
     } catch (error) {
-      if (!this.#isTroubled && !this.#over.aborted) this.#env.report({ during: 'renewal', error })
-      this.#isTroubled = true
+      const kind = lastingCause(error)
+      if (!this.#reported.has(kind) && !this.#over.aborted) this.#env.report({ during: 'renewal', error })
+      this.#reported.add(kind)
       this.#renewIn(this.leaseMs * RENEW_AGAIN_SHARE)
     }
   }
