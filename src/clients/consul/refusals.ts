@@ -8,6 +8,8 @@ export interface ConsulRequestFacts {
   readonly what: string
   /** The ACL rule that allows it. */
   readonly rule: string
+  /** An agent has answered at this address before. */
+  readonly wasServed?: boolean
 }
 
 interface Answer {
@@ -69,7 +71,9 @@ const limited = unavailable(
     'that a server takes), or `limits.http_max_conns_per_client` (connections of one client)',
 )
 
-const noConsul: Meaning = (said, { what, target }) => {
+const noConsul: Meaning = (said, facts) => {
+  const { what, target, wasServed } = facts
+  if (wasServed === true) return unavailable('; a proxy may have lost its route to the agent')(said, facts)
   const reason = `${target} knows no such request (${said})`
   const message = `Consul cannot be asked for ${what}: ${reason}; check that the address is that of an agent`
   return new MandateError('PROTOCOL_ERROR', message, { reason })

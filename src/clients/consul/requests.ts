@@ -112,7 +112,8 @@ export class ConsulRequests {
     if (reply.status === 200 && !request.path.startsWith('/v1/status/')) this.#doubt.hasWorked()
     if (isUnknownToken(reply) && this.#doubt.mayPass()) throw tokenNotKnownYet({ what, rule, target })
     if (reply.status === 200 || accepts?.(reply) === true) return reply
-    const refusal = consulRefusal(reply, { what, rule, target }) ?? malformed(reply.text)
+    const { wasServed } = this.#doubt
+    const refusal = consulRefusal(reply, { what, rule, target, wasServed }) ?? malformed(reply.text)
     if (isMandateError(refusal, 'BACKEND_UNAVAILABLE')) this.#doubt.wasAway()
     throw refusal
   }

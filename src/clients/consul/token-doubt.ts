@@ -6,11 +6,14 @@ const UNKNOWN_TOKEN_MS = 45_000
 
 /** Decides whether `ACL not found` is believed. It is not at first, if the token has worked or Consul was away. */
 export class TokenDoubt {
+  /** True once a request has worked, so the address is that of an agent. */
+  wasServed = false
   #hasReason = false
   /** The first refusal of the ACL token since it worked, by `performance.now()`. */
   #unknownSinceMs: number | undefined
 
   hasWorked(): void {
+    this.wasServed = true
     this.#hasReason = true
     this.#unknownSinceMs = undefined
   }
