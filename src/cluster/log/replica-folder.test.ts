@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -27,4 +27,11 @@ it('refuses a file with a changed digit', async () => {
   const file = join(path, 'replica.json')
   writeFileSync(file, readFileSync(file, 'utf8').replace(':3', ':1'))
   await expect(openReplicaFolder(path)).rejects.toMatchObject({ code: 'DATA_CORRUPT' })
+})
+
+it('does not advise to remove a folder whose file cannot be read', async () => {
+  const path = mkdtempSync(join(tmpdir(), 'mandate-replica-'))
+  onTestFinished(() => rmSync(path, { recursive: true }))
+  mkdirSync(join(path, 'replica.json'))
+  await expect(openReplicaFolder(path)).rejects.toThrow(/cannot be used \(EISDIR/)
 })

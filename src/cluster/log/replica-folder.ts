@@ -120,13 +120,15 @@ export function checkNoReplicaIn(folder: string): void {
   })
 }
 
-/** Null: the folder has no such file. @throws DATA_CORRUPT */
+/** Null: the folder has no such file. @throws DATA_CORRUPT, INVALID_OPTIONS */
 export function readReplicaFile(folder: string): Content | null {
   const file = join(folder, FILE_NAME)
   try {
     const bytes = durableFile(file).read()
     return bytes === undefined ? null : contents.decode(bytes)
   } catch (cause) {
+    // A file that cannot be opened may be sound.
+    if ('syscall' in Object(cause)) throw diskError(folder, cause)
     const reason = messageOf(cause)
     const fix = 'remove the data folder: a replica without data is let in'
     throw new MandateError(
