@@ -11,12 +11,13 @@ import {
 import { isAt, learnVoters, voterReplica } from '../../cluster/discovery/voter-replicas.ts'
 import { MandateError } from '../../errors.ts'
 import type { BackendEnv, Cancellable, ObserveEvents, Observer } from '../backend.ts'
+import type { ClusterView } from '../embedded/cluster-view.ts'
 import type { Observation } from '../session/observations.ts'
 import { deferred, settledOrAborted } from '../settled.ts'
 import type { RaftDriver } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import type { ReplicaSearch } from './replica-search.ts'
-import { viewOfReplicas } from './view-of-replicas.ts'
+import { viewOfReplicas, withoutFormerVoter } from './view-of-replicas.ts'
 import { reasonIn } from './view-without-cluster.ts'
 
 export interface ClusterLivesOptions {
@@ -125,6 +126,14 @@ export class ClusterLives {
     replaceAll(this.#options.peers, Object.fromEntries(shown) as Record<string, string>)
   }
 
+  /** The view of a cluster with the names of replicas. */
+  named(view: ClusterView, { replicas, peers, isMember }: Life): ClusterView {
+    const own = isMember ? this.process?.replica : undefined
+    const voter = own?.voter ?? ''
+    const isReplaced = replicas.has(voter) && replicas.get(voter) !== own?.shown.id
+    return viewOfReplicas(isReplaced ? withoutFormerVoter(view, voter, peers[voter] ?? '') : view, replicas)
+  }
+
   /** Once, while the reason is the same. */
   report(during: string, error: unknown): void {
     if (this.#parts.signal.aborted) return
@@ -165,10 +174,10 @@ export class ClusterLives {
     const observer = await driver.openObserver()
     const { voters = [] } = this.process?.replica.shown ?? {}
     const life: Life = { plan, isMember, driver, peers, observer, voters, replicas: new Map() }
-    driver.named = (view) => viewOfReplicas(view, life.replicas)
+    driver.named = (view) => this.named(view, life)
     this.current = life
     this.#reported = undefined
-    this.#reportOtherSize(plan)
+    this.#reportUnusedOptions(plan)
     // The plan has the addresses of the founding.
     this.noteVoters()
     for (const observed of this.#observed)
@@ -177,11 +186,15 @@ export class ClusterLives {
     await this.#followVote(life)
   }
 
-  #reportOtherSize({ members: { length } }: ClusterPlan): void {
-    const { expect = length } = this.process?.replica.shown ?? {}
-    if (expect === length) return
-    const message = `this cluster was founded with expect=${length}, and expect=${expect} counts only for a new one: to change it, stop all replicas, and move their data folders away`
-    this.report('counting the voters', new MandateError('INVALID_OPTIONS', message, { option: 'expect' }))
+  #reportUnusedOptions({ members: { length }, tokenFloor }: ClusterPlan): void {
+    if (this.process === undefined) return
+    const { shown, tokenBase } = this.process.replica
+    const report = (during: string, option: string, founded: number, given: number): void => {
+      const message = `this cluster was founded with ${option}=${founded}, and ${option}=${given} counts only for a new one: to change it, stop all replicas, and move their data folders away`
+      this.report(during, new MandateError('INVALID_OPTIONS', message, { option }))
+    }
+    if (shown.expect !== length) report('counting the voters', 'expect', length, shown.expect)
+    if (tokenBase > tokenFloor) report('counting the tokens', 'tokenBase', tokenFloor, tokenBase)
   }
 
   /** Undefined: the data of this voter is lost, so the process goes on as a new replica. */

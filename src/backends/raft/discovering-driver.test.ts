@@ -10,7 +10,7 @@ import type { RaftDriver } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 
 /** The driver of a replica that was a voter before its restart. */
-function restartedVoter(hasBegun: () => void, starting: () => void = () => undefined) {
+function restartedVoter(hasBegun: () => void, starting: () => void = () => undefined, highestToken = 0) {
   const clock = manualClock()
   const random = seededRandom(1)
   const timing = resolveTiming()
@@ -20,10 +20,11 @@ function restartedVoter(hasBegun: () => void, starting: () => void = () => undef
   }
   const replica = new Replica({
     ...{ id: 'a', cluster: 'billing', expect: 1, hasDisk: true, leaseMaxMs: 1000, bounds: timing },
-    ...{ isManual: false, clock, random, save: () => undefined },
+    ...{ isManual: false, clock, random, highestToken, save: () => undefined },
     saved: { storageId: 's', plan, isMember: true, highestToken: 0, longestLeaseMs: 0 },
   })
   const events: string[] = []
+  const reports: string[] = []
   const note = (event: string) => () => Promise.resolve(void events.push(event))
   const process: Partial<ReplicaProcess> = {
     replica,
@@ -48,9 +49,9 @@ function restartedVoter(hasBegun: () => void, starting: () => void = () => undef
     createDriver: () => voter as RaftDriver,
   }
   const driver = new DiscoveringDriver(options as DiscoveringOptions, {
-    ...{ clock, random, report: () => undefined },
+    ...{ clock, random, report: ({ error }) => void reports.push(String(error)) },
   })
-  return { driver, events }
+  return { driver, events, reports, replica }
 }
 
 it('stops a voter whose beginning cannot be written down', async () => {
@@ -71,4 +72,12 @@ it('starts its voter once, although the status is requested meanwhile', async ()
   await driver.start()
   await status
   expect(events.filter((event) => event === 'voter started')).toHaveLength(1)
+})
+
+it('reports a token base that came after the founding, and keeps it for the next one', async () => {
+  const { driver, reports, replica } = restartedVoter(() => undefined, undefined, 3e15)
+  await driver.start()
+  expect(reports).toEqual([expect.stringContaining('tokenBase=3000000000000000 counts only for a new one')])
+  replica.leave()
+  expect(replica.shown.highestToken).toBe(3e15)
 })

@@ -30,7 +30,6 @@ import { raftCapabilities } from './driver.ts'
 import { makeRoom } from './make-room.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import { ReplicaSearch } from './replica-search.ts'
-import { viewOfReplicas } from './view-of-replicas.ts'
 import { viewWithoutCluster } from './view-without-cluster.ts'
 
 /** Between two looks of a process that knows no cluster. */
@@ -158,7 +157,7 @@ export class DiscoveringDriver implements BackendDriver {
     const life = this.#lives.current
     // A replica that sees no voter any more knows why the next cluster is not there yet.
     if (life !== undefined && (life.isMember || this.#lives.process?.replica.shown.waits == null)) {
-      const view = viewOfReplicas(await life.driver.status(request), life.replicas)
+      const view = this.#lives.named(await life.driver.status(request), life)
       const rivals = this.#lives.plans.map(({ members }) => members.map(({ id }) => id))
       const isUnnamed = this.#lives.process !== undefined && !life.isMember && this.#search.awaitsOwnName
       const stopping = votersIn(replicasIn(this.#search.view), life.plan).find(

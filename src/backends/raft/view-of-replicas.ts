@@ -31,3 +31,14 @@ export function viewOfReplicas(view: ClusterView, replicas: ReadonlyMap<string, 
   })
   return { ...view, answers, silent }
 }
+
+/** A replaced voter answers its own process until it meets its successor, which is at `address`. */
+export function withoutFormerVoter(view: ClusterView, voter: string, address: string): ClusterView {
+  const isOther = ({ peer }: { readonly peer: string }): boolean => peer !== voter
+  const successor = { peer: voter, address, reason: 'it has taken over the vote of this replica' }
+  return {
+    ...view,
+    answers: view.answers.filter(isOther),
+    silent: [...view.silent.filter(isOther), successor],
+  }
+}

@@ -66,10 +66,14 @@ export class Replica {
     this.#options = options
     this.#startedAt = Math.max(0, clock.wallMs())
     this.#acceptedAt = clock.monotonicMs()
-    this.#saved = saved ?? {
-      ...{ storageId: random.id(), plan: null, isMember: false, highestToken, longestLeaseMs: 0 },
-    }
+    const start = saved ?? { storageId: random.id(), plan: null, isMember: false, longestLeaseMs: 0 }
+    this.#saved = { ...start, highestToken: Math.max(highestToken, saved?.highestToken ?? 0) }
     if (saved === null) options.save(this.#saved)
+  }
+
+  /** The tokens of a cluster that this replica founds are above it. */
+  get tokenBase(): number {
+    return this.#options.highestToken ?? 0
   }
 
   get shown(): ShownReplica {
