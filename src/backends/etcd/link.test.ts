@@ -43,3 +43,17 @@ it('close() resolves when all sockets are closed, and prevents new ones', async 
   await link.close()
   await expect(link.request('POST', '/x', {})).rejects.toThrow('closed')
 })
+
+it.each(['close', 'drop'])(
+  '%s() resets a stream only after the handler of Node that called it',
+  async (how) => {
+    const stream = await link.request('POST', '/x', {})
+    stream.on('error', () => undefined)
+    if (how === 'close') stream.close(2)
+    else link.drop()
+    await new Promise((resolve) => process.nextTick(resolve))
+    expect(stream.closed).toBe(false)
+    await new Promise(setImmediate)
+    expect(stream.closed).toBe(true)
+  },
+)

@@ -43,6 +43,9 @@ export class Link {
   async request(method: string, path: string, headers: OutgoingHttpHeaders): Promise<ClientHttp2Stream> {
     const session = await (this.#session ??= this.#connect())
     const stream = session.request({ ...headers, ':method': method, ':path': path })
+    // Deferred as in `drop`. The gRPC library calls it.
+    const close = stream.close.bind(stream)
+    stream.close = (...how) => void setImmediate(() => stream.destroyed || close(...how))
     let answered = false
     stream.once('response', () => {
       answered = true
@@ -60,13 +63,18 @@ export class Link {
     this.#heardMs = this.#nowMs()
   }
 
-  /** Ends everything on the connection at once. The next request opens a new one. */
+  /** Ends everything on the connection. The next request opens a new one. */
   drop(): void {
     this.#session = undefined
-    for (const [socket, session] of this.#open) {
-      session.destroy(new Error('the connection was dropped'))
-      socket.destroy()
-    }
+    const dropped = [...this.#open]
+    // The caller may run inside of Node's handler for a reset stream. Another reset there makes Node 20 loop for ever,
+    // and Node 22 abort.
+    setImmediate(() => {
+      for (const [socket, session] of dropped) {
+        session.destroy(new Error('the connection was dropped'))
+        socket.destroy()
+      }
+    })
   }
 
   /** Resolves when all sockets are closed. */
