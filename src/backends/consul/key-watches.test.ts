@@ -37,7 +37,7 @@ function stage(mayList: boolean) {
       watches.follow(name, on, { isFresh: false })
     }
   }
-  return { clock, asked, reports, seen, follow, watches }
+  return { api, clock, asked, reports, seen, follow, watches }
 }
 
 it('more than four keys are followed by one query for all of them', async () => {
@@ -85,5 +85,16 @@ it('answers followers that come faster than a read takes, each with a read that 
   expect(waits.size).toBe(40)
   expect(Math.min(...waits.values())).toBeGreaterThanOrEqual(80)
   expect(Math.max(...waits.values())).toBeLessThanOrEqual(160)
+  watches.close()
+})
+
+it('reports once that the reads of a key keep failing', async () => {
+  const { api, clock, reports, follow, watches } = stage(true)
+  api.watchKeys = () => Promise.reject(new MandateError('BACKEND_UNAVAILABLE', 'HTTP 429', {}))
+  follow(1)
+  await clock.advanceAsync(3000)
+  expect(reports).toEqual([])
+  await clock.advanceAsync(60_000)
+  expect(reports).toEqual([expect.stringContaining('HTTP 429')])
   watches.close()
 })

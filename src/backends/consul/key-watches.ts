@@ -9,7 +9,7 @@ import type { ConsulApi } from '../../clients/consul/api.ts'
 import { MandateError } from '../../errors.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../backend.ts'
-import { isForbidden } from '../session/failures.ts'
+import { isForbidden, isRefusal } from '../session/failures.ts'
 import { pause } from '../settled.ts'
 import { KeyReads } from './key-reads.ts'
 
@@ -50,6 +50,8 @@ const RETRY_MIN_MS = 50
 const RETRY_MAX_MS = 2000
 /** Consul adds up to a sixteenth to the wait, so that not all clients come back at once. */
 const WAIT_SPREAD = 17 / 16
+/** So many failures in a row take about ten seconds. Candidates wait in silence meanwhile, if their renewals work. */
+const REPORTED_FAILURES = 10
 const ANSWER_MS = 3000
 
 interface Follower {
@@ -264,6 +266,8 @@ class Query {
           if (since !== Infinity) on.failed(error)
         })
         const maxMs = Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** ++failures)
+        if (failures === REPORTED_FAILURES && !isRefusal(error))
+          env.report({ during: `watching ${key}`, error })
         restMs = between(env.random, maxMs / 2, maxMs)
       } finally {
         this.#isReading = false
