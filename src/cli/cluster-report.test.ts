@@ -208,3 +208,17 @@ test('a peer that names a problem of its own is missing', () => {
   })
   expect(reportOf(backend, { answers, silent: [] }, undefined, 7).cluster?.missing).toEqual(['b: it waits'])
 })
+
+const naming = { elections: [election] }
+
+test.each([
+  ['led', 'two peers name the leader', [naming, naming]],
+  ['unknown', 'the only peer that answers names one', [naming]],
+  ['unknown', 'the silent peer would decide', [naming, {}]],
+  ['unknown', 'a list that was cut would decide', [naming, {}, { hasMoreElections: true }]],
+  ['vacant', 'two peers know no leader', [naming, {}, {}]],
+])('an election of Paxos is %s if %s', (state, _, views) => {
+  const answers = views.map((view, index) => peerStatus('abc'[index]!, { quorum: true, ...view }))
+  const { elections } = reportOf({ ...backend, engine: 'paxos' }, { answers, silent: [] }, undefined, 7)
+  expect(elections).toMatchObject([{ state }])
+})

@@ -18,26 +18,36 @@ export interface ElectionReport {
   readonly lastReason: string | null
 }
 
+interface MergedElection extends ElectionStatus {
+  /** Peers that did not answer for it may complete a majority for a leader. */
+  readonly isUnknown?: boolean
+}
+
 /** In Raft, the best view counts. Elsewhere a majority of the peers has to name the same leader. */
 export function electionsOf(
   backend: EmbeddedBackend<Guarantee>,
   view: ClusterView,
   best: PeerStatus | undefined,
-): readonly ElectionStatus[] {
+): readonly MergedElection[] {
   if (backend.engine === 'raft') return best?.elections ?? []
   if (backend.capabilities.guarantee === 'advisory') return advisoryElections(view)
-  const needed = majoritySize(Object.keys(backend.peers).length)
+  const { length: peers } = Object.keys(backend.peers)
+  const needed = majoritySize(peers)
+  const cutLists = view.answers
+    .filter(({ hasMoreElections }) => hasMoreElections)
+    .map(({ elections }) => new Set(elections.map(({ name }) => name)))
   const byName = new Map<string, ElectionStatus[]>()
   for (const row of view.answers.flatMap(({ elections }) => elections))
     byName.set(row.name, [...(byName.get(row.name) ?? []), row])
   return [...byName.values()].flatMap((rows) => {
-    const led = rows.find(
-      ({ leader }) =>
-        leader !== null && rows.filter((row) => row.leader?.token === leader.token).length >= needed,
-    )
+    const supportOf = ({ leader }: ElectionStatus): number =>
+      leader === null ? 0 : rows.filter((row) => row.leader?.token === leader.token).length
+    const led = rows.find((row) => supportOf(row) >= needed)
     const longest = rows.toSorted((a, b) => b.waiting.length - a.waiting.length)[0]
     if (longest === undefined) return []
-    const vacant = { leader: null, heldMs: null, expiresInMs: null }
+    const missing = peers - view.answers.length + cutLists.filter((names) => !names.has(longest.name)).length
+    const isUnknown = rows.some((row) => supportOf(row) + missing >= needed)
+    const vacant = { isUnknown, leader: null, heldMs: null, expiresInMs: null }
     // A reason that fewer peers give may be older, or belong to a candidate that no majority had accepted.
     const lastReason =
       rows
@@ -67,7 +77,7 @@ interface Knowledge {
 }
 
 export function electionReports(
-  elections: readonly ElectionStatus[],
+  elections: readonly MergedElection[],
   known: Knowledge,
   wanted: string | undefined,
 ): readonly ElectionReport[] {
@@ -76,11 +86,11 @@ export function electionReports(
   return found.map((election) => electionReport(election, known))
 }
 
-function electionReport(election: ElectionStatus, { ok, isAdvisory, scope }: Knowledge): ElectionReport {
+function electionReport(election: MergedElection, { ok, isAdvisory, scope }: Knowledge): ElectionReport {
   const { leader, waiting, ...rest } = election
   return {
     name: rest.name,
-    state: !ok ? 'unknown' : leader === null ? 'vacant' : 'led',
+    state: !ok || rest.isUnknown === true ? 'unknown' : leader === null ? 'vacant' : 'led',
     leader:
       leader === null
         ? null

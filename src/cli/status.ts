@@ -51,6 +51,8 @@ export async function status(given: CommandContext): Promise<number> {
     const isShown =
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
     if (noQuorum !== undefined && !isShown) tell(noQuorum)
+    if (found.isCut === true)
+      tell('no more elections fit this list: ask for another one by `mandate status NAME`')
     tellIfDrained(context)
     if (waitMs !== undefined && found.missing.length > 0) {
       tell(`not complete after ${formatDuration(waitMs)}: ${found.missing.join('; ')}`)
@@ -95,6 +97,8 @@ function readWait(given: CommandContext): {
 }
 
 interface Found {
+  /** Some elections did not fit the answer of a peer. */
+  readonly isCut?: boolean
   readonly report: StatusReport
   readonly noQuorum?: string | undefined
   /** What keeps the next peer from being restarted. */
@@ -114,7 +118,8 @@ async function lookAt(
   const view = await statusOf(backend, { election: name })
   const report = reportOf(backend, view, name, Date.now())
   const noQuorum = missingQuorum(view, backend.engine === 'raft')
-  return { report, noQuorum, missing: report.cluster?.missing ?? [] }
+  const isCut = view.answers.some(({ hasMoreElections }) => hasMoreElections)
+  return { report, noQuorum, isCut, missing: report.cluster?.missing ?? [] }
 }
 
 /** Reports on stderr what is missing, whenever that changes. */

@@ -265,6 +265,8 @@ export interface PeerStatus {
     readonly problem: string | null
   }[]
   readonly elections: readonly ElectionStatus[]
+  /** True: `elections` is cut, because no more fit one answer. */
+  readonly hasMoreElections?: boolean
   /** Of Raft. Absent: this peer is of a version whose voters are fixed. */
   readonly members?: ClusterMembers
 }
@@ -327,6 +329,7 @@ export const peerStatus = object<PeerStatus>({
     63,
   ),
   elections: list(electionStatus, MANY),
+  hasMoreElections: optional(flag),
   members: optional(
     object<ClusterMembers>({ voters: peers, learners: peers, wanted: addresses, isCommitted: flag }),
   ),

@@ -63,7 +63,9 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
     case 'no-such-candidate':
       return `'${wanted}' does not stand in '${election}', so ${before} leads on; ${waiters(waiting)}`
     case 'another':
-      return `${before} gave up, but '${wanted}' did not take over; ${to === null ? 'nobody leads yet' : present(result)}`
+      if (to === null)
+        return `${before} gave up, but '${wanted}' was not seen to take over; ask \`mandate leader\``
+      return `${before} gave up, but '${wanted}' did not take over; ${present(result)}`
     case 'late': {
       const waited = formatDuration(waitMs)
       if (told)

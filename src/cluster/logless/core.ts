@@ -148,15 +148,25 @@ export const carriedAtOnce = 64
 /** The largest number of elections in one answer to `status`. A cluster may have many more than fit a frame. */
 const ELECTIONS_MAX = 1000
 
-/** `rowOf` returns null for an election without a leader and without candidates. */
+/** `rowOf` returns null for an election without a row. Those without a leader and candidates are cut first. */
 export function electionRows<Election>(
   elections: Iterable<Election>,
   rowOf: (election: Election) => ElectionStatus | null,
 ): readonly ElectionStatus[] {
   const rows: ElectionStatus[] = []
+  const unused: ElectionStatus[] = []
   for (const election of elections) {
     const row = rowOf(election)
-    if (row !== null && rows.push(row) >= ELECTIONS_MAX) break
+    if (row === null) continue
+    if (!isInUse(row)) unused.push(row)
+    else if (rows.push(row) >= ELECTIONS_MAX) break
   }
-  return rows
+  return [...rows, ...unused.slice(0, ELECTIONS_MAX - rows.length)]
+}
+
+const isInUse = ({ leader, waiting }: ElectionStatus): boolean => leader !== null || waiting.length > 0
+
+/** True if `electionRows` may have left out an election that is in use. */
+export function isCut(rows: readonly ElectionStatus[]): boolean {
+  return rows.length === ELECTIONS_MAX && rows.every(isInUse)
 }

@@ -15,7 +15,7 @@ import { withOwnProblem } from '../own-problem.ts'
 import { HandoverRouter } from '../handover-router.ts'
 import { Compaction } from './compaction.ts'
 import type { AnswerMessage, AskMessage, CarriedMessage, Core, CoreEffect, CoreInput } from './core.ts'
-import { coreSession } from './core.ts'
+import { coreSession, isCut } from './core.ts'
 import type { EnginePeerOptions } from './peer-options.ts'
 import { Lanes } from './lanes.ts'
 import { MessageBatcher } from './message-batcher.ts'
@@ -265,10 +265,12 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     const needed = this.#core.quorumSize?.(length) ?? majoritySize(length)
     const sound = status.peers.filter(({ reachable, problem }) => reachable && problem === null)
     const now = this.#options.clock.monotonicMs()
+    const elections = this.#core.elections(election, now)
     return {
       ...withOwnProblem(status, this.#core.problem?.(now)),
       quorum: sound.length >= needed && this.#host.disk.problem === undefined,
-      elections: this.#core.elections(election, now),
+      elections,
+      ...(isCut(elections) && { hasMoreElections: true }),
     }
   }
 }

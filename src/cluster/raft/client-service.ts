@@ -190,7 +190,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
       appliedIndex,
       logBytesMax: this.#options.logBytesMax,
       members: changes.shown,
-      elections: electionStatuses({ registry, voter: voter.voter, heldSince, endings }, election, this.#now),
+      ...electionStatuses({ registry, voter: voter.voter, heldSince, endings }, election, this.#now),
     }
   }
 

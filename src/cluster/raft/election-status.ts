@@ -2,7 +2,7 @@
 import { lastHeardMs, type Voter } from '../../protocols/support/voter.ts'
 import type { ElectionState, Registry } from '../../registry/registry.ts'
 import type { FreedReason } from '../../registry/types.ts'
-import type { ElectionStatus } from '../messages.ts'
+import type { ElectionStatus, PeerStatus } from '../messages.ts'
 
 interface ElectionStatusSource {
   readonly registry: Registry
@@ -21,20 +21,20 @@ export function electionStatuses(
   source: ElectionStatusSource,
   name: string | null,
   now: number,
-): readonly ElectionStatus[] {
+): Pick<PeerStatus, 'elections' | 'hasMoreElections'> {
   const { elections } = source.registry
   if (name !== null) {
     const election = elections.get(name)
-    return election === undefined ? formerElection(source, name) : [electionStatus(source, election, now)]
+    return { elections: election ? [electionStatus(source, election, now)] : formerElection(source, name) }
   }
   const statuses: ElectionStatus[] = []
   let bytes = 0
   for (const election of elections.values()) {
     bytes += jsonBytes(election)
-    if (bytes > ELECTIONS_MAX_BYTES) break
+    if (bytes > ELECTIONS_MAX_BYTES) return { elections: statuses, hasMoreElections: true }
     statuses.push(electionStatus(source, election, now))
   }
-  return statuses
+  return { elections: statuses }
 }
 
 /** An election without candidates has a row only for its last reason, and only if it is asked for. */
