@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { PeerStatus } from '../../cluster/messages.ts'
-import { closedPort, wrongAddress } from './connection-problems.ts'
+import { closedPort, connectionProblems, wrongAddress } from './connection-problems.ts'
 
 it('a peer that has a wrong address for another one is told the right one', () => {
   const answer = (peer: string, b: string, reachable: boolean): PeerStatus => {
@@ -25,4 +25,12 @@ it('a peer that runs, and that no peer of the quorum reaches, is told of its por
   )
   expect(closedPort('c', { answers: [answer('a', true), answer('b', false), own] })).toBeUndefined()
   expect(closedPort('c', { answers: [own] })).toBeUndefined()
+})
+
+it('names the link of a peer that reaches a majority, and not its leader', () => {
+  const b = { peer: 'b', quorum: true, leader: 'a', peers: [{ id: 'c', reachable: true }] }
+  const c = { peer: 'c', quorum: false, peers: [{ id: 'a', reachable: false, problem: 'no answer' }] }
+  expect(connectionProblems({ answers: [b, c] as never, silent: [] })).toEqual([
+    expect.stringContaining('c has no connection with a, which leads the peers (no answer)'),
+  ])
 })

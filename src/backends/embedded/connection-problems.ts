@@ -8,7 +8,7 @@ export function connectionProblems(view: ClusterView): readonly string[] {
       return problem === undefined ? [] : `${peer} has ${problem}`
     })
   const wrong = found(wrongAddress)
-  return wrong.length > 0 ? wrong : found(closedPort)
+  return wrong.length > 0 ? wrong : found((peer) => closedPort(peer, view) ?? lostLeader(peer, view))
 }
 
 /** Why `peer` cannot reach another one: its list has an address at which nobody else finds that peer. */
@@ -33,4 +33,13 @@ export function closedPort(peer: string, { answers }: Pick<ClusterView, 'answers
   if (first === undefined || seen.some(({ reachable }) => reachable)) return undefined
   const cause = first.problem ? ` (${first.problem})` : ''
   return `no connection from the other peers, which dial ${first.address}${cause}: check that address, the firewall and \`listen\``
+}
+
+/** A peer of Raft may reach a majority, and still not the leader that this majority follows. */
+function lostLeader(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
+  const own = answers.find((answer) => answer.peer === peer)
+  const leader = answers.find(({ quorum }) => quorum)?.leader
+  const link = own?.peers.find(({ id }) => id === leader && id !== peer)
+  if (own?.quorum !== false || !link?.problem) return undefined
+  return `no connection with ${link.id}, which leads the peers (${link.problem}), so its candidates cannot lead: each peer must reach every other one`
 }

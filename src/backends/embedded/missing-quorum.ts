@@ -41,7 +41,7 @@ export function waitIn(answers: ClusterView['answers']): string {
 }
 
 export function quorumFailure(line: string): BackgroundFailure {
-  const advice = line.includes('no answer from') ? '. Start the other peers, or check their addresses' : ''
+  const advice = /(?<!\()no answer from/.test(line) ? '. Start the other peers, or check their addresses' : ''
   return { during: LOOKING, error: new Error(line + advice) }
 }
 
