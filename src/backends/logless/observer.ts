@@ -128,7 +128,8 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   /** This peer may be cut off from a majority that another one reaches. */
   #changePeerIfLost(): void {
     const hadTime = this.#now - this.#triedSince > 1.5 * this.#options.timing.electionTimeoutMs[1]
-    if (!hadTime || this.#unknown.size === 0) return
+    // A process that is a peer has no other one to change to.
+    if (!hadTime || this.#unknown.size === 0 || this.#link.host !== null) return
     this.#triedSince = this.#now
     this.#core.forgetAnswers()
     this.#link.change('no majority of peers answers')

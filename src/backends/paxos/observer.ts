@@ -64,6 +64,8 @@ export class PaxosObserver implements ObserverCore<PaxosRequest, PaxosReply> {
   }
 
   #stateOf(state: Observed): ObservedState {
+    if (state.is === 'unknown' && state.isSplit)
+      return { is: 'unknown', reason: 'the peers that answer disagree: check the links between all peers' }
     if (state.is === 'unknown') return { is: 'unknown', reason: 'no majority of peers answers' }
     if (state.is === 'vacant') return { is: 'vacant' }
     const { id, token, metadata } = state.owner

@@ -40,3 +40,14 @@ it('accepts a lower start number of an acceptor after the higher one has become 
   hears('a', state, 600)
   expect(hears('b', state, 600)).toEqual([{ type: 'observed', instance, state: { is: 'led', owner } }])
 })
+
+it('does not stay at vacant while a silent acceptor would decide', () => {
+  const hears = watching()
+  const vacant: PaxosReply = { ...state, owner: null }
+  hears('a', vacant, 0)
+  expect(hears('b', vacant, 0)).toMatchObject([{ state: { is: 'vacant' } }])
+  const split = (now: number) => [...hears('b', state, now), ...hears('a', vacant, now)]
+  expect([100, 500, 900].flatMap(split)).toEqual([])
+  expect(split(1300)).toMatchObject([{ state: { is: 'unknown', isSplit: true } }])
+  expect(hears('c', state, 1400)).toMatchObject([{ state: { is: 'led' } }])
+})

@@ -16,7 +16,8 @@ export interface ObserverOptions {
 export type Observed =
   | { readonly is: 'led'; readonly owner: ObservedOwner }
   | { readonly is: 'vacant' }
-  | { readonly is: 'unknown' }
+  /** `isSplit`: a majority answers, and the silent acceptors would decide. */
+  | { readonly is: 'unknown'; readonly isSplit?: true }
 
 type ObservedOwner = Pick<Owner, 'id' | 'token' | 'metadata' | 'revision'>
 type State = Extract<PaxosReply, { type: 'state' }>
@@ -25,6 +26,8 @@ interface Watch {
   readonly states: Map<PeerId, State>
   /** The last reported state; null before the first. */
   told: Observed | null
+  /** Since when the silent acceptors would decide. */
+  splitSince?: number | undefined
   /** The newest owner that was reported. News of an earlier one are outdated. */
   newest: { readonly token: number; readonly revision: number }
 }
@@ -130,6 +133,8 @@ function judge(observer: Observer, instance: Instance, now: number, effects: Obs
 
 /** Null: the state is unknown, or older than the reported one. */
 function stateOf({ options, acceptors, startedAt }: Observer, watch: Watch, now: number): Observed | null {
+  const { splitSince = now } = watch
+  watch.splitSince = undefined
   const majority = majoritySize(options.acceptors.length)
   const heard = options.acceptors.filter(
     (peer) => now - (acceptors.get(peer)?.heardAt ?? -Infinity) <= options.contactMs,
@@ -152,6 +157,12 @@ function stateOf({ options, acceptors, startedAt }: Observer, watch: Watch, now:
     return owner.token < token || (owner.token === token && owner.revision < revision)
       ? null
       : { is: 'led', owner }
+  }
+  const silent = options.acceptors.length - heard.length
+  if ([...owned.values()].some(({ count }) => count + silent >= majority)) {
+    watch.splitSince = splitSince
+    // Acceptors differ for a moment at each change. If it lasts, the owner may be cut off from some of them.
+    if (now - splitSince > 2 * options.contactMs) return { is: 'unknown', isSplit: true }
   }
   // One acceptor may have dropped the owner, while the news of another acceptor that has it is still on its way.
   const isLeft = watch.told?.is !== 'led' || !owned.has(watch.told.owner.token)
