@@ -296,7 +296,8 @@ export class Decisions {
 
   /** Moves `next` to the end of the map, so that a running loop over the map visits it. */
   #settle(job: string, leadership: Leadership | undefined): void {
-    const { decision, next } = this.#waiting.get(job) ?? {}
+    const { decision, next, isBeingWritten } = this.#waiting.get(job) ?? {}
+    if (isBeingWritten) this.#failures.hasLostTick = leadership === undefined && this.leadership !== undefined
     decision?.resolve(leadership)
     this.#waiting.delete(job)
     if (next !== undefined) this.#waiting.set(job, next)

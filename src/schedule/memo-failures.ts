@@ -24,6 +24,8 @@ const PATIENCE_MIN_MS = 5000
 const PAUSE_FIRST_MS = 2000
 
 export class MemoFailures {
+  /** The last tick that this process tried to write down ran nowhere. */
+  hasLostTick = false
   readonly #options: MemoFailureOptions
   /** The first of the failures in a row. */
   #first: { readonly leadership: Leadership; readonly atMs: number } | undefined
@@ -60,8 +62,10 @@ export class MemoFailures {
     if (open.length === 0 || isWorking()) return
     // An outage of the whole backend ends the leadership within a lease.
     const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
-    // Only this leadership can run a tick that it has written down. A write follows a read that did not show the tick.
-    const mayBeOwn = failed === 'read' && open.some(({ isBeingWritten }) => isBeingWritten)
+    // Only this leadership can run a tick that it has written down. A failed write may still arrive, so the leader
+    // gives up on its writes only after they have cost a tick.
+    const mayBeOwn =
+      (failed === 'read' || !this.hasLostTick) && open.some(({ isBeingWritten }) => isBeingWritten)
     if (!isForbidden(error) && (!lasts || mayBeOwn)) return
     const tick = Math.max(...open.map((each) => each.tick))
     const last = this.#resigned?.tick === tick ? this.#resigned : undefined

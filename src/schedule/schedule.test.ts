@@ -799,11 +799,14 @@ it('a leader that has written a tick down waits for the memo, and runs that tick
   await cluster.run(schedule.close())
 })
 
-it('a leader that reads the memo and cannot write it lets another replica run the tick', async () => {
+it('a leader that reads the memo and cannot write it waits for one tick, and passes on the next', async () => {
   const { cluster, start, runs, end } = replicasOf('store')
   const { backend, clock } = cluster.process('a')
   const memo = { read: backend.memo!.read.bind(backend.memo), write: () => Promise.reject(new Error('away')) }
   const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
+  void schedule.run('report', clock.wallMs(), () => 'ran')
+  await cluster.advance(MINUTE_MS)
+  expect(schedule.leadership?.token).toBe(1n)
   const tick = clock.wallMs()
   void schedule.run('report', tick, () => 'ran')
   await cluster.advance(1000)
