@@ -158,3 +158,15 @@ it('a login leaves a silent server in time after an outage of all servers', asyn
   }
   expect([await callWithout(endpoints), await callWithout([cluster.current])]).toEqual(['failed', 'done'])
 })
+
+it('a login comes back to a slow connection if the only other server is silent', async () => {
+  const { clock, cluster, endpoints } = stage(2, { user: 'app', password: 'secret' })
+  const slowly = () => new Promise((resolve) => clock.setTimer(3000, () => resolve({ token: 't' })))
+  for (const endpoint of endpoints) {
+    Object.assign(endpoint.link, { awaitsGreeting: true })
+    Object.assign(endpoint.api, { auth: { authenticate: endpoint === cluster.current ? slowly : never } })
+  }
+  const called = cluster.call(async () => 'done', { withinMs: 30_000 }).catch(String)
+  await clock.advanceAsync(40_000)
+  expect(await called).toBe('done')
+})

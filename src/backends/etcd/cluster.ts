@@ -257,8 +257,10 @@ export class EtcdCluster {
       const failure = failureOf(error)
       // As etcd's own client does: if the cluster has no users, no token is needed.
       if (failure.is === 'no-users') return undefined
-      // The whole time has not helped, so the servers were silent, and not slow.
-      if (this.#silentLogins > this.#endpoints.length / 2) this.#silentLogins = 0
+      // The whole time has not helped, so the servers were silent, and not slow. Of two servers, the same one
+      // would then get the short time in each round.
+      const { length } = this.#endpoints
+      if (length > 2 && this.#silentLogins > length / 2) this.#silentLogins = 0
       this.failed(endpoint, failure)
       throw error
     }
