@@ -70,7 +70,13 @@ export interface ObserverOptions {
 export type ObserverEffect<Request> =
   /** `to` null: every peer. */
   | { readonly type: 'ask'; readonly to: PeerId | null; readonly request: Request }
-  | { readonly type: 'observed'; readonly election: string; readonly state: ObservedState }
+  /** `isSplit`: the state is unknown although a majority answers. */
+  | {
+      readonly type: 'observed'
+      readonly election: string
+      readonly state: ObservedState
+      readonly isSplit?: boolean
+    }
 
 /** The part of an engine that reads elections for an observer. Times by `clock.monotonicMs()`. */
 export interface ObserverCore<Request, Reply> {

@@ -27,7 +27,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #wasUp = false
   /** The reason why no peer can be reached, after all were tried. */
   #problem: string | null = null
-  /** The elections whose state is unknown. */
+  /** The elections for which no majority answers. */
   readonly #unknown = new Set<string>()
   /** When the present peer was connected, in `clock.monotonicMs()`. */
   #triedSince = -Infinity
@@ -112,24 +112,22 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #execute(effects: readonly ObserverEffect<Request>[]): void {
     for (const effect of effects) {
       if (effect.type === 'ask') this.#requests.add(effect.to, effect.request)
-      else this.#tell(effect.election, effect.state)
+      else this.#tell(effect.election, effect.state, effect.isSplit)
     }
   }
 
-  #tell(election: string, state: ObservedState): void {
-    if (state.is === 'unknown') this.#unknown.add(election)
-    else {
-      this.#unknown.delete(election)
-      this.#link.served?.()
-    }
+  #tell(election: string, state: ObservedState, isSplit = false): void {
+    // A change of the peer for one split election would interrupt all others.
+    if (state.is === 'unknown' && !isSplit) this.#unknown.add(election)
+    else this.#unknown.delete(election)
+    if (state.is !== 'unknown') this.#link.served?.()
     this.#observers.tell(election, state)
   }
 
   /** This peer may be cut off from a majority that another one reaches. */
   #changePeerIfLost(): void {
     const hadTime = this.#now - this.#triedSince > 1.5 * this.#options.timing.electionTimeoutMs[1]
-    // A process that is a peer has no other one to change to.
-    if (!hadTime || this.#unknown.size === 0 || this.#link.host !== null) return
+    if (!hadTime || this.#unknown.size === 0) return
     this.#triedSince = this.#now
     this.#core.forgetAnswers()
     this.#link.change('no majority of peers answers')

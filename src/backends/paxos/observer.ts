@@ -59,7 +59,12 @@ export class PaxosObserver implements ObserverCore<PaxosRequest, PaxosReply> {
     return effects.map((effect) => {
       if (effect.type === 'send') return { type: 'ask', to: effect.to, request: effect.request }
       const election = electionOf(effect.instance) ?? ''
-      return { type: 'observed', election, state: this.#stateOf(effect.state) }
+      return {
+        type: 'observed',
+        election,
+        state: this.#stateOf(effect.state),
+        isSplit: 'isSplit' in effect.state,
+      }
     })
   }
 

@@ -171,6 +171,7 @@ function stateOf({ options, acceptors, startedAt }: Observer, watch: Watch, now:
 
 function isSame(one: Observed | null, other: Observed): boolean {
   if (one?.is !== other.is) return false
+  if (one.is === 'unknown' && other.is === 'unknown') return one.isSplit === other.isSplit
   if (one.is !== 'led' || other.is !== 'led') return true
   return one.owner.token === other.owner.token && one.owner.revision === other.owner.revision
 }
