@@ -71,6 +71,19 @@ describe('the label of the pod', () => {
     expect(asked).toHaveLength(2)
   })
 
+  it.each([400, 404])('is removed after HTTP %i of a proxy, if it was set before', async (status) => {
+    const { clock, label, values, last } = stage()
+    const leadership = {}
+    label.add(leadership)
+    await clock.advanceAsync(0)
+    last().answer()
+    await clock.advanceAsync(0)
+    label.remove(leadership)
+    last().answer(new ApiFailure(status, 'no route'))
+    await clock.advanceAsync(1000)
+    expect(values()).toEqual(['leader', null, null])
+  })
+
   it('stays while the process leads another election', async () => {
     const { clock, label, values, last } = stage()
     const [a, b] = [{}, {}]

@@ -43,6 +43,8 @@ export class PodLabel {
   #writing: Promise<void> | undefined
   #rewrite: Timer | undefined
   /** A request of this process may have put the label on the pod. */
+  /** A patch has worked, so the name of the pod is right. */
+  #hasWorked = false
   #mayHaveSet = false
   #isUsed = false
   #isClosing = false
@@ -102,6 +104,7 @@ export class PodLabel {
       try {
         await this.#patch(wanted)
         this.#written = wanted
+        this.#hasWorked = true
         this.#mayHaveSet = wanted !== null
         againMs = AGAIN_FIRST_MS
         this.#rewriteLater()
@@ -116,8 +119,8 @@ export class PodLabel {
         if (status === 403) forbidden = wanted
         else if (wanted !== null) this.#mayHaveSet = true
         if (wanted !== this.#wanted) continue
-        // A right may come back, but a wrong name or label stays wrong.
-        if ([400, 404, 422].includes(status)) return
+        // A right may come back, but a wrong name or label stays wrong. A proxy or a webhook answers alike.
+        if ([400, 404, 422].includes(status) && (!this.#hasWorked || this.#isClosing)) return
         const givesUp = this.#isClosing || (!this.#mayHaveSet && againMs > LEFT_OVER_MAX_MS)
         if (status === 403 && wanted === null && givesUp) return
         this.#wake = new AbortController()
@@ -151,7 +154,7 @@ export class PodLabel {
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
       403: `\nThis Role allows it:\n${labelRoleFor(namespace)}`,
-      404: '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',
+      404: this.#hasWorked ? '' : '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',
     }
     const hint = cause instanceof ApiFailure ? (hints[cause.status] ?? '') : ''
     const state = wanted === null ? 'may still have the label' : 'cannot be labelled'
