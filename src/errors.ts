@@ -108,7 +108,9 @@ export function isError(value: unknown): value is Error {
 /** The kind of a failure that needs an operator. Undefined for an outage, which has many texts and may end by itself. */
 export function lastingCause(error: unknown): string | undefined {
   const codes = ['FORBIDDEN', 'UNAUTHORIZED', 'PROTOCOL_ERROR'] as const
-  const ofConnection = /certificate|\bSSL\b|secure connection|ENOTFOUND/.exec(textOfError(error) ?? '')?.[0]
+  const ofConnection = /certificate(?![\w-]|[.:]\w)|\bSSL\b|secure connection|ENOTFOUND/.exec(
+    textOfError(error) ?? '',
+  )?.[0]
   return codes.find((code) => isMandateError(error, code)) ?? ofConnection
 }
 

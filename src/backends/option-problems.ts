@@ -94,7 +94,8 @@ export function checkOptions<Options extends object>(
     const given = options as Readonly<Record<string, unknown>>
     for (const [option, [isRight, expected, secret]] of Object.entries<OptionRule>(rules)) {
       const value = given[option]
-      if (value !== undefined && !isRight(value as never)) add(option, secret ? NOT_SHOWN : value, expected)
+      if (value !== undefined && !isRight(value as never))
+        add(option, secret && value !== '' ? NOT_SHOWN : value, expected)
     }
     const names = Object.keys(rules)
     // A client in the place of the options has dozens of fields.

@@ -189,12 +189,13 @@ export class ClusterLives {
   #reportUnusedOptions({ members: { length }, tokenFloor }: ClusterPlan): void {
     if (this.process === undefined) return
     const { shown, tokenBase } = this.process.replica
-    const report = (during: string, option: string, founded: number, given: number): void => {
-      const message = `this cluster was founded with ${option}=${founded}, and ${option}=${given} counts only for a new one: to change it, stop all replicas, and move their data folders away`
+    const report = (during: string, option: string, founded: string, given: number): void => {
+      const message = `this cluster was founded with ${founded}, and ${option}=${given} counts only for a new one: to change it, stop all replicas, and move their data folders away`
       this.report(during, new MandateError('INVALID_OPTIONS', message, { option }))
     }
-    if (shown.expect !== length) report('counting the voters', 'expect', length, shown.expect)
-    if (tokenBase > tokenFloor) report('counting the tokens', 'tokenBase', tokenFloor, tokenBase)
+    if (shown.expect !== length) report('counting the voters', 'expect', `expect=${length}`, shown.expect)
+    if (tokenBase > tokenFloor)
+      report('counting the tokens', 'tokenBase', `tokens from ${tokenFloor}`, tokenBase)
   }
 
   /** Undefined: the data of this voter is lost, so the process goes on as a new replica. */
