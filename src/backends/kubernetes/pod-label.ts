@@ -42,9 +42,9 @@ export class PodLabel {
   #written: string | null | undefined
   #writing: Promise<void> | undefined
   #rewrite: Timer | undefined
-  /** A request of this process may have put the label on the pod. */
   /** A patch has worked, so the name of the pod is right. */
   #hasWorked = false
+  /** A request of this process may have put the label on the pod. */
   #mayHaveSet = false
   #isUsed = false
   #isClosing = false
