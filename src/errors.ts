@@ -108,10 +108,10 @@ export function isError(value: unknown): value is Error {
 /** The kind of a failure that needs an operator. Undefined for an outage, which has many texts and may end by itself. */
 export function lastingCause(error: unknown): string | undefined {
   const codes = ['FORBIDDEN', 'UNAUTHORIZED', 'PROTOCOL_ERROR'] as const
-  const ofConnection = /certificate(?![\w-]|[.:]\w)|\bSSL\b|secure connection|ENOTFOUND/.exec(
+  const named = /certificate(?![\w-]|[.:]\w)|\bSSL\b|secure connection|ENOTFOUND|only reads|READONLY/.exec(
     textOfError(error) ?? '',
   )?.[0]
-  return codes.find((code) => isMandateError(error, code)) ?? ofConnection
+  return codes.find((code) => isMandateError(error, code)) ?? named
 }
 
 /** The text of an error, also of a thrown object. Undefined if it has none. */

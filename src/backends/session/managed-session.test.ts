@@ -89,14 +89,18 @@ function alone(replaced: Partial<SessionDriver>) {
   return { clock, session, heard, enter }
 }
 
-it.each(['acquire', 'renew'])('reports a certificate that %s meets after an outage', async (call) => {
+it.each([
+  ['acquire', 'certificate has expired'],
+  ['renew', 'certificate has expired'],
+  ['renew', 'this server only reads'],
+])('reports that %s meets "%s" after an outage', async (call, lasting) => {
   const causes = ['reset', 'refused']
   const fail = (): Promise<never> =>
-    Promise.reject(new Error(`it does not answer: ${causes.shift() ?? 'certificate has expired'}`))
+    Promise.reject(new Error(`it does not answer: ${causes.shift() ?? lasting}`))
   const { clock, work, reports } = stage(() => sessionWith({ [call]: fail }))
   work('e')
   await clock.advanceAsync(10_000)
-  expect(reports.slice(0, 2)).toEqual([expect.stringContaining('reset'), expect.stringContaining('expired')])
+  expect(reports.slice(0, 2)).toEqual([expect.stringContaining('reset'), expect.stringContaining(lasting)])
 })
 
 it('a campaign reports an outage once, and then the refusal that follows it', async () => {
