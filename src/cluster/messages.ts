@@ -265,7 +265,7 @@ export interface PeerStatus {
     readonly problem: string | null
   }[]
   readonly elections: readonly ElectionStatus[]
-  /** True: `elections` is cut, because no more fit one answer. */
+  /** True if `elections` has reached the size limit of an answer, and may be incomplete. */
   readonly hasMoreElections?: boolean
   /** Of Raft. Absent: this peer is of a version whose voters are fixed. */
   readonly members?: ClusterMembers

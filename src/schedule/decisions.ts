@@ -60,7 +60,7 @@ export class Decisions {
   /** In ms since 1970. */
   #leadsSinceMs = 0
   #isDeciding = false
-  /** The last request of a look. */
+  /** The request that `#look` sent last. After an error, it is the one that failed. */
   #request: 'read' | 'write' = 'read'
   #wake = new AbortController()
   readonly #failures: MemoFailures

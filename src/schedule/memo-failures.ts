@@ -62,8 +62,8 @@ export class MemoFailures {
     if (open.length === 0 || isWorking()) return
     // An outage of the whole backend ends the leadership within a lease.
     const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
-    // Only this leadership can run a tick that it has written down. A failed write may still arrive, so the leader
-    // gives up on its writes only after they have cost a tick.
+    // A failed write may still reach the memo, and a successor would then skip its tick.
+    // So the leader resigns for failed writes only after one tick was lost.
     const mayBeOwn =
       (failed === 'read' || !this.hasLostTick) && open.some(({ isBeingWritten }) => isBeingWritten)
     if (!isForbidden(error) && (!lasts || mayBeOwn)) return

@@ -27,7 +27,7 @@ it('a peer that runs, and that no peer of the quorum reaches, is told of its por
   expect(closedPort('c', { answers: [own] })).toBeUndefined()
 })
 
-it('names the link of a peer that reaches a majority, and not its leader', () => {
+it('reports a peer that reaches a majority but cannot reach the Raft leader', () => {
   const b = { peer: 'b', quorum: true, leader: 'a', peers: [{ id: 'c', reachable: true }] }
   const c = { peer: 'c', quorum: false, peers: [{ id: 'a', reachable: false, problem: 'no answer' }] }
   expect(connectionProblems({ answers: [b, c] as never, silent: [] })).toEqual([

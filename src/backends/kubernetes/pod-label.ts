@@ -119,7 +119,7 @@ export class PodLabel {
         if (status === 403) forbidden = wanted
         else if (wanted !== null) this.#mayHaveSet = true
         if (wanted !== this.#wanted) continue
-        // A right may come back, but a wrong name or label stays wrong. A proxy or a webhook answers alike.
+        // These statuses mean a wrong name or label. After a patch has worked, they may come from a proxy.
         if ([400, 404, 422].includes(status) && (!this.#hasWorked || this.#isClosing)) return
         const givesUp = this.#isClosing || (!this.#mayHaveSet && againMs > LEFT_OVER_MAX_MS)
         if (status === 403 && wanted === null && givesUp) return

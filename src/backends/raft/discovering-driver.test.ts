@@ -74,7 +74,7 @@ it('starts its voter once, although the status is requested meanwhile', async ()
   expect(events.filter((event) => event === 'voter started')).toHaveLength(1)
 })
 
-it('reports a token base that came after the founding, and keeps it for the next one', async () => {
+it('reports a token base that was added later, and applies it to the next cluster', async () => {
   const { driver, reports, replica } = restartedVoter(() => undefined, undefined, 3e15)
   await driver.start()
   expect(reports).toEqual([expect.stringContaining('tokenBase=3000000000000000 counts only for a new one')])

@@ -32,7 +32,7 @@ export function viewOfReplicas(view: ClusterView, replicas: ReadonlyMap<string, 
   return { ...view, answers, silent }
 }
 
-/** A replaced voter answers its own process until it meets its successor, which is at `address`. */
+/** Removes the answer of a replaced voter, and lists its successor at `address` as silent. */
 export function withoutFormerVoter(view: ClusterView, voter: string, address: string): ClusterView {
   const isOther = ({ peer }: { readonly peer: string }): boolean => peer !== voter
   const successor = { peer: voter, address, reason: 'it has taken over the vote of this replica' }

@@ -45,7 +45,7 @@ export class SessionRenewals {
   readonly #over: AbortSignal
   #renewTimer: Timer | undefined
   #silenceTimer: Timer | undefined
-  /** The kinds of failure since the last renewal. */
+  /** The causes that were reported since the last successful renewal. */
   readonly #reported = new Set<string | undefined>()
 
   constructor(driver: SessionDriver, options: RenewalOptions, on: RenewalEvents) {

@@ -71,7 +71,7 @@ export class Replica {
     if (saved === null) options.save(this.#saved)
   }
 
-  /** The tokens of a cluster that this replica founds are above it. */
+  /** The option `tokenBase`. It applies only to a new cluster. */
   get tokenBase(): number {
     return this.#options.highestToken ?? 0
   }

@@ -16,7 +16,7 @@ export interface ObserverOptions {
 export type Observed =
   | { readonly is: 'led'; readonly owner: ObservedOwner }
   | { readonly is: 'vacant' }
-  /** `isSplit`: a majority answers, and the silent acceptors would decide. */
+  /** `isSplit`: a majority answers, but its acceptors disagree about the owner. */
   | { readonly is: 'unknown'; readonly isSplit?: true }
 
 type ObservedOwner = Pick<Owner, 'id' | 'token' | 'metadata' | 'revision'>
@@ -26,7 +26,7 @@ interface Watch {
   readonly states: Map<PeerId, State>
   /** The last reported state; null before the first. */
   told: Observed | null
-  /** Since when the silent acceptors would decide. */
+  /** When the split began: an owner has a majority only if silent acceptors support it. */
   splitSince?: number | undefined
   /** The newest owner that was reported. News of an earlier one are outdated. */
   newest: { readonly token: number; readonly revision: number }
