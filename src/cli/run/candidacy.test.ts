@@ -4,7 +4,7 @@ import { MandateError } from '../../errors.ts'
 import { untilElected, type Candidacy } from './candidacy.ts'
 
 it('logs each cause once for which the store is unusable', async () => {
-  const causes = ['no answer in 10 ms', 'no answer in 11 ms', 'no TLS']
+  const causes = ['it does not answer: reset', 'it does not answer: refused', 'it does not answer: no SSL']
   const told: string[] = []
   const stop = new AbortController()
   const nothing = (): void => undefined
@@ -17,5 +17,8 @@ it('logs each cause once for which the store is unusable', async () => {
     ...{ log: { warn }, quorum: { start: nothing, stop: nothing } },
     campaign: () => Promise.reject(new MandateError('BACKEND_UNAVAILABLE', causes.shift() ?? '', {})),
   } as unknown as Candidacy)
-  expect(told).toEqual(['no answer in 10 ms; waiting for it', 'no TLS; waiting for it'])
+  expect(told).toEqual([
+    'it does not answer: reset; waiting for it',
+    'it does not answer: no SSL; waiting for it',
+  ])
 }, 30_000)

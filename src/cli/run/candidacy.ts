@@ -1,6 +1,7 @@
 /** How `run` gets elected: it campaigns only while healthy, gives up after `--wait`, and waits for a store that is away. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../backends/backend.ts'
+import { newFailures } from '../../backends/session/failures.ts'
 import type { HealthWatch } from '../../election/health.ts'
 import { isTransient } from '../../election/waiting.ts'
 import { messageOf } from '../../errors.ts'
@@ -11,8 +12,6 @@ import type { RunLog } from './run-log.ts'
 
 /** Between two attempts to reach a store. */
 const WHILE_AWAY_MS = 1000
-/** So many different causes are logged. A store that comes up may still be unusable, for another reason. */
-const CAUSES_MAX = 10
 
 export interface Candidacy {
   readonly election: string
@@ -70,18 +69,14 @@ async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<He
 }
 
 async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise<HeldLeadership> {
-  const told = new Set<string>()
+  const isNews = newFailures()
   for (;;) {
     try {
       return await candidacy.campaign(signal)
     } catch (error) {
       const isAway = isTransient(error) && candidacy.waitsForStore
       if (signal.aborted || !isAway) throw error
-      const cause = messageOf(error).replaceAll(/\d+/g, '')
-      if (!told.has(cause) && told.size < CAUSES_MAX) {
-        told.add(cause)
-        candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
-      }
+      if (isNews(error)) candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
       await pauseUnless(signal, WHILE_AWAY_MS)
     }
   }
