@@ -2,7 +2,7 @@
  * Runs the state machine of `lease/` for one candidacy: it keeps the timers, sends the requests and passes on the
  * answers.
  */
-import { isError, MandateError, messageOf } from '../../errors.ts'
+import { isError, isMandateError, MandateError, messageOf } from '../../errors.ts'
 import { freeing, leftBehind } from '../../lease/leaving.ts'
 import type {
   LeaseEffect,
@@ -29,7 +29,7 @@ export interface LeaseCandidacyHost<V> {
   readonly env: BackendEnv
   readonly watches: RecordWatches<V>
   readonly settings: LeaseSettings
-  /** The requests that the store has allowed so far: `read` or `write`, and the election. */
+  /** The requests that count as allowed so far: `read` or `write`, and the election. */
   readonly allowed: Set<string>
 }
 
@@ -84,7 +84,11 @@ export class LeaseCandidacy<V extends VersionValue> {
         const { error } = written
         throw isError(error) ? error : new Error('the release got no answer', { cause: error })
       }
+      const expected = found.version
       found = await this.#read()
+      // The session repeats the release after a pause.
+      if (found.version === expected)
+        throw new Error('the write met a conflict, but the record has not changed')
     }
   }
 
@@ -128,6 +132,8 @@ export class LeaseCandidacy<V extends VersionValue> {
       case 'arm':
         return this.#arm(effect)
       case 'waiting':
+        // A standby first writes when it takes over, maybe after months.
+        this.#host.allowed.add(`write ${settings.election}`)
         return this.#claim.waiting()
       case 'won':
         this.#claim.renewed({ sentAt: effect.sentAt, grantedMs: effect.leaseMs })
@@ -136,7 +142,7 @@ export class LeaseCandidacy<V extends VersionValue> {
         if (this.#update?.metadata === effect.metadata) this.#update.settle(true)
         return this.#claim.renewed({ sentAt: effect.sentAt, grantedMs: effect.leaseMs })
       case 'failed':
-        return void this.#fail(effect.error)
+        return this.#fail(effect.error)
       case 'lost':
         this.#settle()
         return this.#claim.lost(effect.reason, effect.cause)
@@ -148,16 +154,14 @@ export class LeaseCandidacy<V extends VersionValue> {
   }
 
   /**
-   * A right may be missing for a while when credentials rotate. If it never existed, that is a mistake in the setup.
+   * Rights, quotas and policies may refuse a running candidate for a while. Only a refusal at the start is a mistake in
+   * the setup.
    */
-  async #fail(error: unknown): Promise<void> {
-    const granted = this.#granted
-    const had = (right: string): boolean => this.#host.allowed.has(`${right} ${this.#claim.election}`)
-    // A standby has never written. If it may not read any more either, its rights were withdrawn.
-    const mayPass =
-      isForbidden(error) &&
-      (had(this.#asked) || (had('read') && (await this.#read().then(() => false, isForbidden))))
-    granted.reject(mayPass ? passing(error) : error)
+  #fail(error: unknown): void {
+    const isDenied =
+      isForbidden(error) || (this.#asked === 'write' && isMandateError(error, 'INVALID_OPTIONS'))
+    const hasRun = this.#host.allowed.has(`${this.#asked} ${this.#claim.election}`)
+    this.#granted.reject(isDenied && hasRun ? passing(error) : error)
   }
 
   #look({ request, timeoutMs }: Extract<LeaseEffect<V>, { type: 'read' }>): void {
@@ -228,7 +232,6 @@ export class LeaseCandidacy<V extends VersionValue> {
 }
 
 function passing(cause: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
-  const reason = messageOf(cause)
-  const message = `the store forbids what it allowed before: ${reason}`
+  const message = `the store refuses this candidate, which keeps trying: ${messageOf(cause)}`
   return new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
 }

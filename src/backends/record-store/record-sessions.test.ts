@@ -446,6 +446,26 @@ describe('a restart and a duplicate', () => {
     expect(standby.heard.at(-1)).toMatch(/^won \d+/)
   })
 
+  it.each([
+    new MandateError('FORBIDDEN', 'denied', { reason: 'denied' }),
+    new MandateError('INVALID_OPTIONS', 'denied', { option: 'lease' }),
+  ])('keeps a standby, and refuses a newcomer, while a policy denies writes with $code', async (refused) => {
+    const { server, open, run } = world()
+    open('a').stand()
+    await run(10)
+    const b = open('b')
+    const standby = b.stand()
+    await run(1_000)
+    server.fate = (request) => (writes(request) ? { refused } : {})
+    const newcomer = open('c').stand({ election: 'vacant' })
+    await run(10_000)
+    expect(newcomer.heard[0]).toMatch(/^ended refused/)
+    expect(b.failures).toMatchObject([{ error: { cause: refused } }])
+    server.fate = () => ({})
+    await run(10_000)
+    expect(standby.heard.at(-1)).toMatch(/^won \d+/)
+  })
+
   it('is refused in an election with the other exclusivity', async () => {
     const { open, run } = world()
     open('a').stand()
