@@ -112,6 +112,21 @@ it('a campaign reports an outage once, and then the refusal that follows it', as
   expect(reports).toEqual([expect.stringContaining('reset'), expect.stringContaining('it only reads')])
 })
 
+it('a standby reports the same failure again after a sound hour', async () => {
+  let fail!: (error: Error) => void
+  const acquire = (): Promise<never> => new Promise((_, reject) => (fail = reject))
+  const { clock, work, reports } = stage(() => sessionWith({ acquire }))
+  work('e')
+  const counts = []
+  for (const soundMs of [5000, 5000, 3_600_000, 5000]) {
+    await clock.advanceAsync(soundMs)
+    fail(new Error('the disk is full'))
+    await clock.advanceAsync(1)
+    counts.push(reports.length)
+  }
+  expect(counts).toEqual([1, 1, 2, 2])
+})
+
 describe('the next session', () => {
   it('is opened at once when the store ended this one, and work goes on', async () => {
     let events!: SessionEvents

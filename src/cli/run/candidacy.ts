@@ -5,6 +5,7 @@ import { newFailures } from '../../backends/session/failures.ts'
 import type { HealthWatch } from '../../election/health.ts'
 import { isTransient } from '../../election/waiting.ts'
 import { messageOf } from '../../errors.ts'
+import { systemClock } from '../../system/clock.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
 import type { HeldLeadership } from './command-run.ts'
 import { reportLeader } from './leader-watch.ts'
@@ -69,7 +70,7 @@ async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<He
 }
 
 async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise<HeldLeadership> {
-  const isNews = newFailures()
+  const isNews = newFailures(systemClock())
   for (;;) {
     try {
       return await candidacy.campaign(signal)
