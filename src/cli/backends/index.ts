@@ -73,14 +73,19 @@ export function describeObject(
     database === undefined ? value : { ...database, ...value, url: database['url'] }
   const fields = Fields.ofObject(others, baseDir, problems)
   if (value['module'] !== undefined) return describeModule(fields, baseDir)
+  if (type === undefined) {
+    problems.push(`it has no 'type'. Use one of: ${knownSchemes()}`)
+    return undefined
+  }
   const kind = kindOf(typeof type === 'string' ? type.trim().toLowerCase() : describe(type), problems)
   return kind && described(kind, fields)
 }
 
+const knownSchemes = (): string => kinds.flatMap(({ schemes }) => schemes).join(', ')
+
 function kindOf(name: string, problems: string[]): BackendKind | undefined {
   const kind = kinds.find(({ schemes }) => schemes.includes(name))
-  const known = kinds.flatMap(({ schemes }) => schemes)
-  if (kind === undefined) problems.push(`Unknown backend '${name}'. Use one of: ${known.join(', ')}`)
+  if (kind === undefined) problems.push(`Unknown backend '${name}'. Use one of: ${knownSchemes()}`)
   return kind
 }
 
