@@ -10,7 +10,7 @@ import { mariadb } from './servers/mariadb.mjs'
 import { pgbouncer } from './servers/pgbouncer.mjs'
 import { postgres } from './servers/postgres.mjs'
 import { redis } from './servers/redis.mjs'
-import { kubernetes } from './servers/kubernetes.mjs'
+import { kubernetes, newerKubernetes } from './servers/kubernetes.mjs'
 import { zookeeper } from './servers/zookeeper.mjs'
 
 /**
@@ -37,6 +37,7 @@ const kinds = [
   consul,
   zookeeper,
   kubernetes,
+  newerKubernetes,
   postgres,
   pgbouncer,
   redis,

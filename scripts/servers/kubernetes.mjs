@@ -6,6 +6,7 @@ import { chmodSync, closeSync, existsSync, mkdirSync, openSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { fetchOnce, unpacked } from './cached.mjs'
+import { condaServer } from './conda.mjs'
 import { etcd } from './etcd.mjs'
 
 const name = 'kubernetes'
@@ -52,6 +53,27 @@ export const kubernetes = {
   byHand:
     'set KUBEBUILDER_ASSETS to a folder with kube-apiserver and etcd: `setup-envtest use -p path` of ' +
     'sigs.k8s.io/controller-runtime fetches one',
+}
+
+const apiServer = condaServer({
+  name: 'kubernetes1.34',
+  wanted: 'kubernetes-server=1.34',
+  programs: { 'kube-apiserver': 'bin/kube-apiserver' },
+  insteadOf: name,
+  onRequest: true,
+})
+
+/** The API server of conda-forge, with the other programs that the tests need. @type {import('../servers.mjs').ServerKind} */
+export const newerKubernetes = {
+  ...apiServer,
+  find(where) {
+    const [found, others] = [apiServer.find(where), kubernetes.find(where) ?? etcd.find(where)]
+    return found && others && { ...found, programs: { ...others.programs, ...found.programs } }
+  },
+  fetch(where) {
+    if (etcd.find(where) === undefined) etcd.fetch(where)
+    return apiServer.find(where) ?? apiServer.fetch(where)
+  },
 }
 
 /** @param {string} work */
