@@ -29,7 +29,7 @@ export interface LeaseCandidacyHost<V> {
   readonly env: BackendEnv
   readonly watches: RecordWatches<V>
   readonly settings: LeaseSettings
-  /** The requests that count as allowed so far: `read` or `write`, and the election. */
+  /** Requests that are repeated after a refusal, as `read ELECTION` or `write ELECTION`. */
   readonly allowed: Set<string>
 }
 
@@ -132,7 +132,7 @@ export class LeaseCandidacy<V extends VersionValue> {
       case 'arm':
         return this.#arm(effect)
       case 'waiting':
-        // A standby first writes when it takes over, maybe after months.
+        // A standby has not written yet, but a refused takeover must not end it.
         this.#host.allowed.add(`write ${settings.election}`)
         return this.#claim.waiting()
       case 'won':
@@ -153,10 +153,7 @@ export class LeaseCandidacy<V extends VersionValue> {
     }
   }
 
-  /**
-   * Rights, quotas and policies may refuse a running candidate for a while. Only a refusal at the start is a mistake in
-   * the setup.
-   */
+  /** A refusal ends a new candidate, because its setup is wrong. One that has led or waited keeps trying. */
   #fail(error: unknown): void {
     const isDenied =
       isForbidden(error) || (this.#asked === 'write' && isMandateError(error, 'INVALID_OPTIONS'))

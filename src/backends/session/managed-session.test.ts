@@ -112,7 +112,7 @@ it('a campaign reports an outage once, and then the refusal that follows it', as
   expect(reports).toEqual([expect.stringContaining('reset'), expect.stringContaining('it only reads')])
 })
 
-it('a standby reports the same failure again after a sound hour', async () => {
+it('a standby reports the same failure again after an hour without failures', async () => {
   let fail!: (error: Error) => void
   const acquire = (): Promise<never> => new Promise((_, reject) => (fail = reject))
   const { clock, work, reports } = stage(() => sessionWith({ acquire }))
