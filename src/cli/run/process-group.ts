@@ -2,8 +2,9 @@
  * A process group, named by the id of its first leader. The kernel gives that id to no other process while the group
  * has a member. So it is safe to signal the group until it has ended, and must not be done after that.
  */
-import { readFileSync, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { statOf } from './process-search.ts'
 
 /** `denied`: all members run as another user (sudo, setuid). */
 export function signalGroup(pgid: number, signal: NodeJS.Signals | 0): 'sent' | 'gone' | 'denied' {
@@ -36,11 +37,9 @@ function hasOnlyZombies(pgid: number): boolean {
   return !pids.some((pid) => isLiveMember(pid, pgid))
 }
 
-/** The file holds `pid (comm) state ppid pgrp …`, where comm may hold anything, also parentheses: proc(5). */
 export function isLiveMember(pid: string | number, pgid: number): boolean {
   try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
-    const [state, , group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+    const [state, , group] = statOf(pid)
     return Number(group) === pgid && state !== 'Z' && state !== 'X'
   } catch {
     return false

@@ -16,7 +16,7 @@ afterEach(() => {
 })
 
 /** Starts a process with a group of its own. */
-function start(env: Record<string, string>) {
+async function start(env: Record<string, string>) {
   const child = spawn('sleep', ['60'], {
     env: { PATH: process.env['PATH'], ...env },
     detached: true,
@@ -27,23 +27,25 @@ function start(env: Record<string, string>) {
   )
   started.push(() => child.kill('SIGKILL'))
   const runs = () => child.exitCode === null && child.signalCode === null
+  // spawn() returns before exec() has ended.
+  await vi.waitUntil(() => fs.readFileSync(`/proc/${child.pid}/environ`).length > 0, 30_000)
   return { pid: child.pid ?? -1, ended, runs }
 }
 
 const onLinux = test.runIf(process.platform === 'linux')
 
 onLinux('killUnreported() kills the command of this leadership only', async () => {
-  const orphan = start(mine)
-  const successor = start({ ...mine, MANDATE_TOKEN: '8' })
+  const orphan = await start(mine)
+  const successor = await start({ ...mine, MANDATE_TOKEN: '8' })
   await killUnreported(mine)
   expect(await orphan.ended).toBe('SIGKILL')
   expect(successor.runs()).toBe(true)
 })
 
 onLinux('kill() also kills a process that has left the group, but none of another leadership', async () => {
-  const command = start(mine)
-  const stray = start(mine)
-  const other = start({ ...mine, MANDATE_TOKEN: '8' })
+  const command = await start(mine)
+  const stray = await start(mine)
+  const other = await start({ ...mine, MANDATE_TOKEN: '8' })
   const tree = new ProcessTree(command.pid, mine)
   tree.signalGroup('SIGTERM')
   expect(await command.ended).toBe('SIGTERM')
@@ -57,8 +59,8 @@ onLinux('kill() also kills a process that has left the group, but none of anothe
 })
 
 onLinux('signalAll() reaches a process that has left the group', async () => {
-  const command = start(mine)
-  const stray = start(mine)
+  const command = await start(mine)
+  const stray = await start(mine)
   const tree = new ProcessTree(command.pid, mine)
   tree.signalAll('SIGTERM')
   expect(await command.ended).toBe('SIGTERM')
@@ -77,8 +79,8 @@ onLinux('kill() finds a process with a lower id if the system does not count pro
     stat.mockRestore()
     syncBuiltinESMExports()
   })
-  const stray = start(mine)
-  const command = start(mine)
+  const stray = await start(mine)
+  const command = await start(mine)
   const tree = new ProcessTree(command.pid, mine)
   tree.kill()
   await tree.gone()
@@ -91,8 +93,8 @@ test('unmarked() removes the variables of an outer run', () => {
 
 onLinux('killUnreported() finds the command of an advisory leadership by its rank', async () => {
   const { MANDATE_TOKEN: _token, MANDATE_TOKEN_SCOPE: _scope, ...advisory } = mine
-  const orphan = start({ ...advisory, MANDATE_RANK: '3.1' })
-  const others = [start({ ...advisory, MANDATE_RANK: '4.1' }), start(advisory)]
+  const orphan = await start({ ...advisory, MANDATE_RANK: '3.1' })
+  const others = [await start({ ...advisory, MANDATE_RANK: '4.1' }), await start(advisory)]
   await killUnreported({ ...advisory, MANDATE_RANK: '3.1' })
   expect(await orphan.ended).toBe('SIGKILL')
   await killUnreported(advisory)

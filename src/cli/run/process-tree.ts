@@ -3,10 +3,11 @@
  * latter are found by the variables of the leadership in /proc/PID/environ, so only on Linux, and not if they have
  * changed their environment or run as another user.
  */
-import { readFileSync, readdirSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { leadershipVariables } from '../config/variables.ts'
 import { groupGone, groupRuns, isLiveMember, signalGroup } from './process-group.ts'
+import { processesWith } from './process-search.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -89,7 +90,7 @@ export class ProcessTree {
     // higher id than the command. Half of the way is left as a margin, because the count is read a little later.
     const started = processesStarted() - this.#startedBefore
     const isInOrder = started < (numberIn('/proc/sys/kernel/pid_max', /\d+/) - this.pgid) / 2
-    return processesWith(this.#marks, isInOrder ? this.pgid : 0)
+    return marked(this.#marks, isInOrder ? this.pgid : 0)
   }
 }
 
@@ -110,7 +111,7 @@ function numberIn(file: string, digits: RegExp): number {
 /** Kills a command whose guard died between starting it and reporting its pid. */
 export async function killUnreported(env: Environment): Promise<void> {
   for (let look = 0; look < LOOKS_FOR_UNREPORTED; look++) {
-    for (const pid of processesWith(marksOf(env))) {
+    for (const pid of marked(marksOf(env))) {
       if (signalGroup(pid, 'SIGKILL') === 'sent') await groupGone(pid)
       else signalEach([pid], 'SIGKILL')
     }
@@ -122,22 +123,9 @@ function marksOf(env: Environment): readonly string[] {
   return leadershipVariables.flatMap((name) => (env[name] === undefined ? [] : `${name}=${env[name]}`))
 }
 
-function processesWith(marks: readonly string[], lowestPid = 0): readonly number[] {
+function marked(marks: readonly string[], lowestPid = 0): readonly number[] {
   // With fewer variables this would find processes of other leaderships.
-  if (process.platform !== 'linux' || marks.length < 3) return []
-  return readdirSync('/proc')
-    .map(Number)
-    .filter((pid) => pid >= lowestPid && pid !== process.pid && hasAll(pid, marks))
-}
-
-/** False for a dead process, whose file is empty. */
-function hasAll(pid: number, marks: readonly string[]): boolean {
-  try {
-    const text = `\0${readFileSync(`/proc/${pid}/environ`, 'utf8')}`
-    return marks.every((mark) => text.includes(`\0${mark}\0`))
-  } catch {
-    return false
-  }
+  return process.platform !== 'linux' || marks.length < 3 ? [] : processesWith(marks, lowestPid)
 }
 
 function signalEach(pids: readonly number[], signal: NodeJS.Signals): void {

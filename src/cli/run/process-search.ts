@@ -1,0 +1,59 @@
+/** Finds processes by their environment in /proc, while they fork and exec: proc(5). */
+import { readFileSync, readdirSync } from 'node:fs'
+
+/** A busy machine has new processes in every list. */
+const MOST_LISTS = 5
+/** The caller is blocked meanwhile. An exec() takes less than 1 ms, unless the machine is busy. */
+const MOST_PAUSES = 100
+const PAUSE_MS = 1
+/** The file `environ` is read in pages, so a read that exec() cuts short has a multiple of this length. */
+const PAGE_BYTES = 4096
+
+/** Other processes from `lowestPid` on that have all of `variables`, each written as `NAME=value`. */
+export function processesWith(variables: readonly string[], lowestPid: number): readonly number[] {
+  const seen = new Set([process.pid])
+  const found: number[] = []
+  // A daemon forks and ends. If it does so before it is read, only the next list has its child.
+  for (let list = 0; list < MOST_LISTS && found.length === 0; list++) {
+    const unseen = readdirSync('/proc')
+      .map(Number)
+      .filter((pid) => pid >= lowestPid && !seen.has(pid))
+    if (unseen.length === 0) break
+    for (const pid of unseen) {
+      seen.add(pid)
+      const environment = `\0${environmentOf(pid)}`
+      if (variables.every((variable) => environment.includes(`\0${variable}\0`))) found.push(pid)
+    }
+  }
+  return found
+}
+
+/** Empty for a process that is dead or belongs to another user. */
+function environmentOf(pid: number): string {
+  try {
+    for (let pauses = 0; pauses < MOST_PAUSES; pauses++) {
+      const bytes = readFileSync(`/proc/${pid}/environ`)
+      if (bytes.length % PAGE_BYTES !== 0 || !wasCutByExec(pid, bytes.length)) return bytes.toString()
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS)
+    }
+  } catch {
+    // It has ended, or may not be read.
+  }
+  return ''
+}
+
+/** During exec() a process has memory, but neither code nor environment. */
+function wasCutByExec(pid: number, bytesRead: number): boolean {
+  const fields = statOf(pid)
+  const field = (number: number): number => Number(fields[number - 3])
+  const [memoryBytes, startOfCode, environmentBytes] = [field(23), field(26), field(51) - field(50)]
+  // gVisor shows no code for any process.
+  const isLoading = memoryBytes > 0 && startOfCode === 0 && fields[0] !== 'S'
+  return isLoading || environmentBytes > bytesRead
+}
+
+/** The fields of `pid (comm) state ppid pgrp …` from the third on. Comm may hold anything, also parentheses. */
+export function statOf(pid: string | number): readonly string[] {
+  const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
+  return stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+}
