@@ -116,7 +116,11 @@ function startThread(dataDir: string, workerData: object): Worker {
 /** The thread reports errors of the disk in its answers. If the thread itself fails, the disk is not the cause. */
 function threadError(dataDir: string, cause: unknown): MandateError<'INTERNAL'> {
   const message = messageOf(cause)
-  const reason = `the worker thread that writes the log in ${dataDir} failed (${message}); the disk is not the cause. If this program is a bundle, leave mandate out of it: mark it as external`
+  const fix =
+    (cause as NodeJS.ErrnoException).code === 'ERR_ACCESS_DENIED'
+      ? 'Start Node.js with --allow-worker'
+      : 'If this program is a bundle, leave mandate out of it: mark it as external'
+  const reason = `the worker thread that writes the log in ${dataDir} failed (${message}); the disk is not the cause. ${fix}`
   return new MandateError('INTERNAL', reason, { reason }, { cause })
 }
 
