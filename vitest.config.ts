@@ -59,7 +59,7 @@ export default defineConfig({
       },
       ...otherServers().map(({ name, insteadOf }) => ({
         extends: true as const,
-        test: { name, include: [`test/servers/${insteadOf}/**/*.test.ts`], env: { MANDATE_SERVER: name } },
+        test: { name, include: [`test/servers/${insteadOf}/**/*.test.ts`], env: { TEST_SERVER: name } },
       })),
     ],
   },

@@ -49,9 +49,9 @@ export const serverNames = kinds.filter(({ onRequest }) => !onRequest).map(({ na
 
 const cache = join(resolve(fileURLToPath(import.meta.url), '../..'), '.cache/servers')
 
-/** What is there now, or the other server that MANDATE_SERVER names. @param {string} name @returns {FoundServer | undefined} */
+/** What is there now, or the other server that TEST_SERVER names. @param {string} name @returns {FoundServer | undefined} */
 export function findServer(name) {
-  const other = kinds.find((kind) => kind.insteadOf === name && kind.name === process.env['MANDATE_SERVER'])
+  const other = kinds.find((kind) => kind.insteadOf === name && kind.name === process.env['TEST_SERVER'])
   return (other ?? kinds.find((kind) => kind.name === name))?.find({ cache })
 }
 

@@ -683,6 +683,21 @@ describe('a session', () => {
     expect(a.clock.pendingTimers()).toBe(0)
   })
 
+  it('pauses between releases that meet a conflict although the record has not changed', async () => {
+    const { server, open, run } = world()
+    const store = server.connect('a')
+    server.connect = () => store
+    const { candidacy } = open('a').stand()
+    await run(10)
+    let attempts = 0
+    // The limit ends a loop that does not pause.
+    store.write = async () => (++attempts < 100 ? { is: 'conflict' } : new Promise(() => undefined))
+    void candidacy.transfer('b', {})
+    await run(800)
+    expect(attempts).toBeGreaterThan(1)
+    expect(attempts).toBeLessThan(20)
+  })
+
   it('reports an error that a callback throws, and goes on', async () => {
     const { open, run } = world()
     const a = open('a')

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { parse, problemsOf } from '../../testing/backend-descriptions.ts'
+import { fromObject, parse, problemsOf } from '../../testing/backend-descriptions.ts'
 
 describe('raft URLs', () => {
   test('the example of the outside grammar is read correctly', () => {
@@ -162,4 +162,8 @@ test('quorum=false is the classic bully, with a quorum it is not said, and elsew
   expect(problemsOf('raft://a@h:1?quorum=false')).toContain('quorum belongs to bully, not to raft')
   expect(problemsOf('bully://a@h:1?quorum=maybe')).toContain("quorum: 'maybe' is neither true nor false")
   expect(problemsOf('bully://a@h:1?quorum=false&token-base=7')).toContain('without one there are no tokens')
+})
+
+test('a backend in a file needs a type', () => {
+  expect(fromObject({ self: 'a' }).problems).toEqual([expect.stringContaining("it has no 'type'")])
 })
