@@ -62,10 +62,12 @@ export class MemoFailures {
     if (open.length === 0 || isWorking()) return
     // An outage of the whole backend ends the leadership within a lease.
     const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
-    // A failed write may still reach the memo, and a successor would then skip its tick.
+    // A failed write may still reach the memo, and a successor would then skip its tick, unless ticks repeat.
     // So the leader resigns for failed writes only after one tick was lost.
     const mayBeOwn =
-      (failed === 'read' || !this.hasLostTick) && open.some(({ isBeingWritten }) => isBeingWritten)
+      !repeats &&
+      (failed === 'read' || !this.hasLostTick) &&
+      open.some(({ isBeingWritten }) => isBeingWritten)
     if (!isForbidden(error) && (!lasts || mayBeOwn)) return
     const tick = Math.max(...open.map((each) => each.tick))
     const last = this.#resigned?.tick === tick ? this.#resigned : undefined

@@ -833,3 +833,28 @@ it.each([{ catchUpMs: Infinity }, { onInterrupted: 'repeat' } as const])(
     await cluster.run(schedule.close())
   },
 )
+
+it('a leader that cannot write the memo passes on the first tick if ticks repeat', async () => {
+  const cluster = testCluster()
+  const schedules = []
+  for (const id of ['a', 'b']) {
+    const { backend, clock } = cluster.process(id)
+    const memo = {
+      read: backend.memo!.read.bind(backend.memo),
+      write: () => Promise.reject(new Error('away')),
+    }
+    const own = id === 'a' ? changed(backend, { memo }) : backend
+    schedules.push({
+      id,
+      clock,
+      schedule: createSchedule({ name: 'jobs', backend: own, onInterrupted: 'repeat' }),
+    })
+    await cluster.advance(1000)
+  }
+  const runs: string[] = []
+  const tick = schedules[0]!.clock.wallMs()
+  for (const { id, schedule } of schedules) void schedule.run('report', tick, () => runs.push(id))
+  await cluster.advance(MINUTE_MS)
+  expect(runs).toEqual(['b'])
+  for (const { schedule } of schedules) await cluster.run(schedule.close())
+})
