@@ -155,8 +155,9 @@ export class LeaseCandidacy<V extends VersionValue> {
 
   /** A refusal ends a new candidate, because its setup is wrong. One that has led or waited keeps trying. */
   #fail(error: unknown): void {
-    const isDenied =
-      isForbidden(error) || (this.#asked === 'write' && isMandateError(error, 'INVALID_OPTIONS'))
+    // A `store` whose answer is wrong may have applied the write. Each repetition would then keep others out.
+    const isInvalid = isMandateError(error, 'INVALID_OPTIONS') && error.details.option !== 'store'
+    const isDenied = isForbidden(error) || (this.#asked === 'write' && isInvalid)
     const hasRun = this.#host.allowed.has(`${this.#asked} ${this.#claim.election}`)
     this.#granted.reject(isDenied && hasRun ? passing(error) : error)
   }

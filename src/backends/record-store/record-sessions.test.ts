@@ -466,6 +466,18 @@ describe('a restart and a duplicate', () => {
     expect(standby.heard.at(-1)).toMatch(/^won \d+/)
   })
 
+  it('ends a standby whose store gives a wrong answer to a write', async () => {
+    const { server, open, run } = world()
+    open('a').stand()
+    await run(10)
+    const standby = open('b').stand()
+    await run(1_000)
+    const refused = new MandateError('INVALID_OPTIONS', 'wrong answer', { option: 'store' })
+    server.fate = (request) => (writes(request) ? { refused } : {})
+    await run(10_000)
+    expect(standby.heard.at(-1)).toMatch(/^ended refused/)
+  })
+
   it('is refused in an election with the other exclusivity', async () => {
     const { open, run } = world()
     open('a').stand()
