@@ -1,8 +1,9 @@
-/** Observers that cannot reach a peer at first, on virtual time. */
+/** Observers whose first peer does not serve them, on virtual time. */
 import { describe, expect, it } from 'vitest'
 import { MandateError } from '../../errors.ts'
 import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
 import { engineWorld } from '../../testing/peer-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import type { Guarantee } from '../backend.ts'
@@ -10,7 +11,8 @@ import { classicEngine } from '../bully/classic/engine.ts'
 import { bullyEngine } from '../bully/engine.ts'
 import { paxosEngine } from '../paxos/engine.ts'
 import { EngineDriver } from './driver.ts'
-import type { Engine } from './engine.ts'
+import type { Engine, ObserverCore } from './engine.ts'
+import { LoglessObserver } from './observer.ts'
 
 /** How long a dial waits for the handshake of a stopped process, whose kernel still accepts the connection. */
 const helloMs = 2000
@@ -85,3 +87,42 @@ describe.each(Object.entries(engines))('an observer of %s', (_, play) => {
     ])
   })
 })
+
+it.each([
+  { isPeer: false, elections: ['split'], changes: true },
+  { isPeer: false, elections: ['split', 'known'], changes: false },
+  { isPeer: true, elections: ['split'], changes: false },
+])(
+  'only a client that knows no election changes its peer for a split one: %j',
+  async ({ isPeer, elections, changes }) => {
+    const clock = manualClock()
+    const none = () => []
+    const core: ObserverCore<never, never> = {
+      ...{ beatMs: 100, end: none, beat: none, received: none, close: none, forgetAnswers: none },
+      begin: (election) =>
+        election === 'split'
+          ? [{ type: 'observed', election, state: { is: 'unknown', reason: 'split' }, isSplit: true }]
+          : [{ type: 'observed', election, state: { is: 'vacant' } }],
+    }
+    const env = { clock, random: seededRandom(1), report: none }
+    const { timing } = engineWorld(paxosEngine, { timing: 'default' })
+    let hasChanged = false
+    const observer = new LoglessObserver(
+      { env, voters: ['a', 'b', 'c'], timing, tokenBase: 0n },
+      core,
+      (on) => {
+        clock.setTimer(1, () => on.up())
+        return {
+          host: isPeer ? ({} as never) : null,
+          beats: false,
+          send: none,
+          close: none,
+          change: () => void (hasChanged = true),
+        }
+      },
+    )
+    for (const election of elections) observer.observe(election, { led: none, vacant: none, unknown: none })
+    await clock.advanceAsync(10_000)
+    expect(hasChanged).toBe(changes)
+  },
+)

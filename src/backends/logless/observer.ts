@@ -27,8 +27,8 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #wasUp = false
   /** The reason why no peer can be reached, after all were tried. */
   #problem: string | null = null
-  /** The elections for which no majority answers. */
-  readonly #unknown = new Set<string>()
+  /** The elections whose state is unknown. `split`: a majority answers, but does not agree. */
+  readonly #unknown = new Map<string, 'split' | 'silent'>()
   /** When the present peer was connected, in `clock.monotonicMs()`. */
   #triedSince = -Infinity
 
@@ -117,10 +117,11 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   }
 
   #tell(election: string, state: ObservedState, isSplit = false): void {
-    // A change of the peer for one split election would interrupt all others.
-    if (state.is === 'unknown' && !isSplit) this.#unknown.add(election)
-    else this.#unknown.delete(election)
-    if (state.is !== 'unknown') this.#link.served?.()
+    if (state.is === 'unknown') this.#unknown.set(election, isSplit ? 'split' : 'silent')
+    else {
+      this.#unknown.delete(election)
+      this.#link.served?.()
+    }
     this.#observers.tell(election, state)
   }
 
@@ -128,6 +129,10 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #changePeerIfLost(): void {
     const hadTime = this.#now - this.#triedSince > 1.5 * this.#options.timing.electionTimeoutMs[1]
     if (!hadTime || this.#unknown.size === 0) return
+    // A change for a split election would interrupt those that are known. A peer has no other peer to change to.
+    const mayChangeForSplit =
+      this.#link.host === null && this.#unknown.size === this.#observers.elections.length
+    if (!mayChangeForSplit && ![...this.#unknown.values()].includes('silent')) return
     this.#triedSince = this.#now
     this.#core.forgetAnswers()
     this.#link.change('no majority of peers answers')
