@@ -84,6 +84,22 @@ describe('the label of the pod', () => {
     expect(values()).toEqual(['leader', null, null])
   })
 
+  it('reports once that a policy denies it', async () => {
+    const { clock, label, failures, last } = stage()
+    label.clear()
+    last().answer()
+    await clock.advanceAsync(0)
+    label.add({})
+    const attempts = new Set<Asked>()
+    for (let second = 0; second < 60; second++) {
+      attempts.add(last())
+      last().answer(new ApiFailure(422, 'denied'))
+      await clock.advanceAsync(1000)
+    }
+    expect(attempts.size).toBeGreaterThan(2)
+    expect(failures).toHaveLength(1)
+  })
+
   it('stays while the process leads another election', async () => {
     const { clock, label, values, last } = stage()
     const [a, b] = [{}, {}]

@@ -97,8 +97,8 @@ export class PodLabel {
     const { env, pod } = this.#options
     const { signal } = this.#closed
     let againMs = AGAIN_FIRST_MS
-    /** The last write that the server forbade. It is reported once. */
-    let forbidden: string | null | undefined
+    /** The last write that the server refused, with the status. It is reported once. */
+    let refused: string | undefined
     while (this.#written !== this.#wanted && !signal.aborted) {
       const wanted = this.#wanted
       try {
@@ -113,11 +113,13 @@ export class PodLabel {
         // The request may have taken effect all the same.
         this.#written = undefined
         const status = error instanceof ApiFailure ? error.status : 0
-        if (status !== 403 || forbidden !== wanted)
+        const failure = `${status} ${wanted}`
+        if (failure !== refused) {
           env.report({ during: `label of pod '${pod}'`, error: this.#told(error, wanted) })
-        if (status === 403 && forbidden !== wanted) againMs = AGAIN_FIRST_MS
-        if (status === 403) forbidden = wanted
-        else if (wanted !== null) this.#mayHaveSet = true
+          if (status === 403) againMs = AGAIN_FIRST_MS
+        }
+        if (status >= 400 && status < 500) refused = failure
+        if (status !== 403 && wanted !== null) this.#mayHaveSet = true
         if (wanted !== this.#wanted) continue
         // These statuses mean a wrong name or label. After a patch has worked, they may come from a proxy.
         if ([400, 404, 422].includes(status) && (!this.#hasWorked || this.#isClosing)) return
