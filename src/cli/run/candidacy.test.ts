@@ -4,7 +4,7 @@ import { MandateError } from '../../errors.ts'
 import { untilElected, type Candidacy } from './candidacy.ts'
 
 it('logs each cause once for which the store is unusable', async () => {
-  const causes = ['it does not answer: reset', 'it does not answer: refused', 'it does not answer: no SSL']
+  const causes = ['it does not answer: reset', 'it does not answer: refused', 'it does not answer: no TLS']
   const told: string[] = []
   const stop = new AbortController()
   const nothing = (): void => undefined
@@ -19,6 +19,6 @@ it('logs each cause once for which the store is unusable', async () => {
   } as unknown as Candidacy)
   expect(told).toEqual([
     'it does not answer: reset; waiting for it',
-    'it does not answer: no SSL; waiting for it',
+    'it does not answer: no TLS; waiting for it',
   ])
 }, 30_000)
