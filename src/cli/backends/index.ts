@@ -73,7 +73,7 @@ export function describeObject(
     database === undefined ? value : { ...database, ...value, url: database['url'] }
   const fields = Fields.ofObject(others, baseDir, problems)
   if (value['module'] !== undefined) return describeModule(fields, baseDir)
-  if (type === undefined) {
+  if (type === undefined || type === null) {
     problems.push(`it has no 'type'. Use one of: ${knownSchemes()}`)
     return undefined
   }

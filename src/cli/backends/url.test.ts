@@ -164,6 +164,6 @@ test('quorum=false is the classic bully, with a quorum it is not said, and elsew
   expect(problemsOf('bully://a@h:1?quorum=false&token-base=7')).toContain('without one there are no tokens')
 })
 
-test('a backend in a file needs a type', () => {
-  expect(fromObject({ self: 'a' }).problems).toEqual([expect.stringContaining("it has no 'type'")])
+test.each([undefined, null])('a backend in a file needs a type that is not %s', (type) => {
+  expect(fromObject({ type }).problems).toEqual([expect.stringContaining("it has no 'type'")])
 })
