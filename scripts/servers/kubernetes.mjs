@@ -71,8 +71,10 @@ export const newerKubernetes = {
     return found && others && { ...found, programs: { ...others.programs, ...found.programs } }
   },
   fetch(where) {
-    if (etcd.find(where) === undefined) etcd.fetch(where)
-    return apiServer.find(where) ?? apiServer.fetch(where)
+    const others = existsSync(join(packed, 'client-go-candidate.xz')) ? kubernetes : etcd
+    if (others.find(where) === undefined) others.fetch(where)
+    const fetched = apiServer.find(where) ?? apiServer.fetch(where)
+    return newerKubernetes.find(where) ?? fetched
   },
 }
 
