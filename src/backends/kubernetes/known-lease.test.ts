@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { KnownLease } from './known-lease.ts'
 import { ANNOTATION } from './leadership-annotation.ts'
-import { lockFormats, type KubernetesObject } from './lock-format.ts'
+import { annotatedWith, lockFormats, type KubernetesObject } from './lock-format.ts'
 
 const make = () => new KnownLease({ format: lockFormats.lease, tokenBase: 0n, leaseMs: 15_000 })
 
@@ -75,6 +75,28 @@ describe('the known state of a Lease', () => {
     known.wrote(led(10, 'a'), null)
     expect(known.seen()).toMatchObject({ version: '11', token: 11n, record: { holder: 'b' } })
   })
+
+  it.each(['u1', 'u2'])(
+    'keeps leader, token and scope if a blank object with the uid %s replaces it',
+    (uid) => {
+      const known = make()
+      const annotations = { 'mandate.dev/scope': 's' }
+      known.wrote(
+        annotatedWith(
+          { ...led(5, 'a'), metadata: { uid: 'u1', resourceVersion: '5', annotations } },
+          'old',
+          {},
+        ),
+        null,
+      )
+      const blank = { metadata: { uid, resourceVersion: '7' }, spec: {} }
+      const kept = { version: '7', token: 5n, record: { holder: 'a' } }
+      expect(known.pushed(blank, 'changed')).toMatchObject(kept)
+      expect(known.answered(blank, known.news)).toMatchObject(kept)
+      expect(known.object?.metadata).toEqual({ ...blank.metadata, annotations })
+      expect(make().pushed(blank, 'changed')).toMatchObject({ record: { holder: '' } })
+    },
+  )
 
   it('is vacant after a released Lease was deleted', () => {
     const known = make()

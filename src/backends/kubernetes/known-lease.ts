@@ -5,7 +5,7 @@
  */
 import type { LeaseSeen } from '../record-store/lease-store.ts'
 import { MandateError } from '../../errors.ts'
-import { acquisitionOf, readLease } from './lease-object.ts'
+import { acquisitionOf, isBlank, readLease, refilled } from './lease-object.ts'
 import type { KubernetesObject, LeaseVersion, LockFormat } from './lock-format.ts'
 
 export interface KnownLeaseOptions {
@@ -104,8 +104,11 @@ export class KnownLease {
     return { record: isGone ? null : record, version, token: acquisition.token }
   }
 
-  #adopt(object: KubernetesObject): void {
+  #adopt(found: KubernetesObject): void {
     const { format, tokenBase, leaseMs } = this.#options
+    // `kubectl replace` with a manifest stops no leader, just as a deletion does not.
+    const replaced = isBlank(found, format) ? this.#state : undefined
+    const object = replaced === undefined ? found : refilled(found, replaced.object, format)
     const version = versionOf(object)
     const { record, token } = readLease(object, leaseMs, format)
     const key = acquisitionOf(object, format)
@@ -114,7 +117,7 @@ export class KnownLease {
     // its first renewal. It then gets the version that first showed its leadership, which is above its predecessor's
     // and below its successor's.
     const written = record.holder === '' ? null : token
-    const shown = tokenBase + (written ?? BigInt(version))
+    const shown = replaced?.acquisition.token ?? tokenBase + (written ?? BigInt(version))
     const acquisition = { key, token: before?.key === key ? before.token : shown }
     this.#state = { object, version, newest: BigInt(version), acquisition }
   }

@@ -1,6 +1,6 @@
 /** Converts between the record of `lease/` and an object of Kubernetes. These are pure functions. */
 import type { LeaseRecord } from '../record-store/lease-store.ts'
-import { annotationOf, withAnnotation } from './leadership-annotation.ts'
+import { ANNOTATION, annotationOf, withAnnotation } from './leadership-annotation.ts'
 import { lockFormats, microTime, type KubernetesObject, type LockFormat } from './lock-format.ts'
 
 /** Written by the first candidate that wins, and used by all others. */
@@ -82,6 +82,28 @@ export function acquisitionOf(object: KubernetesObject, format: LockFormat): str
 export function unborn({ metadata, spec }: KubernetesObject): KubernetesObject {
   const { labels, annotations } = metadata ?? {}
   return { metadata: { labels, annotations }, spec }
+}
+
+/** True for an object as a manifest declares it. A released one still has its times or its count. */
+export function isBlank(object: KubernetesObject, format: LockFormat): boolean {
+  const { holderIdentity, acquireTime, renewTime, transitions } = format.fieldsOf(object)
+  return holderIdentity === '' && acquireTime === null && renewTime === null && transitions === 0
+}
+
+/** Gives a blank object the election of the object that it has replaced. */
+export function refilled(
+  blank: KubernetesObject,
+  replaced: KubernetesObject,
+  format: LockFormat,
+): KubernetesObject {
+  const ours = Object.entries(replaced.metadata?.annotations ?? {}).filter(
+    ([name]) => name === ANNOTATION || name === SCOPE_ANNOTATION,
+  )
+  const annotations = { ...Object.fromEntries(ours), ...blank.metadata?.annotations }
+  return format.withFields(
+    { ...blank, metadata: { ...blank.metadata, annotations } },
+    format.fieldsOf(replaced),
+  )
 }
 
 /** The object that keeps an election, as this process saw it last. It has more than the token. */
