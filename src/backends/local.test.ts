@@ -136,6 +136,17 @@ describe('local', () => {
     await backend.close()
   })
 
+  it('gives a ticket without writing, because the disk may be full by then', async () => {
+    const backend = local({ folder })
+    const { session } = await backend.share({ candidateId: 'a' }, {})
+    const [id = ''] = readdirSync(join(folder, 'sessions'))
+    const { ino } = statSync(join(folder, 'sessions', id, 'lease'))
+    session.ticket?.()
+    session.ticket?.()
+    expect(statSync(join(folder, 'sessions', id, 'guard')).ino).toBe(ino)
+    await backend.close()
+  })
+
   it('lets a candidate stand again after its socket was removed', async () => {
     const backend = local({ folder, leaseMs: 1500, onBackgroundFailure: () => undefined })
     const election = createElection({ name: 'billing', backend })

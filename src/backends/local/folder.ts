@@ -2,6 +2,7 @@
  * The files that the candidates of one machine share:
  *
  *     sessions/SESSION/socket       answers as long as the process of this session lives
+ *     sessions/SESSION/lease        the lease in ms; renamed to `guard` once the process has a guard
  *     candidates/ID/SESSION         the session that uses this candidate id
  *     elections/ELECTION/SESSION    the session that leads
  *     elections/ELECTION.json       the last leader, and its token
@@ -99,6 +100,12 @@ export class Folder {
     this.make(draft)
     fs.writeFileSync(join(draft, session), '')
     return unless(['ENOTEMPTY', 'EEXIST'], () => fs.renameSync(draft, this.at(place)))
+  }
+
+  /** Works on a full disk. Does nothing if the session is marked already, or was removed. */
+  markGuarded(session: string): void {
+    const own = this.at('sessions', session)
+    unless(['ENOENT'], () => fs.renameSync(join(own, 'lease'), join(own, 'guard')))
   }
 
   /** The names in a folder. A place contains the name of its holder, or nothing. */
@@ -242,7 +249,8 @@ function unless(codes: readonly string[], action: () => unknown): boolean {
 export function folderFailure(error: unknown, folder: string): unknown {
   if (error instanceof MandateError) return error
   const { code = '', message: reason } = error as NodeJS.ErrnoException
-  const message = `the folder ${folder} cannot be used: ${reason}`
+  // The random name of a new file would make each failure of a full disk look like another one.
+  const message = `the folder ${folder} cannot be used: ${code === 'ENOSPC' ? 'its disk is full (ENOSPC)' : reason}`
   if (!['EACCES', 'EPERM', 'EROFS', 'EEXIST', 'ENOTDIR'].includes(code))
     return new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause: error })
   const expected = 'a folder that this user may read and write, with all that is in it'

@@ -86,6 +86,7 @@ export class LocalSession implements SessionDriver {
 
   async renew(): Promise<number | undefined> {
     if (this.#isKept(`sessions/${this.#open.id}/socket`)) {
+      for (const file of ['lease', 'guard']) this.#isKept(`sessions/${this.#open.id}/${file}`)
       this.check()
       return this.grantedMs
     }
@@ -114,13 +115,7 @@ export class LocalSession implements SessionDriver {
    * started.
    */
   ticket(): SessionTicket {
-    const { folder } = this.#host
-    try {
-      folder.put(folder.at('sessions', this.#open.id, 'guard'), String(this.grantedMs))
-    } catch (error) {
-      // The folder was removed, which ends this session soon.
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
-    }
+    this.#host.folder.markGuarded(this.#open.id)
     return { session: this.#open.id }
   }
 
