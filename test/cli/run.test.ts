@@ -82,7 +82,7 @@ describe('run', { concurrent: true }, () => {
   })
 
   test.for<readonly [readonly string[], number, string]>([
-    [['run', 'job', 'node', 'x.js'], 64, 'mandate run job -- node x.js'],
+    [['run', 'job', 'node', 'x.js'], 64, 'mandate run job -- node …'],
     [['run', 'job'], 64, 'mandate run job -- <command>'],
     [['run', 'job', '--leas', '3s', '--', 'true'], 64, "unknown option '--leas'"],
     [['run', 'job', '--backnd=mysql://u:1?x@h', '--', 'true'], 64, "unknown option '--backnd'"],

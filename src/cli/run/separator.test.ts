@@ -13,9 +13,9 @@ test("what follows the first '--' is the command's, another '--' included", () =
 })
 
 test.each([
-  [['job', 'node', 'x.js', '--port', '1'], 'mandate run job -- node x.js --port 1'],
-  [['job', '--lease', '3s', 'node', 'x.js'], 'mandate run job --lease 3s -- node x.js'],
-  [['--lease=3s', 'job', '--shell', 'a | b'], "mandate run --lease=3s job --shell -- 'a | b'"],
+  [['job', 'node', 'x.js', '--port', '1'], 'mandate run job -- node …'],
+  [['job', '--lease', '3s', 'node', 'x.js'], 'mandate run job --lease 3s -- node …'],
+  [['--lease=3s', 'job', '--shell', 'a | b'], 'mandate run --lease=3s job --shell -- a …'],
   [['job'], "mandate run job -- '<command>' …"],
   [['job', '--'], "mandate run job -- '<command>' …"],
   [[], "mandate run '<name>' -- '<command>' …"],

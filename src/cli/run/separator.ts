@@ -40,7 +40,10 @@ function withoutSeparator(args: readonly string[], takesValue: (flag: string) =>
   }
   if (commandAt === undefined)
     return `The command is missing. Write it after '--':\n  ${line(args, ['<command>', '…'])}`
-  return `'--' is missing before the command:\n  ${line(args.slice(0, commandAt), args.slice(commandAt))}`
+  // The arguments of the command may hold a password.
+  const [file = '', ...rest] = args.slice(commandAt).join(' ').split(/\s/)
+  const command = rest.length === 0 ? [file] : [file, '…']
+  return `'--' is missing before the command:\n  ${line(args.slice(0, commandAt), command)}`
 }
 
 function line(own: readonly string[], command: readonly string[]): string {
