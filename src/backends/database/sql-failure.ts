@@ -36,7 +36,12 @@ export function sqlFailure(
     message: string,
     details: MandateErrorDetails[Code],
   ): MandateError<Code> => new MandateError(code, message, details, { cause: error })
-  if (is('login')) return failure('UNAUTHORIZED', `${name} refuses the login: ${reason}`, { reason })
+  if (is('login')) {
+    // The client reads this variable itself.
+    const hasBreak = codeOf(error) === '28P01' && /[\r\n]$/.test(process.env['PGPASSWORD'] ?? '')
+    const fix = hasBreak ? '; PGPASSWORD ends with a line break: remove it' : ''
+    return failure('UNAUTHORIZED', `${name} refuses the login: ${reason}${fix}`, { reason })
+  }
   // `pg` gives this error no code.
   if (/^SASL: .*password must be/.test(reason))
     return failure('UNAUTHORIZED', `${name} wants a password: give it in the URL, or in PGPASSWORD`, {
