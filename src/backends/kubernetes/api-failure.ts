@@ -27,6 +27,12 @@ export class ApiFailure extends Error {
     this.isStatus = o.isStatus ?? false
     this.retryAfterMs = o.retryAfterMs
   }
+
+  /** An API server says that an object does not exist. Proxies and wrong paths give a 404, too. */
+  get isAbsent(): boolean {
+    const isWrongPath = this.about === '' && this.message.includes('could not find the requested resource')
+    return this.status === 404 && this.isStatus && !isWrongPath
+  }
 }
 
 /** Makes an error of a failed answer. The body is a `Status` object, or the text of a proxy. */

@@ -45,7 +45,7 @@ export class LeaseRequests {
     try {
       return await this.#call({ method: 'GET', path: `${this.#path}/${lease}`, signal })
     } catch (error) {
-      if (error instanceof ApiFailure && error.status === 404 && error.isStatus) return null
+      if (error instanceof ApiFailure && error.isAbsent) return null
       throw this.told(error, 'get', lease)
     }
   }

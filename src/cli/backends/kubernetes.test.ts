@@ -55,3 +55,13 @@ describe('{ type: kubernetes }', () => {
     await backend.close()
   })
 })
+
+test.each(['15', '15sec', '2min', '1m30s'])(
+  'lease=%s gives a warning, because it is a name',
+  async (name) => {
+    const warnings: string[] = []
+    const context = { warn: (text: string) => warnings.push(text), onBackgroundFailure: () => undefined }
+    await (await backendFrom(parse(`k8s://jobs?lease=${name}`), context)).close()
+    expect(warnings).toEqual([expect.stringContaining('names the Lease object')])
+  },
+)

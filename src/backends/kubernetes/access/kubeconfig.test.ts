@@ -154,6 +154,11 @@ describe('a kubeconfig', () => {
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer me-x-3' })
   })
 
+  it('prefers its token to its exec program', async () => {
+    const access = await read(file('config', config('{ token: t, exec: { command: no-such-plugin } }')))
+    expect(await shown(access)).toMatchObject({ authorization: 'Bearer t' })
+  })
+
   it('reports once that its exec program takes long', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     onTestFinished(() => void vi.useRealTimers())

@@ -193,7 +193,11 @@ function entryOf(merged: Merged, list: keyof typeof LISTS, name: string): Entry 
 
 function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigSurroundings): ClusterAccess['credentials'] {
   const { fields } = user
-  if (isFields(fields['exec']))
+  // As with kubectl, other credentials come before the program.
+  const has = (...keys: readonly string[]): boolean => keys.some((key) => Boolean(textIn(fields, key)))
+  const hasCertificate =
+    has('client-certificate', 'client-certificate-data') && has('client-key', 'client-key-data')
+  if (isFields(fields['exec']) && !hasCertificate && !has('token', 'tokenFile', 'username'))
     return execCredentials(execEntryOf(fields['exec'], user.folder, cluster, o.nowMs), o)
   const certificate = textOrFile(user, 'client-certificate', o.nowMs)
   const key = textOrFile(user, 'client-key', o.nowMs)
