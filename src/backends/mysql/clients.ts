@@ -9,6 +9,7 @@ import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 import { settledOrAborted } from '../settled.ts'
+import { HangingStatements } from './hanging-statements.ts'
 
 interface Field {
   buffer(): Buffer | null
@@ -17,6 +18,7 @@ interface Field {
 /** A connection of `mysql2/promise`. */
 export interface MysqlConnection {
   readonly config?: { readonly database?: string | undefined }
+  readonly threadId?: number | null | undefined
   query(options: {
     readonly sql: string
     readonly rowsAsArray: boolean
@@ -49,6 +51,7 @@ export type MysqlDatabase = string | MysqlPool | MysqlConnection | MysqlWithCall
 export interface Connection extends SqlConnection {
   /** The names of the locks that the connection holds. */
   readonly locks: Set<string>
+  readonly threadId: number | undefined
 }
 
 export interface ConnectOptions {
@@ -82,14 +85,20 @@ const ROWS_AS_TEXT = {
 }
 
 export function sourceOf(database: MysqlDatabase): ConnectionSource {
-  if (typeof database === 'string') return { isPool: true, connect: (o) => byUrl(database, o) }
+  const hanging = new HangingStatements()
+  if (typeof database === 'string') return { isPool: true, connect: (o) => byUrl(database, hanging, o) }
   const client = 'promise' in database ? database.promise() : database
-  if ('getConnection' in client) return { isPool: true, hint: POOL_HINT, connect: (o) => byPool(client, o) }
+  if ('getConnection' in client)
+    return { isPool: true, hint: POOL_HINT, connect: (o) => byPool(client, hanging, o) }
   // The application's own connection stays open.
   return { isPool: false, connect: ({ lost }) => prepared(client, lost, () => undefined) }
 }
 
-async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promise<Connection> {
+async function byPool(
+  pool: MysqlPool,
+  hanging: HangingStatements,
+  { signal, lost }: ConnectOptions,
+): Promise<Connection> {
   // The last user may have left a transaction open, in which no win would be committed.
   const ask = async (lent: MysqlConnection): Promise<void> => {
     await lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
@@ -102,7 +111,7 @@ async function byPool(pool: MysqlPool, { signal, lost }: ConnectOptions): Promis
   const lent = await borrowAlive({ borrow: () => pool.getConnection(), ask, destroy }, signal)
   try {
     // The connection is destroyed, because its settings must not reach the next user.
-    const preparing = prepared(lent, lost, () => destroy(lent))
+    const preparing = prepared(lent, lost, () => destroy(lent)).then((ready) => hanging.admit(ready))
     return endingStatements(await settledOrAborted(preparing, signal))
   } catch (error) {
     destroy(lent)
@@ -142,7 +151,11 @@ interface Address {
   readonly socketPath?: string
 }
 
-async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Connection> {
+async function byUrl(
+  uri: string,
+  hanging: HangingStatements,
+  { signal, lost }: ConnectOptions,
+): Promise<Connection> {
   const { createConnection } = await import('mysql2/promise').then(namedExports, (cause: unknown) => {
     throw loadFailure('mysql2', cause)
   })
@@ -160,11 +173,12 @@ async function byUrl(uri: string, { signal, lost }: ConnectOptions): Promise<Con
     const connecting = createConnection({ uri, stream })
     signal.addEventListener('abort', giveUp)
     const connection = await connecting
-    return await prepared(connection, lost, () => {
+    const ready = await prepared(connection, lost, () => {
       void connection.end()
       socket?.destroySoon()
       return closed()
     })
+    return await hanging.admit(ready)
   } catch (error) {
     if (socket === undefined) {
       // The value of `ssl` may hold a key or its passphrase.
@@ -203,6 +217,7 @@ async function prepared(
   await query(SETTINGS)
   return {
     locks: new Set(),
+    threadId: client.threadId ?? undefined,
     query,
     close: async () => {
       client.off('end', lost)

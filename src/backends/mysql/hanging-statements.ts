@@ -1,0 +1,50 @@
+/**
+ * A statement that waits for its commit keeps its thread on the server after the client has left, for example while a
+ * semi-synchronous replica is away. Each repetition would take another one, until the server refuses the application.
+ */
+import { MandateError } from '../../errors.ts'
+import type { SqlConnection } from '../database/sql-table.ts'
+
+const HANGING_MAX = 3
+
+type ThreadConnection = SqlConnection & { readonly threadId: number | undefined }
+
+export class HangingStatements {
+  /** The threads of connections that were closed before their answer. */
+  readonly #abandoned = new Set<number>()
+
+  /** Takes a new connection. @throws BACKEND_UNAVAILABLE, and closes it, while too many statements hang */
+  async admit<C extends ThreadConnection>(connection: C): Promise<C> {
+    if (this.#abandoned.size >= HANGING_MAX) await this.#forgetEnded(connection)
+    if (this.#abandoned.size < HANGING_MAX) return this.#watched(connection)
+    await connection.close()
+    const message =
+      'earlier statements of this process still hang in the server, so it sends no more: see SHOW PROCESSLIST, and check the replicas and the disk'
+    throw new MandateError('BACKEND_UNAVAILABLE', message, {})
+  }
+
+  /** Users see their own threads without a further right. A proxy may show none. */
+  async #forgetEnded({ query }: SqlConnection): Promise<void> {
+    const asked = [...this.#abandoned]
+    const rows = await query(
+      `SELECT id AS id FROM information_schema.processlist
+WHERE id IN (${asked.join()}) AND id <> connection_id() AND command = 'Query' AND state <> 'User lock'`,
+    ).catch(() => [])
+    for (const id of asked) if (!rows.some((row) => Number(row['id']) === id)) this.#abandoned.delete(id)
+  }
+
+  #watched<C extends ThreadConnection>(connection: C): C {
+    let running = 0
+    return {
+      ...connection,
+      query: (...statement) => {
+        running++
+        return connection.query(...statement).finally(() => running--)
+      },
+      close: () => {
+        if (running > 0 && connection.threadId !== undefined) this.#abandoned.add(connection.threadId)
+        return connection.close()
+      },
+    }
+  }
+}
