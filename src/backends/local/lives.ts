@@ -32,7 +32,12 @@ export async function listen(folder: Folder, session: string): Promise<{ close()
     // `exclusive`: workers of node:cluster would share one socket. `writableAll`: connecting needs the right to write.
     server.listen({ path: join(draft, 'socket'), exclusive: true, writableAll: true }, resolve)
   })
-  renameSync(draft, folder.at('sessions', session))
+  try {
+    renameSync(draft, folder.at('sessions', session))
+  } catch (error) {
+    server.close()
+    throw error
+  }
   const close = (): Promise<void> =>
     new Promise((resolve) => {
       server.close(() => resolve())
