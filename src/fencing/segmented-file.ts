@@ -55,8 +55,9 @@ export interface SegmentWriter {
   readonly token: bigint
   /**
    * Adds one line. Calls are handled in order. After the first result other than `appended` nothing more is written.
-   * @throws INVALID_OPTIONS for a text with a line break or above 64 KiB; LIMIT_EXCEEDED above 1024 waiting calls;
-   * CLOSED; DATA_CORRUPT for a replaced file and errors of the file system, after which every later call fails, too
+   * @throws INVALID_OPTIONS for a text with a line break or above 64 KiB; LIMIT_EXCEEDED above 1024 waiting calls,
+   * or 2 GiB for one token; CLOSED; DATA_CORRUPT for a replaced file and errors of the file system,
+   * after which every later call fails, too
    */
   append(text: string): Promise<AppendResult>
   /** Closes the file. Idempotent. */
@@ -83,6 +84,8 @@ export interface SegmentedFile {
 }
 
 const LINE_BYTES_MAX = 64 * 1024
+/** Node.js reads no larger file at once. */
+const SEGMENT_BYTES_MAX = 2 ** 31 - 1
 const WAITING_MAX = 1024
 /** A file name has room for 20 digits. */
 const TOKENS_END = 10n ** 20n
@@ -184,6 +187,7 @@ class Writer implements SegmentWriter {
     if (before !== undefined) return { is: 'refused', by: before }
     const number = this.#number
     const bytes = encodeLine(number, text)
+    checkSize(this.#position + bytes.length)
     try {
       await this.#handle.write(bytes, this.#position)
     } catch (error) {
@@ -285,6 +289,16 @@ async function newestOf(segments: SegmentFolder): Promise<bigint | undefined> {
 
 function descending(a: bigint, b: bigint): number {
   return a > b ? -1 : Number(a < b)
+}
+
+function checkSize(bytes: number): void {
+  if (bytes <= SEGMENT_BYTES_MAX) return
+  const message = 'a segment holds 2 GiB at most: resign, and open the ledger with the next token'
+  throw new MandateError('LIMIT_EXCEEDED', message, {
+    limit: 'bytes of a segment',
+    value: bytes,
+    max: SEGMENT_BYTES_MAX,
+  })
 }
 
 function checkText(text: unknown): void {
