@@ -83,11 +83,12 @@ export function checkEtcdOptions(options: EtcdOptions): void {
   })
 }
 
-/** Returns `http://host:port` or `https://host:port` for each endpoint. */
+/** The origin of each endpoint. The gRPC library refuses any other spelling, such as `https://host:443`. */
 export function authoritiesOf({ endpoints, tls }: EtcdOptions): readonly string[] {
   const scheme = tls === undefined || tls === false ? 'http' : 'https'
   return endpoints.map((endpoint) => {
     const { protocol = `${scheme}:`, host = '', port = '2379' } = ENDPOINT.exec(endpoint)?.groups ?? {}
-    return `${protocol}//${host}:${port}`
+    const url = `${protocol}//${host}:${port}`
+    return URL.canParse(url) ? new URL(url).origin : url
   })
 }
