@@ -194,6 +194,8 @@ export class Folder {
   /** Only a leader writes, and a stopped process keeps its election, so no write comes late. */
   writeMemo(place: string, text: string): void {
     const [draft, file] = [this.at(`${place}.memo.new`), this.at(`${place}.memo`)]
+    // A write that failed may have left a draft that belongs to another user.
+    fs.rmSync(draft, { force: true })
     this.put(draft, withChecksum(text), { flush: true })
     fs.renameSync(draft, file)
     syncFolder(dirname(file))
