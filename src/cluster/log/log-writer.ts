@@ -158,6 +158,10 @@ export function diskError(dataDir: string, error: unknown): unknown {
       { cause: error },
     )
   }
-  const reason = `the log in ${dataDir} cannot be used (${message}); check the disk and the rights of the folder`
+  const fix =
+    code === 'ERR_ACCESS_DENIED'
+      ? 'start Node.js without --permission'
+      : 'check the disk and the rights of the folder'
+  const reason = `the log in ${dataDir} cannot be used (${message}); ${fix}`
   return new MandateError('INTERNAL', reason, { reason }, { cause: error })
 }
