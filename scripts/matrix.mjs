@@ -176,6 +176,7 @@ async function withPlugAndPlay() {
   const yarn = (...args) => run(path, process.execPath, [tool('yarn4/bin/yarn.js'), ...args], env)
   yarn('add', `mandate@file:${tarball}`)
   yarn('mandate', 'run', 'job', '--backend', `local://${join(folder, 'elections')}`, '--', 'true')
+  yarn('node', '-e', "import('mandate/fencing').then(({ segmentedFile }) => segmentedFile('.').open(1n))")
 }
 
 /** The steps of deploy/Dockerfile without Docker: only the files of its context, and of its last stage. */

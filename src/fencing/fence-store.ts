@@ -4,6 +4,7 @@ import { open, readFile, rename } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { MandateError, messageOf } from '../errors.ts'
+import { flush, flushFolder } from '../system/flush.ts'
 import { checkFence, checkPath, foreignScope, staleToken } from './guard.ts'
 import type { Fence } from './guard.ts'
 
@@ -189,15 +190,10 @@ async function write(path: string, marks: ReadonlyMap<string, Mark>): Promise<vo
   try {
     await file.writeFile(text)
     // Flushed before it is renamed. Otherwise a power failure could leave an empty file.
-    await file.sync()
+    await flush(file, 'sync')
   } finally {
     await file.close()
   }
   await rename(temporary, path)
-  const folder = await open(dirname(path), 'r')
-  try {
-    await folder.sync()
-  } finally {
-    await folder.close()
-  }
+  await flushFolder(dirname(path))
 }

@@ -37,6 +37,7 @@ export interface HttpGuard {
    * counts as running until `response.end()`, and for at most `drainMs` after its connection has closed.
    * If a newer token has waited for half of `drainMs`, an older request that waits for its client loses its connection.
    * As a middleware of Express, it calls `next` for an accepted request, and passes errors of the store to it.
+   * @throws errors of the store, without `next`; the request is not answered then
    */
   node(
     request: IncomingMessage,

@@ -5,6 +5,7 @@
 import { open, readdir, stat, type FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
+import { flush, flushFolder } from '../system/flush.ts'
 import { checkPath } from './guard.ts'
 import { durableBytes, SizeFile } from './segment-size.ts'
 
@@ -45,8 +46,13 @@ export function segmentFolder(folder: string, sync: 'every-write' | 'never'): Se
     async create(token) {
       const file = await openUnlessExists(pathOf(token))
       if (file === undefined) return undefined
-      if (sync === 'every-write') await syncFolder(folder)
-      return handleOf(file, pathOf(token), sync)
+      try {
+        if (sync === 'every-write') await flushFolder(folder)
+        return await handleOf(file, pathOf(token), sync)
+      } catch (error) {
+        await file.close()
+        throw error
+      }
     },
     durableBytes: (token) => durableBytes(pathOf(token)),
     async read(token, purpose) {
@@ -54,7 +60,7 @@ export function segmentFolder(folder: string, sync: 'every-write' | 'never'): Se
       const file = await openPresent(pathOf(token), mustLast ? 'r+' : 'r')
       try {
         const bytes = await file.readFile()
-        if (mustLast) await file.datasync()
+        if (mustLast) await flush(file, 'datasync')
         return bytes
       } finally {
         await file.close()
@@ -78,10 +84,12 @@ async function handleOf(
   }
   const { ino } = await file.stat({ bigint: true })
   const write = async (bytes: Buffer, position: number): Promise<void> => {
+    // Behind a hole, the line could not be read.
+    if ((await file.stat()).size < position) throw changedWhileOpen(path, 'cut')
     for (let done = 0; done < bytes.length;) {
       done += (await file.write(bytes, done, bytes.length - done, position + done)).bytesWritten
     }
-    if (sync === 'every-write') await file.datasync()
+    if (sync === 'every-write') await flush(file, 'datasync')
     await checkIsStill(path, ino)
     if (sync === 'every-write') await size.write(position + bytes.length)
   }
@@ -95,10 +103,13 @@ async function checkIsStill(path: string, ino: bigint): Promise<void> {
   const found = await stat(path, { bigint: true }).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT') throw error
   })
-  if (found?.ino === ino) return
-  const reason = `the file was ${found === undefined ? 'deleted' : 'replaced'} while it was open`
+  if (found?.ino !== ino) throw changedWhileOpen(path, found === undefined ? 'deleted' : 'replaced')
+}
+
+function changedWhileOpen(path: string, how: string): MandateError<'DATA_CORRUPT'> {
+  const reason = `the file was ${how} while it was open`
   const message = `${path}: ${reason}, so this line may not be in the ledger; resign, and let the next leader open it`
-  throw new MandateError('DATA_CORRUPT', message, { file: path, offset: 0, reason })
+  return new MandateError('DATA_CORRUPT', message, { file: path, offset: 0, reason })
 }
 
 /** The folder is not created here. If its volume is not mounted, an empty ledger would accept every old token. */
@@ -138,15 +149,6 @@ async function openUnlessExists(path: string) {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return undefined
     throw error
-  }
-}
-
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r')
-  try {
-    await handle.sync()
-  } finally {
-    await handle.close()
   }
 }
 

@@ -457,11 +457,12 @@ function ascending(a: bigint, b: bigint): number {
   return a < b ? -1 : Number(a > b)
 }
 
-it.each(['deleted', 'replaced'])('confirms no line after its segment was %s', async (how) => {
+it.each(['deleted', 'replaced', 'cut'])('confirms no line after its segment was %s', async (how) => {
   const writer = await opened(1n)
   await writer.append('one')
   const content = readFileSync(pathOf(1n))
-  rmSync(pathOf(1n))
+  if (how === 'cut') truncateSync(pathOf(1n), content.length - 1)
+  else rmSync(pathOf(1n))
   if (how === 'replaced') writeFileSync(pathOf(1n), content)
   for (const text of ['two', 'three'])
     await expect(writer.append(text)).rejects.toMatchObject({

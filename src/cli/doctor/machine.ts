@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { access, constants, mkdtemp, open, readdir, readFile, rm, statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { flush } from '../../system/flush.ts'
 import { missingBytes, readMark } from '../../cluster/log/durable-mark.ts'
 import { foreignFolder, type FolderOwner } from '../../cluster/log/foreign-folder.ts'
 import { readLog } from '../../cluster/log/log-recovery.ts'
@@ -156,7 +157,7 @@ async function timeWrites(folder: string): Promise<readonly number[]> {
       while (durations.length < WRITES) {
         const startMs = performance.now()
         await file.write(Buffer.alloc(512))
-        await file.datasync()
+        await flush(file, 'datasync')
         durations.push(performance.now() - startMs)
       }
       return durations

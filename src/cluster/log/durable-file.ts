@@ -1,18 +1,11 @@
 /** Small files in JSON that are replaced as a whole. A crash leaves the old content or the new one. */
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { open, rename, writeFile } from 'node:fs/promises'
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { StoredFile } from '../../seams/storage.ts'
 import { withChecksum, withoutChecksum } from '../../system/checksum.ts'
+import { flushFolder } from '../../system/flush.ts'
+import { syncFolder } from '../../system/make-folders.ts'
 
 const FLUSHED = { mode: 0o600, flush: true }
 
@@ -41,22 +34,12 @@ export async function writeDurably(
   if (isOutdated === undefined) await rename(draft, path)
   else if (isOutdated()) return rmSync(draft)
   else renameSync(draft, path)
-  const folder = await open(dirname(path), 'r')
-  try {
-    await folder.sync()
-  } finally {
-    await folder.close()
-  }
+  await flushFolder(dirname(path))
 }
 
 export function writeDurablySync(path: string, content: Uint8Array): void {
   const draft = `${path}.new`
   writeFileSync(draft, textOf(content), FLUSHED)
   renameSync(draft, path)
-  const folder = openSync(dirname(path), 'r')
-  try {
-    fsyncSync(folder)
-  } finally {
-    closeSync(folder)
-  }
+  syncFolder(dirname(path))
 }
