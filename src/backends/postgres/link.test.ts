@@ -60,3 +60,33 @@ it('reports missing notices once, even after another connection', async () => {
   expect(await reportsOf('never')).toEqual(unheard)
   expect(await reportsOf('with answers')).toEqual(unheard)
 })
+
+it('does not take a blocked event loop for a pooler', async () => {
+  const clock = manualClock()
+  const connection = { query: async () => [], close: async () => undefined }
+  let listener: ConnectionEvents | undefined
+  let payload = ''
+  const query = async (text: string) => {
+    payload = /'(probe \w+)'/.exec(text)?.[1] ?? ''
+    return [{ pid: 2 }]
+  }
+  const link = new PostgresLink({
+    ...{ notices: new Notices(clock), leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
+    env: { clock, random: seededRandom(1), report: () => undefined },
+    source: {
+      hasSessions: true,
+      connect: async (_channel, on) => {
+        listener = on
+        return connection
+      },
+      connectAside: async () => ({ ...connection, query }),
+    },
+  })
+  const opening = link.run(new AbortController().signal, connection.query)
+  await clock.advanceAsync(1)
+  await clock.stallAsync(700)
+  await clock.advanceAsync(1)
+  listener?.notice(payload)
+  await opening
+  expect(link.keepsLocks).toBe(true)
+})

@@ -92,7 +92,9 @@ export class PostgresLink {
       }
       send().catch(() => undefined)
     })
-    const isReceived = await answerWithin(received, false, { clock: env.clock, ms: connectMs / 2, signal })
+    // Two waits, because an application that starts may block the event loop for all of the first.
+    const wait = () => answerWithin(received, false, { clock: env.clock, ms: connectMs / 4, signal })
+    const isReceived = (await wait()) || (await wait())
     if (signal.aborted) return undefined
     if (!isReceived) {
       const [cause, fix] = isLent
