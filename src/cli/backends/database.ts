@@ -97,6 +97,9 @@ const isOfOtherBackends = (type: string, key: string): boolean =>
 export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readonly string[] {
   if (type === 'local' && prefix !== undefined)
     return ["'prefix' has no effect with local://: give each application a folder of its own"]
+  const [, lost] = /\?.*\?(lease|prefix)=/s.exec(url) ?? []
+  if (lost !== undefined)
+    return [`'${lost}' has no effect after a second '?' in the URL of the backend: write '&${lost}='`]
   return [...new URLSearchParams(url.split('?')[1]).keys()].flatMap((key) => {
     const word = key.toLowerCase()
     const meant = OUR_KEYS.find((ours) => word.startsWith(ours)) ?? nearestName(word, OUR_KEYS)
