@@ -1,4 +1,6 @@
-import { EventEmitter } from 'node:events'
+import { EventEmitter, once } from 'node:events'
+import type { AddressInfo } from 'node:net'
+import { createServer } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
 import { checkOf, connect, sentinelsAfter, typedKeys } from './clients.ts'
@@ -82,3 +84,19 @@ it('leaves a master that has lost the keys, or was removed from its cluster', as
   await expect(connection.run('', [], [])).rejects.toThrow('CLUSTERDOWN')
   expect(lost).toHaveBeenCalledTimes(2)
 })
+
+it('sends the host of a rediss URL as the server name', async () => {
+  const names = new Set<string>()
+  const server = createServer({
+    SNICallback: (name, done) => {
+      names.add(name)
+      done(new Error('no certificate'))
+    },
+  })
+  onTestFinished(() => void server.close())
+  await once(server.listen(0, 'localhost'), 'listening')
+  const database = `rediss://localhost:${(server.address() as AddressInfo).port}`
+  const { signal } = new AbortController()
+  await connect({ database, channel: 'c', signal, heard: vi.fn(), lost: vi.fn() }).catch(String)
+  expect([...names]).toEqual(['localhost'])
+}, 60_000)

@@ -2,6 +2,7 @@
  * Opens connections with the Redis client of the application. It duplicates that client, and leaves the original
  * unchanged.
  */
+import { isIP } from 'node:net'
 import { isError } from '../../errors.ts'
 import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
@@ -219,9 +220,13 @@ async function byUrl(url: string, options: object): Promise<IoRedisClient> {
   const Redis = await loadIoRedis()
   const { address, typed } = typedKeys(url)
   const client = new Redis(address, { ...typed, ...options })
-  const { tls, path, sentinels } = client.options
+  const { tls, host = '', path, sentinels } = client.options
   if (path || sentinels) return client
-  const byName: object = tls ? { tls: { ...(tls as object), lookup: storeLookup } } : { Connector }
+  // Proxies choose the server by this name, and `ioredis` sends none.
+  const servername = isIP(host) === 0 ? host : undefined
+  const byName: object = tls
+    ? { tls: { servername, ...(tls as object), lookup: storeLookup } }
+    : { Connector }
   return client.duplicate(byName)
 }
 
