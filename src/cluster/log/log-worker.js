@@ -84,7 +84,10 @@ port.on('message', (/** @type {Uint8Array | Replacement | null} */ first) => {
  */
 function replaceFile({ next, file, draft, path, folder }) {
   const before = position
+  let folderFd
   try {
+    // After the rename it would be too late to find that no descriptor is free.
+    folderFd = openSync(folder, 'r')
     position = 0
     writeAll([file], next)
     fsyncSync(next)
@@ -95,6 +98,7 @@ function replaceFile({ next, file, draft, path, folder }) {
     // The old file is whole, and is written on. It may need the room that the draft took.
     position = before
     try {
+      if (folderFd !== undefined) closeSync(folderFd)
       ftruncateSync(next, 0)
     } catch {
       // Its folder is read again at the next start, which removes it.
@@ -104,7 +108,6 @@ function replaceFile({ next, file, draft, path, folder }) {
   fd = next
   sequence = 1
   try {
-    const folderFd = openSync(folder, 'r')
     fsyncSync(folderFd)
     closeSync(folderFd)
   } catch (error) {
