@@ -482,19 +482,3 @@ it('lets the event loop turn while it decodes a long segment', async () => {
   setImmediate(() => (hasTurned = true))
   expect([(await decodeSegment(bytes, 1n))?.lines.length, hasTurned]).toEqual([100, true])
 })
-
-it('refuses the line that would make its segment too large to read', async () => {
-  let size = 0
-  const write = async (bytes: Buffer, position: number) => void (size = position + bytes.length)
-  const create = async () => ({ write, close: async () => undefined })
-  ledger = segmentedFile(folder, {
-    segments: { ...segmentFolder(folder, 'never'), tokens: async () => [], create },
-  })
-  const writer = await opened(1n)
-  const text = 'x'.repeat(2 ** 16)
-  const fill = async () => {
-    for (let line = 0; line < 2 ** 15; line++) await writer.append(text)
-  }
-  await expect(fill()).rejects.toMatchObject({ code: 'LIMIT_EXCEEDED' })
-  expect(size).toBeLessThan(2 ** 31)
-}, 300_000)

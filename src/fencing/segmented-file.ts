@@ -187,8 +187,8 @@ class Writer implements SegmentWriter {
     if (before !== undefined) return { is: 'refused', by: before }
     const number = this.#number
     const bytes = encodeLine(number, text)
-    checkSize(this.#position + bytes.length)
     try {
+      checkSize(this.#position + bytes.length)
       await this.#handle.write(bytes, this.#position)
     } catch (error) {
       // A part of the line may be in the file, and may be sealed. No other text may be written over it.
