@@ -147,6 +147,18 @@ describe('local', () => {
     await backend.close()
   })
 
+  it('dates the lease of a session at each renewal, so that no cleaner removes it', async () => {
+    const clock = manualClock()
+    const backend = local({ folder, clock })
+    await createElection({ name: 'billing', backend }).campaign()
+    const [id = ''] = readdirSync(join(folder, 'sessions'))
+    const dateOf = () => statSync(join(folder, 'sessions', id, 'lease')).mtimeMs
+    const first = dateOf()
+    await clock.advanceAsync(10_000)
+    expect(dateOf()).not.toBe(first)
+    await backend.close()
+  })
+
   it('lets a candidate stand again after its socket was removed', async () => {
     const backend = local({ folder, leaseMs: 1500, onBackgroundFailure: () => undefined })
     const election = createElection({ name: 'billing', backend })
