@@ -39,7 +39,7 @@ export function sqlFailure(
   if (is('login')) {
     // The client reads this variable itself.
     const hasBreak = codeOf(error) === '28P01' && /[\r\n]$/.test(process.env['PGPASSWORD'] ?? '')
-    const fix = hasBreak ? '; PGPASSWORD ends with a line break: remove it' : ''
+    const fix = hasBreak ? '; PGPASSWORD ends with a line break: if it is used, remove that' : ''
     return failure('UNAUTHORIZED', `${name} refuses the login: ${reason}${fix}`, { reason })
   }
   // `pg` gives this error no code.

@@ -15,7 +15,7 @@ test("what follows the first '--' is the command's, another '--' included", () =
 test.each([
   [['job', 'node', 'x.js', '--port', '1'], 'mandate run job -- node …'],
   [['job', '--lease', '3s', 'node', 'x.js'], 'mandate run job --lease 3s -- node …'],
-  [['--lease=3s', 'job', '--shell', 'a | b'], 'mandate run --lease=3s job --shell -- a …'],
+  [['--lease=3s', 'job', '--shell', 'a | b'], 'mandate run --lease=3s job --shell -- <command> …'],
   [['job'], "mandate run job -- '<command>' …"],
   [['job', '--'], "mandate run job -- '<command>' …"],
   [[], "mandate run '<name>' -- '<command>' …"],

@@ -41,8 +41,8 @@ function withoutSeparator(args: readonly string[], takesValue: (flag: string) =>
   if (commandAt === undefined)
     return `The command is missing. Write it after '--':\n  ${line(args, ['<command>', '…'])}`
   // The arguments of the command may hold a password.
-  const [file = '', ...rest] = args.slice(commandAt).join(' ').split(/\s/)
-  const command = rest.length === 0 ? [file] : [file, '…']
+  const file = args[commandAt] ?? ''
+  const command = [/[\s=]/.test(file) ? '<command>' : file, '…']
   return `'--' is missing before the command:\n  ${line(args.slice(0, commandAt), command)}`
 }
 

@@ -197,7 +197,7 @@ function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigSurroundings): 
   const has = (...keys: readonly string[]): boolean => keys.some((key) => Boolean(textIn(fields, key)))
   const hasCertificate =
     has('client-certificate', 'client-certificate-data') && has('client-key', 'client-key-data')
-  if (isFields(fields['exec']) && !hasCertificate && !has('token', 'tokenFile', 'username'))
+  if (isFields(fields['exec']) && !hasCertificate && !has('token', 'tokenFile', 'password'))
     return execCredentials(execEntryOf(fields['exec'], user.folder, cluster, o.nowMs), o)
   const certificate = textOrFile(user, 'client-certificate', o.nowMs)
   const key = textOrFile(user, 'client-key', o.nowMs)
