@@ -42,6 +42,7 @@ describe('secrets in a text', () => {
     ['host=db user=app password=hunter2 port=5432', 'host=db user=app password=*** port=5432'],
     ['{"user":"a","password":"hunter2"}', '{"user":"a","password":"***"}'],
     ["{ apiKey: 'hunter2', ttl: 5 }", "{ apiKey: '***', ttl: 5 }"],
+    ["acl is 'digest:app:hunter2'", "acl is 'digest:app:***'"],
     ["PGPASSWORD='#a b&c;d' psql", "PGPASSWORD='***' psql"],
     [String.raw`{"password":"a\",b","user":"a"}`, '{"password":"***","user":"a"}'],
     ['password="cut off\nnext line', 'password="***\nnext line'],

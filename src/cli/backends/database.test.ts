@@ -101,3 +101,7 @@ describe('the URL of a database', () => {
     ])
   })
 })
+
+it('hides all of a password with an unescaped &', () => {
+  expect(hideSecretsOfUrl('postgres://h/a?password=x&y&user=u')).toBe('postgres://h/a?password=***&user=u')
+})

@@ -26,8 +26,13 @@ export async function readStructured(path: string, problems: string[]): Promise<
     const document: Document = parseDocument(text)
     // A key may be an id that looks like a number.
     visit(document, {
-      Pair: (_, { key }) => {
-        if (isScalar(key)) key.value = key.source ?? key.value
+      Pair: (_, { key, value }) => {
+        if (!isScalar(key)) return
+        key.value = key.source ?? key.value
+        // In `{password: a,b}` the key `b` is the rest of a secret.
+        const at = key.range?.[0] ?? 0
+        if (value === null && /: [^\s,{]+,$/.test(text.slice(0, at)))
+          throw new Error(`a value with a comma needs quotes, see line ${lineAt(text, at)}`)
       },
       // YAML drops such a tag, so `! test -e file` would mean the opposite.
       Scalar: (_, { tag, range }) => {

@@ -253,6 +253,7 @@ test.each([
   ['a.yaml', 'health:\n  command: ! test -e /etc/maintenance', 'begins with ! needs quotes, see line 2'],
   ['b.yaml', 'id: !ENV POD', 'begins with ! needs quotes, see line 1'],
   ['c.json', '{ "id": "a",\n"id": "b" }', 'keys must be unique at line 2'],
+  ['d.yaml', 'backend: {type: etcd, password: a,b}', 'a value with a comma needs quotes, see line 1'],
 ])('%s would lose a part of its text, and is refused', async (name, text, problem) => {
   expect(await messageOf(resolve({ config: file(name, text) }))).toContain(problem)
 })
