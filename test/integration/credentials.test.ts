@@ -1,4 +1,5 @@
 /** Peers and clients with credentials, as users configure them. */
+import { generateKeyPairSync } from 'node:crypto'
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, it } from 'vitest'
@@ -40,11 +41,11 @@ describe('with certificates', () => {
 
   it('peers elect, and a client whose certificate has the role of a candidate leads, but ends no other leader', async () => {
     const peers = await peerTable('a', 'b', 'c')
-    // The certificate of b names its host, not its id.
+    // The certificates of b and c name their host, not their id.
     const [a, b, c] = [
       authority.issue('a'),
       authority.issue('db-2', { host: 'IP:127.0.0.1' }),
-      authority.issue('c'),
+      authority.issue('127.0.0.1'),
     ]
     const [peer] = await start(peers, { a, b, c })
     const client = stage.backend({ peers, tls: authority.issue('web', { role: 'candidate' }) })
@@ -72,6 +73,10 @@ describe('with certificates', () => {
     expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow(
       'does not belong to the first certificate',
     )
+    writeFileSync(keyFile, '')
+    expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow('is empty')
+    writeFileSync(keyFile, generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }))
+    expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow('is not the key of')
   })
 
   it('names the missing root of an intermediate authority', async () => {

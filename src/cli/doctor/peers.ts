@@ -30,7 +30,7 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
   if (missing.length === 0) return good('peers', `all ${answers.length} answer and have caught up`)
   const allSay = (words: RegExp): boolean =>
     silent.length > 0 && silent.every(({ reason }) => words.test(reason))
-  if (allSay(/certificate there has expired/))
+  if (allSay(/certificate there (has expired|is not for)/))
     return bad('peers', missing.join('; '), 'renew the certificates of the peers, or their authority')
   if (allSay(/secret|certificate/))
     return bad('peers', missing.join('; '), 'give this command the credentials of the peers')

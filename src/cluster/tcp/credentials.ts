@@ -2,7 +2,7 @@
  * Proves the identity of the two ends of a connection: by certificates, or by keys that are derived from one shared
  * secret. Changed files are read again, and apply to new connections.
  */
-import { hkdfSync, X509Certificate } from 'node:crypto'
+import { createPrivateKey, hkdfSync, X509Certificate } from 'node:crypto'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
@@ -54,11 +54,16 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
         'is no list of certificates; write those of the authorities as PEM, each from a new line',
       )
     const texts = { ...PROTOCOL, cert, key, ca }
+    const secureContext = createSecureContext(texts)
+    // Node.js accepts an empty text, and a key of another type.
+    if (!cert || !key) throw unusable(cert ? keyFile : certFile, 'is empty; write it again')
+    if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
+      throw unusable(keyFile, `is not the key of ${certFile}`)
     return {
       // Accepts every certificate at first, so that the other process can be told why it is refused.
       server: { ...texts, requestCert: true, rejectUnauthorized: false },
       // `identityOf` compares the names, because a peer is known by its id.
-      client: { secureContext: createSecureContext(texts), checkServerIdentity: () => undefined },
+      client: { secureContext, checkServerIdentity: () => undefined },
       expiryChecks: [
         expiryCheck(certFile, 'chain', cert ?? '', report),
         expiryCheck(caFile, 'bundle', ca ?? '', report),
@@ -117,7 +122,7 @@ function refusalOf(certificate: PeerCertificate, code: string): string {
       : `${name} expired on ${to}; renew it`
   if (code === 'UNABLE_TO_GET_ISSUER_CERT') return NO_ROOT
   if (code === 'INVALID_PURPOSE')
-    return `${name} is not for clients; leave out its extended key usage, or add clientAuth`
+    return `${name} is not for clients; leave out its extended key usage, or add clientAuth. Else check its key usage and its authority`
   if (code === 'CERT_NOT_YET_VALID')
     return `${name} is not valid before ${from}; compare the clocks of both machines`
   return `${name} is not signed by the authority in caFile (${code}); use one authority for the whole cluster`
@@ -140,7 +145,10 @@ function identityIn(certificate: PeerCertificate): Identity {
 /** A peer that is not in the list shows its address itself, which may be malformed. */
 function isHost(certificate: PeerCertificate, address: string): boolean {
   const host = addressIn(address)?.host
-  return host !== undefined && checkServerIdentity(host, certificate) === undefined
+  return (
+    host !== undefined &&
+    (certificate.subject.CN === host || checkServerIdentity(host, certificate) === undefined)
+  )
 }
 
 function sharedSecret(secretFile: string, self: string | undefined, report: ReportUnusable): Credentials {

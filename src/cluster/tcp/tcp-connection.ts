@@ -225,6 +225,7 @@ const tlsReasons: readonly (readonly [RegExp, string])[] = [
   ],
   [/CERT_HAS_EXPIRED/, 'the certificate there has expired, or its authority in caFile; renew it'],
   [/CERT_NOT_YET_VALID/, 'the certificate there is not valid yet; compare the clocks of both machines'],
+  [/INVALID_PURPOSE/, 'the certificate there is not for servers; add serverAuth to its extended key usage'],
   [/UNABLE_TO_GET_ISSUER_CERT$/, NO_ROOT],
   [/CERT|ISSUER|VERIFY/, 'the certificate there is not signed by the authority in caFile'],
 ]
