@@ -102,6 +102,10 @@ export class Membership {
     return { founding, isReady: false, proposal: null, address, ...leaderships, ...moved }
   }
 
+  get hasMovedPeers(): boolean {
+    return this.#events.movedPeers?.() !== undefined
+  }
+
   /**
    * True if the other peer is a member by a change that the log of this one lacks. It may be the Raft leader, and then only it can
    * send that change. A removed peer knows no later change than the members that removed it.

@@ -13,7 +13,7 @@ import type { LinkFailures } from './link-failures.ts'
 export interface InboundClientsOptions<FromHolder, ToHolder> {
   readonly self: string
   readonly maxClients: number
-  readonly membership: Pick<Membership, 'isShutOut' | 'reason'> | undefined
+  readonly membership: Pick<Membership, 'isShutOut' | 'reason' | 'hasMovedPeers'> | undefined
   readonly wire: Pick<Wire<never, FromHolder, ToHolder>, 'fromHolders' | 'toHolders' | 'roleFor'>
   readonly failures: LinkFailures
   readonly welcome: () => Frame
@@ -51,17 +51,22 @@ export class InboundClients<FromHolder, ToHolder> {
         },
         frame: (frame) => {
           const message = wire.fromHolders.decode(messageIn(frame))
-          // A message may need a higher role than the hello named.
-          const needed = wire.roleFor(message)
-          if (!mayActAs(connection.identity, needed)) {
-            const reason = forbidden(needed).message
-            throw new MandateError('PROTOCOL_ERROR', reason, { reason })
-          }
+          const reason = this.#objection(connection, role, wire.roleFor(message))
+          if (reason !== undefined) throw new MandateError('PROTOCOL_ERROR', reason, { reason })
           events()?.clientMessage(client, message)
         },
       },
       maxClientBytes,
     )
+    return undefined
+  }
+
+  /** A message may need a higher role than the hello named. */
+  #objection({ identity }: Connection, named: Role, needed: Role): string | undefined {
+    if (!mayActAs(identity, needed)) return forbidden(needed).message
+    // Only a candidate of 0.1.0 names no role. It counts a majority of its own list, which may be none of the cluster.
+    if (named === 'observer' && needed === 'candidate' && this.#options.membership?.hasMovedPeers === true)
+      return 'a client of version 0.1.0 cannot lead after a change of members: upgrade it'
     return undefined
   }
 
