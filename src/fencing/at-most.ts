@@ -6,7 +6,9 @@ interface Turn {
 }
 
 const isTimeOut = (error: unknown): boolean =>
-  (error as { cause?: Error } | undefined)?.cause?.name === 'TimeoutError'
+  [error, (error as Error | undefined)?.cause].some(
+    (each) => (each as Error | undefined)?.name === 'TimeoutError',
+  )
 
 export type InTurn = <T>(signal: AbortSignal | undefined, request: () => Promise<T>) => Promise<T>
 

@@ -130,3 +130,21 @@ it('says how to mend a full store', async () => {
   )
   await expect(write()).rejects.toThrow('etcdctl alarm disarm')
 })
+
+it('has at most 64 requests under way', async () => {
+  let [open, most] = [0, 0]
+  const { write } = guardWith(async () => {
+    most = Math.max(most, ++open)
+    await new Promise(setImmediate)
+    open--
+    return Response.json({ succeeded: true })
+  })
+  await write()
+  await Promise.all(Array.from({ length: 200 }, write))
+  expect(most).toBe(64)
+})
+
+it('refuses a password that is a number, which etcd would repeat', () => {
+  const options = { endpoints: ['http://one:2379'], user: 'app', password: 1234 as never }
+  expect(() => etcdGuard(options)).toThrow(/^\D*password\D*$/)
+})

@@ -10,6 +10,7 @@ import { fieldsOf, jsonIn, textIn } from '../clients/foreign-data.ts'
 import { tokenScope } from '../clients/token-scope.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
 import { timeLimit } from '../system/time-limit.ts'
+import { atMost, type InTurn } from './at-most.ts'
 import {
   checkFence,
   checkLayout,
@@ -67,6 +68,8 @@ export interface EtcdCondition {
 }
 
 const ATTEMPT_MS = 5000
+/** Each request takes a connection. */
+const CONCURRENT_MAX = 64
 /** An endpoint counts as failed if it was silent for this long when the caller aborted. */
 const SILENT_MS = 200
 /** The keys of so many fences are remembered: those of the elections that one process leads. */
@@ -163,6 +166,8 @@ class Gateway {
   /** By endpoint, so that no request waits for a login at a silent one. Empty without a user. */
   readonly #logins = new Map<string, SharedLogin>()
   readonly #fetch: typeof fetch
+  /** By endpoint, too. */
+  readonly #turns: readonly InTurn[]
   /** The endpoint for the next request. After a failure it is the following one. */
   #next = 0
 
@@ -170,9 +175,11 @@ class Gateway {
     this.#endpoints = Array.isArray(endpoints) ? endpoints.map((each) => String(each).replace(/\/$/, '')) : []
     if (this.#endpoints.length === 0 || !this.#endpoints.every(isServerUrl))
       throw invalidOption('endpoints', "a list such as ['http://127.0.0.1:2379'], without passwords")
+    if (user !== undefined && typeof password !== 'string') throw invalidOption('password', 'a text')
     for (const endpoint of user === undefined ? [] : this.#endpoints)
       this.#logins.set(endpoint, new SharedLogin(() => this.#logIn(endpoint, { name: user, password })))
     this.#fetch = fetchWith
+    this.#turns = this.#endpoints.map(() => atMost(CONCURRENT_MAX))
   }
 
   /**
@@ -191,9 +198,10 @@ class Gateway {
     const first = this.#next
     for (let index = first; index < first + this.#endpoints.length; index++) {
       const target = this.#endpoints[index % this.#endpoints.length]!
+      const inTurn = this.#turns[index % this.#turns.length]!
       const sentMs = performance.now()
       try {
-        return await this.#ask(target, path, body, signal)
+        return await inTurn(signal, () => this.#ask(target, path, body, signal))
       } catch (error) {
         const isGivenUp = signal?.aborted === true
         const hasFailed = isGivenUp
