@@ -79,6 +79,11 @@ describe('with certificates', () => {
     expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow('is not the key of')
   })
 
+  it('reports that a peer has the certificate of a client', async () => {
+    const tls = authority.issue('a', { role: 'candidate' })
+    await told(await stage.peer(await peerTable('a'), 'a', { tls }), 'OU=candidate is for clients')
+  })
+
   it('names the missing root of an intermediate authority', async () => {
     const peers = await peerTable('a')
     const intermediate = authority.intermediate(stage.dataDir('intermediate'))

@@ -42,11 +42,15 @@ export function credentialsOf(
   self?: string,
   report: ReportUnusable = () => undefined,
 ): Credentials | undefined {
-  if (tls !== undefined) return certificates(tls, report)
+  if (tls !== undefined) return certificates(tls, self, report)
   return secretFile === undefined ? undefined : sharedSecret(secretFile, self, report)
 }
 
-function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnusable): Credentials {
+function certificates(
+  { certFile, keyFile, caFile }: TlsFiles,
+  self: string | undefined,
+  report: ReportUnusable,
+): Credentials {
   const parse = ([cert, key, ca]: readonly string[]) => {
     if (!isListOfCertificates(ca ?? ''))
       throw unusable(
@@ -57,8 +61,16 @@ function certificates({ certFile, keyFile, caFile }: TlsFiles, report: ReportUnu
     const secureContext = createSecureContext(texts)
     // Node.js accepts an empty text, and a key of another type.
     if (!cert || !key) throw unusable(cert ? keyFile : certFile, 'is empty; write it again')
-    if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
-      throw unusable(keyFile, `is not the key of ${certFile}`)
+    const own = new X509Certificate(cert)
+    if (!own.checkPrivateKey(createPrivateKey(key))) throw unusable(keyFile, `is not the key of ${certFile}`)
+    const role = roles.find((each) => each !== 'peer' && own.subject?.split('\n').includes(`OU=${each}`))
+    if (self !== undefined && role !== undefined) {
+      const error = unusable(
+        certFile,
+        `OU=${role} is for clients, so other peers refuse this one; leave it out`,
+      )
+      report({ during: 'checking a certificate', error })
+    }
     return {
       // Accepts every certificate at first, so that the other process can be told why it is refused.
       server: { ...texts, requestCert: true, rejectUnauthorized: false },
