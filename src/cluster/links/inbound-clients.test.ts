@@ -8,9 +8,10 @@ it.each<readonly [named: Role, needed: Role, isServed: boolean]>([
   ['candidate', 'candidate', true],
 ])('after a change of members, a client that greets as %s may act as %s: %s', (named, needed, isServed) => {
   const membership = { hasMovedPeers: false }
-  const clientMessage = vi.fn()
+  const [clientMessage, garbage] = [vi.fn(), vi.fn()]
   const clients = new InboundClients({
     ...{ maxClients: 1, membership, welcome: vi.fn(), events: () => ({ clientMessage }) },
+    failures: { garbage },
     wire: { fromHolders: { decode: vi.fn() }, roleFor: () => needed },
   } as unknown as InboundClientsOptions<unknown, unknown>)
   const handOver = vi.fn<Connection['handOver']>()
@@ -18,7 +19,7 @@ it.each<readonly [named: Role, needed: Role, isServed: boolean]>([
   const send = () => handOver.mock.lastCall?.[0].frame({ type: 'message', payload: Buffer.alloc(0) })
   send()
   membership.hasMovedPeers = true
-  if (isServed) send()
-  else expect(send).toThrow('upgrade it')
+  send()
+  expect(garbage).toHaveBeenCalledTimes(isServed ? 0 : 1)
   expect(clientMessage).toHaveBeenCalledTimes(isServed ? 2 : 1)
 })

@@ -21,6 +21,8 @@ export interface InboundClientsOptions<FromHolder, ToHolder> {
   readonly events: () => Pick<TransportEvents<never, FromHolder>, 'clientMessage' | 'clientGone'> | undefined
 }
 
+const TOO_OLD = 'a client of version 0.1.0 cannot lead after a change of members: upgrade it'
+
 export class InboundClients<FromHolder, ToHolder> {
   readonly #options: InboundClientsOptions<FromHolder, ToHolder>
   readonly #connections = new Map<ClientId, Connection>()
@@ -51,22 +53,21 @@ export class InboundClients<FromHolder, ToHolder> {
         },
         frame: (frame) => {
           const message = wire.fromHolders.decode(messageIn(frame))
-          const reason = this.#objection(connection, role, wire.roleFor(message))
-          if (reason !== undefined) throw new MandateError('PROTOCOL_ERROR', reason, { reason })
+          // A message may need a higher role than the hello named.
+          const needed = wire.roleFor(message)
+          if (!mayActAs(connection.identity, needed)) {
+            const reason = forbidden(needed).message
+            throw new MandateError('PROTOCOL_ERROR', reason, { reason })
+          }
+          // Only a candidate of 0.1.0 names no role. It counts a majority of its own list, not of today's voters.
+          // Its connection stays, because it would dial again without a pause.
+          if (role === 'observer' && needed === 'candidate' && membership?.hasMovedPeers === true)
+            return failures.garbage('frames of a client', `${connection.remote}: ${TOO_OLD}`)
           events()?.clientMessage(client, message)
         },
       },
       maxClientBytes,
     )
-    return undefined
-  }
-
-  /** A message may need a higher role than the hello named. */
-  #objection({ identity }: Connection, named: Role, needed: Role): string | undefined {
-    if (!mayActAs(identity, needed)) return forbidden(needed).message
-    // Only a candidate of 0.1.0 names no role. It counts a majority of its own list, which may be none of the cluster.
-    if (named === 'observer' && needed === 'candidate' && this.#options.membership?.hasMovedPeers === true)
-      return 'a client of version 0.1.0 cannot lead after a change of members: upgrade it'
     return undefined
   }
 
