@@ -148,3 +148,13 @@ it('refuses a password that is a number, which etcd would repeat', () => {
   const options = { endpoints: ['http://one:2379'], user: 'app', password: 1234 as never }
   expect(() => etcdGuard(options)).toThrow(/^\D*password\D*$/)
 })
+
+it('sends waiting writes to the next endpoint when the first one fails', async () => {
+  const { guard, write } = guardWith(async () => {
+    await new Promise(setImmediate)
+    return new Response('away', { status: 503 })
+  })
+  await guard.condition(fence)
+  const results = await Promise.allSettled(Array.from({ length: 200 }, write))
+  expect(results.filter(({ status }) => status === 'rejected').length).toBeLessThanOrEqual(65)
+})

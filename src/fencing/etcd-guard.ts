@@ -46,7 +46,8 @@ export type EtcdWrite =
 export interface EtcdGuard {
   /**
    * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so. A `put` below
-   * the election is refused. A request waits for 5 s. An abort rejects with the reason of `signal`, as in `fetch`.
+   * the election is refused. At most 64 requests are under way, each for 5 s; others wait for their turn.
+   * An abort rejects with the reason of `signal`, as in `fetch`.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, LIMIT_EXCEEDED, BACKEND_UNAVAILABLE, UNAUTHORIZED,
    * FORBIDDEN
    */
@@ -199,9 +200,15 @@ class Gateway {
     for (let index = first; index < first + this.#endpoints.length; index++) {
       const target = this.#endpoints[index % this.#endpoints.length]!
       const inTurn = this.#turns[index % this.#turns.length]!
-      const sentMs = performance.now()
+      let sentMs = Infinity
+      const ask = (): Promise<Reply> => {
+        const isLast = index === first + this.#endpoints.length - 1
+        if (this.#next > index && !isLast) throw new Error('it failed for another request')
+        sentMs = performance.now()
+        return this.#ask(target, path, body, signal)
+      }
       try {
-        return await inTurn(signal, () => this.#ask(target, path, body, signal))
+        return await inTurn(signal, ask)
       } catch (error) {
         const isGivenUp = signal?.aborted === true
         const hasFailed = isGivenUp
@@ -212,7 +219,7 @@ class Gateway {
         if (isGivenUp || !hasFailed) throw error
         const { cause, message } = error as Error
         tried.push({ target, reason: isError(cause) ? cause.message : message })
-        if (repeat === 'unless-sent' && !isRefusedConnection(cause)) break
+        if (repeat === 'unless-sent' && sentMs !== Infinity && !isRefusedConnection(cause)) break
       }
     }
     const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')

@@ -20,6 +20,6 @@ it('refuses to create a znode among the candidates', async () => {
   await guard.close()
 })
 
-it('refuses a session timeout that is not a number', () => {
-  expect(() => zookeeperGuard({ servers: ['127.0.0.1:1'], sessionMs: Number.NaN })).toThrow('sessionMs')
+it.each([Number.NaN, Infinity])('refuses a session timeout of %d', (sessionMs) => {
+  expect(() => zookeeperGuard({ servers: ['127.0.0.1:1'], sessionMs })).toThrow('sessionMs')
 })

@@ -109,7 +109,8 @@ class Guard implements ZooKeeperGuard {
       throw invalidOption('servers', 'a list of host:port with ports of 1-65535')
     if (chroot !== '' && !PATH.test(chroot)) throw invalidOption('chroot', "a path such as '/app'")
     if (auth !== undefined && !/^[^:]+:./s.test(auth)) throw invalidOption('auth', "'user:password'")
-    if (!((options.sessionMs ?? 1) > 0)) throw invalidOption('sessionMs', 'a number of ms above 0')
+    const sessionMs = options.sessionMs ?? 1
+    if (!(sessionMs > 0 && sessionMs < 2 ** 31)) throw invalidOption('sessionMs', '1 ms to 24 days')
     this.#options = { ...options, chroot, frameBytesMax }
   }
 
