@@ -54,7 +54,7 @@ const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:(?:=|: ?)(\\?["'])(?!\3|[:,] 
 const settingEnd = /[\s&;,'"#]|$/g
 /** `redis-cli` takes a login without a colon for the password. */
 const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\?[\w-]+=)[^\s:@]{1,500}@/gi
-const zookeeperLogin = /\b(digest:[^\s:]{1,200}:)[^\s']+/g
+const zookeeperLogin = /(?<![\w-])(digest:[^\s:,]{1,200}:)[^\n'"]+/g
 const httpLogin = /\b(bearer|basic) +[\w.~+/=-]{8,}/gi
 /** `mysql2` takes a private key and its passphrase as JSON in the URL, perhaps percent-encoded. */
 const tlsWithKey = /^ssl=.*("|%22)(key|pfx|passphrase)("|%22)/s
@@ -92,7 +92,7 @@ export function hideSecretsOfUrl(url: string): string {
       .replace(/^((?!local:)\w+:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
       // YAML cuts a URL at ` #`, also within the password.
       .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
-      .replace(/(?<=[?&])([\w-]+)=[^&]+(?:&[^&=]+(?=&|$))*/g, (pair, name: string) =>
+      .replace(/(?<=[?&])([\w-]+)=(?:[^&]|&(?![^&]*=))+/g, (pair, name: string) =>
         isSecretName(name) || tlsWithKey.test(pair) ? `${name}=${hidden}` : pair,
       ),
   )

@@ -31,7 +31,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
         key.value = key.source ?? key.value
         // In `{password: a,b}` the key `b` is the rest of a secret.
         const at = key.range?.[0] ?? 0
-        if (value === null && /: [^\s,{]+,$/.test(text.slice(0, at)))
+        if (value === null && /:[^\n,{}[\]]+, *$/.test(text.slice(0, at)))
           throw new Error(`a value with a comma needs quotes, see line ${lineAt(text, at)}`)
       },
       // YAML drops such a tag, so `! test -e file` would mean the opposite.
