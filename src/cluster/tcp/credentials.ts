@@ -3,6 +3,7 @@
  * secret. Changed files are read again, and apply to new connections.
  */
 import { createPrivateKey, hkdfSync, X509Certificate } from 'node:crypto'
+import { isIP } from 'node:net'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
@@ -63,7 +64,7 @@ function certificates(
     if (!cert || !key) throw unusable(cert ? keyFile : certFile, 'is empty; write it again')
     const own = new X509Certificate(cert)
     if (!own.checkPrivateKey(createPrivateKey(key))) throw unusable(keyFile, `is not the key of ${certFile}`)
-    const role = roles.find((each) => each !== 'peer' && own.subject?.split('\n').includes(`OU=${each}`))
+    const role = roles.find((each) => each !== 'peer' && own.subject?.split(/\n| \+ /).includes(`OU=${each}`))
     if (self !== undefined && role !== undefined) {
       const error = unusable(
         certFile,
@@ -159,7 +160,8 @@ function isHost(certificate: PeerCertificate, address: string): boolean {
   const host = addressIn(address)?.host
   return (
     host !== undefined &&
-    (certificate.subject.CN === host || checkServerIdentity(host, certificate) === undefined)
+    ((isIP(host) !== 0 && certificate.subject.CN === host) ||
+      checkServerIdentity(host, certificate) === undefined)
   )
 }
 
