@@ -8,7 +8,7 @@ export async function flush(file: FileHandle, how: 'sync' | 'datasync'): Promise
   try {
     await file[how]()
   } catch (error) {
-    // Yarn's Plug'n'Play has file handles of its own. Any other failed flush must not be repeated.
+    // The file handles of Yarn's Plug'n'Play cannot flush, and throw this text without a code.
     if (!messageOf(error).includes('Method not implemented')) throw error
     await promisify(fsync)(file.fd)
   }

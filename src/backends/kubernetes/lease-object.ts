@@ -90,7 +90,7 @@ export function isBlank(object: KubernetesObject, format: LockFormat): boolean {
   return holderIdentity === '' && acquireTime === null && renewTime === null && transitions === 0
 }
 
-/** Gives a blank object the election of the object that it has replaced. */
+/** Copies the holder, the token and the scope from `replaced` into `blank`. */
 export function refilled(
   blank: KubernetesObject,
   replaced: KubernetesObject,

@@ -251,7 +251,7 @@ function unless(codes: readonly string[], action: () => unknown): boolean {
 export function folderFailure(error: unknown, folder: string): unknown {
   if (error instanceof MandateError) return error
   const { code = '', message: reason } = error as NodeJS.ErrnoException
-  // The random name of a new file would make each failure of a full disk look like another one.
+  // The text of ENOSPC has a random file name, so each repetition would be reported as new.
   const message = `the folder ${folder} cannot be used: ${code === 'ENOSPC' ? 'its disk is full (ENOSPC)' : reason}`
   if (!['EACCES', 'EPERM', 'EROFS', 'EEXIST', 'ENOTDIR'].includes(code))
     return new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause: error })

@@ -129,7 +129,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #changePeerIfLost(): void {
     const hadTime = this.#now - this.#triedSince > 1.5 * this.#options.timing.electionTimeoutMs[1]
     if (!hadTime || this.#unknown.size === 0) return
-    // A change for a split election would interrupt those that are known. A peer has no other peer to change to.
+    // Changing the peer interrupts all elections. For a split, only a client that knows none of them does it.
     const mayChangeForSplit =
       this.#link.host === null && this.#unknown.size === this.#observers.elections.length
     if (!mayChangeForSplit && ![...this.#unknown.values()].includes('silent')) return

@@ -193,7 +193,7 @@ function entryOf(merged: Merged, list: keyof typeof LISTS, name: string): Entry 
 
 function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigSurroundings): ClusterAccess['credentials'] {
   const { fields } = user
-  // As with kubectl, other credentials come before the program.
+  // As with kubectl, the exec program runs only for a user without other credentials.
   const has = (...keys: readonly string[]): boolean => keys.some((key) => Boolean(textIn(fields, key)))
   const hasCertificate =
     has('client-certificate', 'client-certificate-data') && has('client-key', 'client-key-data')
