@@ -104,7 +104,11 @@ await share('paxos', paxos)
 await share('bully', bully)
 await share('leases', plainModulesIn('backends/kubernetes', 'backends/kubernetes'))
 await share('etcd-election', plainModulesIn('backends/etcd', 'backends/etcd'))
+await share('consul-client', plainModulesIn('clients/consul', 'fencing/index'))
 await share('consul-election', plainModulesIn('backends/consul', 'backends/consul'))
+await share('zookeeper-client', plainModulesIn('clients/zookeeper', 'backends/zookeeper'))
+await share('schedule-rules', plainModulesIn('schedule', 'testing/index'))
+await share('memory-election', plainModulesIn('backends/memory', 'testing/index'))
 await share('database', plainModulesIn('backends/database', 'backends/redis'))
 await Promise.all([
   bundle(inputOf([...entries, 'cli/main']), {
