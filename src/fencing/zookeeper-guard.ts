@@ -3,6 +3,7 @@
  * own znode exists, and writes. The znode is removed with its session, so the ensemble itself decides, and no clock is
  * involved.
  */
+import { hasPemTexts, PEM_TEXTS } from '../clients/pem-texts.ts'
 import { ZooKeeperClient } from '../clients/zookeeper/client.ts'
 import { ZooKeeperError, isZooKeeperError, unlessRefused } from '../clients/zookeeper/error-codes.ts'
 import { frameBytesMax as frameBytesDefault } from '../clients/zookeeper/frame-reader.ts'
@@ -109,6 +110,8 @@ class Guard implements ZooKeeperGuard {
       throw invalidOption('servers', 'a list of host:port with ports of 1-65535')
     if (chroot !== '' && !PATH.test(chroot)) throw invalidOption('chroot', "a path such as '/app'")
     if (auth !== undefined && !/^[^:]+:./s.test(auth)) throw invalidOption('auth', "'user:password'")
+    if (options.tls && !hasPemTexts(Object(options.tls) as object))
+      throw invalidOption('tls', `an object of ca, cert, key and servername; ${PEM_TEXTS}`)
     const sessionMs = options.sessionMs ?? 1
     if (!(sessionMs > 0 && sessionMs < 2 ** 31)) throw invalidOption('sessionMs', '1 ms to 24 days')
     this.#options = { ...options, chroot, frameBytesMax }

@@ -213,7 +213,7 @@ export class SessionMachine {
 
   /** Stops everything, as if the process had died. */
   abandon(): void {
-    this.#end({ why: 'closed' })
+    this.#end(this.#attachedOnce || this.#closing ? { why: 'closed' } : this.#unreachable())
   }
 
   // ---- connections ----------------------------------------------------------------------------------------------
@@ -289,12 +289,13 @@ export class SessionMachine {
   #hasGivenUp(now: Now): boolean {
     if (now.ms < this.#giveUpMs) return this.#phase.is === 'ended'
     if (this.#closing) this.#end({ why: 'closed' })
-    else if (!this.#attachedOnce) {
-      const phase = this.#phase
-      if (phase.is === 'joining') this.#servers.silent(phase.server)
-      this.#end({ why: 'unreachable', tried: this.#servers.tried() })
-    } else this.#end({ why: 'expired' })
+    else this.#end(this.#attachedOnce ? { why: 'expired' } : this.#unreachable())
     return true
+  }
+
+  #unreachable(): SessionEnd {
+    if (this.#phase.is === 'joining') this.#servers.silent(this.#phase.server)
+    return { why: 'unreachable', tried: this.#servers.tried() }
   }
 
   #end(end: SessionEnd): void {

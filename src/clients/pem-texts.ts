@@ -1,6 +1,6 @@
 /** Checks the option `tls` of a store. A mistake in it would only fail at each connection, like an outage. */
 import { createSecureContext } from 'node:tls'
-import { pemOf, type Pem } from '../clients/http.ts'
+import { pemOf, type Pem } from './http.ts'
 
 export const PEM_TEXTS =
   'the first three are PEM texts, not paths, and key is that of cert, without a passphrase'
