@@ -96,16 +96,20 @@ export class LeaseRequests {
    * half as long, so that a leader always has time for another attempt before its deadline.
    */
   async #politely<T>(kind: 'lease' | 'watch', signal: AbortSignal, send: () => Promise<T>): Promise<T> {
-    const { clock, patienceMs } = this.#options
+    const { clock, patienceMs, start } = this.#options
     const { times = 0, untilMs = 0 } = this.#refused.get(kind) ?? {}
     const leftMs = times === 0 ? 0 : untilMs - clock.monotonicMs()
     if (leftMs > 0) await pause(clock, leftMs, signal)
     try {
       const answer = await send()
+      start.reached()
       this.#refused.delete(kind)
       return answer
     } catch (error) {
-      if (error instanceof ApiFailure && error.retryAfterMs !== undefined) {
+      if (!(error instanceof ApiFailure)) throw error
+      if (error.isStatus) start.reached()
+      else if (error.status === 0 && !signal.aborted) start.missed()
+      if (error.retryAfterMs !== undefined) {
         const waitMs = Math.min(error.retryAfterMs, patienceMs / 2 ** times)
         this.#refused.set(kind, { times: times + 1, untilMs: clock.monotonicMs() + waitMs })
       }

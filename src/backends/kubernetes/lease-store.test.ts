@@ -402,3 +402,17 @@ describe('a watch', () => {
     await expect(watching).rejects.toBeDefined()
   })
 })
+
+it('gives no advice about Roles while a restarted server reads them', async () => {
+  let isDown = false
+  const { store } = await scripted((request, response) =>
+    isDown
+      ? request.socket.destroy()
+      : json(response, 403, { kind: 'Status', message: 'User "a" cannot get' }),
+  )
+  await expect(store.read('billing', call)).rejects.toMatchObject({ code: 'FORBIDDEN' })
+  isDown = true
+  await expect(store.read('billing', call)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+  isDown = false
+  await expect(store.read('billing', call)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+})
