@@ -1,16 +1,23 @@
 /** A process talks to one endpoint of etcd or ZooKeeper. Those of several clusters would elect a leader each, unnoticed. */
 import type { BackendDescription } from '../backends/description.ts'
 import { backendFrom } from '../backends/index.ts'
-import { bad, type Check } from './check.ts'
+import { bad, good, type Check } from './check.ts'
 
 const ANSWER_MS = 3000
 
-/** Undefined unless the endpoints that answer belong to different clusters. */
+/** Undefined if all endpoints answer for one cluster, or if none answers. */
 export async function endpoints(description: BackendDescription): Promise<Check | undefined> {
   const singles = [...singlesOf(description)]
   if (singles.length < 2) return undefined
   const scopes = await Promise.all(singles.map(([, single]) => scopeAt(single).catch(() => undefined)))
-  if (new Set(scopes.filter((scope) => scope !== undefined)).size < 2) return undefined
+  const clusters = new Set(scopes.filter((scope) => scope !== undefined)).size
+  const silent = singles.filter((_, place) => scopes[place] === undefined).map(([endpoint]) => endpoint)
+  if (clusters === 1 && silent.length > 0)
+    return good(
+      'endpoints',
+      `warning: no answer from ${silent.join(', ')}; check the address, or start the server`,
+    )
+  if (clusters < 2) return undefined
   const found = singles.map(([endpoint], place) => `${endpoint} (${scopes[place] ?? 'no answer'})`)
   const setting = description.type === 'etcd' ? '--initial-cluster' : 'the lines server.N'
   return bad(

@@ -111,6 +111,13 @@ it('doctor finds no problem, and prints the version', async () => {
   expect(code).toBe(0)
 })
 
+it('doctor warns of an endpoint that does not answer', async () => {
+  const url = `etcd://${servers.addresses[0]},127.0.0.1:1/cli`
+  const { code, stdout } = await stage.finish(['doctor'], { MANDATE_BACKEND: url })
+  expect(stdout).toMatch(/^endpoints +ok +warning: no answer from \S*127\.0\.0\.1:1;/m)
+  expect(code).toBe(0)
+})
+
 it('doctor names endpoints of different clusters', async () => {
   const other = await EtcdEnsemble.start({ folder: 'memory' })
   onTestFinished(() => other.close())
