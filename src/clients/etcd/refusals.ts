@@ -45,9 +45,9 @@ export function refusalOf(said: string): EtcdRefusal | undefined {
 
 /** The error for a request that needs a login, if no user was given or the user was refused. */
 export function unauthorized(said: string): MandateError<'UNAUTHORIZED'> {
-  const fix =
-    'give `user` and `password` (on the command line: user=… in the URL and MANDATE_ETCD_PASSWORD), without a line break at the end'
-  return new MandateError('UNAUTHORIZED', `etcd takes no call: ${said}; ${fix}`, { reason: said })
+  const fix = 'give `user` and `password` (on the command line: user=… in the URL and MANDATE_ETCD_PASSWORD)'
+  const hint = said.includes('password') ? ', without a line break at the end' : ''
+  return new MandateError('UNAUTHORIZED', `etcd takes no call: ${said}; ${fix}${hint}`, { reason: said })
 }
 
 function namedCertificate(said: string): MandateError<'UNAUTHORIZED'> {

@@ -11,6 +11,7 @@ import {
   mkdtempSync,
   openSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   truncateSync,
@@ -234,6 +235,18 @@ describe('logStorage', () => {
     const second = storageIn(dataDir)
     expect((await second.open()).blank).toBe(true)
     expect(second.reports).toEqual([expect.stringContaining('log was deleted')])
+    await second.close()
+  })
+
+  it('names an interrupted start as a cause of a missing log', async () => {
+    const dataDir = freshFolder()
+    const first = storageIn(dataDir)
+    await first.open()
+    await first.close()
+    renameSync(join(dataDir, 'log'), join(dataDir, 'log.old'))
+    const second = storageIn(dataDir)
+    await second.open()
+    expect(second.reports).toEqual([expect.stringContaining('a start was interrupted')])
     await second.close()
   })
 

@@ -160,8 +160,11 @@ class LogStorage implements Storage<LogRecord> {
     }
     const path = join(this.#dataDir, FILE_NAME)
     if (!existsSync(path) && readMark(path) !== undefined) {
+      const otherCause = existsSync(`${path}.old`)
+        ? ', or a start was interrupted after it set the log aside'
+        : ''
       const error = new Error(
-        `${path} was deleted, so this peer starts without data. Never delete that file: it holds the peer's votes`,
+        `${path} was deleted${otherCause}, so this peer starts without data. Never delete that file: it holds the peer's votes`,
       )
       this.#options.report({ during: 'recovery of the log', error })
     }
