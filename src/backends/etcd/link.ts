@@ -12,7 +12,6 @@ export class Link {
   /** The name in gRPC requests. */
   readonly authority: string
   readonly #options: () => ConnectionOptions
-  readonly #nowMs: () => number
   /**
    * Sockets are counted instead of sessions, because Node does not report the end of a session whose TLS handshake was
    * refused late.
@@ -22,17 +21,10 @@ export class Link {
   #current: ClientHttp2Session | undefined
   #greeted: ClientHttp2Session | undefined
   #closed = false
-  #heardMs = Number.NEGATIVE_INFINITY
 
-  constructor(authority: string, options: () => ConnectionOptions, nowMs: () => number) {
+  constructor(authority: string, options: () => ConnectionOptions) {
     this.authority = authority
     this.#options = options
-    this.#nowMs = nowMs
-  }
-
-  /** When the connection last received data, by the given clock. */
-  get heardMs(): number {
-    return this.#heardMs
   }
 
   /** True while a new connection has received nothing of HTTP/2. */
@@ -47,10 +39,7 @@ export class Link {
     const close = stream.close.bind(stream)
     stream.close = (...how) => void setImmediate(() => stream.destroyed || close(...how))
     let answered = false
-    stream.once('response', () => {
-      answered = true
-      this.notifyResponseByteRead()
-    })
+    stream.once('response', () => (answered = true))
     // When a connection is destroyed, a stream that has not begun closes without an error code. The gRPC library would
     // then wait for its answer for ever.
     stream.once('close', () => {
@@ -60,7 +49,7 @@ export class Link {
   }
 
   notifyResponseByteRead(): void {
-    this.#heardMs = this.#nowMs()
+    // The gRPC library calls it.
   }
 
   /** Ends everything on the connection. The next request opens a new one. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import type { EtcdCluster } from './cluster.ts'
-import type { Failure } from './failures.ts'
+import { WatchEnded, type Failure } from './failures.ts'
 import type { WatchResponse } from './rpc.generated.ts'
 import { WatchHub, type WatchEvents } from './watch-hub.ts'
 
@@ -21,7 +21,7 @@ function stage() {
   const clock = manualClock()
   const streams: Stream[] = []
   const failures: string[] = []
-  const server = { answers: true, asked: 0, knowsWatch: true }
+  const server = { answers: true, asked: 0, knowsWatch: true, error: new Error('no answer') }
   const watch = (requests: AsyncIterable<Request>, { signal }: { signal: AbortSignal }) => {
     if (!server.knowsWatch) throw Object.assign(new Error('404'), { code: 12, rawMessage: 'HTTP 404' })
     const replies: Told[] = []
@@ -50,12 +50,12 @@ function stage() {
   }
   const cluster = {
     ...{ clock, random: seededRandom(1), closed: false },
-    current: { api: { watch: { watch } }, link: { heardMs: Number.NEGATIVE_INFINITY } },
+    current: { api: { watch: { watch } }, link: {} },
     withLogin: (ask: (headers: object) => Promise<unknown>) => ask({}),
     failed: (_: unknown, { is }: Failure) => void failures.push(is),
     attempt: () => {
       server.asked++
-      return server.answers ? Promise.resolve({}) : Promise.reject(new Error('no answer'))
+      return server.answers ? Promise.resolve({}) : Promise.reject(server.error)
     },
     pause: (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve)),
   } as unknown as EtcdCluster
@@ -202,4 +202,26 @@ describe('the last watch that closes and one that begins at the same instant', (
     hub.close()
     expect(clock.pendingTimers()).toBe(0)
   })
+})
+
+it('leaves a server that cannot read, and has the keys read again', async () => {
+  const { clock, streams, failures, server, hub } = stage()
+  const { told, on } = listener()
+  hub.watch(target('a/1'), on)
+  Object.assign(server, { answers: false, error: new WatchEnded('etcdserver: request timed out') })
+  await clock.advanceAsync(1.5 * checkMs)
+  streams[1]?.tell({ watchId: 0n, created: true })
+  await clock.advanceAsync(0)
+  expect([failures, told]).toEqual([['busy'], ['missed']])
+  hub.close()
+})
+
+it('keeps a watch whose user has lost the right to read', async () => {
+  const { clock, streams, server, hub } = stage()
+  const { told, on } = listener()
+  hub.watch(target('a/1'), on)
+  Object.assign(server, { answers: false, error: new WatchEnded('etcdserver: permission denied') })
+  await clock.advanceAsync(10 * checkMs)
+  expect([streams.length, told]).toEqual([1, []])
+  hub.close()
 })

@@ -62,7 +62,7 @@ interface Stream {
 
 export class WatchHub {
   readonly #cluster: EtcdCluster
-  /** After this time without data the connection is tested. After three times as long, contact counts as lost. */
+  /** After this time without data the stream is tested. After three times as long, contact counts as lost. */
   readonly #checkMs: number
   readonly #watches = new Set<OpenWatch>()
   #stream: Stream | undefined
@@ -70,6 +70,8 @@ export class WatchHub {
   #check: Timer | undefined
   #heardMs = 0
   #isLost = false
+  /** A test has failed. A server that is behind still accepts new watches, so their keys must be read again. */
+  #isDoubted = false
   #cause: unknown
   #isClosed = false
 
@@ -223,19 +225,17 @@ export class WatchHub {
 
   #heard(): void {
     this.#heardMs = this.#cluster.clock.monotonicMs()
-    if (!this.#isLost) return
-    this.#isLost = false
+    if (!this.#isLost && !this.#isDoubted) return
+    this.#isLost = this.#isDoubted = false
     for (const watch of [...this.#watches]) this.#miss(watch)
   }
 
-  /** Tests a silent connection by a request, because it may be broken. */
+  /** Tests a silent stream by a request. Renewals prove nothing, because a server whose disk hangs forwards them. */
   #checkLater(): void {
     const { clock } = this.#cluster
     this.#check?.cancel()
     this.#check = clock.setTimer(this.#checkMs, () => {
       this.#checkLater()
-      // All data that arrived over the same connection shows that it works.
-      this.#heardMs = Math.max(this.#heardMs, this.#stream?.endpoint.link.heardMs ?? 0)
       const silentMs = clock.monotonicMs() - this.#heardMs
       if (silentMs >= 3 * this.#checkMs && !this.#isLost) this.#loseContact()
       if (silentMs >= this.#checkMs) void this.#ask()
@@ -244,15 +244,25 @@ export class WatchHub {
 
   async #ask(): Promise<void> {
     const stream = this.#stream
-    if (stream === undefined) return
+    const [watch] = this.#watches
+    if (stream === undefined || watch === undefined) return
     try {
-      // Asks about a lease that does not exist, because that needs no right to any key.
-      await this.#cluster.attempt(stream.endpoint, ({ lease }, o) => lease.leaseTimeToLive({ ID: 1n }, o))
+      // A server answers a read only after it has applied all that the majority has written.
+      await this.#cluster.attempt(stream.endpoint, ({ kv }, o) =>
+        kv.range({ key: bytes(watch.key), keysOnly: true }, o),
+      )
       if (this.#stream === stream) this.#heard()
     } catch (error) {
       if (this.#stream !== stream || this.#isClosed) return
+      const failure = failureOf(error)
+      // A watch outlives the right to its keys.
+      if (failure.is === 'final' && ['FORBIDDEN', 'UNAUTHORIZED'].includes(failure.error.code))
+        return this.#heard()
       this.#cause = error
-      this.#cluster.failed(stream.endpoint, failureOf(error))
+      if (failure.is === 'login') return
+      this.#isDoubted = true
+      this.#cluster.failed(stream.endpoint, failure)
+      if (failure.is === 'busy') this.#endStream()
     }
   }
 
