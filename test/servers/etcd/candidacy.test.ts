@@ -35,11 +35,13 @@ const keysOf = async (servers: EtcdEnsemble): Promise<number> =>
 
 it('a candidate that leaves during its request and enters again at once keeps its new win', async () => {
   const { servers, proxy, session } = await slowSession()
-  proxy.delay(300, 'down')
+  proxy.blackHole('down')
   const first = enter(session)
   await eventually('the key of the first', async () => ((await keysOf(servers)) === 1 ? true : undefined))
   expect(await first.candidacy.leave({ signal: AbortSignal.abort() })).toBe('unknown')
   const second = enter(session)
+  await proxy.heal()
+  proxy.delay(300, 'down')
   await eventually('the second to win', () => second.told.find((each) => each.startsWith('won')))
   // This request follows everything that the first candidacy has sent on the same connection.
   for (const turn of ['1', '2']) expect(await second.candidacy.proclaim({ turn }, {})).toBe('done')
