@@ -55,8 +55,9 @@ export function redis(options: RedisOptions): Backend {
   const channel = `{${prefix}}:changes`
   return defineDatabase(options, ({ env, notices, leaseMs, connectMs }) => {
     const heard = (election: string): void => notices.received(election)
+    const warn = (error: Error): void => env.report({ during: 'connecting to Redis', error })
     const open = async (o: { readonly signal: AbortSignal; readonly lost: () => void }) => {
-      const connection = await connect({ database, channel, heard, ...o })
+      const connection = await connect({ database, channel, heard, warn, ...o })
       notices.arrive = true
       return connection
     }

@@ -3,8 +3,9 @@ import type { AddressInfo } from 'node:net'
 import { createServer } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
-import { checkOf, connect, sentinelsAfter, typedKeys } from './clients.ts'
+import { checkOf, connect, typedKeys } from './clients.ts'
 import { keySlot } from './key-slot.ts'
+import { sentinelsAfter } from './sentinels.ts'
 
 it('gives the times and the family of a URL as numbers, and leaves out tls=false', () => {
   expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
@@ -55,7 +56,7 @@ it.each([
   })
   const [lost, { signal }] = [vi.fn(), new AbortController()]
   const database = { evalSha: vi.fn(), duplicate: () => cluster }
-  const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), lost })
+  const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost })
   expect(await opening.then(() => 'open', messageOf)).toBe(outcome)
   expect(lost).not.toHaveBeenCalled()
 })
@@ -68,7 +69,14 @@ it('leaves a master that has lost the keys, or was removed from its cluster', as
   const cluster = clientOf({ slots, nodeClient: vi.fn(), duplicate: clientOf, eval: run })
   const database = { evalSha: vi.fn(), duplicate: () => cluster }
   const open = () =>
-    connect({ database, channel: 'c', signal: new AbortController().signal, heard: vi.fn(), lost })
+    connect({
+      database,
+      channel: 'c',
+      signal: new AbortController().signal,
+      heard: vi.fn(),
+      warn: vi.fn(),
+      lost,
+    })
   await expect(open()).rejects.toThrow('knows no master')
 
   slots[keySlot('c')] = { master: { id: 'old' } }
@@ -97,6 +105,8 @@ it('sends the host of a rediss URL as the server name', async () => {
   await once(server.listen(0, 'localhost'), 'listening')
   const database = `rediss://localhost:${(server.address() as AddressInfo).port}`
   const { signal } = new AbortController()
-  await connect({ database, channel: 'c', signal, heard: vi.fn(), lost: vi.fn() }).catch(String)
+  await connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost: vi.fn() }).catch(
+    String,
+  )
   expect([...names]).toEqual(['localhost'])
 }, 60_000)

@@ -8,6 +8,7 @@ import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
 import { Connector } from './connector.ts'
 import { keySlot } from './key-slot.ts'
+import { sentinelsAfter, subscribeToSentinels } from './sentinels.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -35,6 +36,7 @@ export interface ConnectOptions {
   heard(election: string): void
   /** May be called several times. */
   lost(): void
+  warn(error: Error): void
 }
 
 /** The members that are used. */
@@ -167,7 +169,7 @@ type Open = <G extends Client>(client: G) => Promise<G>
 async function overIoRedis(
   database: string | IoRedis,
   open: Open,
-  { channel, heard }: ConnectOptions,
+  { channel, heard, warn }: ConnectOptions,
 ): Promise<Opened> {
   // The client must not reconnect by itself. It would repeat requests that are under way, and hide that notices were
   // missed.
@@ -193,6 +195,7 @@ async function overIoRedis(
         ? given.duplicate([], ofCluster)
         : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
   )
+  subscribeToSentinels(commands, warn)
   const masters = commands.nodes?.('master') ?? []
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
   const owner = ownerNow()
@@ -207,14 +210,6 @@ async function overIoRedis(
 /** By client of the application, the attempts to connect that were given up. Those at the same time count once. */
 const failures = new WeakMap<object, number>()
 const failuresOf = (database: string | object): number => failures.get(Object(database) as object) ?? 0
-
-/** `ioredis` waits longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
-export function sentinelsAfter(attempts: number, { options }: { readonly options?: object }): object {
-  const all: unknown = Reflect.get(options ?? {}, 'sentinels')
-  if (!Array.isArray(all)) return {}
-  const first = attempts % all.length
-  return { sentinels: [...all.slice(first), ...all.slice(0, first)] }
-}
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
   const Redis = await loadIoRedis()
@@ -262,7 +257,9 @@ async function overNodeRedis(
   // In the legacy mode of version 4, commands take callbacks.
   const modern = given.options?.legacyMode ? { legacyMode: false } : undefined
   // Otherwise the copy of a cluster waits for every master, also for a dead one that has none of the keys.
-  const commands = await open(given.duplicate(isCluster(database) ? { minimizeConnections: true } : modern))
+  const commands = await open(
+    given.duplicate(isCluster(database) ? { minimizeConnections: true, useReplicas: false } : modern),
+  )
   const ownerNow = () => commands.slots?.[keySlot(channel)]?.master
   const owner = ownerNow()
   // The client never asks again. The next attempt may begin at another root node.

@@ -10,8 +10,10 @@ const common = `
 local clock = redis.call('TIME')
 local now = clock[1] * 1000000 + clock[2]
 local function text(number) return string.format('%.0f', number) end
-local function server() return string.match(redis.call('INFO', 'replication'), 'master_replid:(%x+)') end
+local replication = redis.call('INFO', 'replication')
+local function server() return string.match(replication, 'master_replid:(%x+)') end
 local function put(key, ...)
+  if string.find(replication, 'role:slave.*_read_only:0') then error('READONLY, although replica-read-only is off') end
   redis.call('HDEL', key, '') -- where memory is full, Redis refuses a script whose first write may need more
   redis.call('HSET', key, ...)
 end

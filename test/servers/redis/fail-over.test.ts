@@ -1,4 +1,5 @@
 /** The master is replaced by its replica, which may lack the newest writes, because Redis replicates asynchronously. */
+import { setTimeout as pause } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { createSentinel } from 'redis'
 import { afterEach, expect, it } from 'vitest'
@@ -140,6 +141,55 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
     String(await replica.operator.client('LIST')).includes('name=mandate'),
   )
   expect(await master.operator.info('replication')).toContain('role:master')
+})
+
+it.each([
+  [['-subscribe'], true],
+  [['resetchannels'], true],
+  [['resetchannels', '&+switch-master'], false],
+])('with the rules %j for the user of the sentinels, it warns: %s', async (rules, warns) => {
+  const sentinel = await sentinelOf(await keep(RedisServer.start()))
+  await sentinel.operator.call('ACL', 'SETUSER', 'app', 'on', '>pw', '+@all', ...rules)
+  const user = { sentinelUsername: 'app', sentinelPassword: 'pw' }
+  const database = new Redis({ sentinels: [nodeOf(sentinel)], name: 'shop', lazyConnect: true, ...user })
+  const warnings: string[] = []
+  const backend = redis({
+    database,
+    leaseMs,
+    onBackgroundFailure: ({ error }) => void warnings.push(String(error)),
+  })
+  open.push(backend)
+  await createElection({ name: 'billing', backend }).campaign()
+  const isWarned = () => warnings.some((text) => text.includes('refuses SUBSCRIBE'))
+  await expect.poll(isWarned, { timeout: 30_000 }).toBe(warns)
+})
+
+it('listens to a sentinel that starts after the client has given up on it', async () => {
+  const master = await keep(RedisServer.start())
+  const [first, late] = [await sentinelOf(master), await sentinelOf(master)]
+  const proxy = await keep(FaultProxy.to(late.address))
+  await proxy.refuse()
+  const sentinels = [nodeOf(first), { host: '127.0.0.1', port: proxy.port }]
+  const backend = redis({
+    database: new Redis({ sentinels, name: 'shop', lazyConnect: true, updateSentinels: false }),
+  })
+  open.push(backend)
+  await backend.shareObserver({})
+  // The client makes 20 attempts, two a second.
+  await pause(12_000)
+  await proxy.heal()
+  await expect.poll(() => late.operator.client('LIST', 'TYPE', 'PUBSUB'), { timeout: 30_000 }).not.toBe('')
+})
+
+it('elects nobody on a replica that takes writes', async () => {
+  const replica = await keep(
+    RedisServer.start(['--replicaof', '127.0.0.1', '1', '--replica-read-only', 'no']),
+  )
+  const backend = redis({ database: `redis://${replica.address}`, leaseMs })
+  open.push(backend)
+  await expect(createElection({ name: 'billing', backend }).campaign()).rejects.toThrow(
+    'this server is a replica',
+  )
 })
 
 it('closes the connections that it opened with a sentinel of redis', async () => {
