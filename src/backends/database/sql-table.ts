@@ -78,6 +78,8 @@ export interface SqlTableOptions<Open extends SqlConnection, Statements extends 
 
 const EMPTIED =
   'the table that ends in _store is empty: leave the tables of the elections alone, and start this process again'
+const UNSEEN =
+  'the tables were created, but a read does not find them: if a proxy sends reads to replicas, connect to the primary'
 
 /** `true` in PostgreSQL is `1` in MySQL, and `t` in a pool that parses nothing. */
 export const isTrue = (value: unknown): boolean => Number(value) === 1 || value === 't'
@@ -109,19 +111,22 @@ export abstract class SqlTable<
 
   async prepare(o: Call): Promise<string> {
     const { schema, scope } = this.options.statements
+    const readScope = () =>
+      this.ask(scope, [], o).catch((error: unknown) => {
+        if (!this.#server.codes.missing.test(codeOf((error as Error).cause))) throw error
+      })
     // The tables often exist, and this user may not have the right to create any.
-    let found = await this.ask(scope, [], o).catch((error: unknown) => {
-      if (!this.#server.codes.missing.test(codeOf((error as Error).cause))) throw error
-    })
+    let found = await readScope()
     if (found?.[0] === undefined) {
       for (const statement of found === undefined ? schema : schema.slice(-1))
         await this.ask(statement, [], o)
-      found = await this.ask(scope, [], o)
+      found = await readScope()
     }
+    if (found?.[0] === undefined) throw new MandateError('BACKEND_UNAVAILABLE', UNSEEN, {})
     this.#hadTables = true
     if (!this.#isInspected) await this.inspect(o)
     this.#isInspected = true
-    return String(found[0]?.['answer'])
+    return String(found[0]['answer'])
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<number> {

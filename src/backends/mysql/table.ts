@@ -20,7 +20,8 @@ export const MYSQL: SqlServer = {
     locked: /^ER_LOCK_WAIT_TIMEOUT$/,
     readOnly: /^ER_(OPTION_PREVENTS_STATEMENT|CANT_EXECUTE_IN_READ_ONLY|READ_ONLY_MODE)/,
   },
-  spoilt: /^ER_MUST_CHANGE_PASSWORD$/,
+  // A node of Galera that has lost its cluster answers with the second one.
+  spoilt: /^ER_(MUST_CHANGE_PASSWORD|UNKNOWN_COM_ERROR)$/,
   hints: {
     PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
       "it takes this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
