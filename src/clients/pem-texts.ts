@@ -1,4 +1,5 @@
 /** Checks the option `tls` of a store. A mistake in it would only fail at each connection, like an outage. */
+import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { createSecureContext } from 'node:tls'
 import { pemOf, type Pem } from './http.ts'
 
@@ -10,8 +11,11 @@ export function hasPemTexts(tls: object): boolean {
   if (['caFile', 'certFile', 'keyFile'].some((name) => Reflect.get(tls, name) !== undefined)) return false
   if (![ca, cert, key].flat().every(isPem)) return false
   try {
-    if (cert && key) createSecureContext({ cert: pemOf(cert), key: pemOf(key) })
-    return true
+    if (!cert?.length || !key?.length) return true
+    const pair = { cert: pemOf(cert) ?? '', key: pemOf(key) ?? '' }
+    createSecureContext(pair)
+    // A context accepts a key of another algorithm.
+    return new X509Certificate(pair.cert).checkPrivateKey(createPrivateKey(pair.key))
   } catch {
     return false
   }

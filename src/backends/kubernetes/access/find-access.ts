@@ -1,7 +1,7 @@
-import { MandateError } from '../../../errors.ts'
+import { isMandateError, MandateError } from '../../../errors.ts'
 import type { ClusterAccess } from './access.ts'
 import { fromClientNode, type KubeConfigLike } from './client-node.ts'
-import { inCluster } from './in-cluster.ts'
+import { inCluster, missingToken } from './in-cluster.ts'
 import { fromKubeconfig, type KubeconfigSurroundings } from './kubeconfig.ts'
 
 export interface AccessRequest extends KubeconfigSurroundings {
@@ -23,10 +23,17 @@ export async function findAccess(request: AccessRequest): Promise<ClusterAccess>
   }
   const env = kubeconfig === undefined ? request.env : { ...request.env, KUBECONFIG: kubeconfig }
   const isAskedFor = context !== undefined || (env['KUBECONFIG'] ?? '') !== ''
-  const found = (isAskedFor ? undefined : inCluster(request)) ?? (await fromKubeconfig({ ...request, env }))
+  const inPod = isAskedFor ? undefined : inCluster(request)
+  if (inPod !== undefined) return inPod
+  const noToken = isAskedFor ? undefined : missingToken(request)
+  const found = await fromKubeconfig({ ...request, env }).catch((cause: unknown) => {
+    if (noToken === undefined || !isMandateError(cause, 'INVALID_OPTIONS')) throw cause
+    throw new MandateError(cause.code, `${cause.message}\nAlso, ${noToken}`, cause.details, { cause })
+  })
   if (found !== undefined) return found
   const expected = 'a service account (in a pod), or a kubeconfig named by KUBECONFIG or at ~/.kube/config'
-  throw new MandateError('INVALID_OPTIONS', `no access to Kubernetes was found: this needs ${expected}`, {
+  const cause = noToken ?? `this needs ${expected}`
+  throw new MandateError('INVALID_OPTIONS', `no access to Kubernetes was found: ${cause}`, {
     option: 'KUBECONFIG',
     value: env['KUBECONFIG'],
     expected,

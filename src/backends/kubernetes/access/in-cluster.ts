@@ -1,6 +1,7 @@
 /**
  * The API server of the pod in which this process runs, from the files and variables that Kubernetes provides there.
  */
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ApiFailure } from '../api-failure.ts'
 import type { ClusterAccess } from './access.ts'
@@ -34,5 +35,17 @@ export function inCluster({ env, nowMs, folder = SERVICE_ACCOUNT }: Surroundings
         return Promise.reject(new ApiFailure(0, `${join(folder, 'token')} is empty or cannot be read`))
       return Promise.resolve({ authorization: `Bearer ${text}` })
     },
+  }
+}
+
+/** In a pod, the reason why its service account cannot be used. */
+export function missingToken({ env, folder = SERVICE_ACCOUNT }: Surroundings): string | undefined {
+  try {
+    if (env['KUBERNETES_SERVICE_HOST']) readFileSync(join(folder, 'token'))
+    return undefined
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    const fix = code === 'ENOENT' ? 'automountServiceAccountToken: true' : 'securityContext.fsGroup'
+    return `the token of this pod's service account cannot be read (${message}); set ${fix}, or KUBECONFIG`
   }
 }

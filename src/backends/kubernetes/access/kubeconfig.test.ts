@@ -307,6 +307,11 @@ users: [{ name: u, user: { token: t${userEntry} } }]`
 describe('in a pod', () => {
   const env = { KUBERNETES_SERVICE_HOST: 'fd00::1', KUBERNETES_SERVICE_PORT: '443' }
 
+  it('a token that cannot be read is named', async () => {
+    const request = { env: { ...env, HOME: folder }, folder: join(folder, 'unmounted'), ...clocks }
+    await expect(findAccess(request)).rejects.toThrow(/unmounted.token.*automountServiceAccountToken/)
+  })
+
   it('the service account gives everything, and IPv6 addresses get brackets', async () => {
     file('token', 'pod-token\n')
     file('ca.crt', 'CA')
