@@ -66,7 +66,7 @@ export async function whyNotElected(
   } catch (error) {
     if (isMandateError(error, 'BACKEND_UNAVAILABLE')) return readable(error.cause ?? error)
     if (!limit.aborted) return ''
-    return `no server has answered for ${formatDuration(ANSWER_LIMIT_MS)}; check that what --backend names runs`
+    return `no server has answered a last request within ${formatDuration(ANSWER_LIMIT_MS)}; \`mandate doctor\` checks the address, TLS and the login`
   } finally {
     void election.close()
   }

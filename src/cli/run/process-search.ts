@@ -1,4 +1,4 @@
-/** Finds processes by their environment in /proc, while they fork and exec: proc(5). */
+/** Finds processes by their environment or session in /proc, while they fork and exec: proc(5). */
 import { readFileSync, readdirSync } from 'node:fs'
 
 /** A busy machine has new processes in every list. */
@@ -9,8 +9,12 @@ const PAUSE_MS = 1
 /** The file `environ` is read in pages, so a read that exec() cuts short has a multiple of this length. */
 const PAGE_BYTES = 4096
 
-/** Other processes from `lowestPid` on that have all of `variables`, each written as `NAME=value`. */
-export function processesWith(variables: readonly string[], lowestPid: number): readonly number[] {
+/** Other processes from `lowestPid` on that have all of `variables`, each written as `NAME=value`, or are in `session`. */
+export function processesWith(
+  variables: readonly string[],
+  lowestPid: number,
+  session?: number,
+): readonly number[] {
   const seen = new Set([process.pid])
   const found: number[] = []
   // A daemon forks and ends. If it does so before it is read, only the next list has its child.
@@ -22,10 +26,21 @@ export function processesWith(variables: readonly string[], lowestPid: number): 
     for (const pid of unseen) {
       seen.add(pid)
       const environment = `\0${environmentOf(pid)}`
-      if (variables.every((variable) => environment.includes(`\0${variable}\0`))) found.push(pid)
+      const isMarked = variables.every((variable) => environment.includes(`\0${variable}\0`))
+      if (isMarked || (session !== undefined && isIn(session, pid))) found.push(pid)
     }
   }
   return found
+}
+
+/** False for a process that is dead or may not be signalled. */
+function isIn(session: number, pid: number): boolean {
+  try {
+    const [state, , , own] = statOf(pid)
+    return Number(own) === session && state !== 'Z' && state !== 'X' && process.kill(pid, 0)
+  } catch {
+    return false
+  }
 }
 
 /** Empty for a process that is dead or belongs to another user. */

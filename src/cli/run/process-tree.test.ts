@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
@@ -57,6 +58,22 @@ onLinux('kill() also kills a process that has left the group, but none of anothe
   expect(tree.isGone()).toBe(true)
   expect(other.runs()).toBe(true)
 })
+
+onLinux(
+  'kill() reaches a process of the session that has its own group and lacks the variables',
+  async () => {
+    const command = spawn('sh', ['-c', "timeout 600 sh -c 'echo started; exec sleep 600'; exit"], {
+      detached: true,
+    })
+    const tree = new ProcessTree(command.pid ?? Number.NaN, mine)
+    await once(command.stdout, 'data')
+    // The pipe closes with the last of these processes.
+    const closed = once(command, 'close')
+    tree.kill()
+    await tree.gone()
+    expect(await closed).toEqual([null, 'SIGKILL'])
+  },
+)
 
 onLinux('signalAll() reaches a process that has left the group', async () => {
   const command = await start(mine)

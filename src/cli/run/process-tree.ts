@@ -1,6 +1,6 @@
 /**
- * Every process of one run of the command: its process group, and processes that have left the group by setsid(). The
- * latter are found by the variables of the leadership in /proc/PID/environ, so only on Linux, and not if they have
+ * Every process of one run of the command: its process group, and on Linux also its session and those that have left it
+ * by setsid(). The latter are found by the variables of the leadership in /proc/PID/environ, so not if they have
  * changed their environment or run as another user.
  */
 import { readFileSync } from 'node:fs'
@@ -90,7 +90,7 @@ export class ProcessTree {
     // higher id than the command. Half of the way is left as a margin, because the count is read a little later.
     const started = processesStarted() - this.#startedBefore
     const isInOrder = started < (numberIn('/proc/sys/kernel/pid_max', /\d+/) - this.pgid) / 2
-    return marked(this.#marks, isInOrder ? this.pgid : 0)
+    return marked(this.#marks, isInOrder ? this.pgid : 0, this.pgid)
   }
 }
 
@@ -123,9 +123,9 @@ function marksOf(env: Environment): readonly string[] {
   return leadershipVariables.flatMap((name) => (env[name] === undefined ? [] : `${name}=${env[name]}`))
 }
 
-function marked(marks: readonly string[], lowestPid = 0): readonly number[] {
+function marked(marks: readonly string[], lowestPid = 0, session?: number): readonly number[] {
   // With fewer variables this would find processes of other leaderships.
-  return process.platform !== 'linux' || marks.length < 3 ? [] : processesWith(marks, lowestPid)
+  return process.platform !== 'linux' || marks.length < 3 ? [] : processesWith(marks, lowestPid, session)
 }
 
 function signalEach(pids: readonly number[], signal: NodeJS.Signals): void {

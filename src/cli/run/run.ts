@@ -193,7 +193,9 @@ function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
 function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
   const paths = file.includes('/')
     ? [file]
-    : (env['PATH'] ?? '').split(delimiter).map((folder) => join(folder === '' ? '.' : folder, file))
+    : (env['PATH'] ?? '/usr/bin:/bin')
+        .split(delimiter)
+        .map((folder) => join(folder === '' ? '.' : folder, file))
   const files = paths.filter((path) => holds(() => statSync(path).isFile()))
   if (files.some((path) => holds(() => accessSync(path, constants.X_OK) === undefined))) return undefined
   if (files.length > 0)
