@@ -299,6 +299,8 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
    * Starts nothing where no peer can be in this process. `leaseMs` is that of the candidate.
    */
   standBy?(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }>
+  /** Resolves when a peer that was started only for cancelled calls has freed its folder and its port. */
+  settled?(): Promise<void>
   shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }>
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
   /** Absent where the arbiter cannot keep one. @throws BACKEND_UNAVAILABLE, FORBIDDEN, CLOSED, … */

@@ -195,6 +195,12 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     }
   }
 
+  async settled(): Promise<void> {
+    if (!this.#mayHavePeer) return
+    await Promise.all([...this.#sessions.values(), this.#observer].map((shared) => shared.settled()))
+    await this.#driver.settled()
+  }
+
   close(): Promise<void> {
     return (this.#closing ??= this.#shutDown())
   }

@@ -73,6 +73,11 @@ export class SharedResource<T> {
     this.#before = Promise.all([this.#before, ended])
   }
 
+  /** Resolves when the lives that have no more users have ended. */
+  async settled(): Promise<void> {
+    await Promise.all([...this.#live].flatMap(({ closing }) => closing ?? []))
+  }
+
   /** Closes the resource although it may have users. */
   async shutDown(): Promise<void> {
     await Promise.all([...this.#live].map((generation) => this.#end(generation, {})))

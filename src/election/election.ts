@@ -204,6 +204,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     this.#share = undefined
     if (share !== undefined) await this.#settle(share.leave({}))
     if (this.#observer !== undefined) await this.#settle(this.#observer.leave())
+    if (share === undefined) await this.settings.backend.settled?.()
     this.drain?.close()
   }
 

@@ -2,6 +2,7 @@
 import {
   appendFileSync,
   copyFileSync,
+  existsSync,
   mkdirSync,
   readFileSync,
   readdirSync,
@@ -12,12 +13,14 @@ import {
 } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createElection } from '../../src/index.ts'
 import type { Backend, BackgroundFailure } from '../../src/backends/backend.ts'
 import { bully } from '../../src/backends/bully.ts'
 import { paxos } from '../../src/backends/paxos.ts'
 import { raft } from '../../src/backends/raft.ts'
+import { systemClock } from '../../src/system/clock.ts'
 import { CandidateProcess, embedded } from '../chaos/candidate-process.ts'
 import { eventually, Loopback, peerTable, portOf, refusal } from './loopback.ts'
 
@@ -54,6 +57,34 @@ test('a port that another process uses is ADDRESS_IN_USE, and the folder is unlo
 
   await new Promise((resolve) => other.close(resolve))
   await stage.peer(peers, 'a')
+})
+
+test('an election that is closed while its peer starts leaves the folder free', async () => {
+  const peers = await peerTable('a')
+  const dataDir = stage.dataDir('a')
+  const election = createElection({ name: 'billing', backend: stage.backend({ self: 'a', peers, dataDir }) })
+  const lock = join(dataDir, 'in-use.sock')
+  election.campaign().catch(() => undefined)
+  while (!existsSync(lock)) await setImmediate()
+  await election.close()
+  expect(existsSync(lock)).toBe(false)
+})
+
+test('peers that are closed leave no timer that keeps the process alive', async () => {
+  const peers = await peerTable('a', 'b', 'c')
+  const [system, pending] = [systemClock(), new Set<object>()]
+  const setTimer = system.setTimer.bind(system)
+  const clock = Object.assign(system, {
+    setTimer(delayMs: number, due: () => void) {
+      const timer = setTimer(delayMs, () => (pending.delete(timer), due()))
+      pending.add(timer)
+      return { cancel: () => (pending.delete(timer), timer.cancel()) }
+    },
+  })
+  const all = await Promise.all(Object.keys(peers).map((id) => stage.peer(peers, id, { clock })))
+  await used(all[0]!)
+  for (const peer of all) await peer.close()
+  expect(pending.size).toBe(0)
 })
 
 test('a start that failed for its port may be repeated on the same backend', async () => {

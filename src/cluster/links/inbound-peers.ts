@@ -58,7 +58,7 @@ export class InboundPeers<ToPeer> {
   /** False: other peers are the members than those with which this process was started. */
   areListed = true
   /** By peer, oldest first. */
-  readonly #connections = new Map<string, Set<Connection>>()
+  readonly #connections = new Map<string, Map<Connection, Receipts>>()
 
   constructor(options: InboundPeersOptions, parts: InboundPeersParts<ToPeer>) {
     const { remembered = [], remember = () => undefined, heartbeatMs } = options
@@ -152,10 +152,10 @@ export class InboundPeers<ToPeer> {
   #receive(from: string, lane: Lane, connection: Connection): void {
     const { clock } = this.#options
     const { wire, failures, events } = this.#parts
-    const connections = this.#connections.get(from) ?? new Set()
-    this.#connections.set(from, connections.add(connection))
-    connection.send(this.welcome(from))
+    const connections = this.#connections.get(from) ?? new Map<Connection, Receipts>()
     const receipts = new Receipts(clock, (frame) => connection.send(frame))
+    this.#connections.set(from, connections.set(connection, receipts))
+    connection.send(this.welcome(from))
     connection.handOver(
       {
         closed: (reason, garbage) => {
@@ -200,9 +200,10 @@ export class InboundPeers<ToPeer> {
   }
 
   #keepNewest(peer: string, count: number): void {
-    const connections = this.#connections.get(peer) ?? new Set()
-    for (const connection of [...connections].slice(0, Math.max(0, connections.size - count))) {
+    const connections = this.#connections.get(peer) ?? new Map<Connection, Receipts>()
+    for (const [connection, receipts] of [...connections].slice(0, Math.max(0, connections.size - count))) {
       connections.delete(connection)
+      receipts.stop()
       connection.destroy()
     }
   }
@@ -220,7 +221,10 @@ export class InboundPeers<ToPeer> {
   /** Sends what waits, and ends every connection. */
   close(): void {
     for (const connections of this.#connections.values())
-      for (const connection of connections) connection.end()
+      for (const [connection, receipts] of connections) {
+        receipts.stop()
+        connection.end()
+      }
     this.#connections.clear()
   }
 }

@@ -81,6 +81,8 @@ export class PeerListener {
   }
 
   #accept(connection: Connection): void {
+    // A TLS handshake can end after `close()`, which would then wait for this connection.
+    if (this.#closed) return connection.destroy()
     const { clock, greeter, events } = this.#options
     this.#makeRoom()
     let error: ErrorReply | undefined
