@@ -134,6 +134,16 @@ it('a leader with onHandoverRequest is asked, and resigns when it is ready', asy
   await settled(a.election.close())
 })
 
+it('an onHandoverRequest that rejects is reported', async () => {
+  const { clock, settled, a } = twoMachines()
+  const onHandoverRequest = (): unknown => Promise.reject(new Error('the queue is busy'))
+  await settled(a.election.campaign({ onHandoverRequest }))
+  a.machine.set(true)
+  await clock.advanceAsync(10)
+  expect(a.reports).toEqual(['the queue is busy'])
+  await settled(a.election.close())
+})
+
 it('a candidate that cannot look whether its machine is drained leads, and reports why once', async () => {
   const { settled, a } = twoMachines()
   a.machine.problem = new Error('EACCES')

@@ -66,7 +66,7 @@ export interface Win {
   /** All leaderships of a session may share one. */
   readonly deadline: LiveDeadline
   /** Undefined: a handover request ends the leadership at once. */
-  readonly onHandoverRequest: ((wish: HandoverRequest) => void) | undefined
+  readonly onHandoverRequest: ((wish: HandoverRequest) => unknown) | undefined
 }
 
 /**
@@ -193,7 +193,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   }
 
   async #carryOut({ to }: HandoverRequest): Promise<void> {
-    if (this.#win.onHandoverRequest !== undefined) this.#win.onHandoverRequest({ to })
+    if (this.#win.onHandoverRequest !== undefined) await this.#win.onHandoverRequest({ to })
     else if (to === null) this.end('resigned')
     else await this.transfer(to)
   }
