@@ -1,19 +1,43 @@
-/** A log that was deleted still takes writes, and the peer misses them only at its next start. */
-import { stat, unwatchFile, watchFile, type Stats } from 'node:fs'
+/** A log that was deleted or emptied still takes writes, and the peer misses them only at its next start. */
+import { unwatchFile, watchFile } from 'node:fs'
+import { open, type FileHandle } from 'node:fs/promises'
 
 const LOOK_MS = 2000
 
-/** Looks in the background, and calls `deleted` when the file has gone. The result ends that. */
+const FIXES = {
+  deleted: 'restart this peer',
+  emptied: 'exclude the file from log rotation, restart this peer with an empty folder',
+}
+
+/** Looks in the background, and calls `deleted` once when the file or its content has gone. The result ends that. */
 export function watchForDeletion(path: string, deleted: (error: Error) => void): () => void {
-  const changed = ({ nlink }: Stats): void => {
-    if (nlink > 0) return
-    const fix = 'restart this peer, and wait for `mandate status --wait` before you restart the next one'
-    // A path that cannot be read has no links either.
-    stat(path, (error) => {
-      if (error?.code !== 'ENOENT') return
-      deleted(new Error(`${path} was deleted while the peer runs, so its votes are on no disk: ${fix}`))
-    })
+  let isWatching = true
+  const unwatch = (): void => {
+    isWatching = false
+    unwatchFile(path, changed)
   }
+  const look = async (): Promise<void> => {
+    const loss = await lossOf(path)
+    if (loss === undefined || !isWatching) return
+    unwatch()
+    const fix = `${FIXES[loss]}, and wait for \`mandate status --wait\` before you restart the next one`
+    deleted(new Error(`${path} was ${loss} while the peer runs, so its votes are on no disk: ${fix}`))
+  }
+  const changed = (): void => void look()
   watchFile(path, { persistent: false, interval: LOOK_MS }, changed)
-  return () => unwatchFile(path, changed)
+  return unwatch
+}
+
+async function lossOf(path: string): Promise<keyof typeof FIXES | undefined> {
+  let file: FileHandle | undefined
+  try {
+    file = await open(path)
+    // The next write fills an emptied file with zeros, up to its old size.
+    const { buffer } = await file.read(Buffer.alloc(1), 0, 1, 0)
+    return buffer[0] === 0 ? 'emptied' : undefined
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'deleted' : undefined
+  } finally {
+    await file?.close().catch(() => undefined)
+  }
 }

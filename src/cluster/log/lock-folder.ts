@@ -166,7 +166,7 @@ async function withShortPath<T>(path: string, use: (path: string) => Promise<T>)
 function inUse(folder: string): MandateError<'DATA_DIR_IN_USE'> {
   return new MandateError(
     'DATA_DIR_IN_USE',
-    `another process uses the data folder ${folder}; is this peer running already? Give each peer a folder of its own. If it is this process, make one backend for all elections`,
+    `another process uses the data folder ${folder}; is this peer running already? Stop it before its replacement starts (pm2 restart, not reload). Give each peer a folder of its own. If it is this process, make one backend for all elections`,
     { dataDir: folder },
   )
 }

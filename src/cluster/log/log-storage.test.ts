@@ -261,6 +261,17 @@ describe('logStorage', () => {
     await storage.close()
   })
 
+  it('reports that its log was emptied while it is open', async () => {
+    const dataDir = freshFolder()
+    const storage = storageIn(dataDir)
+    await storage.open()
+    writeFileSync(join(dataDir, 'log'), '')
+    await expect
+      .poll(() => append(storage, vote(1)).then(() => storage.reports), { timeout: 30_000 })
+      .toEqual([expect.stringContaining('was emptied while the peer runs')])
+    await storage.close()
+  })
+
   it('opens a folder without a mark, or with an empty one after a crash', async () => {
     const dataDir = freshFolder()
     const path = join(dataDir, 'log')
