@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { begin, readTicks, tickState, writeTicks } from './ticks.ts'
+import { begin, readTicks, tickState, writeTicks, type Begun } from './ticks.ts'
 
 const HOUR_MS = 3_600_000
 const START_MS = Date.UTC(2026, 0, 1)
@@ -52,4 +52,15 @@ it('may repeat an interrupted tick, also if it lies hours ahead', () => {
   const tick = START_MS + 8 * HOUR_MS
   const now = { wallMs: START_MS, token: '2', repeats: true }
   expect(tickState({ report: { tick, token: '1' } }, 'report', tick, now)).toBe('interruptible')
+})
+
+it.each([1, 2, 3])('remembers all daily ticks if the leader changes every %i days', (days) => {
+  const hours = [0, 24, 48, 71, 95, 119, 143, 167]
+  const planned = hours.map((hour) => START_MS + hour * HOUR_MS)
+  let report: Begun | undefined
+  for (const [day, tick] of planned.entries()) {
+    report = begin(report, { tick, token: '1', elapsedMs: day % days === 0 ? 0 : 24 * HOUR_MS })
+    for (const wallMs of planned.slice(0, day))
+      expect(tickState({ report }, 'report', wallMs, { wallMs, token: '2', repeats: false })).toBe('over')
+  }
 })

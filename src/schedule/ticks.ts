@@ -33,6 +33,9 @@ export type Ticks = Readonly<Record<string, Begun>>
 /** A wrong clock once wrote down a tick that is so far ahead. It must not keep the job from running until then. */
 const AHEAD_MAX_MS = 3_600_000
 
+/** Days and months differ in length by less. */
+const UNEVEN_SHARE = 0.15
+
 /** Whether `tick` needs nothing more, because of the newest one that has begun. */
 export const isCovered = (tick: number, newest: number, wallMs: number): boolean =>
   newest >= tick && newest <= wallMs + AHEAD_MAX_MS
@@ -47,6 +50,10 @@ export function begin(
   { tick, token, elapsedMs }: { readonly tick: number; readonly token: string; readonly elapsedMs: number },
 ): Begun {
   const spans = spansOf(before)
+  const [newer, older] = spans
+  // Steps of one length are the period of the job, although no leader has measured it.
+  if (newer && older && Math.abs(newer[0] - older[1] - (tick - newer[1])) < UNEVEN_SHARE * (tick - newer[1]))
+    return { tick, token, fromMs: older[0] }
   const joined = spans.find(([, last]) => last <= tick && tick - last <= elapsedMs + AHEAD_MAX_MS)
   const others = spans.filter((span) => span !== joined && (joined === undefined || span[1] > tick))
   const [other] = others.toSorted(([, a], [, b]) => b - a)
