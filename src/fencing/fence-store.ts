@@ -4,6 +4,7 @@ import { open, readFile, rename } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { MandateError, messageOf } from '../errors.ts'
+import { decodeText } from '../system/text-file.ts'
 import { flush, flushFolder } from '../system/flush.ts'
 import { checkFence, checkPath, foreignScope, staleToken } from './guard.ts'
 import type { Fence } from './guard.ts'
@@ -103,17 +104,16 @@ function isPresent(mark: Mark | undefined, fence: Fence): boolean {
 }
 
 async function read(path: string): Promise<Map<string, Mark>> {
-  let text: string
+  let bytes: Buffer
   try {
-    text = await readFile(path, 'utf8')
+    bytes = await readFile(path)
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT'
     if (isMissing && existsSync(dirname(path))) return new Map()
     throw unusable(path, error)
   }
   try {
-    // Windows editors may add a byte-order mark.
-    return marksIn(JSON.parse(text.replace(/^\uFEFF/, '')))
+    return marksIn(JSON.parse(decodeText(bytes)))
   } catch (cause) {
     const reason = messageOf(cause)
     // A damaged file must not count as empty, because every old token would then be accepted.
