@@ -64,3 +64,14 @@ it.each([1, 2, 3])('remembers all daily ticks if the leader changes every %i day
       expect(tickState({ report }, 'report', wallMs, { wallMs, token: '2', repeats: false })).toBe('over')
   }
 })
+
+it.each([
+  ['a pause and a jump', [0, 1, 65, 66, 130], 0],
+  ['two jumps of a year', [0, 1, 8761, 17_521], 0],
+  ['two jumps under one leader', [0, 1, 73, 145], HOUR_MS],
+])('does not take %s for the period of an hourly job', (_, hours, elapsedMs) => {
+  let report!: Begun
+  for (const hour of hours) report = begin(report, { tick: START_MS + hour * HOUR_MS, token: '1', elapsedMs })
+  const wallMs = START_MS + 68 * HOUR_MS
+  expect(tickState({ report }, 'report', wallMs, { wallMs, token: '2', repeats: false })).toBe('due')
+})

@@ -35,6 +35,7 @@ const AHEAD_MAX_MS = 3_600_000
 
 /** Days and months differ in length by less. */
 const UNEVEN_SHARE = 0.15
+const PERIOD_MAX_MS = 32 * 86_400_000
 
 /** Whether `tick` needs nothing more, because of the newest one that has begun. */
 export const isCovered = (tick: number, newest: number, wallMs: number): boolean =>
@@ -50,14 +51,20 @@ export function begin(
   { tick, token, elapsedMs }: { readonly tick: number; readonly token: string; readonly elapsedMs: number },
 ): Begun {
   const spans = spansOf(before)
-  const [newer, older] = spans
-  // Steps of one length are the period of the job, although no leader has measured it.
-  if (newer && older && Math.abs(newer[0] - older[1] - (tick - newer[1])) < UNEVEN_SHARE * (tick - newer[1]))
-    return { tick, token, fromMs: older[0] }
+  if (before !== undefined && repeatsStep(before, tick, elapsedMs))
+    return { tick, token, fromMs: before.other?.[0] }
   const joined = spans.find(([, last]) => last <= tick && tick - last <= elapsedMs + AHEAD_MAX_MS)
   const others = spans.filter((span) => span !== joined && (joined === undefined || span[1] > tick))
   const [other] = others.toSorted(([, a], [, b]) => b - a)
   return { tick, token, fromMs: joined?.[0], other }
+}
+
+/** Two steps of one length around a single tick are the period of the job, although no leader has measured both. */
+function repeatsStep({ tick: last, fromMs = last, other }: Begun, tick: number, elapsedMs: number): boolean {
+  const stepMs = tick - last
+  const longestMs = elapsedMs === 0 ? PERIOD_MAX_MS : elapsedMs + AHEAD_MAX_MS
+  if (other === undefined || fromMs !== last || stepMs > longestMs) return false
+  return Math.abs(last - other[1] - stepMs) < UNEVEN_SHARE * stepMs
 }
 
 const spansOf = (begun: Begun | undefined): readonly Span[] =>
