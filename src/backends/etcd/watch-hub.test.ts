@@ -225,3 +225,12 @@ it('keeps a watch whose user has lost the right to read', async () => {
   expect([streams.length, told]).toEqual([1, []])
   hub.close()
 })
+
+it('repeats its read once, without delay, if the auth token has expired', async () => {
+  const { clock, server, hub } = stage()
+  hub.watch(target('a/1'), listener().on)
+  Object.assign(server, { answers: false, error: new WatchEnded('etcdserver: invalid auth token') })
+  await clock.advanceAsync(1.5 * checkMs)
+  expect(server.asked).toBe(2)
+  hub.close()
+})

@@ -242,7 +242,7 @@ export class WatchHub {
     })
   }
 
-  async #ask(): Promise<void> {
+  async #ask(mayLogIn = true): Promise<void> {
     const stream = this.#stream
     const [watch] = this.#watches
     if (stream === undefined || watch === undefined) return
@@ -259,7 +259,7 @@ export class WatchHub {
       if (failure.is === 'final' && ['FORBIDDEN', 'UNAUTHORIZED'].includes(failure.error.code))
         return this.#heard()
       this.#cause = error
-      if (failure.is === 'login') return
+      if (failure.is === 'login') return mayLogIn ? this.#ask(false) : undefined
       this.#isDoubted = true
       this.#cluster.failed(stream.endpoint, failure)
       if (failure.is === 'busy') this.#endStream()
