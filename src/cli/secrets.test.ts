@@ -42,6 +42,11 @@ describe('secrets in a text', () => {
     ['host=db user=app password=hunter2 port=5432', 'host=db user=app password=*** port=5432'],
     ['{"user":"a","password":"hunter2"}', '{"user":"a","password":"***"}'],
     ["{ apiKey: 'hunter2', ttl: 5 }", "{ apiKey: '***', ttl: 5 }"],
+    [`acl is 'digest:cn=a,ou=b:hu"nt'er 2': use open`, "acl is 'digest:cn=a,ou=b:***': use open"],
+    [
+      '{"acl":"digest:app:hunter2","servers":"digest:2181,b:2181"}',
+      '{"acl":"digest:app:***","servers":"digest:2181,b:2181"}',
+    ],
     ["acl is 'digest:app:hunter2'", "acl is 'digest:app:***'"],
     ["PGPASSWORD='#a b&c;d' psql", "PGPASSWORD='***' psql"],
     [String.raw`{"password":"a\",b","user":"a"}`, '{"password":"***","user":"a"}'],
