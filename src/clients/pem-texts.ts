@@ -11,9 +11,10 @@ export function hasPemTexts(tls: object): boolean {
   if (['caFile', 'certFile', 'keyFile'].some((name) => Reflect.get(tls, name) !== undefined)) return false
   if (![ca, cert, key].flat().every(isPem)) return false
   try {
-    if (!cert?.length || !key?.length) return true
+    if (!cert || !key) return true
     const pair = { cert: pemOf(cert) ?? '', key: pemOf(key) ?? '' }
     createSecureContext(pair)
+    if (pair.cert === '' || pair.key === '') return true
     // A context accepts a key of another algorithm.
     return new X509Certificate(pair.cert).checkPrivateKey(createPrivateKey(pair.key))
   } catch {
