@@ -52,7 +52,9 @@ export class LinkFailures {
     // Port scanners and health checks connect without a hello, and blank peers have to wait: neither is a failure.
     if (error.code === 'TIMEOUT' || error.code === 'BACKEND_UNAVAILABLE') return
     if (error.code === 'PROTOCOL_ERROR') this.counts.garbage += 1
-    this.report('handshakes', toError({ ...error, message: `${remote}: ${error.message}` }))
+    // The port differs at each attempt, and would hide that the report is a repetition.
+    const host = remote.replace(/(?<=\.\d+):\d+$/, '')
+    this.report('handshakes', toError({ ...error, message: `${host}: ${error.message}` }))
   }
 
   report(during: string, error: unknown): void {
