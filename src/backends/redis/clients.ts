@@ -169,7 +169,7 @@ type Open = <G extends Client>(client: G) => Promise<G>
 async function overIoRedis(
   database: string | IoRedis,
   open: Open,
-  { channel, heard, warn }: ConnectOptions,
+  { channel, heard, warn, lost }: ConnectOptions,
 ): Promise<Opened> {
   // The client must not reconnect by itself. It would repeat requests that are under way, and hide that notices were
   // missed.
@@ -195,12 +195,13 @@ async function overIoRedis(
         ? given.duplicate([], ofCluster)
         : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
   )
-  subscribeToSentinels(commands, warn)
+  subscribeToSentinels(commands, warn, lost)
   const masters = commands.nodes?.('master') ?? []
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
   const owner = ownerNow()
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
   const ears = await open((node ?? commands).duplicate(own))
+  subscribeToSentinels(ears, () => undefined, lost)
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
   const hasMoved = (): boolean => ownerNow() !== owner

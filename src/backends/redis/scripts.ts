@@ -58,6 +58,7 @@ export const scripts = {
    */
   prepare: `${common}
 redis.call('PUBLISH', ARGV[3], '- - ')
+redis.call('HDEL', KEYS[1], '') -- as in put()
 if redis.call('HSETNX', KEYS[1], 'scope', ARGV[2]) == 1 then
   -- Redis subtracts whole seconds of the clock, which may give one too many.
   local upSeconds = math.max(0, string.match(redis.call('INFO', 'server'), 'uptime_in_seconds:(%d+)') - 1)

@@ -11,32 +11,50 @@ export function sentinelsAfter(attempts: number, { options }: { readonly options
 
 interface Sentinel {
   subscribe(channel: string): Promise<unknown>
-  on(event: 'ready', listener: () => void): unknown
+  readonly stream?: { setKeepAlive(isOn: boolean, idleMs: number): unknown }
+  on(event: 'ready' | 'error', listener: (error: unknown) => void): unknown
 }
 
 /** Private members of the client, so each of them may be absent. */
 interface Internals {
   readonly connector?: {
     readonly failoverDetector?: {
-      readonly sentinels?: readonly { readonly client?: Sentinel }[]
+      readonly sentinels?: readonly { readonly client: Sentinel }[]
     }
   }
 }
 
 const FORBIDDEN =
   'a sentinel refuses SUBSCRIBE, so a fail-over goes unnoticed, and two may lead. Give its user +subscribe &+switch-master'
+const UNAUTHORIZED =
+  'a sentinel refuses the login, so it reports no fail-over. Start this process with the new password'
+/** Firewalls forget idle connections, and version 5 of the client waits for two hours. */
+const KEEP_ALIVE_MS = 10_000
 
-/** Repeats the subscription to fail-overs. The client hides a refusal, and gives up on a sentinel that starts late. */
-export function subscribeToSentinels(redis: object, warn: (error: Error) => void): void {
-  let isWarned = false
-  const failed = (cause: unknown): void => {
-    if (isWarned || !String(cause).includes('NOPERM')) return
-    isWarned = true
-    warn(new MandateError('INVALID_OPTIONS', FORBIDDEN, { option: 'database' }, { cause }))
+/**
+ * Repeats the subscription to fail-overs. The client hides a refusal, and gives up on a sentinel that starts late.
+ * Calls `lost` if every sentinel refuses the login, because the master may be replaced unnoticed.
+ */
+export function subscribeToSentinels(redis: object, warn: (error: Error) => void, lost: () => void): void {
+  const sentinels = (redis as Internals).connector?.failoverDetector?.sentinels ?? []
+  const [warnings, refusing] = [new Set<string>(), new Set<Sentinel>()]
+  const warnOnce = (text: string): void => {
+    if (!warnings.has(text)) warn(new MandateError('INVALID_OPTIONS', text, { option: 'database' }))
+    warnings.add(text)
   }
-  for (const { client } of (redis as Internals).connector?.failoverDetector?.sentinels ?? []) {
-    const subscribe = (): void => void client?.subscribe('+switch-master').catch(failed)
-    client?.on('ready', subscribe)
+  for (const { client } of sentinels) {
+    const failed = (error: unknown): void => {
+      if (String(error).includes('NOPERM')) warnOnce(FORBIDDEN)
+      if (!/WRONGPASS|NOAUTH/.test(String(error))) return
+      warnOnce(UNAUTHORIZED)
+      if (refusing.add(client).size === sentinels.length) lost()
+    }
+    const subscribe = (): void => {
+      client.stream?.setKeepAlive(true, KEEP_ALIVE_MS)
+      client.subscribe('+switch-master').then(() => refusing.delete(client), failed)
+    }
+    client.on('error', failed)
+    client.on('ready', subscribe)
     subscribe()
   }
 }

@@ -104,6 +104,9 @@ it('warns of a policy that drops elections, and works with a full memory', async
   expect(leadership.isValid()).toBe(true)
   await leadership.resign()
   await expect(election.campaign()).resolves.toBeDefined()
+  await server.operator.config('SET', 'maxmemory', '1mb')
+  const newcomer = createElection({ name: 'mail', backend: backendAt(server.url, leaseMs) })
+  await expect(newcomer.campaign()).resolves.toBeDefined()
 })
 
 it('says once why nobody wins after the start of the server', async () => {
