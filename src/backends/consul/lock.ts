@@ -7,7 +7,13 @@
 import type { KvEntry, TxnRefusal, TxnResult } from '../../clients/consul/answers.ts'
 import { encode64 } from '../../clients/consul/api.ts'
 import type { ConsulApi, KvOperation } from '../../clients/consul/api.ts'
-import { encodeLockValue, foreignUse, LOCK_FLAG, type LockValue } from '../../clients/consul/lock-value.ts'
+import {
+  encodeLockValue,
+  foreignUse,
+  LOCK_FLAG,
+  ownLeaderIn,
+  type LockValue,
+} from '../../clients/consul/lock-value.ts'
 import { MandateError } from '../../errors.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv, Metadata } from '../backend.ts'
@@ -222,6 +228,9 @@ export class ConsulLock {
       // The acquisition stays noted, so that the release unlocks the key.
       if (entry.modifyIndex < acquired.index)
         this.#claim.lost(undefined, new Error(`the key ${this.key} was restored from a snapshot`))
+      // Guards and observers would take the index of that write for a newer token.
+      else if ((ownLeaderIn(entry)?.token ?? entry.modifyIndex) !== acquired.index)
+        this.#claim.lost(undefined, new Error(`the key ${this.key} was written by another program`))
       if (entry.modifyIndex > acquired.current) acquired.current = entry.modifyIndex
       return
     }

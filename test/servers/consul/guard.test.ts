@@ -51,6 +51,13 @@ describe('the guard of Consul', () => {
     expect(await servers.cli('kv', 'get', 'billing/last')).toBe('b')
   })
 
+  it('leaves no leader whose token an import of its key has outdated', async () => {
+    const a = stand('a', 'imported')
+    await a.leadership()
+    await servers.cli('kv', 'import', await servers.cli('kv', 'export', 'imported/'))
+    await expect.poll(() => a.told('lost').length, { timeout: 30_000 }).toBe(1)
+  })
+
   it('refuses a write after the session ended, even without a successor', async () => {
     const [election, guard] = ['vacant', guardOf('vacant')]
     const a = stand('a', election)
