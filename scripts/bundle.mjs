@@ -29,12 +29,16 @@ const startedFiles = {
   },
 }
 
+/** Bundlers accept a missing package only if its `require` is directly in a `try`, and not in a callback there. */
+const deferredClient =
+  /Promise\.resolve\(\)\.then\(\(\)=>([\w$.]+\(require\("(?:pg|ioredis|mysql2\/promise)"\),1\))\)/g
+
 const minified = {
   name: 'minified',
   generateBundle({ format }, files) {
     for (const chunk of Object.values(files).filter(({ type }) => type === 'chunk')) {
       const { fileName, moduleIds } = chunk
-      const code = minify(fileName, chunk.code, format === 'es')
+      const code = minify(fileName, chunk.code, format === 'es').replaceAll(deferredClient, '$1')
       const isLibrary = !moduleIds.some((id) => /[/\\]dist[/\\](src[/\\]cli|simulator)[/\\]/.test(id))
       chunk.code = isLibrary ? inLines(fileName, code) : code
     }

@@ -151,14 +151,20 @@ interface Address {
   readonly socketPath?: string
 }
 
+async function loadMysql() {
+  try {
+    return namedExports(await import('mysql2/promise'))
+  } catch (cause) {
+    throw loadFailure('mysql2', cause)
+  }
+}
+
 async function byUrl(
   uri: string,
   hanging: HangingStatements,
   { signal, lost }: ConnectOptions,
 ): Promise<Connection> {
-  const { createConnection } = await import('mysql2/promise').then(namedExports, (cause: unknown) => {
-    throw loadFailure('mysql2', cause)
-  })
+  const { createConnection } = await loadMysql()
   let socket: Socket | undefined
   // `mysql2` never destroys a socket. With a silent server it would keep this process alive.
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>

@@ -164,8 +164,13 @@ async function parsedFile(path: string): Promise<Fields | undefined> {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
     throw unreadable(path, (error as Error).message)
   }
+  const { parseDocument, visit } = await import('yaml').then(namedExports, (cause: unknown) => {
+    throw unreadable(
+      path,
+      `the package 'yaml' cannot be loaded (${String(cause)}): mark it as external in a bundle`,
+    )
+  })
   try {
-    const { parseDocument, visit } = namedExports(await import('yaml'))
     const document = parseDocument(source, { merge: true })
     const [error] = document.errors
     if (error !== undefined) throw error
