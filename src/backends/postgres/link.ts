@@ -1,4 +1,5 @@
 /** The connection of a process to PostgreSQL, and the locks that it holds. */
+import { messageOf } from '../../errors.ts'
 import type { TableEnv } from '../database/define-database.ts'
 import { Link } from '../database/link.ts'
 import type { LinkOptions } from '../database/link.ts'
@@ -76,6 +77,7 @@ export class PostgresLink {
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []
     let isLent = false
+    let refusal: string | undefined
     const received = new Promise<boolean>((resolve) => {
       const payload = `probe ${env.random.id()}`
       this.#probe = { payload, arrived: () => resolve(true) }
@@ -90,7 +92,7 @@ export class PostgresLink {
           await aside.close()
         }
       }
-      send().catch(() => undefined)
+      send().catch((error: unknown) => (refusal = messageOf(error)))
     })
     // Two waits, because an application that starts may block the event loop for all of the first.
     const wait = () => answerWithin(received, false, { clock: env.clock, ms: connectMs / 4, signal })
@@ -103,8 +105,10 @@ export class PostgresLink {
             'Give the address of the server itself, or of a pooler in session mode',
           ]
         : [
-            'no second connection was free to test notices, as with a busy pool or a pool of one connection',
-            'Give a URL, or a pool with two free connections at the start',
+            `no second connection was free to test notices${refusal ? ` (${refusal})` : ', as with a busy pool or a pool of one connection'}`,
+            refusal
+              ? 'Start this process again when two are free'
+              : 'Give a URL, or a pool with two free connections at the start',
           ]
       const error = new Error(
         `${cause}: ` +
