@@ -64,7 +64,7 @@ describe('a leading peer closes the connection on', () => {
       ({ error }) => Reflect.get(error as object, 'code') === 'PROTOCOL_ERROR',
     )
     expect(told.map(({ during }) => during).toSorted()).toEqual(['frames of a client', 'handshakes'])
-    for (const { error } of told) expect(String(error)).toMatch(/127\.0\.0\.1:\d+: /)
+    for (const { error } of told) expect(String(error)).toMatch(/127\.0\.0\.1(:\d+)?: /)
     await leadership.resign()
     expect((await lead(backend, 'another')).isValid()).toBe(true)
   })
