@@ -11,6 +11,7 @@ export function sentinelsAfter(attempts: number, { options }: { readonly options
 
 interface Sentinel {
   subscribe(channel: string): Promise<unknown>
+  readonly options: { autoResubscribe?: boolean }
   readonly stream?: { setKeepAlive(isOn: boolean, idleMs: number): unknown }
   on(event: 'ready' | 'error', listener: (error: unknown) => void): unknown
 }
@@ -33,26 +34,30 @@ const KEEP_ALIVE_MS = 10_000
 
 /**
  * Repeats the subscription to fail-overs. The client hides a refusal, and gives up on a sentinel that starts late.
- * Calls `lost` if every sentinel refuses the login, because the master may be replaced unnoticed.
+ * Calls `lost` if all sentinels that run refuse the login, because the master may be replaced unnoticed.
  */
 export function subscribeToSentinels(redis: object, warn: (error: Error) => void, lost: () => void): void {
   const sentinels = (redis as Internals).connector?.failoverDetector?.sentinels ?? []
-  const [warnings, refusing] = [new Set<string>(), new Set<Sentinel>()]
+  const warnings = new Set<string>()
+  const unheard = new Map<Sentinel, 'refuses' | 'is down'>()
   const warnOnce = (text: string): void => {
     if (!warnings.has(text)) warn(new MandateError('INVALID_OPTIONS', text, { option: 'database' }))
     warnings.add(text)
   }
   for (const { client } of sentinels) {
     const failed = (error: unknown): void => {
-      if (String(error).includes('NOPERM')) warnOnce(FORBIDDEN)
-      if (!/WRONGPASS|NOAUTH/.test(String(error))) return
-      warnOnce(UNAUTHORIZED)
-      if (refusing.add(client).size === sentinels.length) lost()
+      if (String(error).includes('NOPERM')) return warnOnce(FORBIDDEN)
+      const refuses = /WRONGPASS|NOAUTH/.test(String(error))
+      if (refuses) warnOnce(UNAUTHORIZED)
+      if (refuses || !unheard.has(client)) unheard.set(client, refuses ? 'refuses' : 'is down')
+      if (unheard.size === sentinels.length && [...unheard.values()].includes('refuses')) lost()
     }
     const subscribe = (): void => {
       client.stream?.setKeepAlive(true, KEEP_ALIVE_MS)
-      client.subscribe('+switch-master').then(() => refusing.delete(client), failed)
+      client.subscribe('+switch-master').then(() => unheard.delete(client), failed)
     }
+    // Version 5 does not catch a refusal of its own attempt, which would end the process.
+    client.options.autoResubscribe = false
     client.on('error', failed)
     client.on('ready', subscribe)
     subscribe()

@@ -181,11 +181,12 @@ it('listens to a sentinel that starts after the client has given up on it', asyn
   await expect.poll(() => late.operator.client('LIST', 'TYPE', 'PUBSUB'), { timeout: 30_000 }).not.toBe('')
 })
 
-it('a leader stops when every sentinel refuses its password', async () => {
+it('a leader stops when the only sentinel that runs refuses its password', async () => {
   const sentinel = await sentinelOf(await keep(RedisServer.start()))
   await sentinel.operator.call('ACL', 'SETUSER', 'app', 'on', '>old', '+@all', 'allchannels')
   const user = { sentinelUsername: 'app', sentinelPassword: 'old' }
-  const database = new Redis({ sentinels: [nodeOf(sentinel)], name: 'shop', lazyConnect: true, ...user })
+  const sentinels = [nodeOf(sentinel), { host: '127.0.0.1', port: 1 }]
+  const database = new Redis({ sentinels, name: 'shop', lazyConnect: true, ...user })
   const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
   open.push(backend)
   const leadership = await createElection({ name: 'billing', backend }).campaign()
