@@ -75,6 +75,7 @@ export class ConsulLock {
   /** The ModifyIndex that an unanswered transaction was based on. That transaction may still take the key. */
   #unanswered: bigint | undefined
   #metadata: Metadata
+  #isOverwritten = false
 
   /** @throws INVALID_NAME, LIMIT_EXCEEDED */
   constructor(claim: Claim, options: LockOptions) {
@@ -170,6 +171,12 @@ export class ConsulLock {
     // This claim holds nothing, so no request is sent. Consul may have refused the key, and a forbidden release ends
     // the session.
     if (this.#acquired === undefined && this.#unanswered === undefined) return 'released'
+    if (this.#isOverwritten) {
+      this.#isOverwritten = false
+      // The work may still be stopping, and an unlock has no lock delay.
+      const { env, lockDelayMs } = this.#options
+      await new Promise<void>((resolve) => env.clock.setTimer(lockDelayMs, resolve))
+    }
     for (let held = this.#acquired?.current; ;) {
       // A released key keeps the flags and the value that the release wrote. Without the flags no Go candidate would
       // accept it as a lock.
@@ -229,8 +236,10 @@ export class ConsulLock {
       if (entry.modifyIndex < acquired.index)
         this.#claim.lost(undefined, new Error(`the key ${this.key} was restored from a snapshot`))
       // Guards and observers would take the index of that write for a newer token.
-      else if ((ownLeaderIn(entry)?.token ?? entry.modifyIndex) !== acquired.index)
+      else if ((ownLeaderIn(entry)?.token ?? entry.modifyIndex) !== acquired.index) {
+        this.#isOverwritten = true
         this.#claim.lost(undefined, new Error(`the key ${this.key} was written by another program`))
+      }
       if (entry.modifyIndex > acquired.current) acquired.current = entry.modifyIndex
       return
     }
