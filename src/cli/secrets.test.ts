@@ -47,6 +47,7 @@ describe('secrets in a text', () => {
       '{"acl":"digest:app:hunter2","servers":"digest:2181,b:2181"}',
       '{"acl":"digest:app:***","servers":"digest:2181,b:2181"}',
     ],
+    ['{"a":"digest:app","acl":"digest:a:hun\\"}ter2"}', '{"a":"digest:app","acl":"digest:a:***"}'],
     ["acl is 'digest:app:hunter2'", "acl is 'digest:app:***'"],
     ["PGPASSWORD='#a b&c;d' psql", "PGPASSWORD='***' psql"],
     [String.raw`{"password":"a\",b","user":"a"}`, '{"password":"***","user":"a"}'],

@@ -55,7 +55,8 @@ const settingEnd = /[\s&;,'"#]|$/g
 /** `redis-cli` takes a login without a colon for the password. */
 const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\?[\w-]+=)[^\s:@]{1,500}@/gi
 /** Ends at a closing quote. `digest:2181,` is a host. */
-const zookeeperLogin = /(?<![\w-])(digest:(?!\d+,)[^\s:]{1,200}:).+?(?=['"](?:[:,;]?(?:\s|$)|,"|[}\]])|$)/gm
+const zookeeperLogin =
+  /(?<![\w-])(digest:(?!\d+,)[^\s:"]{1,200}:).+?(?=(?<!\\)['"](?:[:,;.)]?(?:\s|$)|,"|[}\]])|$)/gm
 const httpLogin = /\b(bearer|basic) +[\w.~+/=-]{8,}/gi
 /** `mysql2` takes a private key and its passphrase as JSON in the URL, perhaps percent-encoded. */
 const tlsWithKey = /^ssl=.*("|%22)(key|pfx|passphrase)("|%22)/s
