@@ -4,6 +4,7 @@ import type { BackendOptions } from '../define-backend.ts'
 import type { Backend, BackendDriver, BackendEnv, LeaseTiming } from '../backend.ts'
 import { plainObserver } from './observations.ts'
 import { ManagedSession } from './managed-session.ts'
+import { retryAfterStall } from './retry-after-stall.ts'
 import type { StoreDriver } from './store-driver.ts'
 
 export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming): BackendDriver {
@@ -19,9 +20,10 @@ export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming
       : { requestHandover: (request, o) => requestHandover.call(store, request, o) }),
     ...(memo === undefined ? {} : { memo }),
     ...(close === undefined ? {} : { close: () => close.call(store) }),
-    open: (request, o) => ManagedSession.open({ store, env, timing }, request, o),
+    open: (request, o) =>
+      retryAfterStall(env.clock, () => ManagedSession.open({ store, env, timing }, request, o)),
     openObserver: async (o) => {
-      const scope = await store.scope(o)
+      const scope = await retryAfterStall(env.clock, () => store.scope(o))
       const scopeOf = (election: string): string => store.scopeOf?.(election) ?? scope
       return { ...plainObserver(scope, (election, on) => store.observe(election, on)), scopeOf }
     },
