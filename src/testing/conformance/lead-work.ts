@@ -88,18 +88,18 @@ export const leadWork = theme('lead and close', ({ it, when }) => {
       const [a, b] = [await start('a'), await start('b')]
       const all = (): readonly Leadership[] => [...a.held, ...b.held]
       const valid = (): number => all().filter((leadership) => leadership.isValid()).length
-      await scene.until('one of them works', () => valid() === 1)
+      const oneWorks = (): boolean => {
+        assert.ok(valid() <= 1, 'two are valid at once')
+        return valid() === 1
+      }
+      await scene.until('one of them works', oneWorks)
       for (let turn = 0; turn < 3; turn += 1) {
         const leader = a.held.at(-1)?.isValid() === true ? a : b
         const before = all().length
         await scene.disconnect(leader)
-        const otherWorks = (): boolean => {
-          assert.ok(valid() <= 1, 'two are valid at once')
-          return all().length > before
-        }
-        await scene.until('the other works', otherWorks, scene.expiryMs)
+        await scene.until('the other works', () => oneWorks() && all().length > before, scene.expiryMs)
         await scene.reconnect(leader)
-        await scene.stays('exactly one works', 2 * scene.leaseMs, () => valid() === 1)
+        await scene.stays('the other goes on', 2 * scene.leaseMs, oneWorks)
       }
       const tokens = new Set(all().map(({ token }) => token))
       assert.equal(tokens.size, all().length, 'every leadership has a token of its own')
