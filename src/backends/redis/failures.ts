@@ -47,7 +47,7 @@ const MEANINGS = {
   'No such master': 'the sentinel knows no master with this name: check the name',
   // The address of a node that was only found may belong to another Redis by now.
   'All sentinels are unreachable':
-    'no listed sentinel answers, and the backend asks no others: list them all',
+    'no listed sentinel names a master, and the backend asks no others: list them all, and check their password',
   'Failed to refresh slots cache': 'no start node answers, and the backend asks no others: list several',
 }
 

@@ -53,7 +53,7 @@ export class LinkFailures {
     if (error.code === 'TIMEOUT' || error.code === 'BACKEND_UNAVAILABLE') return
     if (error.code === 'PROTOCOL_ERROR') this.counts.garbage += 1
     // The port differs at each attempt, and would hide that the report is a repetition.
-    const host = remote.replace(/(?<=\.\d+):\d+$/, '')
+    const host = remote.replace(/:\d+$/, '')
     this.report('handshakes', toError({ ...error, message: `${host}: ${error.message}` }))
   }
 

@@ -158,10 +158,10 @@ function secureServer(
     used = current
   })
   return server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
-    const { remoteAddress = 'unknown' } = socket
+    const { remoteAddress = 'unknown', remotePort = 0 } = socket
     socket.destroy()
     // Port scanners and health checks connect and send nothing.
-    if (error.code !== 'ECONNRESET') refused(remoteAddress, reasonOf(error))
+    if (error.code !== 'ECONNRESET') refused(`${remoteAddress}:${remotePort}`, reasonOf(error))
   })
 }
 
