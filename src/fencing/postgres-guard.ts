@@ -69,50 +69,56 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
       : `CASE current_setting('${IDLE_SETTING}') WHEN '0' THEN set_config('${IDLE_SETTING}', '${idleMs}', true) END`
   if (elections !== undefined) return { schema: '', check: electionCheck(quoteSchema(elections), limitIdle) }
   const table = quoteSchema(named)
+  return {
+    schema: `CREATE TABLE IF NOT EXISTS ${table} (election text PRIMARY KEY, scope text NOT NULL, token bigint NOT NULL)`,
+    check: tokenCheck(table, limitIdle, Math.min(idleMs + LONG_WAIT_MS, 2 ** 31 - 1)),
+  }
+}
+
+/** Each statement takes the election, the scope and the token. */
+function tokenStatements(table: string, limitIdle: string) {
   // New shared locks of a row pass a transaction that waits for it, so a busy old leader would keep the new one out. An
-  // advisory lock has a queue.
-  const queue = `${LOCK_CLASS}, hashtext(tableoid::text || election)`
+  // advisory lock has a queue. Its result is cast, because Prisma cannot read `void`.
+  const queue = `(${LOCK_CLASS}, hashtext(tableoid::text || election))::text`
+  const row = 'election = $1 AND scope = $2'
+  return {
+    /** Keeps newer tokens out, and allows other writes of this leader. */
+    share: `SELECT ${limitIdle}, pg_advisory_xact_lock_shared${queue} FROM ${table} WHERE ${row} AND token = $3 FOR SHARE`,
+    findNewer: `SELECT 1 FROM ${table} WHERE election = $1 AND (scope <> $2 OR token > $3)`,
+    /** DO UPDATE would wait for the row outside of the queue, also if the row has this token already. */
+    insert: `INSERT INTO ${table} (election, scope, token) VALUES ($1, $2, $3) ON CONFLICT (election) DO NOTHING RETURNING ${limitIdle}`,
+    lockOlder: `SELECT ${limitIdle}, pg_advisory_xact_lock${queue} FROM ${table} WHERE ${row} AND token < $3`,
+    raise: `UPDATE ${table} SET token = $3 WHERE ${row} AND token < $3 RETURNING 1`,
+  }
+}
+
+/** Locks the row of the newest token until the end of the transaction. Stores a token that is newer still. */
+function tokenCheck(table: string, limitIdle: string, warnMs: number): PostgresGuard['check'] {
+  const sql = tokenStatements(table, limitIdle)
   let warnedToken: bigint | undefined
   const warnOnce = (fence: Fence): void => {
     if (fence.token !== warnedToken) warnOfWait(fence)
     warnedToken = fence.token
   }
-  return {
-    schema: `CREATE TABLE IF NOT EXISTS ${table} (election text PRIMARY KEY, scope text NOT NULL, token bigint NOT NULL)`,
-    async check(client, given) {
-      const fence = checkFence(given)
-      const values = [fence.election, fence.scope, fence.token.toString()]
-      await assertInside(client, table)
-      // A shared lock keeps newer tokens out, and allows other writes of this leader.
-      const shared = await client.query(
-        `SELECT ${limitIdle}, pg_advisory_xact_lock_shared(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token = $3 FOR SHARE`,
-        values,
-      )
-      if (rowsOf(shared).length > 0) return
+  return async (client, given) => {
+    const fence = checkFence(given)
+    const values = [fence.election, fence.scope, fence.token.toString()]
+    const hasRow = async (text: string): Promise<boolean> =>
+      rowsOf(await client.query(text, values)).length > 0
+    await assertInside(client, table)
+    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      if (await hasRow(sql.share)) return
       // Old transactions that waited in the queue hold a shared lock by now. At the row they would wait for each other.
-      const refused = await client.query(
-        `SELECT FROM ${table} WHERE election = $1 AND (scope <> $2 OR token > $3)`,
-        values,
-      )
-      if (rowsOf(refused).length > 0) throw await refusal(client, table, fence)
-      const warning = setTimeout(() => warnOnce(fence), Math.min(idleMs + LONG_WAIT_MS, 2 ** 31 - 1)).unref()
+      if (await hasRow(sql.findNewer)) break
+      const warning = setTimeout(() => warnOnce(fence), warnMs).unref()
       try {
-        await client.query(
-          `SELECT ${limitIdle}, pg_advisory_xact_lock(${queue}) FROM ${table} WHERE election = $1 AND scope = $2 AND token < $3`,
-          values,
-        )
+        if (await hasRow(sql.insert)) return
+        if ((await hasRow(sql.lockOlder)) && (await hasRow(sql.raise))) return
       } finally {
         clearTimeout(warning)
       }
-      // Waits until the row is free. Then this token replaces an older one, or is refused.
-      const raised = await client.query(
-        `INSERT INTO ${table} AS seen (election, scope, token) VALUES ($1, $2, $3) ON CONFLICT (election) DO UPDATE ` +
-          `SET token = EXCLUDED.token WHERE seen.scope = EXCLUDED.scope AND seen.token <= EXCLUDED.token RETURNING ${limitIdle}`,
-        values,
-      )
-      if (rowsOf(raised).length > 0) return
-      throw await refusal(client, table, fence)
-    },
+    }
+    throw await refusal(client, table, fence)
   }
 }
 
@@ -180,12 +186,15 @@ async function assertInside(client: PostgresClient, table: string): Promise<void
   }
 }
 
-/** Sequelize has the error of the driver in `parent`, and other libraries in `cause`. */
+/** Sequelize has the error of the driver in `parent`, Prisma in `meta`, and other libraries in `cause`. */
 function hasState(error: unknown, sqlState: string): boolean {
-  const { parent, cause } = fieldsOf(error)
-  return [error, parent, cause].some((each) => fieldsOf(each)['code'] === sqlState)
+  const { parent, cause, meta } = fieldsOf(error)
+  const ofAdapter = fieldsOf(fieldsOf(meta)['driverAdapterError'])['cause']
+  return [error, parent, cause, meta, ofAdapter].some((each) => fieldsOf(each)['code'] === sqlState)
 }
 
+/** A check starts over if another transaction has stored a token, or deleted the row. */
+const ATTEMPTS_MAX = 3
 /** The first key of the advisory locks. */
 const LOCK_CLASS = 7218
 /** A wait that is so much longer than `idleMs` is reported. */

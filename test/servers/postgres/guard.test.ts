@@ -140,6 +140,36 @@ describe('the guard of PostgreSQL', () => {
     expect(seen).toEqual(['5s', '0', '1min'])
   })
 
+  it('lets transactions overlap that waited for the first row of their election', async () => {
+    const others = [await server.client(), await server.client()]
+    for (const client of [a, ...others]) await client.query('BEGIN')
+    await guard.check(a, fence(1n))
+    const checks = Promise.all(others.map((client) => guard.check(client, fence(1n))))
+    const waiting = async () => (await b.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount
+    await expect.poll(waiting, { timeout: 30_000 }).toBe(2)
+    await a.query('COMMIT')
+    await checks
+    for (const client of others) expect((await client.query('COMMIT')).command).toBe('COMMIT')
+  })
+
+  it('returns no column of the type void, which Prisma cannot read', async () => {
+    const VOID_OID = 2278
+    const query = async (text: string, values: unknown[]) => {
+      const result = await a.query(text, values)
+      expect(result.fields.map(({ dataTypeID }) => dataTypeID)).not.toContain(VOID_OID)
+      return result
+    }
+    for (const token of [1n, 2n]) await inTransaction(a, () => guard.check({ query }, fence(token)))
+  })
+
+  it.each([{ code: '25P01' }, { driverAdapterError: { cause: { code: '25P01' } } }])(
+    'finds the state in an error of Prisma with %j',
+    async (meta) => {
+      const query = () => Promise.reject(Object.assign(new Error('failed'), { code: 'P2010', meta }))
+      await expect(guard.check({ query }, fence(1n))).rejects.toThrow('outside of a transaction')
+    },
+  )
+
   it('accepts a fence that was sent as JSON', async () => {
     const travelled = JSON.parse(
       JSON.stringify(fenceOf({ token: 7n, tokenScope: 's', electionName: 'billing' })),
