@@ -63,3 +63,14 @@ test('a peer with another secret is not said to be down', () => {
   const cause = new Error('no peer answers (a: the two sides have no secret or certificate in common)')
   expect(explain(unavailable('x', cause))).toMatch(/fix: .* the same secret or certificates$/)
 })
+
+test.each([
+  ['the folder /a cannot be used: its disk is full (ENOSPC)', 'free some space'],
+  ['the folder /a cannot be used: EIO', 'check the folder'],
+  ['this server only reads, as a replica does: read_only is set', 'give the address of the primary'],
+  ['PostgreSQL refuses it: sorry, too many clients already', 'the server can be reached'],
+  ['PostgreSQL does not answer: ECONNREFUSED', 'check that what --backend names runs'],
+])('the fix fits the cause: %s', (message, fix) => {
+  for (const error of [unavailable(message), unavailable('the leader is unknown', unavailable(message))])
+    expect(explain(error)).toContain(`fix: ${fix}`)
+})

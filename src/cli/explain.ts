@@ -29,9 +29,22 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
     'if the lines above name a problem of this machine, solve it; otherwise this is a defect of Mandate: please report it with them',
 }
 
+/** Causes of BACKEND_UNAVAILABLE that are not the network. The first match counts. */
+const FIXES_BY_CAUSE: readonly (readonly [RegExp, string])[] = [
+  [/this server only reads|this server is a replica/, 'give the address of the primary'],
+  [/ENOSPC|memory of Redis is full/, 'free some space'],
+  [/the folder .* cannot be used/, 'check the folder and its disk'],
+  [/a file that the URL names/, 'check the path of the file, and who may read it'],
+  [/an open transaction holds/, 'end that transaction, or wait for it'],
+  [/ refuses it: |etcd cannot serve/, 'the server can be reached: look at its answer, and at its log'],
+]
+
 /** The fix for every error of this kind. */
 export function fixOf(error: unknown): string | undefined {
-  if (messageOf(error).includes('this server only reads')) return 'give the address of the primary'
+  if (isMandateError(error, 'BACKEND_UNAVAILABLE')) {
+    const text = [error.message, ...causesOf(error)].join('\n')
+    for (const [cause, fix] of FIXES_BY_CAUSE) if (cause.test(text)) return fix
+  }
   return isMandateError(error) && !error.message.endsWith(TABLE_DROPPED) ? fixes[error.code] : undefined
 }
 
