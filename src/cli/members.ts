@@ -146,8 +146,8 @@ function nextStep(view: ClusterView): string {
   const down = view.silent.flatMap(({ peer }) => (wanted[peer] === undefined ? [] : peer))
   if (awaited.length === 0 && down.length > 0)
     return `the change waits for ${down.join(' and ')}. Start what is missing, and the cluster goes on by itself`
-  const lease = view.silent.length > 0 ? '. The removal of a silent peer waits for its lease' : ''
-  if (awaited.length === 0) return `see \`mandate status\`, and repeat the command${lease}`
+  if (awaited.length === 0)
+    return 'see `mandate status`, and repeat the command. A removal waits for the leases of silent peers and candidates'
   return `the last voter waits for ${awaited.join(' and ')}. Start what is missing, and the cluster goes on by itself`
 }
 

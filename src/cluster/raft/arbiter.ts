@@ -31,6 +31,7 @@ import {
 } from '../../registry/registry.ts'
 import type { Command, SessionHost, SessionRequest } from '../../registry/types.ts'
 import type { ErrorReply, OpenRequest, Proposal } from '../messages.ts'
+import type { SilentSession } from './expiry-first.ts'
 import type { Members } from './members.ts'
 
 export interface ArbiterOptions {
@@ -188,8 +189,7 @@ export class Arbiter {
     return true
   }
 
-  /** The silent sessions that have not expired. */
-  silentSessions(now: number): { readonly silentMs: number; readonly leaseMs: number }[] {
+  silentSessions(now: number): SilentSession[] {
     return Array.from(this.#ahead.sessions, ([key, { leaseMs }]) => ({
       silentMs: this.#silenceMs(key, now),
       leaseMs,

@@ -135,3 +135,19 @@ it('all voters can take back a list whose new peers never started', () => {
   changes.adoptList()
   expect(wanted()).toBe('abc')
 })
+
+it.each([
+  [
+    'for the expiry of a session that was silent before, two leases at most',
+    (now: number) => 1000 + now,
+    3000,
+  ],
+  ['only for the first silence of a busy client', (now: number) => 300 + (now % 1000), 1000],
+])('a removal waits %s', (_, silentMsAt, expected) => {
+  const { changes, wanted } = leader('abc', { voters: ['a', 'b', 'c'], wanted: recordOf('ab') })
+  const changedAt = Array.from({ length: 100 }, (_each, beat) => beat * 100).find((now) => {
+    changes.replaceVoters([{ silentMs: silentMsAt(now), leaseMs: 2000 }], now)
+    return wanted() !== undefined
+  })
+  expect(changedAt).toBe(expected)
+})

@@ -10,9 +10,10 @@ import { heartbeatIntervalMs, membersOf } from '../../protocols/raft/state.ts'
 import type { Members } from '../../protocols/raft/types.ts'
 import type { ClusterMembers } from '../messages.ts'
 import type { PeerOptions } from '../peer-options.ts'
+import { delaysChange, type SilentSession } from './expiry-first.ts'
 import type { PiggybackSender } from './piggyback-sender.ts'
 import type { RaftRunner } from './raft-runner.ts'
-import { nextChange, type ClusterHealth, type MemberHealth, type WantedVoters } from './replacement.ts'
+import { nextChange, type MemberHealth, type WantedVoters } from './replacement.ts'
 
 /** As many as a list of peers may have. */
 const VOTERS_MAX = 63
@@ -36,6 +37,8 @@ export class MemberChanges {
   readonly #lists = new Map<PeerId, Readonly<Record<PeerId, string>>>()
   /** Peers that this process has seen as added by a command. A list that names one does not bring it back. */
   readonly #addedByCommand = new Set<PeerId>()
+  /** Since when the leader of this term has had voters to change. */
+  #due: { readonly term: number; readonly since: number } | null = null
 
   /** `first`: the voters with which the cluster began. */
   constructor(
@@ -179,7 +182,7 @@ export class MemberChanges {
   // ---- voters -----------------------------------------------------------------------------------------------------
 
   /** Once a heartbeat. */
-  replaceVoters(silentSessions: ClusterHealth['silentSessions'], now: number): void {
+  replaceVoters(silentSessions: readonly SilentSession[], now: number): void {
     const { raft } = this.#raft
     const { role } = raft
     const { voters, outgoing, learners, disks, wanted } = membersOf(raft)
@@ -193,15 +196,18 @@ export class MemberChanges {
       const hasWholeLog = hasCaughtUp(raft, progress)
       return { name: peer, heardAt: now - silentMs, isLeaving: false, hasCaughtUp: hasWholeLog }
     }
-    const change = nextChange(
+    const due = nextChange(
       { voters, ...(outgoing && { outgoing }) },
       aim,
       {
-        ...{ self: raft.self, heartbeatMs: heartbeatIntervalMs(raft), silentSessions },
+        ...{ self: raft.self, heartbeatMs: heartbeatIntervalMs(raft) },
         members: new Map(present.map((peer) => [peer, healthOf(peer)])),
       },
       now,
     )
+    this.#due = due && (this.#due?.term === raft.term ? this.#due : { term: raft.term, since: now })
+    const dueMs = now - (this.#due?.since ?? now)
+    const change = silentSessions.some((session) => delaysChange(session, dueMs)) ? null : due
     if (change?.type === 'hand-over') return this.#raft.feed({ type: 'transfer', to: change.to })
     const next = change?.voters ?? voters
     // Peers that are removed are not members any more.

@@ -196,7 +196,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     const { arbiter } = this.#duties
     if (arbiter !== null && this.#raft.acceptsProposals) {
       arbiter.grant(this.#now)
-      this.#returning.letIn(this.#now)
+      this.#returning.letIn(arbiter, this.#now)
     }
     return this.#raft.drain()
   }

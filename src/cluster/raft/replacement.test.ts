@@ -16,12 +16,11 @@ interface Scene {
   readonly silent?: string
   readonly leaving?: string
   readonly lagging?: string
-  readonly silentSession?: { readonly silentMs: number; readonly leaseMs: number }
 }
 
 /** Members are letters. The new voters, in order; null: no change. */
 function changeOf(scene: Scene): string | null {
-  const { voters, outgoing, spares = '', wanted = 3, silentSession } = scene
+  const { voters, outgoing, spares = '', wanted = 3 } = scene
   const { dead = '', silent = '', leaving = '', lagging = '' } = scene
   const healthOf = (name: string): MemberHealth => ({
     name,
@@ -35,7 +34,6 @@ function changeOf(scene: Scene): string | null {
     {
       ...{ self: 'a', heartbeatMs },
       members: new Map(`${voters}${spares}`.split('').map((name) => [name, healthOf(name)])),
-      silentSessions: silentSession === undefined ? [] : [silentSession],
     },
     now,
   )
@@ -75,16 +73,6 @@ describe('a Raft leader', () => {
       'begins no change without a majority of the next voters',
       { voters: 'abc', spares: 'de', leaving: 'bc', silent: 'de' },
       null,
-    ],
-    [
-      'lets a silent session expire first',
-      { voters: 'abc', spares: 'd', dead: 'c', silentSession: { silentMs: 3_000, leaseMs: 2_000 } },
-      null,
-    ],
-    [
-      'waits two leases for an expiry, and no longer',
-      { voters: 'abc', spares: 'd', dead: 'c', silentSession: { silentMs: 4_000, leaseMs: 2_000 } },
-      'abd',
     ],
   ])('%s', (_claim, scene, expected) => {
     expect(changeOf(scene)).toBe(expected)

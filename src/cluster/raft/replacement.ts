@@ -6,8 +6,6 @@ import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 const DEAD_AFTER_MS = 10_000
 /** The leader changes voters only if a majority has answered within so many heartbeats. */
 const FRESH_HEARTBEATS = 2
-/** An expiry delays a change for at most so many leases of its session. */
-const EXPIRY_LEASES = 2
 
 export interface WantedVoters {
   readonly count: number
@@ -32,8 +30,6 @@ export interface ClusterHealth {
   readonly heartbeatMs: number
   /** All voters and learners, the leader included. */
   readonly members: ReadonlyMap<PeerId, MemberHealth>
-  /** Silent sessions that have not expired. */
-  readonly silentSessions: readonly { readonly silentMs: number; readonly leaseMs: number }[]
 }
 
 export type MemberChange =
@@ -49,8 +45,6 @@ export function nextChange(
   now: number,
 ): MemberChange | null {
   if (outgoing !== undefined) return null
-  // After a change no session expires for a lease, so the successors of a dead leader would wait.
-  if (health.silentSessions.some(({ silentMs, leaseMs }) => silentMs < EXPIRY_LEASES * leaseMs)) return null
   const next = bestVoters(voters, wanted, health, now)
   const isChanged = next.length !== voters.length || next.some((peer) => !voters.includes(peer))
   // Without both majorities, the change could neither be completed nor undone.

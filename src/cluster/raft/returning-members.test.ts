@@ -1,6 +1,6 @@
 /** A folder that was replaced comes back, and a new folder is not a voter before its time. */
 import { expect, it } from 'vitest'
-import { createRaft } from '../../protocols/raft/state.ts'
+import { createRaft, newProgress } from '../../protocols/raft/state.ts'
 import type { Members } from '../../protocols/raft/types.ts'
 import { createRegistry } from '../../registry/registry.ts'
 import type { Command } from '../../registry/types.ts'
@@ -13,6 +13,7 @@ const peers = ['a', 'b', 'c']
 /** The peer c with its first folder, and `members` in its log. */
 function peerC(members: Members = { voters: peers }, replacedBy?: string) {
   const startedOver: string[] = []
+  const fed: string[] = []
   const timing = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leastSilenceMs: undefined } as const
   const raft = createRaft<Command>(
     {
@@ -27,7 +28,7 @@ function peerC(members: Members = { voters: peers }, replacedBy?: string) {
   const returning = new ReturningMembers(
     {
       ...{ self: 'c', peers: { a: 'a', b: 'b', c: 'c' }, registry: createRegistry({ tokenBase: 0n }) },
-      raft: { raft } as RaftRunner,
+      raft: { raft, feed: ({ type }) => void fed.push(type) } as RaftRunner,
       host: {
         ...{ storageId: 'old', contacts: new PeerContacts(), allKnowSnapshots: () => true },
         transport: { send: () => undefined, problem: () => undefined },
@@ -37,7 +38,7 @@ function peerC(members: Members = { voters: peers }, replacedBy?: string) {
     },
     0,
   )
-  return { raft, returning, startedOver }
+  return { raft, returning, startedOver, fed }
 }
 
 it('a replaced folder starts over once the present leader names another one', () => {
@@ -75,4 +76,18 @@ it('a new folder counts once the joint change is over', () => {
   expect(isReplaced({ voters: ['a', 'c'], learners: ['b'], disks })).toBe(false)
   expect(isReplaced({ voters: peers, outgoing: ['a', 'c'], disks })).toBe(false)
   expect(isReplaced({ voters: peers, disks })).toBe(true)
+})
+
+it.each([
+  ['at once beside a session that has just fallen silent', 500, ['change-members']],
+  ['after the expiry that an earlier change has put off', 3000, []],
+  ['beside a session that never expires', 6000, ['change-members']],
+])('a new folder is let in %s', (_, silentMs, expected) => {
+  const { raft, returning, fed } = peerC()
+  const progress = new Map(['a', 'b'].map((peer) => [peer, newProgress('replicate', 2)]))
+  raft.role = { name: 'leader', progress, firstIndex: 0, round: 1, successors: [], reads: [] }
+  raft.commitIndex = 1
+  returning.asked('b', 'new', 0)
+  returning.letIn({ silentSessions: () => [{ silentMs, leaseMs: 2000 }] }, 0)
+  expect(fed).toEqual(expected)
 })

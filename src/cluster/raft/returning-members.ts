@@ -11,13 +11,9 @@ import type { Registry } from '../../registry/registry.ts'
 import type { Command } from '../../registry/types.ts'
 import type { PeerMessage } from '../messages.ts'
 import type { EngineHost } from '../peer-engine.ts'
+import type { Arbiter } from './arbiter.ts'
+import { EXPIRY_LEASES, isOverdue } from './expiry-first.ts'
 import type { RaftRunner } from './raft-runner.ts'
-
-/**
- * After a change of the voters no session expires for a lease. So the sessions of the lost process expire first, unless that
- * takes longer than so many leases.
- */
-const EXPIRY_LEASES = 2
 
 interface Waiting {
   readonly storageId: string
@@ -109,7 +105,7 @@ export class ReturningMembers {
   }
 
   /** Called in a turn of the leader. */
-  letIn(now: number): void {
+  letIn(arbiter: Pick<Arbiter, 'silentSessions'>, now: number): void {
     const { raft } = this.#parts
     for (const [peer, { storageId, since }] of this.#waiting) {
       const members = admission(raft.raft, peer, storageId)
@@ -120,6 +116,8 @@ export class ReturningMembers {
       }
       if (now - since < EXPIRY_LEASES * this.#longestDeadLeaseMs(peer)) continue
       if (changeObstacle(raft.raft, members) !== null) continue
+      // Otherwise a peer that loses its folder again and again would keep a dead leader in office.
+      if (arbiter.silentSessions(now).some(isOverdue)) return
       raft.feed({ type: 'change-members', members })
       return
     }
