@@ -68,6 +68,8 @@ export interface ConnectRequest<ToClient> {
   readonly role?: Role | undefined
   readonly events: ClientEvents<ToClient>
   readonly signal?: AbortSignal | undefined
+  /** The client has no other peer to try, so it waits longer for a busy one. */
+  readonly isOnlyPeer?: boolean
   /** Called with true while the attempt waits for the name server, and then with false. */
   resolving?(isResolving: boolean): void
 }

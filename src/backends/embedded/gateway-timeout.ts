@@ -8,11 +8,14 @@ const SILENT_HEARTBEATS = 4
  * they came would never be supported again.
  */
 const DOUBLINGS_MAX = 4
+/** A longer time between two checks shows a stall. */
+const STALL_HEARTBEATS = 1.5
 
 export class GatewayTimeout {
   readonly #options: { readonly clock: Clock; readonly heartbeatMs: number }
   /** When a majority answered last, or the gateway changed, by `monotonicMs()`. */
   #since: number
+  #checkedAt = -Infinity
   /** The number of changes since a majority answered. */
   #changes = 0
 
@@ -32,11 +35,19 @@ export class GatewayTimeout {
     this.#changes = 0
   }
 
-  /** Calls `change` if the silence has lasted too long. That returns false if there is no gateway to leave. */
+  /**
+   * Called once a heartbeat. Calls `change` if the silence has lasted too long. That returns false if there is no gateway
+   * to leave.
+   */
   check(change: () => boolean): void {
     const { clock, heartbeatMs } = this.#options
     const timeoutMs = SILENT_HEARTBEATS * heartbeatMs * 2 ** this.#changes
-    if (clock.monotonicMs() - this.#since <= timeoutMs) return
+    const now = clock.monotonicMs()
+    // While this process stood still, it sent no keepalive and read no answer.
+    const gapMs = now - Math.max(this.#checkedAt, this.#since)
+    if (gapMs > STALL_HEARTBEATS * heartbeatMs) this.#since += gapMs - heartbeatMs
+    this.#checkedAt = now
+    if (now - this.#since <= timeoutMs) return
     this.restart()
     if (change()) this.#changes = Math.min(this.#changes + 1, DOUBLINGS_MAX)
   }

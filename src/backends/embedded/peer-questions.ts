@@ -1,6 +1,7 @@
 /** Asks one peer for its status. Questions that overlap can share the link, which closes after the last answer. */
 import type { MemoField } from '../../cluster/fields.ts'
 import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
+import { setPatientTimer } from '../../cluster/links/patience.ts'
 import type { AskStatus, TellStatus } from '../../cluster/memos.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import { deferred, settledOrAborted } from '../settled.ts'
@@ -64,7 +65,7 @@ export class PeerQuestions {
     let timer: Timer | undefined
     const wait = (ms: number): void => {
       timer?.cancel()
-      timer = this.#clock.setTimer(ms, () => {
+      timer = setPatientTimer(this.#clock, ms, () => {
         this.#isSpent = true
         settle(`${this.#isResolving ? 'its host name was not resolved' : 'no answer'} within ${ms} ms`)
       })

@@ -4,6 +4,7 @@ import type { Clock } from '../../seams/clock.ts'
 import type { Connector } from '../../seams/connector.ts'
 import { dial } from '../links/dial.ts'
 import { questionHello, type Question } from '../links/handshake.ts'
+import { setPatientTimer } from '../links/patience.ts'
 import type { EngineName } from '../links/refusals.ts'
 import type { Answer, View } from './shown-replica.ts'
 
@@ -17,6 +18,8 @@ export interface Asking {
   readonly question: Question
   /** Of the peer at the address. Only Raft has replicas that find each other. @default 'raft' */
   readonly engine?: EngineName
+  /** See `DialRequest`. */
+  readonly busyMs?: number | undefined
 }
 
 export async function askReplicas(
@@ -35,19 +38,21 @@ export async function orderReplica(address: string, asking: Asking): Promise<voi
     throw new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason })
 }
 
-export function askReplica(address: string, { connector, clock, question, engine }: Asking): Promise<Answer> {
+export function askReplica(address: string, asking: Asking): Promise<Answer> {
+  const { connector, clock, question, engine, busyMs = 0 } = asking
+  const answerMs = Math.max(ANSWER_MS, busyMs)
   return new Promise((resolve) => {
     const finish = (answer: Answer): void => {
       timer.cancel()
       resolve(answer)
     }
-    const timer = clock.setTimer(ANSWER_MS, () => {
+    const timer = setPatientTimer(clock, answerMs, () => {
       attempt.cancel()
-      resolve({ is: 'silent', reason: `no answer within ${ANSWER_MS} ms` })
+      resolve({ is: 'silent', reason: `no answer within ${answerMs} ms` })
     })
     const hello = questionHello(question, engine)
     const attempt = dial(
-      { address, hello, connector, clock, maxQueuedBytes: MAX_QUEUED_BYTES },
+      { address, hello, connector, clock, busyMs, maxQueuedBytes: MAX_QUEUED_BYTES },
       {
         failed: ({ kind, reason, error }) => {
           if (kind === 'refused') finish({ is: 'refused' })

@@ -9,6 +9,7 @@ import { clientHello, messageIn } from './handshake.ts'
 import type { Wire } from '../wire.ts'
 
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024
+const ONLY_PEER_MS = 4000
 
 export function connectClientOf<FromHolder, ToHolder>(
   wire: Pick<Wire<unknown, FromHolder, ToHolder>, 'engine' | 'fromHolders' | 'toHolders'>,
@@ -30,6 +31,7 @@ export function connectClientOf<FromHolder, ToHolder>(
         connector: connectorOf(),
         clock,
         maxQueuedBytes: MAX_QUEUED_BYTES,
+        busyMs: request.isOnlyPeer === true ? ONLY_PEER_MS : 0,
       }
       request.resolving?.(true)
       const attempt = dial(connecting, {

@@ -128,6 +128,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
       cluster: this.#options.cluster,
       role: this.#options.role,
       signal: this.#ended.signal,
+      isOnlyPeer: round.order.length === 1,
       resolving: (isResolving) => this.#events.resolving?.(isResolving),
       events: {
         message: (message) => {

@@ -5,6 +5,7 @@ import type { ErrorReply } from '../messages.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { strangerProblem } from './identity.ts'
 import { readAnswer, type Welcome } from './handshake.ts'
+import { setPatientTimer } from './patience.ts'
 
 const CONNECT_MS = 1000
 const HANDSHAKE_MS = 2000
@@ -15,6 +16,8 @@ export interface DialRequest {
   readonly connector: Connector
   readonly clock: Pick<Clock, 'setTimer'>
   readonly maxQueuedBytes: number
+  /** Once the machine has accepted the connection, the process gets at least this long for each answer. @default 0 */
+  readonly busyMs?: number | undefined
 }
 
 export interface DialFailure {
@@ -42,7 +45,7 @@ export interface Dial {
 }
 
 export function dial(request: DialRequest, outcome: DialOutcome): Dial {
-  const { address, clock, connector, hello, maxQueuedBytes } = request
+  const { address, clock, connector, hello, maxQueuedBytes, busyMs = 0 } = request
   let timer: Timer | undefined
   let cleanUp = (): void => timer?.cancel()
   let settled = false
@@ -54,12 +57,17 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
     outcome.failed({ reason, kind, ...(error !== undefined && { error }) })
   }
 
-  function greet(connection: Connection): void {
-    const patience = clock.setTimer(HANDSHAKE_MS, () =>
-      fail(`${address} accepts connections but gives no answer in ${HANDSHAKE_MS} ms`, 'unreachable'),
+  function awaitProcess(ms: number): void {
+    timer?.cancel()
+    timer = setPatientTimer(clock, ms, () =>
+      fail(`${address} accepts connections but gives no answer in ${ms} ms`, 'unreachable'),
     )
+  }
+
+  function greet(connection: Connection): void {
+    awaitProcess(Math.max(HANDSHAKE_MS, busyMs))
     cleanUp = () => {
-      patience.cancel()
+      timer?.cancel()
       connection.destroy()
     }
     const events = {
@@ -71,7 +79,7 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
         const problem = strangerProblem(connection.identity, answer.welcome.peer, address)
         if (problem !== undefined) return fail(problem, 'rejected')
         settled = true
-        patience.cancel()
+        timer?.cancel()
         outcome.welcomed(connection, answer.welcome)
       },
     }
@@ -82,14 +90,12 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
   const attempt = connector.dial(address, maxQueuedBytes, {
     connecting: () => {
       outcome.connecting?.()
-      timer = clock.setTimer(CONNECT_MS, () =>
+      timer = setPatientTimer(clock, CONNECT_MS, () =>
         fail(`no answer from ${address} in ${CONNECT_MS} ms`, 'unreachable'),
       )
     },
-    connected: (connection) => {
-      timer?.cancel()
-      greet(connection)
-    },
+    accepted: () => awaitProcess(Math.max(CONNECT_MS, busyMs)),
+    connected: greet,
     failed: (reason, kind) => fail(`${reason} at ${address}`, kind),
   })
   cleanUp = () => {

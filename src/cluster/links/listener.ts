@@ -1,6 +1,6 @@
 /**
  * Accepts connections, reads their hello, and passes them on as connections of peers or clients. A stranger is
- * disconnected after two seconds without a valid hello. Strangers can never take the places of peers.
+ * disconnected after ten seconds without a valid hello. Strangers can never take the places of peers.
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Connector, Listening, Role } from '../../seams/connector.ts'
@@ -9,9 +9,9 @@ import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { forbidden, mayActAs } from './identity.ts'
 import type { ShownReplica } from '../discovery/shown-replica.ts'
 import { answerOf, readHello, rejectOf, type PeerHello, type Question } from './handshake.ts'
+import { setPatientTimer, STRANGER_MS } from './patience.ts'
 import type { Listener as Greeter } from './refusals.ts'
 
-const HELLO_MS = 2000
 /** Above this number, the stranger that has waited longest is disconnected. */
 const MAX_STRANGERS = 256
 
@@ -114,10 +114,10 @@ export class PeerListener {
       },
     }
     connection.handOver(stranger, maxHandshakeBytes)
-    const timer = clock.setTimer(HELLO_MS, () => {
+    const timer = setPatientTimer(clock, STRANGER_MS, () => {
       leave()
       connection.destroy()
-      events.turnedAway(connection.remote, { code: 'TIMEOUT', message: `no hello within ${HELLO_MS} ms` })
+      events.turnedAway(connection.remote, { code: 'TIMEOUT', message: `no hello within ${STRANGER_MS} ms` })
     })
     const leave = (): void => {
       timer.cancel()

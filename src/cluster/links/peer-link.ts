@@ -45,6 +45,8 @@ export interface LinkOptions {
   readonly connector: Connector
   readonly clock: Clock
   readonly random: Random
+  /** See `DialRequest`. */
+  readonly busyMs: number
   readonly events: LinkEvents
 }
 
@@ -158,7 +160,7 @@ export class PeerLink {
 
   /** Dials the urgent lane first, and then the bulk lane. Both must reach the same process. */
   #dialBoth(failed: (failure: DialFailure) => void): Dial {
-    const { address, clock, connector, hello } = this.#options
+    const { address, clock, connector, hello, busyMs } = this.#options
     let urgent: Connection | undefined
     let current: Dial
     const request = (lane: Lane, maxQueuedBytes: number) => ({
@@ -167,6 +169,7 @@ export class PeerLink {
       connector,
       hello: hello(lane),
       maxQueuedBytes,
+      busyMs,
     })
     const cancel = (): void => {
       current.cancel()

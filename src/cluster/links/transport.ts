@@ -14,6 +14,7 @@ import { isOtherCluster } from './refusals.ts'
 import { InboundClients } from './inbound-clients.ts'
 import { InboundPeers, type InboundPeersOptions } from './inbound-peers.ts'
 import { LinkFailures, toError, type LinkCounts, type ReportedFailure } from './link-failures.ts'
+import { busyMsOf } from './patience.ts'
 import { PeerLink } from './peer-link.ts'
 import { PeerListener, type AnswerQuestion } from './listener.ts'
 
@@ -201,9 +202,9 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
   }
 
   #linkTo(peer: string, address: string): PeerLink {
-    const { self, connector, clock, random, peers } = this.#options
+    const { self, connector, clock, random, peers, heartbeatMs } = this.#options
     return new PeerLink({
-      ...{ peer, connector, clock, random },
+      ...{ peer, connector, clock, random, busyMs: busyMsOf(heartbeatMs) },
       get address() {
         return peers[peer] ?? address
       },

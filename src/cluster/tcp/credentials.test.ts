@@ -132,7 +132,7 @@ describe('a shared secret', () => {
     expect(reports).toEqual(problems.map((problem) => expect.stringContaining(problem)))
   })
 
-  it('must be shown within 2 s, even if a stranger sends a byte now and then', async () => {
+  it('must be shown within 10 s, even if a stranger sends a byte now and then', async () => {
     const clock = manualClock()
     const credentials = credentialsOf({ secretFile: fileWith(SECRET) }, 'b')
     const listening = await tcpConnector({ clock, credentials }).listen('127.0.0.1:0', {
@@ -145,10 +145,10 @@ describe('a shared secret', () => {
     for (const byte of [22, 3, 1]) {
       socket.write(Uint8Array.of(byte))
       await vi.waitUntil(() => clock.pendingTimers() === 1)
-      clock.advance(600)
+      clock.advance(3000)
     }
     expect(socket.closed).toBe(false)
-    clock.advance(200)
+    clock.advance(1000)
     await closed
     await listening.close()
   })

@@ -184,7 +184,7 @@ export class TcpConnection implements Connection {
 function closedReason({ bytesRead, bytesWritten }: Socket): string {
   const isRefused = bytesRead === 0 && bytesWritten > 0
   return isRefused
-    ? 'connection closed at once; perhaps only that side has `tls` or a secret'
+    ? 'connection closed at once; perhaps only that side has `tls` or a secret, or it has too many open files'
     : 'connection closed'
 }
 

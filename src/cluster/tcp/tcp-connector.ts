@@ -4,14 +4,13 @@ import { connect as connectTls, createServer as createTlsServer, TLSSocket } fro
 import { MandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../seams/connector.ts'
+import { setPatientTimer, STRANGER_MS } from '../links/patience.ts'
 import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import type { Lookup } from './resolver.ts'
 import { reasonOf, TcpConnection } from './tcp-connection.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024
-/** The time limit for a handshake, however often the other side sends a byte. */
-const HANDSHAKE_MS = 2000
 /** Debian and Ubuntu give it to the name of the machine, in /etc/hosts. */
 const OWN_NAME_IP = '127.0.1.1'
 
@@ -33,7 +32,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
   const names = cachedNames(options.lookup)
   for (const address of known) names.refresh(parseAddress(address).host)
   return {
-    dial(address, maxQueuedBytes, { connecting, connected, failed }) {
+    dial(address, maxQueuedBytes, { connecting, accepted, connected, failed }) {
       const parsed = addressIn(address)
       if (parsed === undefined)
         return clock.setTimer(0, () => failed(`'${address}' is no address`, 'unreachable'))
@@ -59,10 +58,13 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           const error = isUnanswered && isFirstTelling ? (first ?? last) : last
           const kind = kindOf(error)
           const hint =
-            credentials && kind === 'broken' ? '; perhaps only this side has `tls` or a secret' : ''
+            credentials && kind === 'broken'
+              ? '; perhaps only this side has `tls` or a secret, or that side has too many open files'
+              : ''
           if (!cancelled) failed(`${reasonOf(error)}${hint}`, kind)
         }
         socket.on('error', onError)
+        if (credentials) socket.once('connect', () => accepted?.())
         socket.once(credentials ? 'secureConnect' : 'connect', () => {
           socket.off('error', onError)
           names.prefer(host, ip)
@@ -150,7 +152,7 @@ function secureServer(
     const remote = remoteOf(socket)
     handshakes.set(
       remote,
-      clock.setTimer(HANDSHAKE_MS, () => socket.destroy()),
+      setPatientTimer(clock, STRANGER_MS, () => socket.destroy()),
     )
     socket.once('close', () => ended(remote))
     const current = credentials.server()
