@@ -88,3 +88,12 @@ it('reads again when a lease may have run out, or at its poll interval', () => {
   expect(f.reads(0, led, 1, 1n).againMs).toEqual([80, 120])
   expect(f.reads(1_000, led, 1, 1n).againMs).toEqual([11, 11])
 })
+
+it('does not bring back an expired leader for one late renewal, but for two', () => {
+  const f = follower()
+  f.reads(0, led, 1, 1n)
+  expect(f.reads(2000, led, 1, 1n).tell).toEqual({ is: 'vacant' })
+  expect(f.reads(2100, led, 2, 1n).tell).toBeNull()
+  expect(f.reads(2200, led, 2, 1n).tell).toBeNull()
+  expect(f.reads(2300, led, 3, 1n).tell).toEqual(a1)
+})

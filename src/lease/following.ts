@@ -20,6 +20,8 @@ export interface Follower<Version> {
   /** The lease of the last leader, for a record that was deleted. */
   readonly leaseMs: number
   readonly told: Followed | null
+  /** The record of a leader whose lease had run out has changed once. */
+  readonly sawLateWrite?: boolean
 }
 
 export interface FollowerSettings extends ClockBounds {
@@ -58,6 +60,11 @@ export function follow<V extends VersionValue>(
     return tell({ ...state, observation: null, token: 0n }, { is: 'unknown', cause }, retryMs(settings))
   }
   const observation = observe(state.observation, outcome, nowMs)
+  const { observation: before } = state
+  if (before !== null && isLateWrite(state, before, observation) && outcome.token === state.token) {
+    const expired = { ...observation, sinceMs: before.sinceMs }
+    return { state: { ...state, observation: expired, sawLateWrite: true }, tell: null, againMs: poll }
+  }
   const next = { ...state, observation }
   const { record } = observation
   const silenceMs = silenceNeededMs(record, next, settings)
@@ -68,7 +75,18 @@ export function follow<V extends VersionValue>(
   // The record was deleted while it was led, or the read is old. The election is vacant once the lease has run out.
   if (record === null) return { state: next, tell: null, againMs }
   const led: Followed = { is: 'led', id: record.holder, token: outcome.token, metadata: record.metadata }
-  return tell({ ...next, token: outcome.token, leaseMs: leaseOf(record, settings) }, led, againMs)
+  return tell(
+    { ...next, token: outcome.token, leaseMs: leaseOf(record, settings), sawLateWrite: false },
+    led,
+    againMs,
+  )
+}
+
+/** A slow store may apply a renewal after its leader has given up. Only a second one shows that the leader goes on. */
+function isLateWrite<V>(state: Follower<V>, before: Observation<V>, now: Observation<V>): boolean {
+  if (state.told?.is !== 'vacant' || state.sawLateWrite === true || now.sinceMs === before.sinceMs)
+    return false
+  return now.record !== null && now.record.holder === before.record?.holder
 }
 
 /** With a watch `pollMs` may be long. But no watch reports that the store works again. */
