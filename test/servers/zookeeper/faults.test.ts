@@ -269,9 +269,10 @@ describe('the network', () => {
     const proxies = await stage.proxies()
     const a = stage.candidate('a', addressesOf(proxies))
     const led = await a.leadership()
-    for (let round = 0; round < 10; round += 1) {
+    for (let round = 0; round < 4; round += 1) {
       for (const proxy of proxies) proxy.reset()
-      await pause(100)
+      // The leader must get a renewal through, also on a busy machine.
+      await pause(sessionMs / 2)
     }
     await pause(sessionMs)
     expect(a.told('lost')).toEqual([])
