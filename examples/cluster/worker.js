@@ -7,6 +7,9 @@ const lead = async ({ signal }) => {
   await once(signal, 'abort')
 }
 
+// systemd signals all processes, and the primary passes its signal on. The second one must not end this worker.
+process.on('SIGTERM', () => undefined)
+
 const election = createElection({ name: 'cluster', backend })
 await election.lead(lead, { signal: shutdownSignal() })
 await election.close()

@@ -109,6 +109,14 @@ describe('without a logger', () => {
     expect(await once(child, 'exit')).toEqual([7, null])
   })
 
+  it('the stream that PM2 has replaced gets the lines', async () => {
+    const pm2 = 'process.stderr.write = (line) => process.stdout.write(line)'
+    const args = ['--input-type=module', '--eval', `${pm2}; ${program('')}`]
+    const child = spawn(process.execPath, args, { env: { exec_mode: 'cluster_mode' } })
+    child.stdin.end()
+    expect(await text(child.stdout)).toContain(messages[0])
+  })
+
   it('logger: false writes nothing', async () => {
     const child = start(', logger: false')
     child.stdin.end()

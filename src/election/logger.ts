@@ -13,7 +13,9 @@ export interface ElectionLogger {
 /** Synchronous, because many programs exit as soon as they lose the leadership. */
 function writeLine(message: string): void {
   try {
-    writeSync(2, `mandate: ${message}\n`)
+    // oxlint-disable-next-line no-console -- in the cluster mode of PM2, the descriptor leads to the log of its daemon
+    if (process.env['exec_mode'] === 'cluster_mode') console.error(`mandate: ${message}`)
+    else writeSync(2, `mandate: ${message}\n`)
   } catch {
     // The reader of stderr has gone, or is too slow. The leader goes on.
   }
