@@ -115,7 +115,8 @@ function refusal(
   // The token of a leadership is not a secret.
   if ([...query.keys()].some((key) => key !== 'if-token' && /token|secret|auth|password/i.test(key))) {
     const advice = 'addresses end in logs. Send the token as a header: Authorization: Bearer …'
-    return problem(command, 400, `a secret does not belong into an address: ${advice}`)
+    const other = isChange ? '. The token of a leadership is named if-token' : ''
+    return problem(command, 400, `a secret does not belong in an address: ${advice}${other}`)
   }
   if (open.has(pathname)) return undefined
   if (isChange && operator === undefined) {
