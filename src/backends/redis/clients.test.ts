@@ -4,6 +4,7 @@ import { createServer } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
 import { checkOf, connect, typedKeys } from './clients.ts'
+import { failureOf } from './failures.ts'
 import { keySlot } from './key-slot.ts'
 import { sentinelsAfter } from './sentinels.ts'
 
@@ -58,6 +59,31 @@ it.each([
   const database = { evalSha: vi.fn(), duplicate: () => cluster }
   const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost })
   expect(await opening.then(() => 'open', messageOf)).toBe(outcome)
+  expect(lost).not.toHaveBeenCalled()
+})
+
+it.each([
+  [undefined, 'open'],
+  ['None of the sentinels are available', /^no listed sentinel names a master.*ECONNREFUSED$/],
+  ['no valid master node', 'the master is down'],
+])('a sentinel of the package redis skips a dead root node, and then meets: %s', async (failure, outcome) => {
+  const duplicate = (): object =>
+    clientOf({
+      getSentinelNode: vi.fn(),
+      duplicate,
+      async connect(this: EventEmitter) {
+        this.emit('error', 'obseve client error: Error: connect ECONNREFUSED')
+        this.emit('error', new Error('connect ECONNREFUSED'))
+        if (failure === undefined) return
+        this.emit('end')
+        throw new Error(failure)
+      },
+    })
+  const [lost, { signal }] = [vi.fn(), new AbortController()]
+  const database = { evalSha: vi.fn(), duplicate }
+  const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost })
+  const said = (error: unknown): string => messageOf(failureOf(error, 'mandate'))
+  expect(await opening.then(() => 'open', said)).toMatch(outcome)
   expect(lost).not.toHaveBeenCalled()
 })
 

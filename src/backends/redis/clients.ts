@@ -3,7 +3,7 @@
  * unchanged.
  */
 import { isIP } from 'node:net'
-import { isError } from '../../errors.ts'
+import { isError, messageOf } from '../../errors.ts'
 import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
 import { Connector } from './connector.ts'
@@ -258,8 +258,11 @@ async function overNodeRedis(
   // In the legacy mode of version 4, commands take callbacks.
   const modern = given.options?.legacyMode ? { legacyMode: false } : undefined
   // Otherwise the copy of a cluster waits for every master, also for a dead one that has none of the keys.
+  const ofCluster = { minimizeConnections: true, useReplicas: false }
+  // Otherwise the copy of a sentinel hides a failure for 16 s, repeats requests, and fails with a dead replica.
+  const ofSentinel = { maxCommandRediscovers: 0, replicaPoolSize: 0 }
   const commands = await open(
-    given.duplicate(isCluster(database) ? { minimizeConnections: true, useReplicas: false } : modern),
+    given.duplicate(isCluster(database) ? ofCluster : 'getSentinelNode' in given ? ofSentinel : modern),
   )
   const ownerNow = () => commands.slots?.[keySlot(channel)]?.master
   const owner = ownerNow()
@@ -277,25 +280,36 @@ async function overNodeRedis(
 
 /** Rejects at the first failure, because some clients try for ever. */
 function opened(client: Client, lost: () => void): Promise<unknown> {
-  // The cluster client of the package `redis` emits an error for each dead root node, and then tries the next one.
-  let skipped: unknown[] | undefined = 'nodeClient' in client ? [] : undefined
+  // A cluster or sentinel of the package `redis` emits an error for each dead root node, and then tries the next one.
+  let skipped: unknown[] | undefined = 'nodeClient' in client || 'getSentinelNode' in client ? [] : undefined
   // The cluster client of `ioredis` emits the refusal of a node, and rejects with an error that hides it.
   let refusal: unknown
   client.on('node error', (error: unknown) => {
-    if (/WRONGPASS|NOAUTH|NOPERM/.test(String(error))) refusal ??= error
+    if (isRefusal(error)) refusal ??= error
   })
   return new Promise((resolve, reject) => {
     for (const event of ['error', 'close', 'end', 'reconnecting'])
       client.on(event, (error?: unknown) => {
-        if (event === 'error' && skipped !== undefined) return void skipped.push(error)
+        if (skipped !== undefined) return void skipped.push(error)
         lost()
         reject(refusal ?? (isError(error) ? error : new Error('the connection was closed')))
       })
     client
       .connect()
-      .then(resolve, (error: unknown) => reject(refusal ?? skipped?.findLast(isError) ?? error))
+      .then(resolve, (error: unknown) => reject(refusal ?? reasonOf(error, skipped)))
       .finally(() => (skipped = undefined))
   })
+}
+
+const isRefusal = (error: unknown): boolean => /WRONGPASS|NOAUTH|NOPERM|No such master/.test(String(error))
+
+/** The errors of the root nodes explain a failure only if all of them failed. A refusal says more than a dead node. */
+function reasonOf(error: unknown, skipped: readonly unknown[] = []): unknown {
+  const errors = skipped.filter(isError)
+  const reason = errors.find(isRefusal) ?? errors.at(-1) ?? error
+  if (String(error).includes('None of the sentinels'))
+    return new Error(`All sentinels are unreachable. Last error: ${messageOf(reason)}`)
+  return String(error).includes('root nodes') ? reason : error
 }
 
 /** Resolves when the sockets are closed. */

@@ -45,6 +45,7 @@ const MEANINGS = {
     'this server is a replica, and only its master grants: connect to the master, or with the help of Sentinel',
   OOM: "the memory of Redis is full, so nobody can win: raise 'maxmemory'",
   'No such master': 'the sentinel knows no master with this name: check the name',
+  'no valid master node': 'a sentinel reports that the master is down, and no replica has taken over yet',
   // The address of a node that was only found may belong to another Redis by now.
   'All sentinels are unreachable':
     'no listed sentinel names a master, and the backend asks no others: list them all, and check their password',

@@ -221,6 +221,35 @@ it('closes the connections that it opened with a sentinel of redis', async () =>
   await master.process.until('left alone', async () => !(await isConnected()))
 })
 
+/** An election on a sentinel of `redis`, whose first and last root nodes refuse connections. */
+async function amongDeadSentinels(sentinel: RedisServer, more: object = {}) {
+  const dead = await keep(FaultProxy.to(sentinel.address))
+  await dead.refuse()
+  const node = { host: '127.0.0.1', port: dead.port }
+  const sentinelRootNodes = [node, nodeOf(sentinel), node]
+  const database = createSentinel({ name: 'shop', sentinelRootNodes, ...more })
+  const backend = redis({ database, onBackgroundFailure: () => undefined })
+  open.push(backend)
+  return createElection({ name: 'billing', backend })
+}
+
+it('a sentinel of redis elects a leader while the first sentinel is dead', async () => {
+  const election = await amongDeadSentinels(await sentinelOf(await keep(RedisServer.start())))
+  void election.lead(({ lost }) => lost)
+  open.push(election)
+  await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+})
+
+const login = { username: 'app', password: 'wrong' }
+it.each([
+  [{ nodeClientOptions: login }, 'refuses the login: WRONGPASS'],
+  [{ sentinelClientOptions: login }, 'refuses the login: All sentinels'],
+  [{ name: 'other' }, 'check the name'],
+])('a sentinel of redis with %j does not blame a dead sentinel', async (more, said) => {
+  const election = await amongDeadSentinels(await sentinelOf(await keep(RedisServer.start())), more)
+  await expect(election.campaign()).rejects.toThrow(said)
+})
+
 it('a server that starts without its data elects no leader while an earlier one may be alive', async () => {
   const server = await keep(RedisServer.start(['--appendonly', 'no']))
   const former = processes(server.url, ['a'])
