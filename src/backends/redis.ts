@@ -41,7 +41,7 @@ const DATABASE = databaseRule(
     ['duplicate', 'defineCommand'],
     ['duplicate', 'evalSha'],
   ],
-  'a redis:// or rediss:// URL, or a client of ioredis or redis, which is not a pool',
+  'a redis:// or rediss:// URL, or a client of ioredis or redis, which is not a pool; createSentinel needs redis 6 or newer',
 )
 
 /**

@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { createServer } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
+import { redis } from '../redis.ts'
 import { checkOf, connect, typedKeys } from './clients.ts'
 import { failureOf } from './failures.ts'
 import { keySlot } from './key-slot.ts'
@@ -31,6 +32,11 @@ it.each([
     expect(check(second)).toBe(second)
   }
   expect([ping.mock.calls.length, lost.mock.calls.length]).toEqual([2 - losses, losses])
+})
+
+it('names the version that a sentinel of the package redis needs', () => {
+  const database = { evalSha: vi.fn(), getSentinelNode: vi.fn() } as never
+  expect(() => redis({ database })).toThrow('createSentinel needs redis 6')
 })
 
 it('begins with the next sentinel after each attempt that failed', () => {
