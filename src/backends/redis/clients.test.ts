@@ -93,6 +93,24 @@ it.each([
   expect(lost).not.toHaveBeenCalled()
 })
 
+it('handles the errors of the sentinels of ioredis before the master is ready', async () => {
+  const listeners: number[] = []
+  const duplicate = (): object => {
+    const client = clientOf({ options: {}, subscribe: async () => undefined }) as EventEmitter
+    return clientOf({
+      duplicate,
+      connector: { failoverDetector: { sentinels: [{ client }] } },
+      async connect(this: EventEmitter) {
+        this.emit('connect')
+        listeners.push(client.listenerCount('error'))
+      },
+    })
+  }
+  const [database, { signal }] = [{ defineCommand: vi.fn(), duplicate }, new AbortController()]
+  await connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost: vi.fn() })
+  expect(listeners).toEqual([1, 1])
+})
+
 it('leaves a master that has lost the keys, or was removed from its cluster', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())

@@ -188,20 +188,23 @@ async function overIoRedis(
     ...own,
   }
   const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions }
-  const commands = await open(
+  // The connections to the sentinels start at 'connect'. Version 5 prints their errors until they have a listener.
+  const openWatched = (client: IoRedisClient, report = warn): Promise<IoRedisClient> => {
+    client.on('connect', () => subscribeToSentinels(client, report, lost))
+    return open(client)
+  }
+  const commands = await openWatched(
     given === undefined
       ? await byUrl(database as string, own)
       : given.isCluster === true
         ? given.duplicate([], ofCluster)
         : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
   )
-  subscribeToSentinels(commands, warn, lost)
   const masters = commands.nodes?.('master') ?? []
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
   const owner = ownerNow()
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
-  const ears = await open((node ?? commands).duplicate(own))
-  subscribeToSentinels(ears, () => undefined, lost)
+  const ears = await openWatched((node ?? commands).duplicate(own), () => undefined)
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
   const hasMoved = (): boolean => ownerNow() !== owner
