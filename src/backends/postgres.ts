@@ -43,8 +43,8 @@ export const postgresCapabilities: BackendCapabilities = {
 const RULES = {
   database: databaseRule(
     /^postgres(ql)?:\/\//,
-    ['unsafe', 'totalCount', 'processID'],
-    'a postgres:// URL, a Pool or a Client of pg, or the function of postgres',
+    [['unsafe', 'listen'], 'totalCount', 'processID'],
+    'a postgres:// URL, a Pool or a Client of pg, or the function of postgres, but not that of reserve() or begin()',
   ),
   prefix: SQL_PREFIX,
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { postgres } from '../postgres.ts'
 import { sourceOf } from './clients.ts'
 
 it('sends statements while the listening connection of the package postgres hangs', async () => {
@@ -15,4 +16,9 @@ it('sends statements while the listening connection of the package postgres hang
   const again = await source.connect('mandate', on)
   expect(await again.query('SELECT 1 AS answer')).toEqual([{ answer: 1 }])
   await again.close()
+})
+
+it('refuses a reserved connection or a transaction of the package postgres, which cannot listen', () => {
+  const database = { unsafe: () => Promise.resolve([]) } as never
+  expect(() => postgres({ database })).toThrow('not that of reserve() or begin()')
 })
