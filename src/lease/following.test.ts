@@ -59,12 +59,15 @@ it('reports unknown after the store was restored from a backup, and then its pre
   expect(f.reads(1_012, restored, 2, 2n).tell).toEqual({ ...a1, id: 'b', token: 2n })
 })
 
-it('reports a vacancy after the lease in the record, and the same leader again if it renews late', () => {
+it('reports a vacancy after the lease in the record, and the same leader again at its second renewal', () => {
   const f = follower()
   f.reads(0, led, 1, 1n)
   expect(f.reads(1_010, led, 1, 1n).tell).toBeNull()
   expect(f.reads(1_011, led, 1, 1n).tell).toEqual({ is: 'vacant' })
-  expect(f.reads(1_020, led, 2, 1n).tell).toEqual(a1)
+  // The store may have applied this one after the leader gave up.
+  expect(f.reads(1_020, led, 2, 1n).tell).toBeNull()
+  expect(f.reads(1_030, led, 2, 1n).tell).toBeNull()
+  expect(f.reads(1_040, led, 3, 1n).tell).toEqual(a1)
 })
 
 it('waits for the lease of a leader whose record was deleted', () => {
@@ -87,13 +90,4 @@ it('reads again when a lease may have run out, or at its poll interval', () => {
   const f = follower()
   expect(f.reads(0, led, 1, 1n).againMs).toEqual([80, 120])
   expect(f.reads(1_000, led, 1, 1n).againMs).toEqual([11, 11])
-})
-
-it('does not bring back an expired leader for one late renewal, but for two', () => {
-  const f = follower()
-  f.reads(0, led, 1, 1n)
-  expect(f.reads(2000, led, 1, 1n).tell).toEqual({ is: 'vacant' })
-  expect(f.reads(2100, led, 2, 1n).tell).toBeNull()
-  expect(f.reads(2200, led, 2, 1n).tell).toBeNull()
-  expect(f.reads(2300, led, 3, 1n).tell).toEqual(a1)
 })
