@@ -129,8 +129,12 @@ async function read(path: string): Promise<Map<string, Mark>> {
 /** The folder is not created here. If its volume is not mounted, an empty file would accept every old token. */
 function unusable(path: string, error: unknown): unknown {
   const { code = '', message: reason } = error as NodeJS.ErrnoException
-  if (!['ENOENT', 'ENOTDIR', 'EISDIR', 'EACCES', 'EPERM', 'EROFS'].includes(code)) return error
-  const message = `the token file ${path} cannot be used (${reason}): its folder must exist, and this process must be able to write there`
+  if (!['ENOENT', 'ENOTDIR', 'EISDIR', 'EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(code)) return error
+  const fix =
+    code === 'EBUSY'
+      ? 'it is replaced at each write, so mount its folder and not the file'
+      : 'its folder must exist, and this process must be able to write there'
+  const message = `the token file ${path} cannot be used (${reason}): ${fix}`
   return new MandateError('INVALID_OPTIONS', message, { option: 'path', value: path }, { cause: error })
 }
 
