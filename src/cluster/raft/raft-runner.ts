@@ -97,6 +97,8 @@ export class RaftRunner {
     const { self } = this.#options
     const { host, machine, voters } = this.#parts
     if (host.founder !== self || leaderOf(this.raft) !== null || machine.appliedIndex > 0) return
+    // The votes may take longer than a heartbeat, and a new term would discard them.
+    if (this.raft.role.name === 'candidate') return
     const reached = voters.filter((id) => id === self || host.contacts.isUp(id))
     if (reached.length >= majoritySize(voters.length)) this.feed({ type: 'timer', timer: 'election' })
   }
