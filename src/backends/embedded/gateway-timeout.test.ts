@@ -2,7 +2,11 @@ import { expect, it } from 'vitest'
 import type { Clock } from '../../seams/clock.ts'
 import { GatewayTimeout } from './gateway-timeout.ts'
 
-it.each([100, 1000, 3000])('leaves a gateway at the fifth keepalive, if each turn takes %i ms', (turnMs) => {
+it.each([
+  [100, 5],
+  [160, 3],
+  [3000, 3],
+])('with turns of %i ms, leaves a silent gateway in turn %i', (turnMs, expected) => {
   let now = 0
   const timeout = new GatewayTimeout({ clock: { monotonicMs: () => now } as Clock, heartbeatMs: 100 })
   const changes: number[] = []
@@ -10,5 +14,16 @@ it.each([100, 1000, 3000])('leaves a gateway at the fifth keepalive, if each tur
     now += turnMs
     timeout.check(() => changes.push(turn) > 0)
   }
-  expect(changes).toEqual([5])
+  expect(changes[0]).toBe(expected)
+})
+
+it.each([
+  [10_000, 2500],
+  [3000, 1000],
+])('with calm heartbeats and a lease of %i ms, leaves a gateway after %i ms', (leaseMs, expectedMs) => {
+  let now = 0
+  const timeout = new GatewayTimeout({ clock: { monotonicMs: () => now } as Clock, heartbeatMs: 500 })
+  const changes: number[] = []
+  for (; now < leaseMs; now += 500) timeout.check(() => changes.push(now) > 0, leaseMs)
+  expect(changes[0]).toBe(expectedMs)
 })

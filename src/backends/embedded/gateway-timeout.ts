@@ -3,13 +3,17 @@ import type { Clock } from '../../seams/clock.ts'
 
 /** After so many heartbeats without the answer of a majority, the session tries another gateway. */
 const SILENT_HEARTBEATS = 4
+/** With slow heartbeats and a short lease it leaves sooner, so that another gateway can still renew the lease. */
+const LEASE_SHARE = 1 / 4
+const HURRIED_HEARTBEATS = 1.5
+const HURRIED_MIN_MS = 750
 /**
  * The largest number of doublings. The answers may only be slow, and a session that always changed its gateway before
  * they came would never be supported again.
  */
 const DOUBLINGS_MAX = 4
-/** A longer time between two checks shows a stall. */
-const STALL_HEARTBEATS = 1.5
+/** A stall counts as at most this share of the time limit, so that an answer has two more turns to arrive. */
+const STALL_SHARE = 0.49
 
 export class GatewayTimeout {
   readonly #options: { readonly clock: Clock; readonly heartbeatMs: number }
@@ -37,15 +41,16 @@ export class GatewayTimeout {
 
   /**
    * Called once a heartbeat. Calls `change` if the silence has lasted too long. That returns false if there is no gateway
-   * to leave.
+   * to leave. `leaseMs`: the lease that is at stake.
    */
-  check(change: () => boolean): void {
+  check(change: () => boolean, leaseMs = Infinity): void {
     const { clock, heartbeatMs } = this.#options
-    const timeoutMs = SILENT_HEARTBEATS * heartbeatMs * 2 ** this.#changes
+    const affordableMs = Math.max(leaseMs * LEASE_SHARE, HURRIED_HEARTBEATS * heartbeatMs, HURRIED_MIN_MS)
+    const timeoutMs = Math.min(SILENT_HEARTBEATS * heartbeatMs, affordableMs) * 2 ** this.#changes
     const now = clock.monotonicMs()
     // While this process stood still, it sent no keepalive and read no answer.
     const gapMs = now - Math.max(this.#checkedAt, this.#since)
-    if (gapMs > STALL_HEARTBEATS * heartbeatMs) this.#since += gapMs - heartbeatMs
+    this.#since += Math.max(0, gapMs - Math.max(heartbeatMs, STALL_SHARE * timeoutMs))
     this.#checkedAt = now
     if (now - this.#since <= timeoutMs) return
     this.restart()

@@ -4,7 +4,6 @@
  */
 import { replicasIn, votersIn } from '../../cluster/discovery/shown-replica.ts'
 import type { News } from '../../cluster/links/handshake.ts'
-import { busyMsOf } from '../../cluster/links/patience.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import { MandateError } from '../../errors.ts'
 import { clientLeaseRefusal } from '../../lease/timing-rules.ts'
@@ -74,15 +73,7 @@ export class DiscoveringDriver implements BackendDriver {
     this.capabilities = raftCapabilities(timing)
     this.#options = options
     this.#env = env
-    // A client needs only one replica, so it does not wait for a busy one.
-    const busyMs = options.startReplica === null ? 0 : busyMsOf(timing.heartbeatMs)
-    this.#search = new ReplicaSearch({
-      lookUp,
-      connector,
-      busyMs,
-      clock: env.clock,
-      signal: this.#closed.signal,
-    })
+    this.#search = new ReplicaSearch({ lookUp, connector, clock: env.clock, signal: this.#closed.signal })
     this.#lives = new ClusterLives(options, {
       ...{ env, search: this.#search, signal: this.#closed.signal },
       look: () => this.#look(),

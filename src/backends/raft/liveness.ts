@@ -142,7 +142,10 @@ export class RaftLiveness {
       sent(holder, sequence, sentAt)
       this.#duties.keepalive(this.#keepalive(holder, sequence))
     }
-    this.#gatewayTimeout.check(() => this.#duties.changeGateway())
+    this.#gatewayTimeout.check(
+      () => this.#duties.changeGateway(),
+      this.#holds ? this.#options.leaseMs : undefined,
+    )
   }
 
   #keepalive(holder: Holder<Instant>, sequence: number): Omit<Keepalive, 'type' | 'session'> {

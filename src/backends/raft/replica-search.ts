@@ -32,8 +32,6 @@ export interface SearchOptions {
   readonly connector: Connector
   readonly clock: Clock
   readonly signal: AbortSignal
-  /** See `DialRequest`. */
-  readonly busyMs?: number
 }
 
 interface KnownCluster {
@@ -60,8 +58,6 @@ export class ReplicaSearch {
   readonly #namedSince = new Map<string, number>()
   /** The addresses that have not answered since they were silent. */
   readonly #silent = new Map<string, Answer>()
-  /** The addresses that have an open question. */
-  readonly #asked = new Set<string>()
 
   constructor(options: SearchOptions) {
     this.#options = options
@@ -188,9 +184,9 @@ export class ReplicaSearch {
   }
 
   async #ask(addresses: readonly string[], proposal: ClusterPlan | null, news?: News): Promise<View> {
-    const { connector, clock, signal, busyMs } = this.#options
+    const { connector, clock, signal } = this.#options
     const question = { proposal, bootstrap: false, ...(news && { news }) }
-    const view = askReplicas(addresses, { connector, clock, question, busyMs }, this.#askOne.bind(this))
+    const view = askReplicas(addresses, { connector, clock, question }, this.#askOne.bind(this))
     return settledOrAborted(view, signal)
   }
 
@@ -200,12 +196,7 @@ export class ReplicaSearch {
    */
   async #askOne(address: string, asking: Asking): Promise<Answer> {
     const silence = this.#silent.get(address)
-    // Node.js accepts one connection in each turn, so further questions would only queue up.
-    if (silence !== undefined && this.#asked.has(address) && asking.question.news === undefined)
-      return silence
-    this.#asked.add(address)
     const asked = askReplica(address, asking).then((answer) => {
-      this.#asked.delete(address)
       if (answer.is !== 'silent') this.#silent.delete(address)
       else if (silence === undefined || this.#silent.has(address)) this.#silent.set(address, answer)
       return answer

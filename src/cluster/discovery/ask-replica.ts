@@ -18,8 +18,6 @@ export interface Asking {
   readonly question: Question
   /** Of the peer at the address. Only Raft has replicas that find each other. @default 'raft' */
   readonly engine?: EngineName
-  /** See `DialRequest`. */
-  readonly busyMs?: number | undefined
 }
 
 export async function askReplicas(
@@ -38,21 +36,19 @@ export async function orderReplica(address: string, asking: Asking): Promise<voi
     throw new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason })
 }
 
-export function askReplica(address: string, asking: Asking): Promise<Answer> {
-  const { connector, clock, question, engine, busyMs = 0 } = asking
-  const answerMs = Math.max(ANSWER_MS, busyMs)
+export function askReplica(address: string, { connector, clock, question, engine }: Asking): Promise<Answer> {
   return new Promise((resolve) => {
     const finish = (answer: Answer): void => {
       timer.cancel()
       resolve(answer)
     }
-    const timer = setPatientTimer(clock, answerMs, () => {
+    const timer = setPatientTimer(clock, ANSWER_MS, () => {
       attempt.cancel()
-      resolve({ is: 'silent', reason: `no answer within ${answerMs} ms` })
+      resolve({ is: 'silent', reason: `no answer within ${ANSWER_MS} ms` })
     })
     const hello = questionHello(question, engine)
     const attempt = dial(
-      { address, hello, connector, clock, busyMs, maxQueuedBytes: MAX_QUEUED_BYTES },
+      { address, hello, connector, clock, maxQueuedBytes: MAX_QUEUED_BYTES },
       {
         failed: ({ kind, reason, error }) => {
           if (kind === 'refused') finish({ is: 'refused' })

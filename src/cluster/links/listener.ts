@@ -1,6 +1,6 @@
 /**
  * Accepts connections, reads their hello, and passes them on as connections of peers or clients. A stranger is
- * disconnected after ten seconds without a valid hello. Strangers can never take the places of peers.
+ * disconnected after eight seconds without a valid hello. Strangers can never take the places of peers.
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Connector, Listening, Role } from '../../seams/connector.ts'

@@ -4,8 +4,8 @@
  */
 import type { Clock, Timer } from '../../seams/clock.ts'
 
-/** How long a listener waits for each half of a handshake: TLS, and the hello. */
-export const STRANGER_MS = 10_000
+/** How long a listener waits for each half of a handshake: TLS, and the hello. Less than a frame may take. */
+export const STRANGER_MS = 8000
 const BUSY_HEARTBEATS = 10
 const TURNS = 8
 

@@ -132,7 +132,18 @@ describe('a shared secret', () => {
     expect(reports).toEqual(problems.map((problem) => expect.stringContaining(problem)))
   })
 
-  it('must be shown within 10 s, even if a stranger sends a byte now and then', async () => {
+  it('that is still awaited does not delay close()', async () => {
+    const clock = manualClock()
+    const credentials = credentialsOf({ secretFile: fileWith(SECRET) }, 'b')
+    const on = { accepted: () => undefined, failed: () => undefined }
+    const listening = await tcpConnector({ clock, credentials }).listen('127.0.0.1:0', on)
+    connectPlain(Number(listening.address.split(':').at(-1)), '127.0.0.1').on('error', () => undefined)
+    await vi.waitUntil(() => clock.pendingTimers() === 1, 30_000)
+    await listening.close()
+    await expect.poll(() => clock.pendingTimers(), { timeout: 30_000 }).toBe(0)
+  })
+
+  it('must be shown within 8 s, even if a stranger sends a byte now and then', async () => {
     const clock = manualClock()
     const credentials = credentialsOf({ secretFile: fileWith(SECRET) }, 'b')
     const listening = await tcpConnector({ clock, credentials }).listen('127.0.0.1:0', {
@@ -145,10 +156,10 @@ describe('a shared secret', () => {
     for (const byte of [22, 3, 1]) {
       socket.write(Uint8Array.of(byte))
       await vi.waitUntil(() => clock.pendingTimers() === 1)
-      clock.advance(3000)
+      clock.advance(2500)
     }
     expect(socket.closed).toBe(false)
-    clock.advance(1000)
+    clock.advance(500)
     await closed
     await listening.close()
   })

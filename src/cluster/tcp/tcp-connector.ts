@@ -103,8 +103,9 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           { address: listen },
         )
       }
+      const handshakes: Handshakes = new Map()
       const server = credentials
-        ? secureServer(credentials, clock, accept, refused)
+        ? secureServer({ credentials, clock, handshakes }, accept, refused)
         : createServer({ noDelay: true }, (socket) => accept(socket))
       function accept(socket: Socket, identity?: Identity | string): void {
         accepted(new TcpConnection(socket, clock, MAX_QUEUED_BYTES, identity))
@@ -125,23 +126,27 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       if (address === OWN_NAME_IP && host !== address && !isAlone) failed(onlyLocal(host, port))
       return {
         address: family === 'IPv6' ? `[${address}]:${used}` : `${address}:${used}`,
-        close: () => new Promise<void>((resolve) => void server.close(() => resolve())),
+        close: () =>
+          new Promise<void>((resolve) => {
+            server.close(() => resolve())
+            for (const { socket } of handshakes.values()) socket.destroy()
+          }),
       } satisfies Listening
     },
   }
 }
 
+/** By the address of the other end. They have timers, because `handshakeTimeout` of Node.js starts again with each byte. */
+type Handshakes = Map<string, { readonly socket: Socket; readonly timer: Timer }>
+
 function secureServer(
-  credentials: Credentials,
-  clock: Clock,
+  { credentials, clock, handshakes }: { credentials: Credentials; clock: Clock; handshakes: Handshakes },
   accept: (socket: TLSSocket, identity: Identity | string) => void,
   refused: (remote: string, reason: string) => void = () => undefined,
 ): Server {
   let used = credentials.server()
-  /** By the address of the other end. `handshakeTimeout` of Node.js starts again with each byte. */
-  const handshakes = new Map<string, Timer>()
   const ended = (remote: string): void => {
-    handshakes.get(remote)?.cancel()
+    handshakes.get(remote)?.timer.cancel()
     handshakes.delete(remote)
   }
   const server = createTlsServer(used, (socket) => {
@@ -150,10 +155,7 @@ function secureServer(
   })
   server.prependListener('connection', (socket) => {
     const remote = remoteOf(socket)
-    handshakes.set(
-      remote,
-      setPatientTimer(clock, STRANGER_MS, () => socket.destroy()),
-    )
+    handshakes.set(remote, { socket, timer: setPatientTimer(clock, STRANGER_MS, () => socket.destroy()) })
     socket.once('close', () => ended(remote))
     const current = credentials.server()
     if (current !== used) server.setSecureContext(current)
