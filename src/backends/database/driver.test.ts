@@ -167,3 +167,25 @@ it('keeps a leadership after a restart of the server, while it repeats many rele
   delayMs = 0
   await backend.close()
 })
+
+it('names a second lease of one candidate at once, and opens it when the first session is closed', async () => {
+  const clock = manualClock()
+  let open: string | undefined
+  const table: Partial<ElectionTable> = {
+    prepare: async () => 'scope',
+    join: async ({ id }) => ((open ??= id) === id ? 0 : 600_000),
+    renew: async () => 'same server',
+    leave: async () => (open = undefined),
+    close: async () => undefined,
+  }
+  const reports: string[] = []
+  const onBackgroundFailure = ({ error }: { error: unknown }): void => void reports.push(String(error))
+  const backend = defineDatabase({ clock, onBackgroundFailure }, () => table as ElectionTable)
+  const first = await backend.share({ candidateId: 'a', leaseMs: 600_000 }, {})
+  const second = backend.share({ candidateId: 'a' }, {})
+  await clock.advanceAsync(1)
+  expect(reports).toEqual([expect.stringContaining('use the same lease, or another candidate id')])
+  await first.leave({})
+  await clock.advanceAsync(5000)
+  await (await second).leave({})
+})

@@ -9,6 +9,7 @@ import type {
   SessionRequest,
   SessionTicket,
 } from '../backend.ts'
+import { twoLeases } from '../session/failures.ts'
 import type { SessionDriver, SessionEvents, StoreDriver } from '../session/store-driver.ts'
 import { pause, settledOrAborted } from '../settled.ts'
 import type { LivingSession, SeenElection } from './election-table.ts'
@@ -80,25 +81,33 @@ export class DatabaseDriver implements StoreDriver {
   }
 
   async #join(session: LivingSession, leaseMs: number, o: Cancellable): Promise<OpenSession> {
-    const { table, env } = this.#host
+    const { table, env, ownLeases } = this.#host
     const scope = await this.scope(o)
     let leftMs = Infinity
     for (;;) {
       const sentAt = env.clock.monotonicMs()
       const takenMs = await this.#host.ask((call) => table.join({ ...session, leaseMs }, call), o)
       if (takenMs <= 0) {
+        ownLeases.set(session.candidateId, leaseMs)
         const history = await this.#host.ask((call) => table.renew(session, call), o)
         this.#host.history.opened(session.id, history, env.clock.monotonicMs())
         return { scope, leaseMs, sentAt, history, ...session }
       }
       // The session of a dead process is not renewed, and ends soon.
       if (takenMs > leftMs) throw duplicateId(session.candidateId)
-      if (leftMs === Infinity && takenMs > leaseMs) {
+      const ownMs = ownLeases.get(session.candidateId) ?? leaseMs
+      // The other election may be closed soon, so this is no refusal yet.
+      if (leftMs === Infinity && ownMs !== leaseMs)
+        env.report({
+          during: 'waiting for another election to be closed',
+          error: twoLeases(session.candidateId, leaseMs, ownMs),
+        })
+      else if (leftMs === Infinity && takenMs > leaseMs) {
         const message = `another process has, or had, the id '${session.candidateId}': waiting up to ${Math.ceil(takenMs / 1000)} s for its session to end`
         env.report({ during: 'opening a session', error: new Error(message) })
       }
       leftMs = takenMs
-      await pause(env.clock, Math.min(takenMs, leaseMs / 2), o.signal)
+      await pause(env.clock, Math.min(takenMs, leaseMs / 2, ownMs / 2), o.signal)
     }
   }
 

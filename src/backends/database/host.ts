@@ -22,6 +22,7 @@ const REQUEST_MAX_MS = 5000
 /** The pause between two reads if no notices arrive, as a share of the lease. */
 const POLL_SHARE = 1 / 10
 const POLL_MIN_MS = 50
+const POLL_MAX_MS = 5000
 /** The clocks of two machines run at different rates, so a reader waits a little longer than the lease. */
 const MARGIN_MS = 1
 /** A shorter wait needs no explanation. */
@@ -48,6 +49,8 @@ export class DatabaseHost {
   readonly closed = new AbortController()
   /** The highest token that this process has read. New tokens are above it, even if the database lost the newest ones. */
   highest = 0n
+  /** By candidate id, the lease of its session in this process. */
+  readonly ownLeases = new Map<string, number>()
   readonly #requests: RequestQueue
   /** By session: the end of its lease as it was read last, in `clock.monotonicMs()`. */
   readonly #leases = new Map<string, number>()
@@ -148,7 +151,7 @@ export class DatabaseHost {
   againInMs(seen?: SeenElection): number {
     const { leaseMs } = this.timing
     const isNoticed = seen !== undefined && (seen.isNoticed ?? this.notices.arrive)
-    const maxMs = isNoticed ? leaseMs : Math.max(POLL_MIN_MS, leaseMs * POLL_SHARE)
+    const maxMs = isNoticed ? leaseMs : Math.min(POLL_MAX_MS, Math.max(POLL_MIN_MS, leaseMs * POLL_SHARE))
     return seen !== undefined && seen.freeInMs > 0 ? Math.min(seen.freeInMs + MARGIN_MS, maxMs) : maxMs
   }
 }

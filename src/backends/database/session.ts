@@ -178,6 +178,7 @@ export class DatabaseSession implements SessionDriver {
   }
 
   async close(): Promise<void> {
+    this.#host.ownLeases.delete(this.#identity.candidateId)
     this.#host.history.closed(this.#identity.id, !this.#isRenewed)
     await this.#host.ask((call) => this.#host.table.leave(endingSession(this.ticket()), call))
   }

@@ -10,6 +10,8 @@ export interface SqlServer {
   readonly codes: Readonly<Record<Problem, RegExp>>
   /** The codes of refusals that last as long as the connection, also after their cause was mended. */
   readonly spoilt?: RegExp
+  /** The codes of statements that a strict isolation level has rolled back. They are sent again. */
+  readonly conflict?: RegExp
   /** The rights that a user needs besides those on the tables. */
   readonly otherRights?: string
   /** Texts in place of the database's own, by its error code. */

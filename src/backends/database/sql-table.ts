@@ -199,9 +199,14 @@ export abstract class SqlTable<
     await Promise.all([this.options.link.close(), this.options.lockWait?.close()])
   }
 
-  protected async ask(text: string, values: readonly unknown[], { signal }: Call): Promise<readonly Row[]> {
+  protected async ask(
+    text: string,
+    values: readonly unknown[],
+    { signal }: Call,
+    triesLeft = 10,
+  ): Promise<readonly Row[]> {
     const { link, statements } = this.options
-    const { codes, spoilt } = this.#server
+    const { codes, spoilt, conflict } = this.#server
     try {
       return await link.run(signal, (open, abandon) =>
         // A new connection to the same address may reach the new primary.
@@ -217,6 +222,8 @@ export abstract class SqlTable<
         ),
       )
     } catch (error) {
+      if (triesLeft > 1 && conflict?.test(codeOf(error)))
+        return this.ask(text, values, { signal }, triesLeft - 1)
       if (!this.#hadTables || !codes.missing.test(codeOf(error)))
         throw sqlFailure(error, this.#server, statements.schema)
       const reason = `${(error as Error).message}: ${TABLE_DROPPED}`

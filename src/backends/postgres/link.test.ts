@@ -90,3 +90,27 @@ it('does not take a blocked event loop for a pooler', async () => {
   await opening
   expect(link.keepsLocks).toBe(true)
 })
+
+it('ends its probe in time for the first request, however long the lease is', async () => {
+  const clock = manualClock()
+  const connection = { query: async () => [], close: async () => undefined }
+  const link = new PostgresLink({
+    ...{
+      notices: new Notices(clock),
+      leaseMs: 60_000,
+      connectMs: 30_000,
+      channel: 'mandate',
+      lockStatement: '',
+    },
+    env: { clock, random: seededRandom(1), report: () => undefined },
+    source: {
+      hasSessions: true,
+      connect: async () => connection,
+      connectAside: () => new Promise(() => undefined),
+    },
+  })
+  const startMs = clock.monotonicMs()
+  const waitedMs = link.run(new AbortController().signal, async () => clock.monotonicMs() - startMs)
+  await clock.advanceAsync(30_000)
+  expect(await waitedMs).toBe(2500)
+})

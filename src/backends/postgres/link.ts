@@ -8,6 +8,9 @@ import { answerWithin } from '../settled.ts'
 import type { ConnectionSource } from './clients.ts'
 import { withLockTimeout } from './lock-timeout.ts'
 
+/** Both waits of the probe must fit into the 5 s that the first request may take. */
+const PROBE_MAX_MS = 1250
+
 export interface PostgresLinkOptions extends TableEnv {
   readonly source: ConnectionSource
   readonly channel: string
@@ -94,8 +97,9 @@ export class PostgresLink {
       }
       send().catch((error: unknown) => (refusal = messageOf(error)))
     })
+    const ms = Math.min(connectMs / 4, PROBE_MAX_MS)
     // Two waits, because an application that starts may block the event loop for all of the first.
-    const wait = () => answerWithin(received, false, { clock: env.clock, ms: connectMs / 4, signal })
+    const wait = () => answerWithin(received, false, { clock: env.clock, ms, signal })
     const isReceived = (await wait()) || (await wait())
     if (signal.aborted) return undefined
     if (!isReceived) {

@@ -21,6 +21,7 @@ const SERVER = {
     locked: /^55P03$/,
     readOnly: /^(25006|55000)$/,
   },
+  conflict: /^40001$/,
   otherRights: ', USAGE on their schema and CONNECT on the database',
   hints: {
     '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA',

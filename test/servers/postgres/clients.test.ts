@@ -230,3 +230,16 @@ it.each(['open', 'beginning'])(
     await pool.end()
   },
 )
+
+it('creates its tables beside other candidates under a strict isolation level', async () => {
+  const options = '-c default_transaction_isolation=serializable'
+  const database = new Pool({ connectionString: server.url, options })
+  const lead = async (): Promise<bigint> => {
+    const election = candidate({ database, prefix: 'strict' })
+    const { token } = await election.campaign()
+    await election.close()
+    return token
+  }
+  expect(new Set(await Promise.all([lead(), lead(), lead()])).size).toBe(3)
+  await database.end()
+})
