@@ -19,6 +19,7 @@ import { between } from '../../seams/random.ts'
 import type { BackendEnv, Metadata } from '../backend.ts'
 import { isRefusal, sessionGone } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
+import { pause } from '../settled.ts'
 import { FollowedKey } from './followed-key.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 import { LeftServerWait } from './left-server.ts'
@@ -35,6 +36,8 @@ export interface LockOptions {
   readonly leaseMs: number
   readonly lockDelayMs: number
   readonly server: LockValue['server']
+  /** Aborts when the session is closed. */
+  readonly closed: AbortSignal
   /** Called if the servers don't know the session. */
   readonly sessionGone: () => void
 }
@@ -174,8 +177,9 @@ export class ConsulLock {
     if (this.#isOverwritten) {
       this.#isOverwritten = false
       // The work may still be stopping, and an unlock has no lock delay.
-      const { env, lockDelayMs } = this.#options
-      await new Promise<void>((resolve) => env.clock.setTimer(lockDelayMs, resolve))
+      const { env, lockDelayMs, closed } = this.#options
+      await pause(env.clock, lockDelayMs, closed).catch(() => undefined)
+      if (closed.aborted) return 'absent'
     }
     for (let held = this.#acquired?.current; ;) {
       // A released key keeps the flags and the value that the release wrote. Without the flags no Go candidate would
