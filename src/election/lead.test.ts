@@ -81,7 +81,7 @@ describe('lead()', () => {
   })
 
   it('ignores the value of work that blocked the event loop past the deadline (n8n-docs#1885)', async () => {
-    const { election, clock, win } = scripted()
+    const { arbiter, election, clock, win } = scripted()
     let finish = (): void => undefined
     const result = election.lead(async ({ token }) => {
       if (token === 1n) await new Promise<void>((resolve) => (finish = resolve))
@@ -92,6 +92,7 @@ describe('lead()', () => {
     finish()
     await win(2n)
     expect(await result).toBe(2n)
+    expect(String(arbiter.reports[0]?.error)).toContain('the event loop stood still')
   })
 
   it('does not start the work if the leadership has ended before that', async () => {

@@ -19,6 +19,9 @@ const SOUND_MS = 60_000
 /** Work that returns nothing sooner than this has most likely only started a timer. */
 const SHORT_MS = 1000
 
+const BLOCKED =
+  'it ended after its lease, while the event loop stood still, so it runs again. Avoid long synchronous calls such as execSync, or choose a longer leaseMs'
+
 /** The longest delay of a timer. */
 const DRAIN_MAX_MS = 2 ** 31 - 1
 
@@ -186,6 +189,7 @@ async function leadOnce<T>(
     leadership.working = working
     const ended = leadership.lost.then(() => undefined)
     const result = await Promise.race([working, ended])
+    const hasOutrunTimer = !leadership.signal.aborted
     // Work that was aborted may return early, so its value is ignored.
     if (result !== undefined && leadership.isValid()) {
       const tookMs = env.clock.monotonicMs() - startedAtMs
@@ -195,6 +199,8 @@ async function leadOnce<T>(
     leadership.expire()
     await drain(working, leadership, plan.drainMs, env)
     const { reason } = leadership
+    if (hasOutrunTimer && reason === 'expired')
+      env.report({ during: `work of election '${leadership.electionName}'`, error: new Error(BLOCKED) })
     return { is: reason === 'resigned' || reason === 'transferred' ? 'resigned' : 'lost' }
   } finally {
     plan.stop.removeEventListener('abort', stop)

@@ -55,3 +55,8 @@ it('names the problem that a peer has itself', () => {
     found: 'a: it waits',
   })
 })
+
+it('names the one peer that refuses the credentials which the others accept', () => {
+  const { fix } = peersCheck(view({ a: 'c', b: 'c' }, { c: 'they have no secret in common' }))
+  expect(fix).toMatch(/^compare the credentials of c /)
+})

@@ -32,8 +32,14 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
     silent.length > 0 && silent.every(({ reason }) => words.test(reason))
   if (allSay(/certificate there (has expired|is not for)/))
     return bad('peers', missing.join('; '), 'renew the certificates of the peers, or their authority')
-  if (allSay(/secret|certificate/))
-    return bad('peers', missing.join('; '), 'give this command the credentials of the peers')
+  if (allSay(/secret|certificate/)) {
+    const odd = silent.map(({ peer }) => peer).join(' and ')
+    const fix =
+      answers.length === 0
+        ? 'give this command the credentials of the peers'
+        : `compare the credentials of ${odd} with those of this command, which the other peers accept`
+    return bad('peers', missing.join('; '), fix)
+  }
   if (silent.length === 0 && waitIn(answers) !== '')
     return bad('peers', `no quorum yet${waitIn(answers)}`, 'wait, because a restart begins that time anew')
   if (silent.some(({ reason }) => reason.includes('was removed from the cluster')))
