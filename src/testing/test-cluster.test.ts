@@ -159,3 +159,16 @@ it('refuses a fault or an option that would do nothing', () => {
   for (const fault of ['revoke', 'loseSession', 'evidence'] as const)
     expect(() => cluster.space[fault](backend as never)).toThrow('must be a name')
 })
+
+it.each(['expired', 'session-lost', 'suspended'] as const)(
+  'forces %s on a candidate with its own id and a long lease',
+  async (reason) => {
+    const cluster = testCluster()
+    const a = cluster.process('a')
+    const leadership = await cluster.run(
+      a.election('x', { candidate: { id: 'web' }, leaseMs: 120_000 }).campaign(),
+    )
+    await a.forceLoss('x', reason)
+    expect(await leadership.lost).toBe(reason)
+  },
+)

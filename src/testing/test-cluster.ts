@@ -163,6 +163,7 @@ class MemoryProcess implements TestProcess {
   readonly clock: ManualClock
   readonly backend: Backend
   readonly failures: BackgroundFailure[] = []
+  readonly #candidateIds = new Set<string>()
   readonly #cluster: TestCluster
 
   constructor(id: string, cluster: TestCluster, leaseMs: number, random: Random) {
@@ -184,9 +185,9 @@ class MemoryProcess implements TestProcess {
   }
 
   election(name: string, options: ProcessElectionOptions = {}): Election {
-    return this.#cluster.history.watch(
-      createElection({ logger: false, ...options, name, backend: this.backend }),
-    )
+    const election = createElection({ logger: false, ...options, name, backend: this.backend })
+    this.#candidateIds.add(options.candidate?.id ?? this.id)
+    return this.#cluster.history.watch(election)
   }
 
   disconnect(): void {
@@ -224,21 +225,22 @@ class MemoryProcess implements TestProcess {
     throw new MandateError('INTERNAL', message, { reason: message })
   }
 
-  async #endLeadership({ electionName, exclusivity, lost }: Leadership, reason: ForcedLoss): Promise<void> {
+  async #endLeadership(leadership: Leadership, reason: ForcedLoss): Promise<void> {
+    const { electionName, candidateId, exclusivity, lost } = leadership
     const { space } = this.#cluster
     switch (reason) {
       case 'expired':
         space.disconnect(this.backend)
-        await this.#cluster.run(lost)
+        await this.#cluster.run(lost, leadership.remainingMs() + PATIENCE_MS)
         return space.reconnect(this.backend)
       case 'suspended':
         return this.clock.suspendAsync(this.backend.timing.leaseMs)
       case 'revoked':
         return space.revoke(electionName)
       case 'session-lost':
-        return space.loseSession(this.id)
+        return space.loseSession(candidateId)
       case 'superseded':
-        if (exclusivity === 'token') return space.evidence(this.id)
+        if (exclusivity === 'token') return space.evidence(candidateId)
         throw new MandateError(
           'INVALID_OPTIONS',
           `evidence of death does not end a leadership in time mode, and election '${electionName}' is in time mode; use 'expired'`,
@@ -255,7 +257,7 @@ class MemoryProcess implements TestProcess {
 
   #leadershipOf(election: string): Leadership {
     const held = this.#cluster.history.leading(election)
-    const own = held.find(({ candidateId }) => candidateId === this.id)
+    const own = held.find(({ candidateId }) => candidateId === this.id || this.#candidateIds.has(candidateId))
     if (own !== undefined) return own
     const leader = held[0]?.candidateId
     const who = leader === undefined ? 'no candidate in the history does' : `'${leader}' does`
