@@ -133,8 +133,10 @@ export async function storeChecks(description: BackendDescription): Promise<read
   ]
 }
 
-/** A status takes this many round trips: to connect, to greet, to ask, and to confirm the quorum. */
+/** A status takes this many round trips: to connect, for TLS, to greet and to ask. */
 const ROUND_TRIPS = 4
+/** A follower of Raft also asks its leader, which confirms the quorum. */
+const RAFT_ROUND_TRIPS = 6
 const LOOKS = 3
 
 export async function clusterChecks(
@@ -151,11 +153,15 @@ export async function clusterChecks(
   const report = reportOf(backend, view, undefined, Date.now())
   const { peers = [] } = report.cluster ?? {}
   // Otherwise the time-out of a silent peer, or of one that asks for a quorum, was measured.
-  const isTimed = peers.every(({ reachable }) => reachable) && view.answers.every(({ quorum }) => quorum)
+  const isTimed =
+    view.silent.length === 0 &&
+    peers.every(({ reachable }) => reachable) &&
+    view.answers.every(({ quorum }) => quorum)
+  const roundTrips = backend.engine === 'raft' ? RAFT_ROUND_TRIPS : ROUND_TRIPS
   const isSilent = !peers.some(({ reachable }) => reachable)
   const checks = [
     peersCheck(withMembers(view, peers)),
-    ...(isTimed ? [timing(fastestMs / ROUND_TRIPS, heartbeatMs)] : []),
+    ...(isTimed ? [timing(fastestMs / roundTrips, heartbeatMs)] : []),
     ...(isSilent ? [] : [logs(report), versions(peers)]),
   ]
   return { checks, running: view.answers.map(({ peer }) => peer) }
@@ -171,7 +177,7 @@ function timing(roundTripMs: number, heartbeatMs: number): Check {
   const found = `a round trip takes about ${roundTripMs.toFixed(1)} ms; the heartbeat is ${heartbeatMs} ms`
   return roundTripMs < heartbeatMs
     ? good('timing', found)
-    : bad('timing', found, 'use timing=calm on all peers')
+    : bad('timing', found, 'use timing=calm or a longer heartbeat, on all peers and for this command')
 }
 
 function logs(report: StatusReport): Check {
