@@ -260,7 +260,7 @@ async function drain(
   }
   const result = await within(working, env.clock, drainMs)
   if (result !== undefined) return reportFailure(result)
-  const message = `${during} did not stop within ${drainMs} ms after its signal aborted`
+  const message = `it did not stop within ${drainMs} ms after its signal aborted`
   env.report({ during, error: new MandateError('TIMEOUT', message, { afterMs: drainMs }) })
   void working.then(reportFailure)
 }
