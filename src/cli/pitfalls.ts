@@ -2,9 +2,11 @@
 import { TWO_PEERS } from '../backends/embedded/missing-quorum.ts'
 import { isEmbedded } from './backends/description.ts'
 import type { BackendDescription, EmbeddedDescription } from './backends/description.ts'
+import { timingIn } from './backends/embedded.ts'
+import { formatDuration } from './config/duration.ts'
 
-/** For processes that campaign or vote. */
-export function pitfallsOf(backend: BackendDescription): readonly string[] {
+/** For processes that campaign or vote. `leaseMs`: that of `run`. */
+export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): readonly string[] {
   if (!isEmbedded(backend)) return []
   const { peers, quorum, dataDir, expect, self, listen, discover } = backend
   const found: string[] = []
@@ -17,6 +19,11 @@ export function pitfallsOf(backend: BackendDescription): readonly string[] {
     found.push(`the data folder is ${dataDir}, because only a shell replaces ~: write the whole path`)
   if (dataDir?.includes('/$') === true)
     found.push(`the data folder is ${dataDir}, because only a shell replaces variables: write the whole path`)
+  const { heartbeatMs } = timingIn(backend)
+  if (!isPeer(backend) && leaseMs < 10 * heartbeatMs)
+    found.push(
+      `the lease is short for a heartbeat of ${formatDuration(heartbeatMs)}, so the restart of a distant peer may stop the command: add --lease ${formatDuration(20 * heartbeatMs)}`,
+    )
   const hint = clientHint(backend)
   if (discover !== undefined && hint !== undefined && (self ?? listen) !== undefined)
     found.push(`self and listen have no effect: ${hint}`)

@@ -68,8 +68,8 @@ export interface ConnectRequest<ToClient> {
   readonly role?: Role | undefined
   readonly events: ClientEvents<ToClient>
   readonly signal?: AbortSignal | undefined
-  /** The client has no other peer to try, so it waits longer for a busy one. */
-  readonly isOnlyPeer?: boolean
+  /** `patient`: the client has no other peer to try. `hurried`: it has enough others, and its lease runs out. */
+  readonly pace?: 'patient' | 'hurried' | undefined
   /** Called with true while the attempt waits for the name server, and then with false. */
   resolving?(isResolving: boolean): void
 }

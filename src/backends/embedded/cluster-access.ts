@@ -17,6 +17,7 @@ import type { BackendEnv } from '../backend.ts'
 import { AddedPeers } from './added-peers.ts'
 import { askPeers, stoppedByItself, type ClusterView, type StatusRequest } from './cluster-view.ts'
 import { PeerQuestions } from './peer-questions.ts'
+import { reportingSlowLink } from './slow-link.ts'
 import { unreachableMessage } from './refusals.ts'
 import { deferred } from '../settled.ts'
 
@@ -55,7 +56,8 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   #peer: EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null = null
 
   constructor(options: AccessOptions<ToPeer, FromHolder | AskStatus, ToHolder>, env: BackendEnv) {
-    this.#options = options
+    const connectClient = reportingSlowLink(options.connectClient, options.timing.heartbeatMs, env)
+    this.#options = { ...options, connectClient }
     this.#listed = { ...options.peers }
     this.#env = env
     const connect = this.#connectTo(options.peers, 'observer', () => undefined)

@@ -163,7 +163,7 @@ function certificatesOf(fields: Fields): EmbeddedDescription['tls'] {
 }
 
 /** Users cannot set the peers' lease in a URL. So it is raised if it is too short for their heartbeat. */
-function timingIn(description: EmbeddedDescription): Timing {
+export function timingIn(description: EmbeddedDescription): Timing {
   const { preset = 'default', ...numbers } = description.timing ?? {}
   const timing = { ...timingPresets[preset], ...numbers }
   return timing.leaseMs >= shortestLeaseMs(timing) ? timing : { ...timing, leaseMs: 10 * timing.heartbeatMs }

@@ -177,7 +177,11 @@ function timing(roundTripMs: number, heartbeatMs: number): Check {
   const found = `a round trip takes about ${roundTripMs.toFixed(1)} ms; the heartbeat is ${heartbeatMs} ms`
   return roundTripMs < heartbeatMs
     ? good('timing', found)
-    : bad('timing', found, 'use timing=calm or a longer heartbeat, on all peers and for this command')
+    : bad(
+        'timing',
+        found,
+        'if peers or candidates are as far away as this command, use timing=calm or a longer heartbeat in all of them',
+      )
 }
 
 function logs(report: StatusReport): Check {

@@ -119,7 +119,7 @@ async function start(
   if (isModule)
     for (const text of moduleWarnings(plan, backend, resolved.lease.value !== undefined))
       log.warn('settings', text)
-  for (const text of pitfallsOf(description)) log.warn('settings', text)
+  for (const text of pitfallsOf(description, plan.leaseMs)) log.warn('settings', text)
   const startsWatchAnew = description.type === 'kubernetes' || isOnlyPeer(description)
   if (startsWatchAnew && (plan.wait ?? Infinity) <= times.leaseMs) log.warn('settings', shortWaitWarning)
   if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))

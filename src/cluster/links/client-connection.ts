@@ -9,7 +9,8 @@ import { clientHello, messageIn } from './handshake.ts'
 import type { Wire } from '../wire.ts'
 
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024
-const ONLY_PEER_MS = 4000
+/** The kernel repeats a lost SYN after 1 s. */
+const LIMITS = { patient: { connectMs: 1400, busyMs: 4000 }, hurried: { connectMs: 200 } }
 
 export function connectClientOf<FromHolder, ToHolder>(
   wire: Pick<Wire<unknown, FromHolder, ToHolder>, 'engine' | 'fromHolders' | 'toHolders'>,
@@ -31,7 +32,7 @@ export function connectClientOf<FromHolder, ToHolder>(
         connector: connectorOf(),
         clock,
         maxQueuedBytes: MAX_QUEUED_BYTES,
-        busyMs: request.isOnlyPeer === true ? ONLY_PEER_MS : 0,
+        ...(request.pace && LIMITS[request.pace]),
       }
       request.resolving?.(true)
       const attempt = dial(connecting, {

@@ -148,3 +148,27 @@ it.each([
   link.close()
   expect(dialled).toEqual(['a', next])
 })
+
+it.each([
+  ['a', ['patient', 'patient', 'patient']],
+  ['abc', [undefined, undefined, undefined]],
+  ['abcde', [undefined, 'hurried', undefined]],
+])('of the peers %s, hurries past as many as may be dead beside the lost one', async (ids, expected) => {
+  const clock = manualClock()
+  const paces: unknown[] = []
+  const link = connectAsClient(
+    {
+      peers: Object.fromEntries(ids.split('').map((id) => [id, id])),
+      ...{ cluster: undefined, role: 'candidate', clock, random: seededRandom(1) },
+      connect: async ({ pace, events }) => {
+        if (paces.push(pace) > 1) throw new Error('no answer')
+        clock.setTimer(10, () => events.closed('restart'))
+        return { peer: 'a', cluster: '', send: () => undefined, close: () => undefined }
+      },
+    },
+    { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
+  )
+  await clock.advanceAsync(1000)
+  link.close()
+  expect(paces.slice(0, 3)).toEqual(expected)
+})

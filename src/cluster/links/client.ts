@@ -3,10 +3,11 @@
  * the connection breaks, or if the peer turns out to be cut off from the others.
  */
 import { isMandateError, MandateError, messageOf, type MandateErrorCode } from '../../errors.ts'
+import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Role } from '../../seams/connector.ts'
-import type { ClientConnection, ConnectClient } from '../../seams/transport.ts'
+import type { ClientConnection, ConnectClient, ConnectRequest } from '../../seams/transport.ts'
 import type { GatewayLink, GatewayLinkEvents } from '../gateway-link.ts'
 
 export interface ClientOptions<FromHolder, ToHolder> {
@@ -128,7 +129,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
       cluster: this.#options.cluster,
       role: this.#options.role,
       signal: this.#ended.signal,
-      isOnlyPeer: round.order.length === 1,
+      pace: this.#pace,
       resolving: (isResolving) => this.#events.resolving?.(isResolving),
       events: {
         message: (message) => {
@@ -159,6 +160,14 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         if (!this.#ended.signal.aborted) this.#failed(address, error)
       },
     )
+  }
+
+  get #pace(): ConnectRequest<ToHolder>['pace'] {
+    const { length } = this.#round.order
+    if (length === 1) return 'patient'
+    // Besides the peer that was just lost, so many may be dead while a majority runs.
+    const dead = length - majoritySize(length) - 1
+    return this.#mayLead && this.#failedRounds === 0 && this.#problems.length < dead ? 'hurried' : undefined
   }
 
   /** New peers come last, because some of them may not run yet. */

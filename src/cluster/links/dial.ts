@@ -16,6 +16,8 @@ export interface DialRequest {
   readonly connector: Connector
   readonly clock: Pick<Clock, 'setTimer'>
   readonly maxQueuedBytes: number
+  /** How long the machine may take to accept the connection. @default 1000 */
+  readonly connectMs?: number
   /** Once the machine has accepted the connection, the process gets at least this long for each answer. @default 0 */
   readonly busyMs?: number | undefined
 }
@@ -45,7 +47,7 @@ export interface Dial {
 }
 
 export function dial(request: DialRequest, outcome: DialOutcome): Dial {
-  const { address, clock, connector, hello, maxQueuedBytes, busyMs = 0 } = request
+  const { address, clock, connector, hello, maxQueuedBytes, connectMs = CONNECT_MS, busyMs = 0 } = request
   let timer: Timer | undefined
   let cleanUp = (): void => timer?.cancel()
   let settled = false
@@ -90,8 +92,8 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
   const attempt = connector.dial(address, maxQueuedBytes, {
     connecting: () => {
       outcome.connecting?.()
-      timer = setPatientTimer(clock, CONNECT_MS, () =>
-        fail(`no answer from ${address} in ${CONNECT_MS} ms`, 'unreachable'),
+      timer = setPatientTimer(clock, connectMs, () =>
+        fail(`no answer from ${address} in ${connectMs} ms`, 'unreachable'),
       )
     },
     accepted: () => awaitProcess(Math.max(CONNECT_MS, busyMs)),
