@@ -105,7 +105,10 @@ export class DiscoveringDriver implements BackendDriver {
         clock: this.#env.clock,
         look: () => this.#lookAtLife(),
       }
-      await makeRoom(leaving).catch((error: unknown) => this.#lives.report('leaving the cluster', error))
+      const { heartbeatMs } = this.#options.timing
+      await makeRoom({ ...leaving, heartbeatMs }).catch((error: unknown) =>
+        this.#lives.report('leaving the cluster', error),
+      )
     }
     this.#closed.abort()
     await this.#watching

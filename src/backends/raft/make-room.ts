@@ -18,6 +18,8 @@ const PAUSE_MS = 250
 const STALEMATE_MS = 1000
 /** For the status of a voter. */
 const ANSWER_MS = 500
+/** With slow heartbeats the voters may be far away. */
+const ANSWER_HEARTBEATS = 4
 
 interface LeftCluster {
   readonly plan: ClusterPlan
@@ -29,6 +31,7 @@ interface Leaving {
   readonly replica: Replica
   readonly search: ReplicaSearch
   readonly clock: Clock
+  readonly heartbeatMs?: number
   /** Undefined: this process is in no cluster. */
   look(): Promise<LeftCluster | undefined>
 }
@@ -46,27 +49,27 @@ export async function makeRoom(leaving: Leaving): Promise<void> {
   }
 }
 
-async function untilSpared({ replica, search, clock, look }: Leaving): Promise<void> {
+async function untilSpared(leaving: Leaving): Promise<void> {
+  const { replica, search, clock, look } = leaving
   for (const start = clock.monotonicMs(); clock.monotonicMs() < start + LONGEST_MS;) {
     const cluster = await look()
     if (cluster === undefined || !replica.isMember) break
-    if (await canSpare(cluster, search, replica.voter, clock.monotonicMs() >= start + STALEMATE_MS)) break
+    if (await canSpare(cluster, leaving, clock.monotonicMs() >= start + STALEMATE_MS)) break
     // Where no other replica may start, nobody takes over.
     if (!search.awaitsNames(start) && !search.hasNewcomer(Object.values(cluster.peers))) break
     await pause(clock, PAUSE_MS)
   }
 }
 
-/** `own`: the voter that this process is. In a stalemate, the voters with higher ids stay until the lower ones are replaced. */
+/** In a stalemate, the voters with higher ids stay until the lower ones are replaced. */
 async function canSpare(
   { driver, plan }: LeftCluster,
-  search: ReplicaSearch,
-  own: PeerId | null,
+  { search, replica: { voter: own }, heartbeatMs = 0 }: Leaving,
   isStalemate: boolean,
 ): Promise<boolean> {
   const replicas = replicasIn(search.view)
   const stopping = replicas.flatMap(({ replica }) => (replica.isStopping === true ? voterOf(replica).id : []))
-  const { answers } = await driver.status({ timeoutMs: ANSWER_MS })
+  const { answers } = await driver.status({ timeoutMs: Math.max(ANSWER_MS, ANSWER_HEARTBEATS * heartbeatMs) })
   const stays = (peer: PeerId): boolean => !stopping.includes(peer) || (isStalemate && peer > (own ?? peer))
   const staying = answers.filter(({ peer, quorum }) => quorum && peer !== own && stays(peer))
   return staying.length >= majoritySize(plan.members.length)

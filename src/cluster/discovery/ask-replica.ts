@@ -8,7 +8,7 @@ import { setPatientTimer } from '../links/patience.ts'
 import type { EngineName } from '../links/refusals.ts'
 import type { Answer, View } from './shown-replica.ts'
 
-/** Shorter than the time that a peer allows for a connection, so that a slow replica is asked again soon. */
+/** For each round trip. Shorter than the time that a peer allows, so that a slow replica is asked again soon. */
 const ANSWER_MS = 1000
 const MAX_QUEUED_BYTES = 64 * 1024
 
@@ -42,14 +42,19 @@ export function askReplica(address: string, { connector, clock, question, engine
       timer.cancel()
       resolve(answer)
     }
-    const timer = setPatientTimer(clock, ANSWER_MS, () => {
+    const giveUp = (): void => {
       attempt.cancel()
       resolve({ is: 'silent', reason: `no answer within ${ANSWER_MS} ms` })
-    })
+    }
+    let timer = setPatientTimer(clock, ANSWER_MS, giveUp)
     const hello = questionHello(question, engine)
     const attempt = dial(
       { address, hello, connector, clock, maxQueuedBytes: MAX_QUEUED_BYTES },
       {
+        progressed: () => {
+          timer.cancel()
+          timer = setPatientTimer(clock, ANSWER_MS, giveUp)
+        },
         failed: ({ kind, reason, error }) => {
           if (kind === 'refused') finish({ is: 'refused' })
           else finish({ is: 'silent', reason, ...(error?.code === 'FORBIDDEN' && { isForbidden: true }) })

@@ -36,6 +36,8 @@ export interface DialFailure {
 export interface DialOutcome {
   /** The name of the address is resolved. */
   connecting?(): void
+  /** One round trip of the handshake is done. */
+  progressed?(): void
   /** The caller must call `handOver` before this returns. */
   welcomed(connection: Connection, welcome: Welcome): void
   failed(failure: DialFailure): void
@@ -60,6 +62,7 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
   }
 
   function awaitProcess(ms: number): void {
+    outcome.progressed?.()
     timer?.cancel()
     timer = setPatientTimer(clock, ms, () =>
       fail(`${address} accepts connections but gives no answer in ${ms} ms`, 'unreachable'),
