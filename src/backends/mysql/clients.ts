@@ -220,17 +220,23 @@ async function prepared(
     const { affectedRows, insertId } = result as { readonly affectedRows: number; readonly insertId: number }
     return affectedRows > 0 || insertId > 0 ? [{ answer: insertId }] : []
   }
-  await query(SETTINGS)
+  const stopListening = (): void => {
+    client.off('end', lost)
+    client.off('error', lost)
+    // An error without a listener ends the process. The application's own connection may be prepared many times.
+    client.off('error', ignore)
+    client.on('error', ignore)
+  }
+  await query(SETTINGS).catch((error: unknown) => {
+    stopListening()
+    throw error
+  })
   return {
     locks: new Set(),
     threadId: client.threadId ?? undefined,
     query,
     close: async () => {
-      client.off('end', lost)
-      client.off('error', lost)
-      // An error without a listener ends the process. The application's own connection may be prepared many times.
-      client.off('error', ignore)
-      client.on('error', ignore)
+      stopListening()
       await end()
     },
   }
