@@ -19,7 +19,7 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
     'end that process, or give this one its own --data; a second job or an observer beside a peer needs neither --self nor --data, and with discover no expect',
   DISK_FULL: 'free some space, then start this again; if this is a peer, the others go on without it',
   BACKEND_UNAVAILABLE:
-    'check that what --backend names runs and can be reached from here; with TLS, check its settings on both sides',
+    'check that what --backend names runs and can be reached from here, and that a cluster has its majority; with TLS, check its settings on both sides',
   TIMEOUT:
     'check that a majority of the peers runs (mandate status), or that the store is not locked or overloaded',
   UNAUTHORIZED: 'check the credentials this backend reads from its variables or files',
