@@ -5,6 +5,9 @@ import type { BackendDescription, EmbeddedDescription } from './backends/descrip
 import { timingIn } from './backends/embedded.ts'
 import { formatDuration } from './config/duration.ts'
 
+/** A lease of `run` that leaves a client the time to change to another peer. */
+export const CLIENT_LEASE_HEARTBEATS = 20
+
 /** For processes that campaign or vote. `leaseMs`: that of `run`. */
 export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): readonly string[] {
   if (!isEmbedded(backend)) return []
@@ -22,7 +25,7 @@ export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): rea
   const { heartbeatMs } = timingIn(backend)
   if (!isPeer(backend) && leaseMs < 10 * heartbeatMs)
     found.push(
-      `the lease is short for a heartbeat of ${formatDuration(heartbeatMs)}, so the restart of a distant peer may stop the command: add --lease ${formatDuration(20 * heartbeatMs)}`,
+      `the lease is short for a heartbeat of ${formatDuration(heartbeatMs)}, so the loss of one peer may stop the command: add --lease ${formatDuration(CLIENT_LEASE_HEARTBEATS * heartbeatMs)}`,
     )
   const hint = clientHint(backend)
   if (discover !== undefined && hint !== undefined && (self ?? listen) !== undefined)

@@ -16,14 +16,3 @@ it.each([
   }
   expect(changes[0]).toBe(expected)
 })
-
-it.each([
-  [10_000, 2500],
-  [3000, 1000],
-])('with calm heartbeats and a lease of %i ms, leaves a gateway after %i ms', (leaseMs, expectedMs) => {
-  let now = 0
-  const timeout = new GatewayTimeout({ clock: { monotonicMs: () => now } as Clock, heartbeatMs: 500 })
-  const changes: number[] = []
-  for (; now < leaseMs; now += 500) timeout.check(() => changes.push(now) > 0, leaseMs)
-  expect(changes[0]).toBe(expectedMs)
-})

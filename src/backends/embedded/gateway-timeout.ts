@@ -3,10 +3,6 @@ import type { Clock } from '../../seams/clock.ts'
 
 /** After so many heartbeats without the answer of a majority, the session tries another gateway. */
 const SILENT_HEARTBEATS = 4
-/** With slow heartbeats and a short lease it leaves sooner, so that another gateway can still renew the lease. */
-const LEASE_SHARE = 1 / 4
-const HURRIED_HEARTBEATS = 1.5
-const HURRIED_MIN_MS = 750
 /**
  * The largest number of doublings. The answers may only be slow, and a session that always changed its gateway before
  * they came would never be supported again.
@@ -41,16 +37,15 @@ export class GatewayTimeout {
 
   /**
    * Called once a heartbeat. Calls `change` if the silence has lasted too long. That returns false if there is no gateway
-   * to leave. `leaseMs`: the lease that is at stake.
+   * to leave.
    */
-  check(change: () => boolean, leaseMs = Infinity): void {
+  check(change: () => boolean): void {
     const { clock, heartbeatMs } = this.#options
-    const affordableMs = Math.max(leaseMs * LEASE_SHARE, HURRIED_HEARTBEATS * heartbeatMs, HURRIED_MIN_MS)
-    const timeoutMs = Math.min(SILENT_HEARTBEATS * heartbeatMs, affordableMs) * 2 ** this.#changes
+    const timeoutMs = SILENT_HEARTBEATS * heartbeatMs * 2 ** this.#changes
     const now = clock.monotonicMs()
     // While this process stood still, it sent no keepalive and read no answer.
     const gapMs = now - Math.max(this.#checkedAt, this.#since)
-    this.#since += Math.max(0, gapMs - Math.max(heartbeatMs, STALL_SHARE * timeoutMs))
+    this.#since += Math.max(0, gapMs - STALL_SHARE * timeoutMs)
     this.#checkedAt = now
     if (now - this.#since <= timeoutMs) return
     this.restart()

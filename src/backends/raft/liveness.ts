@@ -142,10 +142,7 @@ export class RaftLiveness {
       sent(holder, sequence, sentAt)
       this.#duties.keepalive(this.#keepalive(holder, sequence))
     }
-    this.#gatewayTimeout.check(
-      () => this.#duties.changeGateway(),
-      this.#holds ? this.#options.leaseMs : undefined,
-    )
+    this.#gatewayTimeout.check(() => this.#duties.changeGateway())
   }
 
   #keepalive(holder: Holder<Instant>, sequence: number): Omit<Keepalive, 'type' | 'session'> {

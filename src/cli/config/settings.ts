@@ -91,7 +91,7 @@ export const settings: { readonly [Key in SettingKey]: Setting<SettingValues[Key
   },
   lease: {
     flag: '--lease <duration>',
-    help: 'how long a silent leader is waited for (run: 3s; databases and local: 10s)',
+    help: 'how long a silent leader is waited for (run: 3s; databases, local, calm clients: 10s)',
     path: 'lease',
     ...duration,
   },

@@ -157,7 +157,7 @@ export async function clusterChecks(
     view.silent.length === 0 &&
     peers.every(({ reachable }) => reachable) &&
     view.answers.every(({ quorum }) => quorum)
-  const roundTrips = backend.engine === 'raft' ? RAFT_ROUND_TRIPS : ROUND_TRIPS
+  const roundTrips = backend.engine === 'raft' && peers.length > 1 ? RAFT_ROUND_TRIPS : ROUND_TRIPS
   const isSilent = !peers.some(({ reachable }) => reachable)
   const checks = [
     peersCheck(withMembers(view, peers)),

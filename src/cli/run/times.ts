@@ -1,10 +1,12 @@
 /** The lease, the grace and the margin of `run`. */
 import type { BackgroundFailure } from '../../backends/backend.ts'
 import { isMandateError, MandateError } from '../../errors.ts'
-import type { BackendDescription } from '../backends/description.ts'
+import { isEmbedded, type BackendDescription } from '../backends/description.ts'
+import { timingIn } from '../backends/embedded.ts'
 import { defaultLeaseMs, leaseTimes } from '../backends/index.ts'
 import type { Resolved } from '../config/config.ts'
 import { formatDuration } from '../config/duration.ts'
+import { CLIENT_LEASE_HEARTBEATS } from '../pitfalls.ts'
 import type { RunPlan } from './run-plan.ts'
 
 type Times = Pick<RunPlan, 'leaseMs' | 'graceMs' | 'marginMs'>
@@ -13,7 +15,7 @@ const LEASE_MS = 3000
 
 /** The grace must fit into the lease. Otherwise the command could outlive the leadership. */
 export function checkTimes({ lease, grace, wait }: Resolved, description: BackendDescription): Times {
-  const leaseMs = lease.value ?? defaultLeaseMs(description) ?? LEASE_MS
+  const leaseMs = lease.value ?? defaultLeaseMs(description) ?? Math.max(LEASE_MS, clientLeaseMs(description))
   const graceMs = grace.value
   const marginMs = killMarginMs(leaseMs)
   if (wait.value === 0) throw invalid('wait', 'wait is 0: it would always give up. Write at least 100ms.')
@@ -28,6 +30,12 @@ export function checkTimes({ lease, grace, wait }: Resolved, description: Backen
       `for killing do not fit into the lease of ${formatDuration(leaseMs)} (${lease.source}): the command could outlive ` +
       `the leadership. Choose ${shorter}a longer lease.`,
   )
+}
+
+/** 0 unless this is a client of listed peers. Replicas that find each other may refuse a longer lease. */
+function clientLeaseMs(backend: BackendDescription): number {
+  if (!isEmbedded(backend) || backend.self !== undefined || backend.discover !== undefined) return 0
+  return CLIENT_LEASE_HEARTBEATS * timingIn(backend).heartbeatMs
 }
 
 /** ZooKeeper may grant a shorter session than was asked for. Returns an error if the grace does not fit into that. */
