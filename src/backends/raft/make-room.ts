@@ -54,9 +54,9 @@ async function untilSpared(leaving: Leaving): Promise<void> {
   for (const start = clock.monotonicMs(); clock.monotonicMs() < start + LONGEST_MS;) {
     const cluster = await look()
     if (cluster === undefined || !replica.isMember) break
-    if (await canSpare(cluster, leaving, clock.monotonicMs() >= start + STALEMATE_MS)) break
     // Where no other replica may start, nobody takes over.
     if (!search.awaitsNames(start) && !search.hasNewcomer(Object.values(cluster.peers))) break
+    if (await canSpare(cluster, leaving, clock.monotonicMs() >= start + STALEMATE_MS)) break
     await pause(clock, PAUSE_MS)
   }
 }

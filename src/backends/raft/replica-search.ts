@@ -58,6 +58,8 @@ export class ReplicaSearch {
   readonly #namedSince = new Map<string, number>()
   /** The addresses that have not answered since they were silent. */
   readonly #silent = new Map<string, Answer>()
+  /** The addresses that have an open question. */
+  readonly #asked = new Set<string>()
 
   constructor(options: SearchOptions) {
     this.#options = options
@@ -196,7 +198,12 @@ export class ReplicaSearch {
    */
   async #askOne(address: string, asking: Asking): Promise<Answer> {
     const silence = this.#silent.get(address)
+    // Node.js accepts one connection in each turn, so further questions would only queue up.
+    if (silence !== undefined && this.#asked.has(address) && asking.question.news === undefined)
+      return silence
+    this.#asked.add(address)
     const asked = askReplica(address, asking).then((answer) => {
+      this.#asked.delete(address)
       if (answer.is !== 'silent') this.#silent.delete(address)
       else if (silence === undefined || this.#silent.has(address)) this.#silent.set(address, answer)
       return answer
