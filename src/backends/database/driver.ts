@@ -20,7 +20,8 @@ import { askWithin } from './request-queue.ts'
 import { DatabaseSession, endingSession, STANDBY_LEASES } from './session.ts'
 import type { OpenSession } from './session.ts'
 
-const START_MS = 5000
+/** A start has many round trips. It may take half of the lease, within these bounds. */
+const START_MS = [5000, 30_000] as const
 
 export interface DatabaseDriverOptions extends Database {
   readonly capabilities: BackendCapabilities
@@ -55,8 +56,9 @@ export class DatabaseDriver implements StoreDriver {
   }
 
   scope({ signal }: Cancellable): Promise<string> {
-    const { table, env, closed } = this.#host
-    const limits = { timeoutMs: START_MS, signal: closed.signal }
+    const { table, env, closed, timing } = this.#host
+    const timeoutMs = Math.min(Math.max(START_MS[0], timing.leaseMs / 2), START_MS[1])
+    const limits = { timeoutMs, signal: closed.signal }
     this.#scope ??= askWithin(env.clock, limits, (each) => table.prepare({ signal: each })).catch(
       (error: unknown) => {
         this.#scope = undefined

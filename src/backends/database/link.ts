@@ -76,7 +76,9 @@ export class Link<Open extends { close(): Promise<void> }> {
     const attempt = (this.#attempt = new AbortController())
     const timer = clock.setTimer(connectMs, () =>
       attempt.abort(
-        new Error(`no connection within ${connectMs} ms${hint === undefined ? '' : `: ${hint}`}`),
+        new Error(
+          `no connection within ${connectMs} ms${hint === undefined ? '' : `: ${hint}`}; a distant server needs a longer lease`,
+        ),
       ),
     )
     const lost = (): void => {

@@ -8,7 +8,7 @@ import { answerWithin } from '../settled.ts'
 import type { ConnectionSource } from './clients.ts'
 import { withLockTimeout } from './lock-timeout.ts'
 
-/** Both waits of the probe must fit into the 5 s that the first request may take. */
+/** For each wait of the probe, unless the server is far away. Behind a pooler, both waits delay the start. */
 const PROBE_MAX_MS = 1250
 
 export interface PostgresLinkOptions extends TableEnv {
@@ -41,8 +41,13 @@ export class PostgresLink {
         if (this.locked.size > 0)
           this.run(new AbortController().signal, () => Promise.resolve()).catch(() => undefined)
       }
+      const startMs = env.clock.monotonicMs()
       const connection = await source.connect(channel, { notice, lost, signal: o.signal })
-      this.#isNotified ??= await this.#isProbeReceived(connection, o.signal)
+      this.#isNotified ??= await this.#isProbeReceived(
+        connection,
+        env.clock.monotonicMs() - startMs,
+        o.signal,
+      )
       notices.arrive = this.#isNotified === true
       const timeoutMs = Math.ceil(connectMs)
       // The only Client of an application is never abandoned.
@@ -73,7 +78,11 @@ export class PostgresLink {
    * with the answers to statements. So the first connection sends nothing meanwhile. Resolves with undefined if
    * `signal` aborts.
    */
-  async #isProbeReceived(connection: SqlConnection, signal: AbortSignal): Promise<boolean | undefined> {
+  async #isProbeReceived(
+    connection: SqlConnection,
+    loginMs: number,
+    signal: AbortSignal,
+  ): Promise<boolean | undefined> {
     const { source, channel, env, connectMs } = this.#options
     const { connectAside, hasSessions } = source
     if (connectAside === undefined) return false
@@ -97,7 +106,7 @@ export class PostgresLink {
       }
       send().catch((error: unknown) => (refusal = messageOf(error)))
     })
-    const ms = Math.min(connectMs / 4, PROBE_MAX_MS)
+    const ms = Math.min(connectMs / 4, Math.max(PROBE_MAX_MS, loginMs))
     // Two waits, because an application that starts may block the event loop for all of the first.
     const wait = () => answerWithin(received, false, { clock: env.clock, ms, signal })
     const isReceived = (await wait()) || (await wait())
