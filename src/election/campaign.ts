@@ -14,6 +14,12 @@ import { publish } from '../observability/channels.ts'
 const RETRY_FIRST_MS = 100
 const RETRY_MAX_MS = 5000
 
+/** So many sessions in a row that end this soon are reported. */
+const SHORT_SESSIONS = 5
+const SHORT_SESSION_MS = 10_000
+const SESSIONS_END =
+  'one session after the other ends before a win: if the network or the store is slow, choose a longer lease, or on Consul a longer check'
+
 export interface CampaignOptions extends Cancellable {
   /**
    * Called at most once, when an operator asks the leader to give up (`mandate resign`, `mandate transfer`). Stop the work,
@@ -53,6 +59,7 @@ export async function campaign(
   const { settings, health, drain } = context
   const { env } = settings.backend
   let hadSession = false
+  let shortSessions = 0
   let standBy: { leave(): Promise<void> } | undefined
   try {
     for (let attempt = 1; ; attempt++) {
@@ -66,8 +73,13 @@ export async function campaign(
       const share = await openSession(context, signal, hadSession)
       if (share !== undefined) {
         hadSession = true
+        const startMs = env.clock.monotonicMs()
         const won = await campaignOnce(context, share, { signal, onHandoverRequest })
         if (won !== undefined) return won
+        const wasShort = share.hasEnded && env.clock.monotonicMs() - startMs < SHORT_SESSION_MS
+        shortSessions = wasShort ? shortSessions + 1 : 0
+        if (shortSessions === SHORT_SESSIONS)
+          env.report({ during: `campaign for '${settings.name}'`, error: new Error(SESSIONS_END) })
       }
       await pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
     }

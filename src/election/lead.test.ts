@@ -557,3 +557,15 @@ describe('crash and partition', () => {
     await cluster.run(Promise.all(leads))
   })
 })
+
+it('reports once that one session after the other ends before a win', async () => {
+  const { arbiter, election, clock } = scripted()
+  void election.lead(() => 'done')
+  for (let count = 0; count < 8; count++) {
+    await clock.advanceAsync(6000)
+    arbiter.candidacy.on.ended({ reason: 'session-lost' })
+  }
+  expect(arbiter.reports.map(({ error }) => String(error))).toEqual([
+    expect.stringContaining('choose a longer lease'),
+  ])
+})
