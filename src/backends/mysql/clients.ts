@@ -5,7 +5,7 @@ import { MandateError, messageOf } from '../../errors.ts'
 import { namedExports } from '../../system/named-exports.ts'
 import { storeLookup as lookup } from '../../system/store-lookup.ts'
 import { borrowAlive } from '../database/borrow-alive.ts'
-import { destroySoon, POOL_HINT } from '../database/link.ts'
+import { destroySoon, KEEP_ALIVE_MS, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -170,7 +170,14 @@ async function byUrl(
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
     (socket = socketPath
       ? connectTo(socketPath)
-      : connectTo({ host, port, lookup, noDelay: true, keepAlive: true }))
+      : connectTo({
+          host,
+          port,
+          lookup,
+          noDelay: true,
+          keepAlive: true,
+          keepAliveInitialDelay: KEEP_ALIVE_MS,
+        }))
   const giveUp = (): void => void socket?.destroy(signal.reason as Error)
   const closed = async (): Promise<void> => {
     if (socket?.closed === false) await new Promise((resolve) => socket?.once('close', resolve))

@@ -2,7 +2,7 @@
 import { MandateError } from '../../errors.ts'
 import { storeSocket } from '../../system/store-lookup.ts'
 import { borrowAlive } from '../database/borrow-alive.ts'
-import { destroySoon, POOL_HINT } from '../database/link.ts'
+import { destroySoon, KEEP_ALIVE_MS, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 
@@ -104,6 +104,7 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
     connectionTimeoutMillis: connectMs,
     stream: storeSocket,
     keepAlive: true,
+    keepAliveInitialDelayMillis: KEEP_ALIVE_MS,
     application_name: 'mandate',
   })
   // Without a listener, the end of a connection would end the process.
