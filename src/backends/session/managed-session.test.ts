@@ -338,3 +338,15 @@ describe('a driver that answers in its own way', () => {
     expect(calls).toBeLessThan(20)
   })
 })
+
+it('gives a grant back that no renewal proves in time, and says why', async () => {
+  let closed = 0
+  const renew = (): Promise<number> => new Promise((resolve) => clock.setTimer(1100, () => resolve(1000)))
+  const { clock, work, reports } = stage(() =>
+    sessionWith({ openingRenews: false, renew, close: async () => void closed++ }),
+  )
+  const begins = work('job')
+  await clock.advanceAsync(5000)
+  expect([begins, closed]).toEqual([[], 1])
+  expect(reports).toEqual([expect.stringContaining('use a longer lease')])
+})
