@@ -9,6 +9,7 @@ import { version } from '../../version.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { refusalOfCandidates, reportOf } from '../cluster-report.ts'
 import type { PeerReport, StatusReport } from '../cluster-report.ts'
+import { tell } from '../streams.ts'
 import { statusOf } from '../peer-lists.ts'
 import { readable } from '../readable.ts'
 import { answerLimitMs, silence } from '../reader.ts'
@@ -78,6 +79,8 @@ async function win(
     if (!isMandateError(error, 'CANCELLED')) throw error
     const state = await election.current({ signal: AbortSignal.timeout(HELD_ASK_MS) }).catch(() => undefined)
     if (state?.type !== 'led' && !isQuiet()) throw error
+    const why = isQuiet() ? 'the server was just started' : 'an earlier test election is still held'
+    tell(`${why}, so the test waits for up to a lease (${Math.ceil(leaseMs / 1000)} s)`)
     return election.campaign({ signal: AbortSignal.timeout(answerLimitMs + leaseMs) })
   }
 }

@@ -9,7 +9,10 @@ const ANSWER_MS = 3000
 export async function endpoints(description: BackendDescription): Promise<Check | undefined> {
   const singles = [...singlesOf(description)]
   if (singles.length < 2) return undefined
-  const scopes = await Promise.all(singles.map(([, single]) => scopeAt(single).catch(() => undefined)))
+  const ask = () => Promise.all(singles.map(([, single]) => scopeAt(single).catch(() => undefined)))
+  const first = await ask()
+  // On a busy machine, loading the client can take all the time of the first question.
+  const scopes = first.includes(undefined) ? await ask() : first
   const clusters = new Set(scopes.filter((scope) => scope !== undefined)).size
   const silent = singles.filter((_, place) => scopes[place] === undefined).map(([endpoint]) => endpoint)
   if (clusters === 1 && silent.length > 0)
