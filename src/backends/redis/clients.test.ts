@@ -40,10 +40,11 @@ it('names the version that a sentinel of the package redis needs', () => {
 })
 
 it('begins with the next sentinel after each attempt that failed', () => {
-  const client = { options: { sentinels: ['a', 'b', 'c'] } }
-  expect(sentinelsAfter(0, client)).toEqual({ sentinels: ['a', 'b', 'c'] })
-  expect(sentinelsAfter(4, client)).toEqual({ sentinels: ['b', 'c', 'a'] })
-  expect(sentinelsAfter(1, { options: {} })).toEqual({})
+  const options = { sentinels: ['a', 'b', 'c'] }
+  expect(sentinelsAfter(0, options)).toEqual({ sentinels: ['a', 'b', 'c'] })
+  expect(sentinelsAfter(4, options)).toEqual({ sentinels: ['b', 'c', 'a'] })
+  expect(sentinelsAfter(1, { sentinelRootNodes: ['a', 'b'] })).toEqual({ sentinelRootNodes: ['b', 'a'] })
+  expect(sentinelsAfter(1, {})).toEqual({})
 })
 
 const clientOf = (more: object = {}): object =>

@@ -8,7 +8,13 @@ import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
 import { Connector } from './connector.ts'
 import { keySlot } from './key-slot.ts'
-import { sentinelsAfter, subscribeToSentinels } from './sentinels.ts'
+import {
+  listenToSentinels,
+  optionsOf,
+  SENTINEL_RECONNECT_MS,
+  sentinelsAfter,
+  subscribeToSentinels,
+} from './sentinels.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -50,6 +56,7 @@ interface Client {
   on(event: string, listener: (...args: never[]) => void): unknown
   ping(): Promise<unknown>
 }
+type Closable = Omit<Client, 'ping'>
 interface IoRedisClient extends Client {
   readonly isCluster?: boolean
   readonly options?: { readonly host?: string | undefined; readonly port?: number | undefined }
@@ -79,7 +86,7 @@ interface NodeRedisClient extends Client {
  */
 export async function connect(options: ConnectOptions): Promise<Connection> {
   const { database, signal, lost } = options
-  const ours: Client[] = []
+  const ours: Closable[] = []
   const close = async (): Promise<void> => void (await Promise.allSettled(ours.map(ended)))
   const open = async <G extends Client>(client: G): Promise<G> => {
     ours.push(client)
@@ -95,9 +102,13 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   signal.addEventListener('abort', giveUp)
   try {
     const isIoRedis = typeof database === 'string' || 'defineCommand' in database
-    const { run, ears, hasMoved } = await (isIoRedis
-      ? overIoRedis(database, open, options)
-      : overNodeRedis(database, open, options))
+    const {
+      run,
+      ears,
+      others = [],
+      hasMoved,
+    } = await (isIoRedis ? overIoRedis(database, open, options) : overNodeRedis(database, open, options))
+    ours.push(...others)
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
       // A former master keeps its connections: as a replica, without one, or outside of its cluster. A new connection
@@ -154,12 +165,13 @@ function isCluster(database: RedisDatabase): boolean {
 
 /** How long to wait for a silent server before a socket is destroyed. */
 const DISCONNECT_MS = 200
-const SENTINEL_RECONNECT_MS = 500
 
 interface Opened {
   readonly run: Connection['run']
   /** The connection for notices. */
   readonly ears: Client
+  /** Further connections to close. */
+  readonly others?: readonly Closable[] | undefined
   /** True if the keys have got another master in their cluster. */
   readonly hasMoved: () => boolean
 }
@@ -178,7 +190,6 @@ async function overIoRedis(
     ...{ disconnectTimeout: DISCONNECT_MS, connectionName: 'mandate', stringNumbers: false },
     // After a planned fail-over of Sentinel, the old master renews leases for ten more seconds.
     failoverDetector: true,
-    // By default the detector is deaf to a restarted sentinel for a minute.
     sentinelReconnectStrategy: () => SENTINEL_RECONNECT_MS,
   }
   const given = typeof database === 'string' ? undefined : (database as unknown as IoRedisClient)
@@ -190,7 +201,7 @@ async function overIoRedis(
   const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions }
   // The connections to the sentinels start at 'connect'. Version 5 prints their errors until they have a listener.
   const openWatched = (client: IoRedisClient, report = warn): Promise<IoRedisClient> => {
-    client.on('connect', () => subscribeToSentinels(client, report, lost))
+    client.on('connect', () => subscribeToSentinels(client, { warn: report, lost }))
     return open(client)
   }
   const commands = await openWatched(
@@ -198,7 +209,7 @@ async function overIoRedis(
       ? await byUrl(database as string, own)
       : given.isCluster === true
         ? given.duplicate([], ofCluster)
-        : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given) }),
+        : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given.options) }),
   )
   const masters = commands.nodes?.('master') ?? []
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
@@ -255,17 +266,22 @@ export async function loadIoRedis() {
 async function overNodeRedis(
   database: NodeRedis,
   open: Open,
-  { channel, heard }: ConnectOptions,
+  { channel, heard, warn, lost }: ConnectOptions,
 ): Promise<Opened> {
   const given = database as unknown as NodeRedisClient
+  const sentinel = 'getSentinelNode' in given ? optionsOf(given) : undefined
   // In the legacy mode of version 4, commands take callbacks.
   const modern = given.options?.legacyMode ? { legacyMode: false } : undefined
   // Otherwise the copy of a cluster waits for every master, also for a dead one that has none of the keys.
   const ofCluster = { minimizeConnections: true, useReplicas: false }
   // Otherwise the copy of a sentinel hides a failure for 16 s, repeats requests, and fails with a dead replica.
-  const ofSentinel = { maxCommandRediscovers: 0, replicaPoolSize: 0 }
+  const ofSentinel = {
+    maxCommandRediscovers: 0,
+    replicaPoolSize: 0,
+    ...sentinelsAfter(failuresOf(given), sentinel),
+  }
   const commands = await open(
-    given.duplicate(isCluster(database) ? ofCluster : 'getSentinelNode' in given ? ofSentinel : modern),
+    given.duplicate(isCluster(database) ? ofCluster : sentinel ? ofSentinel : modern),
   )
   const ownerNow = () => commands.slots?.[keySlot(channel)]?.master
   const owner = ownerNow()
@@ -278,7 +294,13 @@ async function overNodeRedis(
   // The application may want its own answers as buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
-  return { ears, hasMoved, run: (script, keys, args) => plain.eval(script, { keys, arguments: args }) }
+  const others = sentinel && (await listenToSentinels(commands, sentinel, { warn, lost }))
+  return {
+    ears,
+    others,
+    hasMoved,
+    run: (script, keys, args) => plain.eval(script, { keys, arguments: args }),
+  }
 }
 
 /** Rejects at the first failure, because some clients try for ever. */
@@ -316,7 +338,7 @@ function reasonOf(error: unknown, skipped: readonly unknown[] = []): unknown {
 }
 
 /** Resolves when the sockets are closed. */
-async function ended(client: Client): Promise<void> {
+async function ended(client: Closable): Promise<void> {
   const { status = 'end' } = client
   const end = status === 'end' ? undefined : new Promise((resolve) => client.on('end', resolve))
   await (client.disconnect ?? client.destroy)?.call(client)

@@ -1,12 +1,16 @@
-/** The sentinels of a client of `ioredis`. */
+/** Listens to all sentinels of a client, because after a planned fail-over the old master renews leases for 10 s. */
 import { MandateError } from '../../errors.ts'
 
-/** `ioredis` waits longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
-export function sentinelsAfter(attempts: number, { options }: { readonly options?: object }): object {
-  const all: unknown = Reflect.get(options ?? {}, 'sentinels')
+/** By default `ioredis` is deaf to a restarted sentinel for a minute. */
+export const SENTINEL_RECONNECT_MS = 500
+
+/** Clients wait longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
+export function sentinelsAfter(attempts: number, options: object = {}): object {
+  const key = 'sentinelRootNodes' in options ? 'sentinelRootNodes' : 'sentinels'
+  const all: unknown = Reflect.get(options, key)
   if (!Array.isArray(all)) return {}
   const first = attempts % all.length
-  return { sentinels: [...all.slice(first), ...all.slice(0, first)] }
+  return { [key]: [...all.slice(first), ...all.slice(0, first)] }
 }
 
 interface Sentinel {
@@ -32,29 +36,40 @@ const UNAUTHORIZED =
 /** Firewalls forget idle connections, and version 5 of the client waits for two hours. */
 const KEEP_ALIVE_MS = 10_000
 
-/**
- * Repeats the subscription to fail-overs. The client hides a refusal, and gives up on a sentinel that starts late.
- * Calls `lost` if all sentinels that run refuse the login, because the master may be replaced unnoticed.
- */
-export function subscribeToSentinels(redis: object, warn: (error: Error) => void, lost: () => void): void {
-  const sentinels = (redis as Internals).connector?.failoverDetector?.sentinels ?? []
+interface Listeners {
+  warn(error: Error): void
+  lost(): void
+}
+
+/** Reports the sentinels that refuse. Calls `lost` if all that run do, because the master may be replaced unnoticed. */
+function watchRefusals(count: number, { warn, lost }: Listeners) {
   const warnings = new Set<string>()
-  const unheard = new Map<Sentinel, 'refuses' | 'is down'>()
+  const unheard = new Map<object, 'refuses' | 'is down'>()
   const warnOnce = (text: string): void => {
     if (!warnings.has(text)) warn(new MandateError('INVALID_OPTIONS', text, { option: 'database' }))
     warnings.add(text)
   }
-  for (const { client } of sentinels) {
-    const failed = (error: unknown): void => {
+  return (client: object) => ({
+    subscribed: (): void => void unheard.delete(client),
+    failed: (error: unknown): void => {
       if (String(error).includes('NOPERM')) return warnOnce(FORBIDDEN)
       const refuses = /WRONGPASS|NOAUTH/.test(String(error))
       if (refuses) warnOnce(UNAUTHORIZED)
       if (refuses || !unheard.has(client)) unheard.set(client, refuses ? 'refuses' : 'is down')
-      if (unheard.size === sentinels.length && [...unheard.values()].includes('refuses')) lost()
-    }
+      if (unheard.size === count && [...unheard.values()].includes('refuses')) lost()
+    },
+  })
+}
+
+/** Repeats the subscription of `ioredis`, which hides a refusal, and gives up on a sentinel that starts late. */
+export function subscribeToSentinels(redis: object, on: Listeners): void {
+  const sentinels = (redis as Internals).connector?.failoverDetector?.sentinels ?? []
+  const watch = watchRefusals(sentinels.length, on)
+  for (const { client } of sentinels) {
+    const { subscribed, failed } = watch(client)
     const subscribe = (): void => {
       client.stream?.setKeepAlive(true, KEEP_ALIVE_MS)
-      client.subscribe('+switch-master').then(() => unheard.delete(client), failed)
+      client.subscribe('+switch-master').then(subscribed, failed)
     }
     // Version 5 does not catch a refusal of its own attempt, which would end the process.
     client.options.autoResubscribe = false
@@ -62,4 +77,69 @@ export function subscribeToSentinels(redis: object, warn: (error: Error) => void
     client.on('ready', subscribe)
     subscribe()
   }
+}
+
+interface Address {
+  readonly host: string
+  readonly port: number
+}
+
+/** The options of `createSentinel` of the package `redis`. */
+interface SentinelOptions {
+  readonly name?: string
+  readonly RESP?: number
+  readonly sentinelRootNodes?: readonly Address[]
+  readonly sentinelClientOptions?: { readonly socket?: object }
+  readonly nodeAddressMap?: Readonly<Record<string, Address>> | ((address: string) => Address | undefined)
+}
+
+/** A client of the package `redis`. */
+interface Subscriber {
+  connect(): Promise<unknown>
+  destroy(): unknown
+  subscribe(channel: string, listener: (message: string) => void): Promise<unknown>
+  on(event: string, listener: (error: unknown) => void): unknown
+}
+
+/** A private member of `createSentinel`. It lends the client of the master. */
+interface Lender {
+  _execute?<T>(isReadonly: false, use: (client: object) => T): Promise<T>
+}
+
+/** `createSentinel` has no getter for its options, but `duplicate` passes them to the constructor. */
+export function optionsOf(sentinel: { duplicate(): unknown }): SentinelOptions {
+  const prototype: unknown = Object.create(sentinel, { constructor: { value: Object } })
+  return sentinel.duplicate.call(Object.create(prototype as object)) as SentinelOptions
+}
+
+/**
+ * Opens a client for each listed sentinel of `createSentinel`, which listens to only one of them. The caller destroys them.
+ * Does not wait for the connections, because a sentinel may be silent.
+ */
+export async function listenToSentinels(
+  sentinel: object,
+  { name, RESP, sentinelRootNodes = [], sentinelClientOptions, nodeAddressMap = {} }: SentinelOptions,
+  on: Listeners,
+): Promise<readonly Subscriber[]> {
+  // This is the class of the application's own copy of the package, which an import might not find.
+  const Client = await (sentinel as Lender)._execute?.(false, (client) => client.constructor as unknown)
+  if (Client === undefined) return []
+  const watch = watchRefusals(sentinelRootNodes.length, on)
+  const switched = (message: string): void => void (message.startsWith(`${name} `) && on.lost())
+  return sentinelRootNodes.map((node) => {
+    const listed = `${node.host}:${node.port}`
+    const mapped = typeof nodeAddressMap === 'function' ? nodeAddressMap(listed) : nodeAddressMap[listed]
+    const { host, port } = mapped ?? node
+    const socket = { ...sentinelClientOptions?.socket, host, port, reconnectStrategy: SENTINEL_RECONNECT_MS }
+    const client = (Client as { create(o: object): Subscriber }).create({
+      RESP,
+      ...sentinelClientOptions,
+      socket,
+    })
+    const { subscribed, failed } = watch(client)
+    client.on('error', failed)
+    client.on('ready', () => void client.subscribe('+switch-master', switched).then(subscribed, failed))
+    client.connect().catch(failed)
+    return client
+  })
 }

@@ -28,6 +28,16 @@ async function sentinelOf(master: RedisServer): Promise<RedisServer> {
   return sentinel
 }
 
+/** Sentinel cannot demote a master with these arguments. */
+const NEVER_DEMOTED = ['--rename-command', 'SLAVEOF', '', '--rename-command', 'REPLICAOF', '']
+
+function failOver({ process, operator }: RedisServer): Promise<unknown> {
+  return process.until(
+    'a fail-over',
+    async () => (await operator.call('SENTINEL', 'FAILOVER', 'shop')) === 'OK',
+  )
+}
+
 const nodeOf = ({ address }: RedisServer) => ({ host: '127.0.0.1', port: Number(address.split(':')[1]) })
 
 /** The servers are killed at the end. */
@@ -116,10 +126,7 @@ it('finds the new master if the old one has lost its replica, and refuses writes
 })
 
 it('follows a planned fail-over of Sentinel while the old master still takes writes', async () => {
-  // Sentinel can never demote this one.
-  const master = await keep(
-    RedisServer.start(['--rename-command', 'SLAVEOF', '', '--rename-command', 'REPLICAOF', '']),
-  )
+  const master = await keep(RedisServer.start(NEVER_DEMOTED))
   const replica = await keep(RedisServer.replicaOf(master.address))
   const sentinel = await sentinelOf(master)
   const database = new Redis({ sentinels: [nodeOf(sentinel)], name: 'shop', lazyConnect: true })
@@ -133,10 +140,7 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
   await expect.poll(listeners, { timeout: 30_000 }).not.toBe('')
   await sentinel.operator.client('KILL', 'TYPE', 'PUBSUB')
   await expect.poll(listeners, { timeout: 30_000 }).not.toBe('')
-  await sentinel.process.until(
-    'a fail-over',
-    async () => (await sentinel.operator.call('SENTINEL', 'FAILOVER', 'shop')) === 'OK',
-  )
+  await failOver(sentinel)
   await replica.process.until('the backend', async () =>
     String(await replica.operator.client('LIST')).includes('name=mandate'),
   )
@@ -181,19 +185,26 @@ it('listens to a sentinel that starts after the client has given up on it', asyn
   await expect.poll(() => late.operator.client('LIST', 'TYPE', 'PUBSUB'), { timeout: 30_000 }).not.toBe('')
 })
 
-it('a leader stops when the only sentinel that runs refuses its password', async () => {
-  const sentinel = await sentinelOf(await keep(RedisServer.start()))
-  await sentinel.operator.call('ACL', 'SETUSER', 'app', 'on', '>old', '+@all', 'allchannels')
-  const user = { sentinelUsername: 'app', sentinelPassword: 'old' }
-  const sentinels = [nodeOf(sentinel), { host: '127.0.0.1', port: 1 }]
-  const database = new Redis({ sentinels, name: 'shop', lazyConnect: true, ...user })
-  const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
-  open.push(backend)
-  const leadership = await createElection({ name: 'billing', backend }).campaign()
-  await sentinel.operator.call('ACL', 'SETUSER', 'app', 'resetpass', '>new')
-  await sentinel.operator.client('KILL', 'USER', 'app')
-  await expect.poll(() => leadership.isValid(), { timeout: 30_000 }).toBe(false)
-})
+it.each(['ioredis', 'redis'])(
+  'a leader on %s stops when the only sentinel that runs refuses its password',
+  async (client) => {
+    const sentinel = await sentinelOf(await keep(RedisServer.start()))
+    await sentinel.operator.call('ACL', 'SETUSER', 'app', 'on', '>old', '+@all', 'allchannels')
+    const user = { sentinelUsername: 'app', sentinelPassword: 'old' }
+    const sentinels = [nodeOf(sentinel), { host: '127.0.0.1', port: 1 }]
+    const sentinelClientOptions = { username: 'app', password: 'old' }
+    const database =
+      client === 'ioredis'
+        ? new Redis({ sentinels, name: 'shop', lazyConnect: true, ...user })
+        : createSentinel({ name: 'shop', sentinelRootNodes: sentinels, sentinelClientOptions })
+    const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
+    open.push(backend)
+    const leadership = await createElection({ name: 'billing', backend }).campaign()
+    await sentinel.operator.call('ACL', 'SETUSER', 'app', 'resetpass', '>new')
+    await sentinel.operator.client('KILL', 'USER', 'app')
+    await expect.poll(() => leadership.isValid(), { timeout: 30_000 }).toBe(false)
+  },
+)
 
 it('elects nobody on a replica that takes writes', async () => {
   const replica = await keep(
@@ -238,6 +249,35 @@ it('a sentinel of redis elects a leader while the first sentinel is dead', async
   void election.lead(({ lost }) => lost)
   open.push(election)
   await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+})
+
+it('a sentinel of redis leaves the old master if its own sentinel is silent during a fail-over', async () => {
+  const master = await keep(RedisServer.start(NEVER_DEMOTED))
+  const replica = await keep(RedisServer.replicaOf(master.address))
+  const [first, second] = [await sentinelOf(master), await sentinelOf(master)]
+  const silent = await keep(FaultProxy.to(first.address))
+  const database = createSentinel({
+    name: 'shop',
+    sentinelRootNodes: [
+      { host: '127.0.0.1', port: silent.port },
+      { host: 'second', port: 1 },
+    ],
+    nodeAddressMap: { 'second:1': nodeOf(second) },
+    nodeClientOptions: { name: 'ours' },
+  })
+  const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
+  const election = createElection({ name: 'billing', backend })
+  open.push(backend, election)
+  void election.lead(({ lost }) => lost)
+  await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+  await expect.poll(() => second.operator.client('LIST'), { timeout: 30_000 }).toContain(' sub=1 ')
+  silent.blackHole()
+  await failOver(second)
+  await expect.poll(() => replica.operator.client('LIST'), { timeout: 30_000 }).toContain('name=ours')
+  expect(await master.operator.client('LIST')).not.toContain('name=ours')
+  await election.close()
+  await backend.close()
+  await expect.poll(() => second.operator.client('LIST', 'TYPE', 'PUBSUB'), { timeout: 30_000 }).toBe('')
 })
 
 const login = { username: 'app', password: 'wrong' }
