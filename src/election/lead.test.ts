@@ -95,6 +95,19 @@ describe('lead()', () => {
     expect(String(arbiter.reports[0]?.error)).toContain('the event loop stood still')
   })
 
+  it.each([
+    ['names a blocked event loop, also if the work goes on afterwards', 'stall', true],
+    ['does not blame the event loop for a lease that was not renewed', 'advance', false],
+  ] as const)('%s', async (_, passTime, isBlamed) => {
+    const { arbiter, election, clock, win } = scripted()
+    const result = election.lead(async ({ token, signal }) => (token === 1n ? aborted(signal) : token))
+    await win(1n)
+    clock[passTime](5000)
+    await win(2n)
+    await result
+    expect(arbiter.reports.some(({ error }) => String(error).includes('stood still'))).toBe(isBlamed)
+  })
+
   it('does not start the work if the leadership has ended before that', async () => {
     const enteredAfter = new Set<number>()
     const enteredDead: number[] = []

@@ -20,7 +20,7 @@ const SOUND_MS = 60_000
 const SHORT_MS = 1000
 
 const BLOCKED =
-  'it ended after its lease, while the event loop stood still, so it runs again. Avoid long synchronous calls such as execSync, or choose a longer leaseMs'
+  'its lease ended while the event loop stood still, so it runs again. Unless the process was paused, avoid long synchronous calls such as execSync, or choose a longer leaseMs'
 
 /** The longest delay of a timer. */
 const DRAIN_MAX_MS = 2 ** 31 - 1
@@ -199,7 +199,7 @@ async function leadOnce<T>(
     leadership.expire()
     await drain(working, leadership, plan.drainMs, env)
     const { reason } = leadership
-    if (hasOutrunTimer && reason === 'expired')
+    if ((hasOutrunTimer || leadership.wasStalled) && reason === 'expired')
       env.report({ during: `work of election '${leadership.electionName}'`, error: new Error(BLOCKED) })
     return { is: reason === 'resigned' || reason === 'transferred' ? 'resigned' : 'lost' }
   } finally {

@@ -122,6 +122,11 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return this.#reason
   }
 
+  /** Whether the event loop stood still when the lease ended. */
+  get wasStalled(): boolean {
+    return this.#win.deadline.wasStalled
+  }
+
   readonly isValid = (): boolean => this.#isHeld && this.#win.deadline.holds()
 
   /** Like `isValid()`, but does not end a leadership whose deadline has passed. For the simulator. */

@@ -7,6 +7,8 @@ import type { Clock, Instant } from '../seams/clock.ts'
 
 /** After the machine slept, a signal aborts at most this part of a lease late. */
 const CHECKS_PER_LEASE = 8
+/** A timer that is later than this was held up. */
+const STALL_MS = 250
 
 /** A leadership that ends with its deadline. */
 export interface Dependent {
@@ -30,6 +32,7 @@ export class LiveDeadline implements Deadline {
   /** Turns false when the deadline has passed, and stays false: a late renewal does not change it. */
   #holds = true
   #lapse: 'expired' | 'suspended' | undefined
+  #wasStalled = false
 
   constructor(watch: DeadlineWatch, clock: Clock, timing: LeaseTiming, renewal: Renewal) {
     this.#watch = watch
@@ -48,6 +51,11 @@ export class LiveDeadline implements Deadline {
     return this.#lapse
   }
 
+  /** Whether the event loop stood still when the deadline passed. */
+  get wasStalled(): boolean {
+    return this.#wasStalled
+  }
+
   get isIdle(): boolean {
     return this.#dependents.size === 0
   }
@@ -60,6 +68,7 @@ export class LiveDeadline implements Deadline {
     // The caller may act on this answer, so it is final. The signals abort in the next timer phase.
     this.#holds = false
     this.#lapse = elapsedMs === Number.POSITIVE_INFINITY ? 'suspended' : 'expired'
+    this.#wasStalled = elapsedMs > this.#validMs + STALL_MS
     this.#watch.lookSoon()
     return false
   }
