@@ -98,7 +98,7 @@ interface Subscriber {
   connect(): Promise<unknown>
   destroy(): unknown
   subscribe(channel: string, listener: (message: string) => void): Promise<unknown>
-  on(event: string, listener: (error: unknown) => void): unknown
+  on(event: string, listener: (...args: never[]) => void): unknown
 }
 
 /** A private member of `createSentinel`. It lends the client of the master. */
