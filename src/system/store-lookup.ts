@@ -6,6 +6,9 @@ import { shuffled, type Random } from '../seams/random.ts'
 import { systemClock } from './clock.ts'
 import { systemRandom } from './random.ts'
 
+/** For sockets to stores. Firewalls forget idle connections, and the kernel's default is two hours. */
+export const KEEP_ALIVE_MS = 30_000
+
 /** An answer that took this long may have come too late for its attempt to connect. */
 const SLOW_MS = 1000
 /** Covers the pause before the next attempt. An older answer might lead to a store that has moved, and still runs. */

@@ -15,9 +15,6 @@ export interface LinkOptions<Open> {
   open(o: { readonly signal: AbortSignal; readonly lost: () => void }): Promise<Open>
 }
 
-/** Firewalls forget idle connections, and the kernel's default is two hours. */
-export const KEEP_ALIVE_MS = 30_000
-
 export const POOL_HINT = 'perhaps all connections of the pool are in use, or dead after a fail-over'
 
 /** How long `close` waits for a connection, because a server may be silent, and a pool may never lend one. */

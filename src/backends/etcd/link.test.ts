@@ -1,6 +1,6 @@
 import { once } from 'node:events'
-import { createServer, type AddressInfo, type Server, type Socket } from 'node:net'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { createServer, type AddressInfo, type Server, Socket } from 'node:net'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { Link } from './link.ts'
 
 let server: Server
@@ -32,6 +32,13 @@ it('drop() fails a request that waits for the connection', async () => {
   const stream = requested.then((each) => once(each, 'error'))
   link.drop()
   await stream.catch(() => undefined)
+})
+
+it('lets the kernel probe an idle connection, which a firewall would forget', async () => {
+  const setKeepAlive = vi.spyOn(Socket.prototype, 'setKeepAlive')
+  onTestFinished(() => setKeepAlive.mockRestore())
+  await link.request('POST', '/x', {}).then((stream) => stream.on('error', () => undefined))
+  expect(setKeepAlive).toHaveBeenCalledWith(true, 30_000)
 })
 
 it('close() resolves when all sockets are closed, and prevents new ones', async () => {

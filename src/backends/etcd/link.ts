@@ -6,7 +6,7 @@ import { connect } from 'node:http2'
 import type { ClientHttp2Session, ClientHttp2Stream, OutgoingHttpHeaders } from 'node:http2'
 import { connect as connectTcp, isIP, type Socket } from 'node:net'
 import { connect as connectTls, type ConnectionOptions } from 'node:tls'
-import { anyServerLookup as lookup } from '../../system/store-lookup.ts'
+import { anyServerLookup as lookup, KEEP_ALIVE_MS } from '../../system/store-lookup.ts'
 
 export class Link {
   /** The name in gRPC requests. */
@@ -117,6 +117,6 @@ export class Link {
             servername: tls.servername ?? (isIP(host) === 0 ? host : undefined),
           })
         : connectTcp({ host, lookup, port: Number(port === '' ? 80 : port) })
-    return socket.setNoDelay(true)
+    return socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_MS)
   }
 }

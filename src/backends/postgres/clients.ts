@@ -1,8 +1,8 @@
 /** Opens connections with the PostgreSQL client of the application. Only the members that are used are declared. */
 import { MandateError } from '../../errors.ts'
-import { storeSocket } from '../../system/store-lookup.ts'
+import { KEEP_ALIVE_MS, storeSocket } from '../../system/store-lookup.ts'
 import { borrowAlive } from '../database/borrow-alive.ts'
-import { destroySoon, KEEP_ALIVE_MS, POOL_HINT } from '../database/link.ts'
+import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 
