@@ -7,7 +7,7 @@ import { wantsJson } from './config/config.ts'
 import { printable } from '../system/control-characters.ts'
 import { checkElectionName } from './election-name.ts'
 import { exitCode } from './exit-codes.ts'
-import { answerLimitMs, askedServers, readState, leaderJson, openReader, silence } from './reader.ts'
+import { answerLimitOf, askedServers, readState, leaderJson, openReader, silence } from './reader.ts'
 import { print, printJson, tell } from './streams.ts'
 
 export async function leader(context: CommandContext): Promise<number> {
@@ -17,8 +17,9 @@ export async function leader(context: CommandContext): Promise<number> {
   const election = createElection({ name, backend })
   try {
     const servers = await askedServers(context)
-    const state = await readState(election, backend, AbortSignal.timeout(answerLimitMs)).catch(
-      (error: unknown) => ({ type: 'unknown', cause: silence(error, servers) }) as const,
+    const state = await readState(election, backend, AbortSignal.timeout(answerLimitOf(backend))).catch(
+      (error: unknown) =>
+        ({ type: 'unknown', cause: silence(error, answerLimitOf(backend), servers) }) as const,
     )
     if (state.type === 'unknown') throw unreachable(name, state.cause)
     const found = state.type === 'led' ? leaderJson(state.leader) : null

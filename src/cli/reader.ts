@@ -1,6 +1,6 @@
 /** For commands that only read: a client of the backend, which is not a peer. */
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Backend, BackgroundFailure, Guarantee } from '../backends/backend.ts'
+import type { Backend, BackgroundFailure, Guarantee, LeaseTiming } from '../backends/backend.ts'
 import type { AdvisoryRank } from '../backends/advisory-rank.ts'
 import { MandateError, isMandateError } from '../errors.ts'
 import type { Election, LeaderOf } from '../index.ts'
@@ -34,7 +34,13 @@ export function tellMistake({ error }: BackgroundFailure): void {
 }
 
 /** Longer than the client of a service tries (5 s), so that its error is known. */
-export const answerLimitMs = 8000
+export const ANSWER_LIMIT_MS = 8000
+const DISTANT_LIMIT_MS = 20_000
+
+/** Grows with the lease, because a distant store needs a long one. */
+export function answerLimitOf({ timing }: { readonly timing: Pick<LeaseTiming, 'leaseMs'> }): number {
+  return Math.min(Math.max(ANSWER_LIMIT_MS, Math.round(timing.leaseMs / 4)), DISTANT_LIMIT_MS)
+}
 
 /** The time that an observer gets to connect to the next peer. */
 const CHANGE_OF_PEER_MS = 100
@@ -69,19 +75,15 @@ export async function askedServers(context: CommandContext): Promise<string> {
  * The reason why no server answered.
  * @throws the error itself if a server has refused
  */
-export function silence(error: unknown, servers = 'the servers'): unknown {
+export function silence(error: unknown, afterMs: number, servers = 'the servers'): unknown {
   const codes = ['CANCELLED', 'BACKEND_UNAVAILABLE', 'TIMEOUT'] as const
   if (!codes.some((code) => isMandateError(error, code))) throw error
   if (!isMandateError(error, 'CANCELLED')) return error
   const { message } = error.cause instanceof Error ? error.cause : error
   // Our own limit was over while the client still tried.
-  return new MandateError(
-    'TIMEOUT',
-    `no answer of ${servers} within ${answerLimitMs / 1000} s (${message})`,
-    {
-      afterMs: answerLimitMs,
-    },
-  )
+  return new MandateError('TIMEOUT', `no answer of ${servers} within ${afterMs / 1000} s (${message})`, {
+    afterMs,
+  })
 }
 
 /**

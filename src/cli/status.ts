@@ -20,7 +20,7 @@ import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
 import { statusOf } from './peer-lists.ts'
 import { readable } from './readable.ts'
 import {
-  answerLimitMs,
+  answerLimitOf,
   askedServers,
   backendType,
   leaderJson,
@@ -168,10 +168,10 @@ async function plainReport(
 /** Whether it accepts an observer, which is the cheapest request. */
 async function answers(backend: Backend<Guarantee>, type: string, servers: string): Promise<Answer> {
   try {
-    const share = await backend.shareObserver({ signal: AbortSignal.timeout(answerLimitMs) })
+    const share = await backend.shareObserver({ signal: AbortSignal.timeout(answerLimitOf(backend)) })
     await share.leave()
   } catch (error) {
-    return { problem: silence(error, servers) }
+    return { problem: silence(error, answerLimitOf(backend), servers) }
   }
   if (type !== 'custom') return {}
   // A record store accepts an observer without a request. To refuse this election is an answer, too.
@@ -182,8 +182,11 @@ async function answers(backend: Backend<Guarantee>, type: string, servers: strin
 async function plainElection(backend: Backend<Guarantee>, name: string, servers: string): Promise<Answer> {
   const election = createElection({ name, backend })
   const state = await election
-    .current({ signal: AbortSignal.timeout(answerLimitMs) })
-    .catch((error: unknown) => ({ type: 'unknown', cause: silence(error, servers) }) as const)
+    .current({ signal: AbortSignal.timeout(answerLimitOf(backend)) })
+    .catch(
+      (error: unknown) =>
+        ({ type: 'unknown', cause: silence(error, answerLimitOf(backend), servers) }) as const,
+    )
   await election.close()
   return {
     election: {

@@ -12,7 +12,7 @@ import type { PeerReport, StatusReport } from '../cluster-report.ts'
 import { tell } from '../streams.ts'
 import { statusOf } from '../peer-lists.ts'
 import { readable } from '../readable.ts'
-import { answerLimitMs, silence } from '../reader.ts'
+import { ANSWER_LIMIT_MS, answerLimitOf, silence } from '../reader.ts'
 import { hasStatus } from '../quorum-watch.ts'
 import { bad, failed, good } from './check.ts'
 import type { Check } from './check.ts'
@@ -32,7 +32,8 @@ export async function elects(
   lastFailure: () => BackgroundFailure | undefined,
 ): Promise<Check> {
   const election = createElection({ name: name ?? TEST_ELECTION, backend, logger: false })
-  const signal = AbortSignal.timeout(answerLimitMs)
+  const limitMs = answerLimitOf(backend)
+  const signal = AbortSignal.timeout(limitMs)
   const startMs = performance.now()
   const isQuiet = (): boolean => lastFailure()?.during === 'waiting for a lease to end'
   try {
@@ -58,7 +59,7 @@ export async function elects(
     if (isOutlasted && cause !== undefined && !isMandateError(cause, 'INVALID_OPTIONS'))
       return failed('backend', cause)
     if (name !== undefined || !isMandateError(error, 'FORBIDDEN') || !error.message.includes(TEST_ELECTION))
-      return failed('backend', reasonOf(error, servers))
+      return failed('backend', reasonOf(error, limitMs, servers))
     const fix = 'with rights for some elections only, name one: mandate doctor NAME'
     return bad('backend', `the test election '${TEST_ELECTION}' is forbidden: ${error.details.reason}`, fix)
   } finally {
@@ -81,13 +82,13 @@ async function win(
     if (state?.type !== 'led' && !isQuiet()) throw error
     const why = isQuiet() ? 'the server was just started' : 'an earlier test election is still held'
     tell(`${why}, so the test waits for up to a lease (${Math.ceil(leaseMs / 1000)} s)`)
-    return election.campaign({ signal: AbortSignal.timeout(answerLimitMs + leaseMs) })
+    return election.campaign({ signal: AbortSignal.timeout(ANSWER_LIMIT_MS + leaseMs) })
   }
 }
 
-function reasonOf(error: unknown, servers: string): unknown {
+function reasonOf(error: unknown, limitMs: number, servers: string): unknown {
   try {
-    return silence(error, servers)
+    return silence(error, limitMs, servers)
   } catch (refusal) {
     return refusal
   }
@@ -114,7 +115,7 @@ export function versionCheck(store: string, told: string): Check {
 
 /** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
 export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
-  const signal = AbortSignal.timeout(answerLimitMs)
+  const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
   // The SQL clients take no signal.
   const facts = await settledOrAborted(storeFacts(description, signal), signal).catch(() => undefined)
   const { version: told, wallMs = Number.NaN, missingNamespace, isLoginCached } = facts ?? {}

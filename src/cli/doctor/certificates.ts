@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { PEM_CERTIFICATE } from '../../cluster/tcp/certificate-expiry.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { BackendDescription } from '../backends/description.ts'
-import { answerLimitMs } from '../reader.ts'
+import { ANSWER_LIMIT_MS } from '../reader.ts'
 import { bad, failed, good } from './check.ts'
 import type { Check } from './check.ts'
 import { kubernetesAccess } from './store-facts.ts'
@@ -30,7 +30,7 @@ function filesOfPostgres(url: string): Readonly<Record<'certFile' | 'caFile', st
 
 /** The check of the backend reports a kubeconfig that cannot be used. */
 async function ofKubeconfig(context: string | undefined): Promise<readonly Check[]> {
-  const signal = AbortSignal.timeout(answerLimitMs)
+  const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
   try {
     const { certificate } = await (
       await kubernetesAccess(context, signal)

@@ -9,7 +9,7 @@ import type { Election, ElectionState, Leader } from '../../index.ts'
 import { timeLimit } from '../../system/time-limit.ts'
 import { reportOf } from '../cluster-report.ts'
 import { hasStatus } from '../quorum-watch.ts'
-import { answerLimitMs, readState, leaderJson, silence } from '../reader.ts'
+import { answerLimitOf, readState, leaderJson, silence } from '../reader.ts'
 import type { LeaderJson } from '../reader.ts'
 import type { OperatorCommand } from './request.ts'
 
@@ -60,9 +60,9 @@ export async function handOver(
       [Symbol.asyncIterator]()
       .next()
       .catch(() => undefined)
-    const signal = AbortSignal.any([limit, timeLimit(answerLimitMs)])
+    const signal = AbortSignal.any([limit, timeLimit(answerLimitOf(backend))])
     const first = await readState(election, backend, signal).catch((error: unknown) => {
-      throw unknownLeader(name, silence(error))
+      throw unknownLeader(name, silence(error, answerLimitOf(backend)))
     })
     if (first.type === 'unknown') throw unknownLeader(name, first.cause)
     const nothing = { from: null, to: null, told: false, waiting: null }
