@@ -1,5 +1,6 @@
 import { inspect } from 'node:util'
 import { expect, it } from 'vitest'
+import { lastingCause } from '../../errors.ts'
 import { failureOf } from './failures.ts'
 
 it('keeps the password of a refused login out of the cause', () => {
@@ -24,6 +25,10 @@ it.each([
   expect(String(failureOf(error, 'mandate'))).toContain(said)
 })
 
-it.each(['write EPIPE', 'the connection was closed'])('names the likely causes of "%s"', (text) => {
-  expect(String(failureOf(new Error(text), 'mandate'))).toContain("'maxclients', in protected mode")
-})
+it.each(['write EPIPE', 'read ECONNRESET', 'Socket closed unexpectedly', 'the connection was closed'])(
+  'names the likely causes of "%s"',
+  (text) => {
+    expect(String(failureOf(new Error(text), 'mandate'))).toContain("'maxclients', in protected mode")
+    expect(lastingCause(failureOf(new Error(text), 'mandate'))).toBeUndefined()
+  },
+)

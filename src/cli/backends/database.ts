@@ -85,7 +85,8 @@ function isDecodable(url: string): boolean {
 const TLS_HINTS = {
   postgres: 'for TLS write sslmode=verify-full&sslrootcert=FILE',
   mysql: 'for TLS write ssl={"verifyIdentity":true}',
-  redis: 'for TLS write rediss://, and name a private authority in the variable NODE_EXTRA_CA_CERTS',
+  redis:
+    'for TLS write rediss://, and name a private authority in the variable NODE_EXTRA_CA_CERTS. A client certificate needs a module: see "TLS" in docs/redis.md',
   local: 'there is no connection',
 }
 
