@@ -11,7 +11,7 @@ import { decodeConnect, encodeConnect, noPassword, readWatchEvent } from './reco
 
 const stat =
   '000000050000000700000005000000080000018bcfe568000000018bcfe56801000000030000000400000005100a0b0c0d0e0f1000000006000000070000000500000009'
-const aStat = { czxid: 0x500000007n, version: 3 }
+const aStat = { czxid: 0x500000007n, version: 3, isEphemeral: true }
 const password = Buffer.from('0102030405060708090a0b0c0d0e0f10', 'hex')
 const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }]
 const data = Buffer.from('id')

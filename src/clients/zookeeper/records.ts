@@ -6,6 +6,8 @@ export interface Stat {
   readonly czxid: bigint
   /** The version of the data. */
   readonly version: number
+  /** False for a znode that outlives the session that created it. */
+  readonly isEphemeral: boolean
 }
 
 export function readStat(reader: JuteReader): Stat {
@@ -13,9 +15,12 @@ export function readStat(reader: JuteReader): Stat {
   // mzxid, ctime, mtime
   reader.skip(24)
   const version = reader.int()
-  // cversion, aversion, ephemeralOwner, dataLength, numChildren, pzxid
-  reader.skip(32)
-  return { czxid, version }
+  // cversion, aversion
+  reader.skip(8)
+  const owner = reader.long()
+  // dataLength, numChildren, pzxid
+  reader.skip(16)
+  return { czxid, version, isEphemeral: owner !== 0n }
 }
 
 /** `perms`: read 1, write 2, create 4, delete 8, admin 16. */

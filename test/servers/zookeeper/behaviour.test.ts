@@ -402,3 +402,19 @@ describe('over TLS', () => {
     }
   })
 })
+
+it('reports a persistent znode before the candidates, and does not show it as the leader', async () => {
+  // This chroot has the name of the election below, so its `.mandate` is a child of that election.
+  await electionOn(backendOn({ chroot: '/outer/inner' }), 'a').campaign()
+  const backend = backendOn({ chroot: '/outer' })
+  const election = electionOn(backend, 'b', 'inner')
+  expect(await election.current()).toMatchObject({ type: 'vacant' })
+  election.campaign().catch(() => undefined)
+  const told = await eventually('the report', () =>
+    backend.failures.find(({ during }) => during.includes('inner')),
+  )
+  expect(String(told.error)).toContain("the znode '/inner/.mandate' is persistent")
+  const state = await election.current().catch((cause: unknown) => ({ type: 'unknown', cause }))
+  expect(state).toMatchObject({ type: 'unknown' })
+  await election.close()
+})
