@@ -19,7 +19,7 @@ import type { SqlConnection } from './database/sql-table.ts'
 import { sourceOf } from './postgres/clients.ts'
 import type { PostgresDatabase } from './postgres/clients.ts'
 import { PostgresLink } from './postgres/link.ts'
-import { statementsFor } from './postgres/statements.ts'
+import { channelOf, statementsFor } from './postgres/statements.ts'
 import { PostgresTable } from './postgres/table.ts'
 
 export type { PgClient, PgPool, PostgresDatabase, PostgresJs } from './postgres/clients.ts'
@@ -58,10 +58,11 @@ export function postgres(options: PostgresOptions): Backend {
   checkDatabase(options, RULES)
   const { database, prefix = 'mandate' } = options
   if (typeof database === 'string') checkSslKey(database)
-  const statements = statementsFor(prefix, prefix)
+  const channel = channelOf(prefix)
+  const statements = statementsFor(prefix)
   const create = (o: TableEnv): PostgresTable => {
     const source = sourceOf(database, o.connectMs)
-    const link = new PostgresLink({ source, channel: prefix, lockStatement: statements.lock, ...o })
+    const link = new PostgresLink({ source, channel, lockStatement: statements.lock, ...o })
     const { connectAside, hasSessions } = source
     const wait = async ({ query }: SqlConnection, { session }: Claimed): Promise<readonly string[]> => {
       const [row] = await query(statements.succeed(session))
@@ -78,5 +79,5 @@ export function postgres(options: PostgresOptions): Backend {
 
 /** The statements that create the tables, for use in a migration. `prefix` as in the options. */
 export function postgresSchema(prefix = 'mandate'): string {
-  return `${statementsFor(prefix, prefix).schema.join(';\n')};`
+  return `${statementsFor(prefix).schema.join(';\n')};`
 }

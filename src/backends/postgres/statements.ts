@@ -10,6 +10,7 @@
  * `mandate_election.seen` is the token that the leader had read before its win. In token mode its bits are inverted, so
  * that tables of earlier versions need no new column.
  */
+import { createHash } from 'node:crypto'
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
 
 /** If the connection of a leader breaks, it has so long to take its lock again. */
@@ -21,8 +22,14 @@ const leftMs = (until: string): string =>
 
 export type Statements = ReturnType<typeof statementsFor>
 
-/** `prefix` begins the names of the tables, perhaps with their schema. `channel` carries the notices. */
-export function statementsFor(prefix: string, channel: string) {
+/** The channel for notices. PostgreSQL allows 63 bytes, and a prefix with a schema may have more. */
+export function channelOf(prefix: string): string {
+  return prefix.length <= 63 ? prefix : createHash('sha256').update(prefix).digest('hex').slice(0, 32)
+}
+
+/** `prefix` begins the names of the tables, perhaps with their schema. */
+export function statementsFor(prefix: string) {
+  const channel = channelOf(prefix)
   // A schema may be named as a keyword is, such as `user`.
   const quoted = prefix.replace(/^(\w+)\./, '"$1".')
   const [store, session, election] = ['store', 'session', 'election'].map((table) => `${quoted}_${table}`)

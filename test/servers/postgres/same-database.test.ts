@@ -134,3 +134,20 @@ it.each(['parent', 'cause'])(
     expect(refusal).toMatchObject({ code: 'LEADERSHIP_LOST' })
   },
 )
+
+it('elects with the longest schema and prefix, and receives its notices', async () => {
+  const schema = 's'.repeat(63)
+  await client.query(`CREATE SCHEMA ${schema}`)
+  const failures: unknown[] = []
+  const prefix = `${schema}.${'p'.repeat(51)}`
+  const backend = postgres({
+    database: server.url,
+    prefix,
+    onBackgroundFailure: ({ error }) => void failures.push(error),
+  })
+  const election = createElection({ name: 'billing', backend })
+  expect((await election.campaign()).isValid()).toBe(true)
+  await election.close()
+  await backend.close()
+  expect(failures).toEqual([])
+})
