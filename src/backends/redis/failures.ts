@@ -42,10 +42,15 @@ export function failureOf(error: unknown, prefix: string): unknown {
 const CLOSED_AT_ONCE =
   ' (Redis closes new connections at \'maxclients\', in protected mode, or if it expects TLS or client certificates: see "TLS" in docs/redis.md)'
 
+const SENTINEL =
+  'this server is a sentinel, or has EVAL switched off. For Sentinel, pass a client: see "In the commands" in docs/custom-backend.md'
+
 const MEANINGS = {
   READONLY:
     'this server is a replica, and only its master grants: connect to the master, or with the help of Sentinel',
   OOM: "the memory of Redis is full, so nobody can win: raise 'maxmemory'",
+  "unknown command 'eval'": SENTINEL,
+  'unknown command `eval`': SENTINEL,
   'No such master': 'the sentinel knows no master with this name: check the name',
   'no valid master node': 'a sentinel reports that the master is down, and no replica has taken over yet',
   // The address of a node that was only found may belong to another Redis by now.

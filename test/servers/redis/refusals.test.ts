@@ -119,3 +119,8 @@ it('says once why nobody wins after the start of the server', async () => {
   await told(/was just started or replaced, and may have lost a leader: nobody wins for \d+ s/)
   expect(failures).toHaveLength(1)
 })
+
+it('names Sentinel if the URL leads to one', async () => {
+  const { url } = await serverWith('--sentinel')
+  await expect(campaignAt(url)).rejects.toThrow('this server is a sentinel')
+})
