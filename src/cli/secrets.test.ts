@@ -124,6 +124,13 @@ test('hides a Redis login without a colon, because it may be the password', () =
     expect(hideSecretsOfUrl(`redis://${password}@cache`)).toBe('redis://***@cache')
 })
 
+test.each(['126?3NMq=IlQ', '?a=b&c', '12/x?a=b@c'])(
+  'hides the password %s, which reads as a query',
+  (password) => {
+    expect(hideSecretsOfUrl(`postgres://app:${password}@db/shop`)).toBe('postgres://app:***@db/shop')
+  },
+)
+
 test('hides the password of a URL that was cut before its @', () => {
   expect(hideSecretsOfUrl('postgres://app:hunter')).toBe('postgres://app:***')
 })

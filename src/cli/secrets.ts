@@ -1,4 +1,5 @@
 /** Recognizes secrets, and hides them in all output. */
+import { hasPasswordInQuery } from '../backends/database/database-url.ts'
 
 /**
  * Variables with a secret of a backend or of `serve`. No flag has one, because every user of the machine can read a
@@ -89,7 +90,7 @@ export function hideSecrets(
  */
 export function hideSecretsOfUrl(url: string): string {
   return hideSecrets(
-    url
+    (hasPasswordInQuery(url) ? url.replace(/(\/\/[^:]*:).*@/s, `$1${hidden}@`) : url)
       .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
       .replace(/^((?!local:)\w+:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
       // YAML cuts a URL at ` #`, also within the password.

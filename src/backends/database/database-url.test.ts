@@ -14,6 +14,7 @@ it.each([
   'postgres://app:P@ss#@h/shop',
   'postgres://app:P@ss/word@h/shop',
   'postgres://app:2024?Winter@h/shop',
+  'postgres://app:126?3NMq=IlQ@h/shop',
   'postgres://app@h/shop&password=x',
   'postgres://app@h/shop password=x',
   'redis://h/0&prefix=shop',
@@ -26,6 +27,7 @@ it.each([
   ...['postgres://app:a%zz@h/shop', 'postgres://app@/shop?host=/tmp', 'postgres:///shop', 'redis://h'],
   ...['postgres://%2Fvar%2Frun/shop', 'mysql://app:a%2Fb@h/shop', 'postgres://app:a b@h/shop'],
   ...['postgres://app:P@ss@h/shop', 'postgres://h/shop@eu', 'postgres://h/shop?user=a@b'],
+  ...['postgres://h:5432?application_name=a@b', 'redis://h:6379?password=p@ss'],
 ])('%s is accepted', (url) => expect(isDatabaseUrl(url)).toBe(true))
 
 it('reports the keys of the commands, unless the options say the same', async () => {

@@ -4,6 +4,15 @@ import { MandateError, shown } from '../../errors.ts'
 export const PASSWORD_HINT =
   'it names one host, and its options follow a ?; in its password, write / as %2F, # as %23, ? as %3F and % as %25'
 
+/**
+ * True for `app:12?a=b@db`, whose password reads as a port and a query. Only the values of a few keys may hold an `@`.
+ */
+export function hasPasswordInQuery(url: string): boolean {
+  const [, query = ''] = /^\w+:\/\/[^:/@?]*:\d*(?:\/[^?@]*)?\?(.*)/s.exec(url) ?? []
+  const mayHoldAt = /^[\w-]*(user|pass|name|options|host|ssl|path)[\w-]*=/i
+  return query.split('&').some((pair) => pair.includes('@') && !mayHoldAt.test(pair))
+}
+
 /** Whether the clients of databases can read the URL. */
 export function isDatabaseUrl(text: string): boolean {
   // Without a host, `pg` takes the one of the query.
@@ -13,6 +22,7 @@ export function isDatabaseUrl(text: string): boolean {
   const isCut =
     hash.includes('@') ||
     /^[^=]*@/.test(search) ||
+    hasPasswordInQuery(text) ||
     (protocol.startsWith('redis') ? /@/ : /@[^/]*[/:]/).test(pathname)
   if (host !== '' && protocol !== 'local:' && isCut) return false
   // After a slip for the // or the ?, a login or a key would be a part of the database's name.
