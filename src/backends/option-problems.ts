@@ -63,7 +63,7 @@ export const COMMON_RULES = {
   random: anything,
   tokenBase: [
     (value: unknown) => typeof value === 'bigint' && value >= 0n && value < 1n << 62n,
-    'a bigint of 0n to 2^62',
+    'a bigint of 0n to 2^62 - 1',
   ],
   onBackgroundFailure: [(value: unknown) => typeof value === 'function', 'a function'],
 } as const satisfies Readonly<Record<string, OptionRule>>

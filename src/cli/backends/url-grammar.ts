@@ -121,7 +121,8 @@ export function splitAddress(
   const [, bracketed, name = '', portText] = match
   if (bracketed !== undefined && !isIPv6(bracketed)) return `'[${bracketed}]' is not an IPv6 address`
   if (bracketed === undefined && !/^[A-Za-z0-9_]([A-Za-z0-9._-]*[A-Za-z0-9_.])?$/.test(name)) {
-    return name === '' ? `'${text}' has no host` : `'${name}' is not a host name`
+    const hint = /^[\w.-]+=/.test(name) ? ': an embedded peer is written id@host:port' : ''
+    return name === '' ? `'${text}' has no host` : `'${name}' is not a host name${hint}`
   }
   const host = bracketed ?? name
   if (portText === undefined) return { host, port: undefined }

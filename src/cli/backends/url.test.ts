@@ -100,6 +100,7 @@ describe('raft URLs', () => {
     ['raft://a@h:70000', 'not a port'],
     ['raft://a@h:x', 'not a port'],
     ['raft://a@ho st:1', 'not a host name'],
+    ['raft://a=h:1', 'peer is written id@host:port'],
     ['raft://a@h:1/prefix', 'has no path'],
     ['raft://a@h:1?insecure', 'write key=value'],
     ['raft://a@h:1?data=', 'data is empty'],
