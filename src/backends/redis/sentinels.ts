@@ -103,7 +103,10 @@ interface Subscriber {
 
 /** A private member of `createSentinel`. It lends the client of the master. */
 interface Lender {
-  _execute?<T>(isReadonly: false, use: (client: object) => T): Promise<T>
+  _execute?<T>(
+    isReadonly: false,
+    use: (client: { readonly constructor: { create(options: object): Subscriber } }) => T,
+  ): Promise<T>
 }
 
 /** `createSentinel` has no getter for its options, but `duplicate` passes them to the constructor. */
@@ -122,7 +125,7 @@ export async function listenToSentinels(
   on: Listeners,
 ): Promise<readonly Subscriber[]> {
   // This is the class of the application's own copy of the package, which an import might not find.
-  const Client = await (sentinel as Lender)._execute?.(false, (client) => client.constructor as unknown)
+  const Client = await (sentinel as Lender)._execute?.(false, (client) => client.constructor)
   if (Client === undefined) return []
   const watch = watchRefusals(sentinelRootNodes.length, on)
   const switched = (message: string): void => void (message.startsWith(`${name} `) && on.lost())
@@ -131,7 +134,7 @@ export async function listenToSentinels(
     const mapped = typeof nodeAddressMap === 'function' ? nodeAddressMap(listed) : nodeAddressMap[listed]
     const { host, port } = mapped ?? node
     const socket = { ...sentinelClientOptions?.socket, host, port, reconnectStrategy: SENTINEL_RECONNECT_MS }
-    const client = (Client as { create(o: object): Subscriber }).create({
+    const client = Client.create({
       RESP,
       ...sentinelClientOptions,
       socket,
