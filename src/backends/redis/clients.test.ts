@@ -1,5 +1,5 @@
 import { EventEmitter, once } from 'node:events'
-import type { AddressInfo } from 'node:net'
+import { createServer as createTcpServer, type AddressInfo } from 'node:net'
 import { createServer } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
@@ -160,4 +160,16 @@ it('sends the host of a rediss URL as the server name', async () => {
     String,
   )
   expect([...names]).toEqual(['localhost'])
+}, 60_000)
+
+it('names TLS among the causes if the server resets a new connection', async () => {
+  const server = createTcpServer((socket) => socket.once('data', () => socket.resetAndDestroy()))
+  onTestFinished(() => void server.close())
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const database = `redis://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const { signal } = new AbortController()
+  const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost: vi.fn() })
+  expect(await opening.catch((error: unknown) => messageOf(failureOf(error, 'mandate')))).toContain(
+    'expects TLS',
+  )
 }, 60_000)

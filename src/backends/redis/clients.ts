@@ -56,7 +56,7 @@ interface Client {
   on(event: string, listener: (...args: never[]) => void): unknown
   ping(): Promise<unknown>
 }
-type Closable = Omit<Client, 'ping'>
+type Closable = Partial<Client>
 interface IoRedisClient extends Client {
   readonly isCluster?: boolean
   readonly options?: { readonly host?: string | undefined; readonly port?: number | undefined }
@@ -129,7 +129,11 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     return { run: (...request) => run(...request).then(answered, refused), close }
   } catch (error) {
     await close()
-    throw signal.aborted ? signal.reason : error
+    if (signal.aborted) throw signal.reason
+    const isReset = /^(\w+ ECONNRESET|Socket closed)/.test(messageOf(error))
+    throw isReset
+      ? new Error(`the connection was closed at once: ${messageOf(error)}`, { cause: error })
+      : error
   } finally {
     signal.removeEventListener('abort', giveUp)
   }
@@ -340,7 +344,7 @@ function reasonOf(error: unknown, skipped: readonly unknown[] = []): unknown {
 /** Resolves when the sockets are closed. */
 async function ended(client: Closable): Promise<void> {
   const { status = 'end' } = client
-  const end = status === 'end' ? undefined : new Promise((resolve) => client.on('end', resolve))
+  const end = status === 'end' ? undefined : new Promise((resolve) => client.on?.('end', resolve))
   await (client.disconnect ?? client.destroy)?.call(client)
   await end
 }

@@ -25,10 +25,11 @@ it.each([
   expect(String(failureOf(error, 'mandate'))).toContain(said)
 })
 
-it.each(['write EPIPE', 'read ECONNRESET', 'Socket closed unexpectedly', 'the connection was closed'])(
-  'names the likely causes of "%s"',
-  (text) => {
-    expect(String(failureOf(new Error(text), 'mandate'))).toContain("'maxclients', in protected mode")
-    expect(lastingCause(failureOf(new Error(text), 'mandate'))).toBeUndefined()
-  },
-)
+it.each(['write EPIPE', 'the connection was closed'])('names the likely causes of "%s"', (text) => {
+  expect(String(failureOf(new Error(text), 'mandate'))).toContain("'maxclients', in protected mode")
+  expect(lastingCause(failureOf(new Error(text), 'mandate'))).toBeUndefined()
+})
+
+it('does not blame TLS for the reset of a connection that worked', () => {
+  expect(String(failureOf(new Error('read ECONNRESET'), 'mandate'))).not.toContain('TLS')
+})

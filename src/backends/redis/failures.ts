@@ -33,14 +33,12 @@ export function failureOf(error: unknown, prefix: string): unknown {
   const known = Object.entries(MEANINGS).find(([code]) => message.includes(code))?.[1]
   const meaning = known ?? (/^[A-Z]{3,} /.test(message) ? 'Redis refuses it' : 'Redis does not answer')
   // `ioredis` drops the reason that a server sends before it closes a new connection.
-  const hint = /write EPIPE|ECONNRESET|^the connection was closed|^Socket closed/.test(message)
-    ? CLOSED_AT_ONCE
-    : ''
+  const hint = /write EPIPE|^the connection was closed/.test(message) ? CLOSED_AT_ONCE : ''
   return new MandateError('BACKEND_UNAVAILABLE', `${meaning}: ${message}${hint}`, {}, cause)
 }
 
 const CLOSED_AT_ONCE =
-  ' (Redis closes new connections at \'maxclients\', in protected mode, or if it expects TLS or client certificates: see "TLS" in docs/redis.md)'
+  ' (Redis closes new connections at \'maxclients\', in protected mode, or if it expects TLS or client certificates: redis-cli shows why; see "TLS" in docs/redis.md)'
 
 const SENTINEL =
   'this server is a sentinel, or has EVAL switched off. For Sentinel, pass a client: see "In the commands" in docs/custom-backend.md'

@@ -1,4 +1,5 @@
 /** Listens to all sentinels of a client, because after a planned fail-over the old master renews leases for 10 s. */
+import { getEventListeners } from 'node:events'
 import { MandateError } from '../../errors.ts'
 
 /** By default `ioredis` is deaf to a restarted sentinel for a minute. */
@@ -95,10 +96,11 @@ interface SentinelOptions {
 
 /** A client of the package `redis`. */
 interface Subscriber {
+  readonly isOpen: boolean
   connect(): Promise<unknown>
   destroy(): unknown
   subscribe(channel: string, listener: (message: string) => void): Promise<unknown>
-  on(event: string, listener: (...args: never[]) => void): unknown
+  on(event: string, listener: (error: unknown) => void): unknown
 }
 
 /** A private member of `createSentinel`. It lends the client of the master. */
@@ -123,7 +125,7 @@ export async function listenToSentinels(
   sentinel: object,
   { name, RESP, sentinelRootNodes = [], sentinelClientOptions, nodeAddressMap = {} }: SentinelOptions,
   on: Listeners,
-): Promise<readonly Subscriber[]> {
+): Promise<readonly { destroy(): void }[]> {
   // This is the class of the application's own copy of the package, which an import might not find.
   const Client = await (sentinel as Lender)._execute?.(false, (client) => client.constructor)
   if (Client === undefined) return []
@@ -133,16 +135,26 @@ export async function listenToSentinels(
     const listed = `${node.host}:${node.port}`
     const mapped = typeof nodeAddressMap === 'function' ? nodeAddressMap(listed) : nodeAddressMap[listed]
     const { host, port } = mapped ?? node
-    const socket = { ...sentinelClientOptions?.socket, host, port, reconnectStrategy: SENTINEL_RECONNECT_MS }
-    const client = Client.create({
-      RESP,
-      ...sentinelClientOptions,
-      socket,
-    })
+    // `destroy` does not close a socket that is still connecting.
+    const closed = new AbortController()
+    const own = { host, port, signal: closed.signal, reconnectStrategy: () => beforeRetry(closed.signal) }
+    const socket = { ...sentinelClientOptions?.socket, ...own }
+    const client = Client.create({ RESP, ...sentinelClientOptions, socket })
     const { subscribed, failed } = watch(client)
     client.on('error', failed)
     client.on('ready', () => void client.subscribe('+switch-master', switched).then(subscribed, failed))
     client.connect().catch(failed)
-    return client
+    const destroy = (): void => {
+      if (client.isOpen) client.destroy()
+      closed.abort()
+    }
+    return { destroy }
   })
+}
+
+/** Node.js 20 leaves a listener on the signal for each socket that has failed. Returns the pause in ms. */
+function beforeRetry(signal: AbortSignal): number {
+  for (const listener of getEventListeners(signal, 'abort'))
+    signal.removeEventListener('abort', listener as () => void)
+  return SENTINEL_RECONNECT_MS
 }

@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { createSentinel } from 'redis'
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { CandidateProcess, monotonicMs } from '../../chaos/candidate-process.ts'
@@ -245,10 +245,16 @@ async function amongDeadSentinels(sentinel: RedisServer, more: object = {}) {
 }
 
 it('a sentinel of redis elects a leader while the first sentinel is dead', async () => {
+  const warnings: string[] = []
+  const warned = ({ name }: Error): void => void warnings.push(name)
+  process.on('warning', warned)
+  onTestFinished(() => void process.off('warning', warned))
   const election = await amongDeadSentinels(await sentinelOf(await keep(RedisServer.start())))
   void election.lead(({ lost }) => lost)
   open.push(election)
   await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+  // The new server elected nobody for 10 s, in which the dead sentinels were dialled 20 times.
+  expect(warnings).not.toContain('MaxListenersExceededWarning')
 })
 
 it('a sentinel of redis leaves the old master if its own sentinel is silent during a fail-over', async () => {
