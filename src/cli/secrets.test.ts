@@ -124,12 +124,21 @@ test('hides a Redis login without a colon, because it may be the password', () =
     expect(hideSecretsOfUrl(`redis://${password}@cache`)).toBe('redis://***@cache')
 })
 
-test.each(['126?3NMq=IlQ', '?a=b&c', '12/x?a=b@c'])(
+test.each(['126?3NMq=IlQ', '?a=b&c', '12?a=b@c', '4#j?a=b'])(
   'hides the password %s, which reads as a query',
   (password) => {
     expect(hideSecretsOfUrl(`postgres://app:${password}@db/shop`)).toBe('postgres://app:***@db/shop')
   },
 )
+
+test.each([
+  ['db:5432/shop?role=a@b&password=hun@ter22', 'db:5432/shop?role=a@b&password=***'],
+  ['db:5432?role=a@b&password=hun@ter22', 'db:5432?role=a@b&password=***'],
+  ['app:12?a=b@db/shop?password=se@cret99', 'app:***@db/shop?password=***'],
+  ['app@server:12?a=b@db/shop', 'app@server:***@db/shop'],
+])('hides each password of %s', (url, shown) => {
+  expect(hideSecretsOfUrl(`postgres://${url}`)).toBe(`postgres://${shown}`)
+})
 
 test('hides the password of a URL that was cut before its @', () => {
   expect(hideSecretsOfUrl('postgres://app:hunter')).toBe('postgres://app:***')

@@ -1,5 +1,5 @@
 /** Recognizes secrets, and hides them in all output. */
-import { hasPasswordInQuery } from '../backends/database/database-url.ts'
+import { LOGIN_AS_QUERY } from '../backends/database/database-url.ts'
 
 /**
  * Variables with a secret of a backend or of `serve`. No flag has one, because every user of the machine can read a
@@ -90,7 +90,8 @@ export function hideSecrets(
  */
 export function hideSecretsOfUrl(url: string): string {
   return hideSecrets(
-    (hasPasswordInQuery(url) ? url.replace(/(\/\/[^:]*:).*@/s, `$1${hidden}@`) : url)
+    url
+      .replace(LOGIN_AS_QUERY, `$1${hidden}@`)
       .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
       .replace(/^((?!local:)\w+:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
       // YAML cuts a URL at ` #`, also within the password.

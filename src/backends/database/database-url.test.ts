@@ -28,6 +28,7 @@ it.each([
   ...['postgres://%2Fvar%2Frun/shop', 'mysql://app:a%2Fb@h/shop', 'postgres://app:a b@h/shop'],
   ...['postgres://app:P@ss@h/shop', 'postgres://h/shop@eu', 'postgres://h/shop?user=a@b'],
   ...['postgres://h:5432?application_name=a@b', 'redis://h:6379?password=p@ss'],
+  ...['postgres://h:5432/shop?role=app@corp', 'redis://h:6379?keyPrefix=a@b:'],
 ])('%s is accepted', (url) => expect(isDatabaseUrl(url)).toBe(true))
 
 it('reports the keys of the commands, unless the options say the same', async () => {

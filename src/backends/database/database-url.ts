@@ -2,16 +2,14 @@ import { MandateError, shown } from '../../errors.ts'
 
 /** For errors that hide the password, which may be what is wrong. */
 export const PASSWORD_HINT =
-  'it names one host, and its options follow a ?; in its password, write / as %2F, # as %23, ? as %3F and % as %25'
+  'it names one host, and its options follow a ?; in its password, write / as %2F, # as %23, ? as %3F and % as %25; in an option, write @ as %40'
 
 /**
- * True for `app:12?a=b@db`, whose password reads as a port and a query. Only the values of a few keys may hold an `@`.
+ * The login of `app:12?a=b@db/shop`, whose password reads as a port and a query. The values of a few keys often hold an
+ * `@`, so they do not count.
  */
-export function hasPasswordInQuery(url: string): boolean {
-  const [, query = ''] = /^\w+:\/\/[^:/@?]*:\d*(?:\/[^?@]*)?\?(.*)/s.exec(url) ?? []
-  const mayHoldAt = /^[\w-]*(user|pass|name|options|host|ssl|path)[\w-]*=/i
-  return query.split('&').some((pair) => pair.includes('@') && !mayHoldAt.test(pair))
-}
+export const LOGIN_AS_QUERY =
+  /^(\w+:\/\/[^:/?]*:)\d*[?#].*?(?<![?&][\w-]*(?:user|pass|name|options|host)[\w-]*=[^&]*)@(?=[\w.-]+(?::\d+)?(?:[/?]|$))/is
 
 /** Whether the clients of databases can read the URL. */
 export function isDatabaseUrl(text: string): boolean {
@@ -22,7 +20,7 @@ export function isDatabaseUrl(text: string): boolean {
   const isCut =
     hash.includes('@') ||
     /^[^=]*@/.test(search) ||
-    hasPasswordInQuery(text) ||
+    LOGIN_AS_QUERY.test(text) ||
     (protocol.startsWith('redis') ? /@/ : /@[^/]*[/:]/).test(pathname)
   if (host !== '' && protocol !== 'local:' && isCut) return false
   // After a slip for the // or the ?, a login or a key would be a part of the database's name.
