@@ -12,7 +12,7 @@ import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-c
 import { endError, refusalOf } from '../../clients/zookeeper/refusals.ts'
 import { LeaderNews } from '../leader-news.ts'
 import { tagOf, type Dialect } from './dialects.ts'
-import { strayError } from './stray.ts'
+import { strayText } from './stray.ts'
 
 /** Reads one election for one observer. */
 class Observation {
@@ -83,7 +83,7 @@ class Observation {
     if (!stat.isEphemeral) {
       // A candidate behind it may wait, or may have won before it was created.
       if (children.some((child) => dialect.guidOf(child) !== undefined))
-        throw strayError(this.#election, path)
+        throw new MandateError('BACKEND_UNAVAILABLE', strayText(this.#election, path), {})
       return undefined
     }
     return { id: data.toString('utf8'), token: tokenBase + stat.czxid, metadata }

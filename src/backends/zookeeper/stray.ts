@@ -1,8 +1,5 @@
-/** A persistent znode among the candidates. Curator's order counts it, and it never expires. */
-import { MandateError } from '../../errors.ts'
-
-export function strayError(name: string, path: string): MandateError<'INVALID_NAME'> {
+/** Describes a persistent znode among the candidates. Curator's order counts it, and it never expires. */
+export function strayText(election: string, path: string): string {
   const reason = `the znode '${path}' is persistent, so it belongs to no candidate and never expires`
-  const message = `nobody can win election '${name}' while ${reason}: check the chroot, choose another name, or move that znode`
-  return new MandateError('INVALID_NAME', message, { name, reason })
+  return `no further candidate can win election '${election}' while ${reason}: check the chroot, choose another name, or move that znode`
 }

@@ -414,7 +414,8 @@ it('reports a persistent znode before the candidates, and does not show it as th
     backend.failures.find(({ during }) => during.includes('inner')),
   )
   expect(String(told.error)).toContain("the znode '/inner/.mandate' is persistent")
-  const state = await election.current().catch((cause: unknown) => ({ type: 'unknown', cause }))
-  expect(state).toMatchObject({ type: 'unknown' })
+  const error = await refusal(election.current())
+  expect(error.code).toBe('BACKEND_UNAVAILABLE')
+  expect(`${error.message} ${String(error.cause)}`).toContain('is persistent')
   await election.close()
 })
