@@ -67,7 +67,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     const giveUp = (peers: readonly string[]) =>
       Promise.all(peers.map((peer) => orderReplica(backend.peers[peer] ?? '', asking)))
     await giveUp(left)
-    tell(`waiting up to ${LIMIT_MS / 1000} s for a new cluster${more}`)
+    tell(`waiting up to ${LIMIT_MS / 1000} s for the others to found a new cluster`)
     const founded = `${loss}, and the others have founded a new cluster`
     for (const limit = clock.monotonicMs() + LIMIT_MS; ;) {
       await pause(PAUSE_MS)

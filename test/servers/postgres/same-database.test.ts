@@ -135,7 +135,7 @@ it.each(['parent', 'cause'])(
   },
 )
 
-it('elects with the longest schema and prefix, and receives its notices', async () => {
+it('elects with the longest schema and prefix, and reports no problem', async () => {
   const schema = 's'.repeat(63)
   await client.query(`CREATE SCHEMA ${schema}`)
   const failures: unknown[] = []
