@@ -292,7 +292,7 @@ async function overNodeRedis(
   // The client never asks again. The next attempt may begin at another root node.
   if (commands.slots !== undefined && owner === undefined)
     throw new Error('a root node knows no master for the keys: perhaps it was removed from the cluster')
-  const node = owner === undefined ? commands : await commands.nodeClient?.(owner)
+  const node = owner === undefined ? commands : await clientOfNode(commands, owner)
   const ears = await open((node ?? commands).duplicate())
   await ears.subscribe(channel, heard)
   // The application may want its own answers as buffers.
@@ -307,21 +307,35 @@ async function overNodeRedis(
   }
 }
 
+/** Rejects at the first failure. The cluster would try for ever, and only emit the reason. */
+function clientOfNode(cluster: NodeRedisClient, node: object): Promise<NodeRedisClient | undefined> {
+  return new Promise((resolve, reject) => {
+    cluster.on('node-error', (error: unknown) => reject(nodeFailure(error)))
+    Promise.resolve(cluster.nodeClient?.(node)).then(resolve, reject)
+  })
+}
+
+/** Start nodes may answer while the others have another password, or announce addresses of another network. */
+const nodeFailure = (error: unknown): Error =>
+  new Error(`${messageOf(error)} (at a node that the cluster names)`)
+
 /** Rejects at the first failure, because some clients try for ever. */
 function opened(client: Client, lost: () => void): Promise<unknown> {
   // A cluster or sentinel of the package `redis` emits an error for each dead root node, and then tries the next one.
   let skipped: unknown[] | undefined = 'nodeClient' in client || 'getSentinelNode' in client ? [] : undefined
   // The cluster client of `ioredis` emits the refusal of a node, and rejects with an error that hides it.
   let refusal: unknown
+  let closed = new Error('the connection was closed')
   client.on('node error', (error: unknown) => {
     if (isRefusal(error)) refusal ??= error
+    else if (/\b(connect|getaddrinfo) E/.test(String(error))) closed = nodeFailure(error)
   })
   return new Promise((resolve, reject) => {
     for (const event of ['error', 'close', 'end', 'reconnecting'])
       client.on(event, (error?: unknown) => {
         if (skipped !== undefined) return void skipped.push(error)
         lost()
-        reject(refusal ?? (isError(error) ? error : new Error('the connection was closed')))
+        reject(refusal ?? (isError(error) ? error : closed))
       })
     client
       .connect()

@@ -139,3 +139,38 @@ it.each<[string, (port: number) => RedisDatabase]>([
   await expect(election.campaign()).rejects.toThrow(fix)
   await election.close()
 })
+
+it('a cluster of redis tells that the master refuses the login which its root node accepts', async () => {
+  await node.operator.call('ACL', 'SETUSER', 'rooted', 'on', '>pw', '+@all')
+  const database = createCluster({
+    rootNodes: [{ url: `redis://rooted:pw@${node.address}` }],
+    defaults: { username: 'rooted', password: 'wrong' },
+  })
+  const election = createElection({ name: 'billing', backend: redis({ database }) })
+  await expect(election.campaign()).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
+  await election.close()
+})
+
+it.each(['ioredis', 'redis'])(
+  'a cluster of %s names an announced address that refuses connections',
+  async (client) => {
+    const [port = 0] = await freePorts(1)
+    const announced = await RedisServer.start([
+      '--cluster-enabled',
+      'yes',
+      '--cluster-announce-ip',
+      '127.0.0.1',
+      '--cluster-announce-port',
+      `${port}`,
+    ])
+    ending.push(() => announced.close())
+    await announced.operator.call('CLUSTER', 'ADDSLOTS', ...Array.from({ length: 16_384 }, (_, slot) => slot))
+    const database =
+      client === 'ioredis'
+        ? new Cluster([announced.url], { lazyConnect: true })
+        : createCluster({ rootNodes: [{ url: announced.url }] })
+    const election = createElection({ name: 'billing', backend: redis({ database }) })
+    await expect(election.campaign()).rejects.toThrow(`ECONNREFUSED 127.0.0.1:${port} (at a node`)
+    await election.close()
+  },
+)
