@@ -3,11 +3,12 @@
  * unchanged.
  */
 import { isIP } from 'node:net'
-import { isError, messageOf } from '../../errors.ts'
+import { messageOf } from '../../errors.ts'
 import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
 import { Connector } from './connector.ts'
 import { keySlot } from './key-slot.ts'
+import { clientOfNode, ended, opened, type Client, type Closable } from './opening.ts'
 import {
   listenToSentinels,
   optionsOf,
@@ -45,18 +46,6 @@ export interface ConnectOptions {
   warn(error: Error): void
 }
 
-/** The members that are used. */
-interface Client {
-  /** Only `ioredis` has it. */
-  readonly status?: string
-  connect(): Promise<unknown>
-  /** A sentinel of `redis` has only `destroy`. */
-  disconnect?(): unknown
-  destroy?(): unknown
-  on(event: string, listener: (...args: never[]) => void): unknown
-  ping(): Promise<unknown>
-}
-type Closable = Partial<Client>
 interface IoRedisClient extends Client {
   readonly isCluster?: boolean
   readonly options?: { readonly host?: string | undefined; readonly port?: number | undefined }
@@ -305,60 +294,4 @@ async function overNodeRedis(
     hasMoved,
     run: (script, keys, args) => plain.eval(script, { keys, arguments: args }),
   }
-}
-
-/** Rejects at the first failure. The cluster would try for ever, and only emit the reason. */
-function clientOfNode(cluster: NodeRedisClient, node: object): Promise<NodeRedisClient | undefined> {
-  return new Promise((resolve, reject) => {
-    cluster.on('node-error', (error: unknown) => reject(nodeFailure(error)))
-    Promise.resolve(cluster.nodeClient?.(node)).then(resolve, reject)
-  })
-}
-
-/** Start nodes may answer while the others have another password, or announce addresses of another network. */
-const nodeFailure = (error: unknown): Error =>
-  new Error(`${messageOf(error)} (at a node that the cluster names)`)
-
-/** Rejects at the first failure, because some clients try for ever. */
-function opened(client: Client, lost: () => void): Promise<unknown> {
-  // A cluster or sentinel of the package `redis` emits an error for each dead root node, and then tries the next one.
-  let skipped: unknown[] | undefined = 'nodeClient' in client || 'getSentinelNode' in client ? [] : undefined
-  // The cluster client of `ioredis` emits the refusal of a node, and rejects with an error that hides it.
-  let refusal: unknown
-  let closed = new Error('the connection was closed')
-  client.on('node error', (error: unknown) => {
-    if (isRefusal(error)) refusal ??= error
-    else if (/\b(connect|getaddrinfo) E/.test(String(error))) closed = nodeFailure(error)
-  })
-  return new Promise((resolve, reject) => {
-    for (const event of ['error', 'close', 'end', 'reconnecting'])
-      client.on(event, (error?: unknown) => {
-        if (skipped !== undefined) return void skipped.push(error)
-        lost()
-        reject(refusal ?? (isError(error) ? error : closed))
-      })
-    client
-      .connect()
-      .then(resolve, (error: unknown) => reject(refusal ?? reasonOf(error, skipped)))
-      .finally(() => (skipped = undefined))
-  })
-}
-
-const isRefusal = (error: unknown): boolean => /WRONGPASS|NOAUTH|NOPERM|No such master/.test(String(error))
-
-/** The errors of the root nodes explain a failure only if all of them failed. A refusal says more than a dead node. */
-function reasonOf(error: unknown, skipped: readonly unknown[] = []): unknown {
-  const errors = skipped.filter(isError)
-  const reason = errors.find(isRefusal) ?? errors.at(-1) ?? error
-  if (String(error).includes('None of the sentinels'))
-    return new Error(`All sentinels are unreachable. Last error: ${messageOf(reason)}`)
-  return String(error).includes('root nodes') ? reason : error
-}
-
-/** Resolves when the sockets are closed. */
-async function ended(client: Closable): Promise<void> {
-  const { status = 'end' } = client
-  const end = status === 'end' ? undefined : new Promise((resolve) => client.on?.('end', resolve))
-  await (client.disconnect ?? client.destroy)?.call(client)
-  await end
 }
