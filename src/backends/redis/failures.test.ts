@@ -33,3 +33,8 @@ it.each(['write EPIPE', 'the connection was closed'])('names the likely causes o
 it('does not blame TLS for the reset of a connection that worked', () => {
   expect(String(failureOf(new Error('read ECONNRESET'), 'mandate'))).not.toContain('TLS')
 })
+
+it.each(['Failed to refresh slots cache.', 'All sentinels are unreachable'])(
+  'names TLS, whose errors ioredis hides behind "%s"',
+  (text) => expect(String(failureOf(new Error(text), 'mandate'))).toContain('TLS options'),
+)

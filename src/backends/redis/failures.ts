@@ -53,8 +53,9 @@ const MEANINGS = {
   'no valid master node': 'a sentinel reports that the master is down, and no replica has taken over yet',
   // The address of a node that was only found may belong to another Redis by now.
   'All sentinels are unreachable':
-    'no listed sentinel names a master, and the backend asks no others: list them all, and check their password',
-  'Failed to refresh slots cache': 'no start node answers, and the backend asks no others: list several',
+    'no listed sentinel names a master, and the backend asks no others: list them all, and check their password and TLS options',
+  'Failed to refresh slots cache':
+    'no start node answers, and the backend asks no others: list several, and check the TLS options in redisOptions',
 }
 
 function wrong(expected: string, cause: Error): MandateError<'INVALID_OPTIONS'> {
