@@ -7,7 +7,7 @@ import { redis } from '../redis.ts'
 import { checkOf, connect, typedKeys } from './clients.ts'
 import { failureOf } from './failures.ts'
 import { keySlot } from './key-slot.ts'
-import { sentinelsAfter } from './sentinels.ts'
+import { sentinelsFrom } from './sentinels.ts'
 
 it('gives the times and the family of a URL as numbers, and leaves out tls=false', () => {
   expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
@@ -39,12 +39,12 @@ it('names the version that a sentinel of the package redis needs', () => {
   expect(() => redis({ database })).toThrow('createSentinel needs redis 6')
 })
 
-it('begins with the next sentinel after each attempt that failed', () => {
+it('lists the sentinels from any of them on', () => {
   const options = { sentinels: ['a', 'b', 'c'] }
-  expect(sentinelsAfter(0, options)).toEqual({ sentinels: ['a', 'b', 'c'] })
-  expect(sentinelsAfter(4, options)).toEqual({ sentinels: ['b', 'c', 'a'] })
-  expect(sentinelsAfter(1, { sentinelRootNodes: ['a', 'b'] })).toEqual({ sentinelRootNodes: ['b', 'a'] })
-  expect(sentinelsAfter(1, {})).toEqual({})
+  expect(sentinelsFrom(0, options)).toEqual({ sentinels: ['a', 'b', 'c'] })
+  expect(sentinelsFrom(1, options)).toEqual({ sentinels: ['b', 'c', 'a'] })
+  expect(sentinelsFrom(1, { sentinelRootNodes: ['a', 'b'] })).toEqual({ sentinelRootNodes: ['b', 'a'] })
+  expect(sentinelsFrom(1, {})).toEqual({})
 })
 
 const clientOf = (more: object = {}): object =>

@@ -7,13 +7,16 @@ import { messageOf } from '../../errors.ts'
 import { storeLookup } from '../../system/store-lookup.ts'
 import { loadFailure } from '../database/load-client.ts'
 import { Connector } from './connector.ts'
+import { firstToOpen } from './first-to-open.ts'
 import { keySlot } from './key-slot.ts'
 import { clientOfNode, ended, opened, type Client, type Closable } from './opening.ts'
 import {
   listenToSentinels,
+  masterOf,
+  sentinelCount,
   optionsOf,
   SENTINEL_RECONNECT_MS,
-  sentinelsAfter,
+  sentinelsFrom,
   subscribeToSentinels,
 } from './sentinels.ts'
 
@@ -73,21 +76,28 @@ interface NodeRedisClient extends Client {
  * Opens one connection for scripts and one for notices. In a cluster both lead to the master of the keys, so the loss of
  * another master closes neither.
  */
-export async function connect(options: ConnectOptions): Promise<Connection> {
+export function connect(options: ConnectOptions): Promise<Connection> {
+  const { database: client } = options
+  const sentinels = typeof client === 'string' ? 0 : sentinelCount(client)
+  if (typeof client === 'string' || sentinels < 2) return connectFrom({ ...options, firstSentinel: 0 })
+  return firstToOpen({ ...options, client, sentinels }, (firstSentinel, attempt) =>
+    connectFrom({ ...options, ...attempt, firstSentinel }),
+  )
+}
+
+type Attempt = ConnectOptions & { readonly firstSentinel: number }
+
+async function connectFrom(options: Attempt): Promise<Connection> {
   const { database, signal, lost } = options
   const ours: Closable[] = []
   const close = async (): Promise<void> => void (await Promise.allSettled(ours.map(ended)))
-  const open = async <G extends Client>(client: G): Promise<G> => {
+  const open = async <G extends Client>(client: G, onLost = lost): Promise<G> => {
     ours.push(client)
     signal.throwIfAborted()
-    await opened(client, lost)
+    await opened(client, onLost)
     return client
   }
-  const before = failuresOf(database)
-  const giveUp = (): void => {
-    if (typeof database !== 'string') failures.set(database, before + 1)
-    void close()
-  }
+  const giveUp = (): void => void close()
   signal.addEventListener('abort', giveUp)
   try {
     const isIoRedis = typeof database === 'string' || 'defineCommand' in database
@@ -169,12 +179,12 @@ interface Opened {
   readonly hasMoved: () => boolean
 }
 
-type Open = <G extends Client>(client: G) => Promise<G>
+type Open = <G extends Client>(client: G, lost?: () => void) => Promise<G>
 
 async function overIoRedis(
   database: string | IoRedis,
   open: Open,
-  { channel, heard, warn, lost }: ConnectOptions,
+  { channel, heard, warn, lost, firstSentinel }: Attempt,
 ): Promise<Opened> {
   // The client must not reconnect by itself. It would repeat requests that are under way, and hide that notices were
   // missed.
@@ -202,7 +212,7 @@ async function overIoRedis(
       ? await byUrl(database as string, own)
       : given.isCluster === true
         ? given.duplicate([], ofCluster)
-        : given.duplicate({ ...own, ...sentinelsAfter(failuresOf(given), given.options) }),
+        : given.duplicate({ ...own, ...sentinelsFrom(firstSentinel, given.options) }),
   )
   const masters = commands.nodes?.('master') ?? []
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
@@ -214,10 +224,6 @@ async function overIoRedis(
   const hasMoved = (): boolean => ownerNow() !== owner
   return { ears, hasMoved, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
 }
-
-/** By client of the application, the attempts to connect that were given up. Those at the same time count once. */
-const failures = new WeakMap<object, number>()
-const failuresOf = (database: string | object): number => failures.get(Object(database) as object) ?? 0
 
 async function byUrl(url: string, options: object): Promise<IoRedisClient> {
   const Redis = await loadIoRedis()
@@ -259,7 +265,7 @@ export async function loadIoRedis() {
 async function overNodeRedis(
   database: NodeRedis,
   open: Open,
-  { channel, heard, warn, lost }: ConnectOptions,
+  { channel, heard, warn, lost, firstSentinel }: Attempt,
 ): Promise<Opened> {
   const given = database as unknown as NodeRedisClient
   const sentinel = 'getSentinelNode' in given ? optionsOf(given) : undefined
@@ -271,11 +277,15 @@ async function overNodeRedis(
   const ofSentinel = {
     maxCommandRediscovers: 0,
     replicaPoolSize: 0,
-    ...sentinelsAfter(failuresOf(given), sentinel),
+    ...sentinelsFrom(firstSentinel, sentinel),
   }
-  const commands = await open(
-    given.duplicate(isCluster(database) ? ofCluster : sentinel ? ofSentinel : modern),
-  )
+  const copy = given.duplicate(isCluster(database) ? ofCluster : sentinel ? ofSentinel : modern)
+  // The copy of a sentinel only finds the master. It would hold back all requests while it asks a silent sentinel.
+  const isFinder = sentinel !== undefined && '_execute' in copy
+  await open(copy, isFinder ? () => undefined : lost)
+  const master = isFinder ? await masterOf<NodeRedisClient>(copy) : undefined
+  const commands = master ? await open(master.duplicate({ keyPrefix: sentinel?.keyPrefix })) : copy
+  if (master) ended(copy).catch(() => undefined)
   const ownerNow = () => commands.slots?.[keySlot(channel)]?.master
   const owner = ownerNow()
   // The client never asks again. The next attempt may begin at another root node.
@@ -287,7 +297,7 @@ async function overNodeRedis(
   // The application may want its own answers as buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
-  const others = sentinel && (await listenToSentinels(commands, sentinel, { warn, lost }))
+  const others = master && listenToSentinels(master, sentinel ?? {}, { warn, lost })
   return {
     ears,
     others,

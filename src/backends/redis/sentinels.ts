@@ -5,13 +5,20 @@ import { MandateError } from '../../errors.ts'
 /** By default `ioredis` is deaf to a restarted sentinel for a minute. */
 export const SENTINEL_RECONNECT_MS = 500
 
-/** Clients wait longer for a silent sentinel than an attempt may take. So the next attempt begins at the next one. */
-export function sentinelsAfter(attempts: number, options: object = {}): object {
-  const key = 'sentinelRootNodes' in options ? 'sentinelRootNodes' : 'sentinels'
-  const all: unknown = Reflect.get(options, key)
-  if (!Array.isArray(all)) return {}
-  const first = attempts % all.length
-  return { [key]: [...all.slice(first), ...all.slice(0, first)] }
+const keyOf = (options: object): string =>
+  'sentinelRootNodes' in options ? 'sentinelRootNodes' : 'sentinels'
+
+/** 0 for a client without sentinels. */
+export function sentinelCount(client: { readonly options?: object; duplicate(): unknown }): number {
+  const options = 'getSentinelNode' in client ? optionsOf(client) : (client.options ?? {})
+  const all: unknown = Reflect.get(options, keyOf(options))
+  return Array.isArray(all) ? all.length : 0
+}
+
+/** The option that lists the same sentinels from the index `first` on. */
+export function sentinelsFrom(first: number, options: object = {}): object {
+  const all: unknown = Reflect.get(options, keyOf(options))
+  return Array.isArray(all) ? { [keyOf(options)]: [...all.slice(first), ...all.slice(0, first)] } : {}
 }
 
 interface Sentinel {
@@ -89,6 +96,7 @@ interface Address {
 interface SentinelOptions {
   readonly name?: string
   readonly RESP?: number
+  readonly keyPrefix?: unknown
   readonly sentinelRootNodes?: readonly Address[]
   readonly sentinelClientOptions?: { readonly socket?: object }
   readonly nodeAddressMap?: Readonly<Record<string, Address>> | ((address: string) => Address | undefined)
@@ -103,12 +111,10 @@ interface Subscriber {
   on(event: string, listener: (error: unknown) => void): unknown
 }
 
-/** A private member of `createSentinel`. It lends the client of the master. */
-interface Lender {
-  _execute?<T>(
-    isReadonly: false,
-    use: (client: { readonly constructor: { create(options: object): Subscriber } }) => T,
-  ): Promise<T>
+/** The client by which `createSentinel` reaches the master. `_execute` is private. */
+export function masterOf<Client>(sentinel: object): Promise<Client> {
+  const lender = sentinel as { _execute(isReadonly: false, use: (client: Client) => Client): Promise<Client> }
+  return lender._execute(false, (client) => client)
 }
 
 /** `createSentinel` has no getter for its options, but `duplicate` passes them to the constructor. */
@@ -121,14 +127,13 @@ export function optionsOf(sentinel: { duplicate(): unknown }): SentinelOptions {
  * Opens a client for each listed sentinel of `createSentinel`, which listens to only one of them. The caller destroys them.
  * Does not wait for the connections, because a sentinel may be silent.
  */
-export async function listenToSentinels(
-  sentinel: object,
+export function listenToSentinels(
+  master: object,
   { name, RESP, sentinelRootNodes = [], sentinelClientOptions, nodeAddressMap = {} }: SentinelOptions,
   on: Listeners,
-): Promise<readonly { destroy(): void }[]> {
+): readonly { destroy(): void }[] {
   // This is the class of the application's own copy of the package, which an import might not find.
-  const Client = await (sentinel as Lender)._execute?.(false, (client) => client.constructor)
-  if (Client === undefined) return []
+  const Client = master.constructor as unknown as { create(options: object): Subscriber }
   const watch = watchRefusals(sentinelRootNodes.length, on)
   const switched = (message: string): void => void (message.startsWith(`${name} `) && on.lost())
   return sentinelRootNodes.map((node) => {

@@ -362,3 +362,23 @@ it('frees a released election if the server lacks the release', async () => {
   await server.restart()
   expect((await next.campaign()).token).toBeGreaterThan(leadership?.token ?? 0n)
 })
+
+it.each(['ioredis', 'redis'])(
+  'the first campaign with %s passes a silent sentinel, and keeps the keyPrefix',
+  async (client) => {
+    const master = await keep(RedisServer.start())
+    const sentinel = await sentinelOf(master)
+    const silent = await keep(FaultProxy.to(sentinel.address))
+    silent.blackHole()
+    const sentinels = [{ host: '127.0.0.1', port: silent.port }, nodeOf(sentinel)]
+    const common = { name: 'shop', keyPrefix: 'app:' }
+    const database =
+      client === 'ioredis'
+        ? new Redis({ ...common, sentinels, lazyConnect: true })
+        : createSentinel({ ...common, sentinelRootNodes: sentinels })
+    const backend = redis({ database, onBackgroundFailure: () => undefined })
+    open.push(backend)
+    await createElection({ name: 'billing', backend }).campaign()
+    expect(await master.operator.exists('app:{mandate}:election:billing')).toBe(1)
+  },
+)

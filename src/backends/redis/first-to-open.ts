@@ -1,0 +1,55 @@
+/** Connects past a silent sentinel. Clients ask their sentinels in order, and wait longer for one than a start may take. */
+
+/** An attempt that takes longer gets a rival, which begins at the next sentinel. */
+const HEAD_START_MS = 1000
+
+interface Attempt {
+  readonly signal: AbortSignal
+  lost(): void
+}
+
+/** By client of the application, the sentinel at which the next connection begins. */
+const preferred = new WeakMap<object, number>()
+
+/** Settles like the first attempt that settles, and ends the others. `open` begins at the sentinel with the index `first`. */
+export function firstToOpen<Open extends { close(): Promise<void> }>(
+  { client, sentinels, signal, lost }: Attempt & { readonly client: object; readonly sentinels: number },
+  open: (first: number, attempt: Attempt) => Promise<Open>,
+): Promise<Open> {
+  const start = preferred.get(client) ?? 0
+  const attempts: AbortController[] = []
+  let timer: NodeJS.Timeout | undefined
+  const endOthers = (winner?: AbortController): void => {
+    clearTimeout(timer)
+    signal.removeEventListener('abort', giveUp)
+    for (const attempt of attempts) if (attempt !== winner) attempt.abort(signal.reason)
+  }
+  const giveUp = (): void => {
+    preferred.set(client, (start + attempts.length) % sentinels)
+    endOthers()
+  }
+  signal.addEventListener('abort', giveUp)
+  return new Promise((resolve, reject) => {
+    const begin = (): void => {
+      const first = (start + attempts.length) % sentinels
+      const attempt = new AbortController()
+      if (attempts.push(attempt) < sentinels) timer = setTimeout(begin, HEAD_START_MS)
+      const own = { signal: attempt.signal, lost: () => void (attempt.signal.aborted || lost()) }
+      const opened = (connection: Open): unknown => {
+        if (attempt.signal.aborted) return connection.close().then(() => failed(signal.reason))
+        preferred.set(client, first)
+        endOthers(attempt)
+        return resolve(connection)
+      }
+      const failed = (error: unknown): void => {
+        // The end of a rival says nothing.
+        if (attempt.signal.aborted && !signal.aborted) return
+        endOthers()
+        reject(error as Error)
+      }
+      void open(first, own).then(opened, failed)
+    }
+    signal.throwIfAborted()
+    begin()
+  })
+}
