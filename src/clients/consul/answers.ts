@@ -97,6 +97,12 @@ export function serverAddressIn(text: string): string | undefined {
   return role === 'consul' ? `${host.includes(':') ? `[${host}]` : host}:${textOf(port)}` : undefined
 }
 
+/** True if the agent's status in Serf is leaving (2) or left (3). It serves HTTP for some more seconds. */
+export function isLeavingIn(text: string): boolean {
+  const { Status: status } = fieldsOf(fieldsOf(jsonIn(text))['Member'])
+  return status === 2 || status === 3
+}
+
 function textOf(value: unknown): string {
   return typeof value === 'string' ? value : ''
 }

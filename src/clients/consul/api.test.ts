@@ -103,3 +103,16 @@ it('a token that is unknown right after an outage is not given up', async () => 
   answer = [403, 'ACL not found']
   await expect(api.getKey('job', call)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
 })
+
+it.each([
+  [1, 'accepted'],
+  [2, 'BACKEND_UNAVAILABLE'],
+  [3, 'BACKEND_UNAVAILABLE'],
+])('a session at an agent with the status %i in Serf is %s', async (Status, outcome) => {
+  const { api } = apiWith(() => [200, JSON.stringify({ Member: { Status, Tags: { role: 'node' } } })])
+  const said = await api.possibleServers(call).then(
+    () => 'accepted',
+    ({ code }: { code: string }) => code,
+  )
+  expect(said).toBe(outcome)
+})

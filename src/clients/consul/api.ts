@@ -5,6 +5,7 @@ import {
   datacenterIn,
   entriesIn,
   lastIndexIn,
+  isLeavingIn,
   serverAddressIn,
   sessionsIn,
   txnErrorsIn,
@@ -81,11 +82,18 @@ export class ConsulApi {
     return Array.isArray(list) ? list.map(String) : []
   }
 
-  /** The Raft address of the agent, if it is a server. Those of all servers, if the token may not read that. */
+  /**
+   * The Raft address of the agent, if it is a server. Those of all servers, if the token may not read that.
+   * @throws BACKEND_UNAVAILABLE if the agent is leaving. The servers would end a new session after the agent is gone, so
+   * its leader would not learn of that.
+   */
   async possibleServers(call: Call): Promise<readonly string[]> {
     const asked = { what: "the agent's address", rule: 'no rule', accepts: isRefused }
     const { status, text } = await this.#requests.get('/v1/agent/self', asked, call)
-    return status === 200 ? [serverAddressIn(text) ?? []].flat() : this.servers(call)
+    if (status !== 200) return this.servers(call)
+    if (isLeavingIn(text))
+      throw new MandateError('BACKEND_UNAVAILABLE', "Consul's agent is leaving its cluster", {})
+    return [serverAddressIn(text) ?? []].flat()
   }
 
   // ---- the agent ------------------------------------------------------------------------------------------------
