@@ -206,6 +206,8 @@ export class BlankMembership {
     const { self } = this.#options
     const blank = `peer '${self}' has no data yet, and waits`
     const hasMoved = this.#isRecent(this.#movedAt)
+    if (this.#seen.hasOldVersion)
+      return `${blank} until the others let it in. A peer of version 0.1.0 can prevent that: upgrade it`
     if (this.#seen.hasMember)
       return `${blank} until the others let it in or start over with it${hasMoved ? '. A removed peer that still runs can prevent that' : ''}`
     if (this.#hasMetOtherCluster)

@@ -575,6 +575,7 @@ describe('Membership', () => {
       list.clock.advance(1000)
     }
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.peers.get('a')?.blank.reason).toContain('version 0.1.0 can prevent that: upgrade it')
     // It let both in, and so did another member.
     list.start('b', { founding: originalFounding })
     list.peers.get('a')?.met('c', { storageId: 'old' }, { ...old, letsIn: true })
