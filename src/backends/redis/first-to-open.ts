@@ -45,7 +45,7 @@ export function firstToOpen<Open extends { close(): Promise<void> }>(
         // The end of a rival says nothing.
         if (attempt.signal.aborted && !signal.aborted) return
         endOthers()
-        reject(error as Error)
+        reject(error)
       }
       void open(first, own).then(opened, failed)
     }
