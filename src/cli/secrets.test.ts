@@ -135,6 +135,9 @@ test.each([
   ['db:5432/shop?role=a@b&password=hun@ter22', 'db:5432/shop?role=a@b&password=***'],
   ['db:5432?role=a@b&password=hun@ter22', 'db:5432?role=a@b&password=***'],
   ['app:12?a=b@db/shop?password=se@cret99', 'app:***@db/shop?password=***'],
+  ['app:12?a=b@[::1]:5432/shop', 'app:***@[::1]:5432/shop'],
+  ['app:12?a=b@/shop?host=/run', 'app:***@/shop?host=/run'],
+  ['db:5432?sslcert=/opt/pg@16/c.pem', 'db:5432?sslcert=/opt/pg@16/c.pem'],
   ['app@server:12?a=b@db/shop', 'app@server:***@db/shop'],
 ])('hides each password of %s', (url, shown) => {
   expect(hideSecretsOfUrl(`postgres://${url}`)).toBe(`postgres://${shown}`)

@@ -9,7 +9,7 @@ export const PASSWORD_HINT =
  * `@`, so they do not count.
  */
 export const LOGIN_AS_QUERY =
-  /^(\w+:\/\/[^:/?]*:)\d*[?#].*?(?<![?&][\w-]*(?:user|pass|name|options|host)[\w-]*=[^&]*)@(?=[\w.-]+(?::\d+)?(?:[/?]|$))/is
+  /^(\w+:\/\/[^:/?]*:)\d*[?#].*?(?<![?&][\w-]*(?:user|pass|name|options|host|ssl|path)[\w-]*=[^&]*)@(?=(?:[\w.%,:[\]-]*[\w\]])?(?:[/?]|$))/is
 
 /** Whether the clients of databases can read the URL. */
 export function isDatabaseUrl(text: string): boolean {
