@@ -91,10 +91,10 @@ async function connectFrom(options: Attempt): Promise<Connection> {
   const { database, signal, lost } = options
   const ours: Closable[] = []
   const close = async (): Promise<void> => void (await Promise.allSettled(ours.map(ended)))
-  const open = async <G extends Client>(client: G, onLost = lost): Promise<G> => {
+  const open = async <G extends Client>(client: G): Promise<G> => {
     ours.push(client)
     signal.throwIfAborted()
-    await opened(client, onLost)
+    await opened(client, lost)
     return client
   }
   const giveUp = (): void => void close()
@@ -179,7 +179,7 @@ interface Opened {
   readonly hasMoved: () => boolean
 }
 
-type Open = <G extends Client>(client: G, lost?: () => void) => Promise<G>
+type Open = <G extends Client>(client: G) => Promise<G>
 
 async function overIoRedis(
   database: string | IoRedis,
@@ -280,12 +280,11 @@ async function overNodeRedis(
     ...sentinelsFrom(firstSentinel, sentinel),
   }
   const copy = given.duplicate(isCluster(database) ? ofCluster : sentinel ? ofSentinel : modern)
-  // The copy of a sentinel only finds the master. It would hold back all requests while it asks a silent sentinel.
-  const isFinder = sentinel !== undefined && '_execute' in copy
-  await open(copy, isFinder ? () => undefined : lost)
-  const master = isFinder ? await masterOf<NodeRedisClient>(copy) : undefined
+  await open(copy)
+  // The copy of a sentinel stays open, because it notices a fail-over that the listeners miss while they connect.
+  // Scripts go past it, because it holds back all requests while it asks a silent sentinel.
+  const master = sentinel && '_execute' in copy ? await masterOf<NodeRedisClient>(copy) : undefined
   const commands = master ? await open(master.duplicate({ keyPrefix: sentinel?.keyPrefix })) : copy
-  if (master) ended(copy).catch(() => undefined)
   const ownerNow = () => commands.slots?.[keySlot(channel)]?.master
   const owner = ownerNow()
   // The client never asks again. The next attempt may begin at another root node.

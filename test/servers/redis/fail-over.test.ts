@@ -382,3 +382,24 @@ it.each(['ioredis', 'redis'])(
     expect(await master.operator.exists('app:{mandate}:election:billing')).toBe(1)
   },
 )
+
+it('a sentinel of redis leaves the old master after a fail-over that it could not hear', async () => {
+  const master = await keep(RedisServer.start(NEVER_DEMOTED))
+  const replica = await keep(RedisServer.replicaOf(master.address))
+  const sentinel = await sentinelOf(master)
+  const link = await keep(FaultProxy.to(sentinel.address))
+  const sentinelRootNodes = [{ host: '127.0.0.1', port: link.port }]
+  const database = createSentinel({ name: 'shop', sentinelRootNodes, nodeClientOptions: { name: 'ours' } })
+  const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
+  const election = createElection({ name: 'billing', backend })
+  open.push(backend, election)
+  void election.lead(({ lost }) => lost)
+  await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+  await link.refuse()
+  link.reset()
+  await failOver(sentinel)
+  const state = async () => String(await sentinel.operator.call('SENTINEL', 'MASTER', 'shop'))
+  await expect.poll(state, { timeout: 30_000 }).toContain(`port,${nodeOf(replica).port},`)
+  await link.heal()
+  await expect.poll(() => replica.operator.client('LIST'), { timeout: 30_000 }).toContain('name=ours')
+})
