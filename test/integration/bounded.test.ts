@@ -3,6 +3,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { readdirSync, statSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
 import { expect, test } from 'vitest'
 import { raft } from '../../src/backends/raft.ts'
@@ -72,6 +73,8 @@ test('campaigns, cancellations, observers, short-lived clients and broken connec
     const [before, heapBefore, logBefore] = [held(), process.memoryUsage().heapUsed, logBytes()]
     for (let number = 1; number <= cycles; number++) await cycle(cycles + number)
 
+    // A closed client keeps the timer for its look-ups for 10 s. Counting blocks the event loop, and would delay that.
+    await pause(11_000)
     const grown = (now: Held): string[] =>
       Object.keys(now)
         .filter((kind) => now[kind]! - before[kind]! >= cycles / 4)
@@ -88,7 +91,7 @@ test('campaigns, cancellations, observers, short-lived clients and broken connec
     sockets.close()
     await stage.close()
   }
-})
+}, 300_000)
 
 /** Records every connection that this process opens. */
 function watchSockets(): { breakOne(number: number): void; close(): void } {
