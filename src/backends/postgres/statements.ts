@@ -27,7 +27,7 @@ export function channelOf(prefix: string): string {
   return prefix.length <= 63 ? prefix : createHash('sha256').update(prefix).digest('hex').slice(0, 32)
 }
 
-/** `prefix` begins the names of the tables, perhaps with their schema. */
+/** The table names begin with `prefix`, which may include a schema. */
 export function statementsFor(prefix: string) {
   const channel = channelOf(prefix)
   // A schema may be named as a keyword is, such as `user`.

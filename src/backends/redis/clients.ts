@@ -282,7 +282,7 @@ async function overNodeRedis(
   const copy = given.duplicate(isCluster(database) ? ofCluster : sentinel ? ofSentinel : modern)
   await open(copy)
   // The copy of a sentinel stays open, because it notices a fail-over that the listeners miss while they connect.
-  // Scripts go past it, because it holds back all requests while it asks a silent sentinel.
+  // Scripts use a connection of their own, because the copy delays all requests while it asks a silent sentinel.
   const master = sentinel && '_execute' in copy ? await masterOf<NodeRedisClient>(copy) : undefined
   const commands = master ? await open(master.duplicate({ keyPrefix: sentinel?.keyPrefix })) : copy
   const ownerNow = () => commands.slots?.[keySlot(channel)]?.master

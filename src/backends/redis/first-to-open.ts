@@ -1,4 +1,4 @@
-/** Connects past a silent sentinel. Clients ask their sentinels in order, and wait longer for one than a start may take. */
+/** Tries the next sentinel while one is silent. A client would wait for the silent one until the start times out. */
 
 /** An attempt that takes longer gets a rival, which begins at the next sentinel. */
 const HEAD_START_MS = 1000
@@ -8,7 +8,7 @@ interface Attempt {
   lost(): void
 }
 
-/** By client of the application, the sentinel at which the next connection begins. */
+/** For each client of the application, the index of the sentinel to ask first. */
 const preferred = new WeakMap<object, number>()
 
 /** Settles like the first attempt that settles, and ends the others. `open` begins at the sentinel with the index `first`. */
