@@ -15,6 +15,7 @@ import { Link } from './database/link.ts'
 import type { OptionRule } from './option-problems.ts'
 import { connect } from './redis/clients.ts'
 import type { RedisDatabase } from './redis/clients.ts'
+import { sentinelCount } from './redis/sentinels.ts'
 import { RedisTable } from './redis/table.ts'
 
 export type { IoRedis, NodeRedis, RedisDatabase } from './redis/clients.ts'
@@ -61,7 +62,9 @@ export function redis(options: RedisOptions): Backend {
       notices.arrive = true
       return connection
     }
-    const link = new Link({ clock: env.clock, notices, connectMs, open })
+    const hasSentinels = typeof database !== 'string' && sentinelCount(database) > 0
+    const hint = hasSentinels ? 'the master and one of the listed sentinels must answer' : undefined
+    const link = new Link({ clock: env.clock, notices, connectMs, hint, open })
     return new RedisTable({ link, env, prefix, channel, leaseMs })
   })
 }

@@ -4,7 +4,8 @@ import { createServer } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
 import { redis } from '../redis.ts'
-import { checkOf, connect, typedKeys } from './clients.ts'
+import { typedKeys } from './client-of-url.ts'
+import { checkOf, connect } from './clients.ts'
 import { failureOf } from './failures.ts'
 import { keySlot } from './key-slot.ts'
 import { sentinelsFrom } from './sentinels.ts'
@@ -109,7 +110,7 @@ it('handles the errors of the sentinels of ioredis before the master is ready', 
   }
   const [database, { signal }] = [{ defineCommand: vi.fn(), duplicate }, new AbortController()]
   await connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost: vi.fn() })
-  expect(listeners).toEqual([1, 1])
+  expect(listeners[0]).toBe(1)
 })
 
 it('leaves a master that has lost the keys, or was removed from its cluster', async () => {

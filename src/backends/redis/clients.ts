@@ -2,14 +2,12 @@
  * Opens connections with the Redis client of the application. It duplicates that client, and leaves the original
  * unchanged.
  */
-import { isIP } from 'node:net'
 import { messageOf } from '../../errors.ts'
-import { storeLookup } from '../../system/store-lookup.ts'
-import { loadFailure } from '../database/load-client.ts'
-import { Connector } from './connector.ts'
+import { clientOfUrl } from './client-of-url.ts'
 import { firstToOpen } from './first-to-open.ts'
 import { keySlot } from './key-slot.ts'
 import { clientOfNode, ended, opened, type Client, type Closable } from './opening.ts'
+import { SentinelContact } from './sentinel-contact.ts'
 import {
   listenToSentinels,
   masterOf,
@@ -79,17 +77,19 @@ interface NodeRedisClient extends Client {
 export function connect(options: ConnectOptions): Promise<Connection> {
   const { database: client } = options
   const sentinels = typeof client === 'string' ? 0 : sentinelCount(client)
-  if (typeof client === 'string' || sentinels < 2) return connectFrom({ ...options, firstSentinel: 0 })
+  if (typeof client === 'string' || sentinels < 2) return connectFrom(0, options)
   return firstToOpen({ ...options, client, sentinels }, (firstSentinel, attempt) =>
-    connectFrom({ ...options, ...attempt, firstSentinel }),
+    connectFrom(firstSentinel, { ...options, ...attempt }),
   )
 }
 
-type Attempt = ConnectOptions & { readonly firstSentinel: number }
+type Attempt = ConnectOptions & { readonly firstSentinel: number; readonly contact: SentinelContact }
 
-async function connectFrom(options: Attempt): Promise<Connection> {
+async function connectFrom(firstSentinel: number, options: ConnectOptions): Promise<Connection> {
   const { database, signal, lost } = options
-  const ours: Closable[] = []
+  const contact = new SentinelContact(options)
+  const attempt = { ...options, firstSentinel, contact }
+  const ours: Closable[] = [contact]
   const close = async (): Promise<void> => void (await Promise.allSettled(ours.map(ended)))
   const open = async <G extends Client>(client: G): Promise<G> => {
     ours.push(client)
@@ -106,7 +106,7 @@ async function connectFrom(options: Attempt): Promise<Connection> {
       ears,
       others = [],
       hasMoved,
-    } = await (isIoRedis ? overIoRedis(database, open, options) : overNodeRedis(database, open, options))
+    } = await (isIoRedis ? overIoRedis(database, open, attempt) : overNodeRedis(database, open, attempt))
     ours.push(...others)
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
@@ -120,12 +120,15 @@ async function connectFrom(options: Attempt): Promise<Connection> {
       throw error
     }
     const check = checkOf(ears, lost)
-    const answered = (answer: unknown): unknown => {
+    const answered = ([answer]: readonly unknown[]): unknown => {
       // The former master passes on notices only until it is removed from the cluster.
       if (hasMoved()) lost()
       return check(answer)
     }
-    return { run: (...request) => run(...request).then(answered, refused), close }
+    return {
+      run: (...request) => Promise.all([run(...request), contact.confirm()]).then(answered, refused),
+      close,
+    }
   } catch (error) {
     await close()
     if (signal.aborted) throw signal.reason
@@ -184,7 +187,7 @@ type Open = <G extends Client>(client: G) => Promise<G>
 async function overIoRedis(
   database: string | IoRedis,
   open: Open,
-  { channel, heard, warn, lost, firstSentinel }: Attempt,
+  { channel, heard, contact, firstSentinel }: Attempt,
 ): Promise<Opened> {
   // The client must not reconnect by itself. It would repeat requests that are under way, and hide that notices were
   // missed.
@@ -202,70 +205,30 @@ async function overIoRedis(
     ...own,
   }
   const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions }
-  // The connections to the sentinels start at 'connect'. Version 5 prints their errors until they have a listener.
-  const openWatched = (client: IoRedisClient, report = warn): Promise<IoRedisClient> => {
-    client.on('connect', () => subscribeToSentinels(client, { warn: report, lost }))
-    return open(client)
-  }
-  const commands = await openWatched(
+  const commands: IoRedisClient =
     given === undefined
-      ? await byUrl(database as string, own)
+      ? await clientOfUrl(database as string, own)
       : given.isCluster === true
         ? given.duplicate([], ofCluster)
-        : given.duplicate({ ...own, ...sentinelsFrom(firstSentinel, given.options) }),
-  )
+        : given.duplicate({ ...own, ...sentinelsFrom(firstSentinel, given.options) })
+  // The connections to the sentinels start at 'connect'. Version 5 prints their errors until they have a listener.
+  commands.on('connect', () => subscribeToSentinels(commands, contact))
+  await open(commands)
   const masters = commands.nodes?.('master') ?? []
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
   const owner = ownerNow()
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
-  const ears = await openWatched((node ?? commands).duplicate(own), () => undefined)
+  const ears = await open((node ?? commands).duplicate({ ...own, failoverDetector: false }))
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
   const hasMoved = (): boolean => ownerNow() !== owner
   return { ears, hasMoved, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
 }
 
-async function byUrl(url: string, options: object): Promise<IoRedisClient> {
-  const Redis = await loadIoRedis()
-  const { address, typed } = typedKeys(url)
-  const client = new Redis(address, { ...typed, ...options })
-  const { tls, host = '', path, sentinels } = client.options
-  if (path || sentinels) return client
-  // Proxies choose the server by this name, and `ioredis` sends none.
-  const servername = isIP(host) === 0 ? host : undefined
-  const byName: object = tls
-    ? { tls: { servername, ...(tls as object), lookup: storeLookup } }
-    : { Connector }
-  return client.duplicate(byName)
-}
-
-/** `ioredis` leaves the values of a query as text. It throws at a time as text, and takes 'false' for true. */
-export function typedKeys(url: string): { readonly address: string; readonly typed: object } {
-  const [start = '', query = ''] = url.split(/\?(.*)/s)
-  const typed: Record<string, number> = {}
-  const rest = query.split('&').filter((pair) => {
-    const [, key, ms] = /^(\w+Timeout|keepAlive|family)=(\d+)$/.exec(pair) ?? []
-    // People write 0 for no limit, and `ioredis` would give up at once.
-    if (key !== undefined && !/^(command|socket)Timeout=0$/.test(pair)) typed[key] = Number(ms)
-    return key === undefined && !/^(tls=(false|0))?$/.test(pair)
-  })
-  return { address: rest.length === 0 ? start : `${start}?${rest.join('&')}`, typed }
-}
-
-export async function loadIoRedis() {
-  try {
-    const loaded = await import('ioredis')
-    // Before version 5.2.5, and in some bundles, there is only the default export.
-    return 'Redis' in (loaded as object) ? loaded.Redis : (loaded.default as never)
-  } catch (cause) {
-    throw loadFailure('ioredis', cause)
-  }
-}
-
 async function overNodeRedis(
   database: NodeRedis,
   open: Open,
-  { channel, heard, warn, lost, firstSentinel }: Attempt,
+  { channel, heard, contact, lost, firstSentinel }: Attempt,
 ): Promise<Opened> {
   const given = database as unknown as NodeRedisClient
   const sentinel = 'getSentinelNode' in given ? optionsOf(given) : undefined
@@ -296,7 +259,7 @@ async function overNodeRedis(
   // The application may want its own answers as buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
-  const others = master && listenToSentinels(master, sentinel ?? {}, { warn, lost })
+  const others = master && listenToSentinels(master, sentinel ?? {}, { contact, lost })
   return {
     ears,
     others,

@@ -1,6 +1,6 @@
 /** Listens to all sentinels of a client, because after a planned fail-over the old master renews leases for 10 s. */
 import { getEventListeners } from 'node:events'
-import { MandateError } from '../../errors.ts'
+import type { SentinelContact } from './sentinel-contact.ts'
 
 /** By default `ioredis` is deaf to a restarted sentinel for a minute. */
 export const SENTINEL_RECONNECT_MS = 500
@@ -23,9 +23,10 @@ export function sentinelsFrom(first: number, options: object = {}): object {
 
 interface Sentinel {
   subscribe(channel: string): Promise<unknown>
+  ping(): Promise<unknown>
   readonly options: { autoResubscribe?: boolean }
   readonly stream?: { setKeepAlive(isOn: boolean, idleMs: number): unknown }
-  on(event: 'ready' | 'error', listener: (error: unknown) => void): unknown
+  on(event: 'ready' | 'error' | 'close', listener: (error: unknown) => void): unknown
 }
 
 /** Private members of the client, so each of them may be absent. */
@@ -37,44 +38,14 @@ interface Internals {
   }
 }
 
-const FORBIDDEN =
-  'a sentinel refuses SUBSCRIBE, so a fail-over goes unnoticed, and two may lead. Give its user +subscribe &+switch-master'
-const UNAUTHORIZED =
-  'a sentinel refuses the login, so it reports no fail-over. Start this process with the new password'
 /** Firewalls forget idle connections, and version 5 of the client waits for two hours. */
 const KEEP_ALIVE_MS = 10_000
 
-interface Listeners {
-  warn(error: Error): void
-  lost(): void
-}
-
-/** Reports the sentinels that refuse. Calls `lost` if all that run do, because the master may be replaced unnoticed. */
-function watchRefusals(count: number, { warn, lost }: Listeners) {
-  const warnings = new Set<string>()
-  const unheard = new Map<object, 'refuses' | 'is down'>()
-  const warnOnce = (text: string): void => {
-    if (!warnings.has(text)) warn(new MandateError('INVALID_OPTIONS', text, { option: 'database' }))
-    warnings.add(text)
-  }
-  return (client: object) => ({
-    subscribed: (): void => void unheard.delete(client),
-    failed: (error: unknown): void => {
-      if (String(error).includes('NOPERM')) return warnOnce(FORBIDDEN)
-      const refuses = /WRONGPASS|NOAUTH/.test(String(error))
-      if (refuses) warnOnce(UNAUTHORIZED)
-      if (refuses || !unheard.has(client)) unheard.set(client, refuses ? 'refuses' : 'is down')
-      if (unheard.size === count && [...unheard.values()].includes('refuses')) lost()
-    },
-  })
-}
-
 /** Repeats the subscription of `ioredis`, which hides a refusal, and gives up on a sentinel that starts late. */
-export function subscribeToSentinels(redis: object, on: Listeners): void {
+export function subscribeToSentinels(redis: object, contact: SentinelContact): void {
   const sentinels = (redis as Internals).connector?.failoverDetector?.sentinels ?? []
-  const watch = watchRefusals(sentinels.length, on)
   for (const { client } of sentinels) {
-    const { subscribed, failed } = watch(client)
+    const { subscribed, failed } = contact.add(client)
     const subscribe = (): void => {
       client.stream?.setKeepAlive(true, KEEP_ALIVE_MS)
       client.subscribe('+switch-master').then(subscribed, failed)
@@ -82,6 +53,7 @@ export function subscribeToSentinels(redis: object, on: Listeners): void {
     // Version 5 does not catch a refusal of its own attempt, which would end the process.
     client.options.autoResubscribe = false
     client.on('error', failed)
+    client.on('close', failed)
     client.on('ready', subscribe)
     subscribe()
   }
@@ -107,6 +79,7 @@ interface Subscriber {
   readonly isOpen: boolean
   connect(): Promise<unknown>
   destroy(): unknown
+  ping(): Promise<unknown>
   subscribe(channel: string, listener: (message: string) => void): Promise<unknown>
   on(event: string, listener: (error: unknown) => void): unknown
 }
@@ -130,12 +103,11 @@ export function optionsOf(sentinel: { duplicate(): unknown }): SentinelOptions {
 export function listenToSentinels(
   master: object,
   { name, RESP, sentinelRootNodes = [], sentinelClientOptions, nodeAddressMap = {} }: SentinelOptions,
-  on: Listeners,
+  { contact, lost }: { readonly contact: SentinelContact; lost(): void },
 ): readonly { destroy(): void }[] {
   // This is the class of the application's own copy of the package, which an import might not find.
   const Client = master.constructor as unknown as { create(options: object): Subscriber }
-  const watch = watchRefusals(sentinelRootNodes.length, on)
-  const switched = (message: string): void => void (message.startsWith(`${name} `) && on.lost())
+  const switched = (message: string): void => void (message.startsWith(`${name} `) && lost())
   return sentinelRootNodes.map((node) => {
     const listed = `${node.host}:${node.port}`
     const mapped = typeof nodeAddressMap === 'function' ? nodeAddressMap(listed) : nodeAddressMap[listed]
@@ -144,8 +116,8 @@ export function listenToSentinels(
     const closed = new AbortController()
     const own = { host, port, signal: closed.signal, reconnectStrategy: () => beforeRetry(closed.signal) }
     const socket = { ...sentinelClientOptions?.socket, ...own }
-    const client = Client.create({ RESP, ...sentinelClientOptions, socket })
-    const { subscribed, failed } = watch(client)
+    const client = Client.create({ RESP, ...sentinelClientOptions, socket, disableOfflineQueue: false })
+    const { subscribed, failed } = contact.add(client)
     client.on('error', failed)
     client.on('ready', () => void client.subscribe('+switch-master', switched).then(subscribed, failed))
     client.connect().catch(failed)

@@ -1,6 +1,6 @@
 /** The version and the clock of a store, if it reports them to a client with these rights. */
 import type { ClusterAccess } from '../../backends/kubernetes/access/access.ts'
-import { loadIoRedis, typedKeys } from '../../backends/redis/clients.ts'
+import { loadIoRedis, typedKeys } from '../../backends/redis/client-of-url.ts'
 import { settledOrAborted } from '../../backends/settled.ts'
 import { once } from 'node:events'
 import { connect } from 'node:net'

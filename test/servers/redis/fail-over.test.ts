@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { createSentinel } from 'redis'
 import { afterEach, expect, it, onTestFinished } from 'vitest'
-import { redis } from '../../../src/backends/redis.ts'
+import { redis, type RedisDatabase } from '../../../src/backends/redis.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { CandidateProcess, monotonicMs } from '../../chaos/candidate-process.ts'
 import { judge } from '../../chaos/oracle.ts'
@@ -383,23 +383,43 @@ it.each(['ioredis', 'redis'])(
   },
 )
 
-it('a sentinel of redis leaves the old master after a fail-over that it could not hear', async () => {
-  const master = await keep(RedisServer.start(NEVER_DEMOTED))
-  const replica = await keep(RedisServer.replicaOf(master.address))
-  const sentinel = await sentinelOf(master)
-  const link = await keep(FaultProxy.to(sentinel.address))
-  const sentinelRootNodes = [{ host: '127.0.0.1', port: link.port }]
-  const database = createSentinel({ name: 'shop', sentinelRootNodes, nodeClientOptions: { name: 'ours' } })
-  const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
-  const election = createElection({ name: 'billing', backend })
-  open.push(backend, election)
-  void election.lead(({ lost }) => lost)
-  await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
-  await link.refuse()
-  link.reset()
-  await failOver(sentinel)
-  const state = async () => String(await sentinel.operator.call('SENTINEL', 'MASTER', 'shop'))
-  await expect.poll(state, { timeout: 30_000 }).toContain(`port,${nodeOf(replica).port},`)
-  await link.heal()
-  await expect.poll(() => replica.operator.client('LIST'), { timeout: 30_000 }).toContain('name=ours')
-})
+it.each([
+  ['ioredis', 'refuse'],
+  ['ioredis', 'blackHole'],
+  ['redis', 'refuse'],
+  ['redis', 'blackHole'],
+] as const)(
+  'a leader on %s that misses a fail-over (%s) stops before its successor wins',
+  async (client, cut) => {
+    const master = await keep(RedisServer.start(NEVER_DEMOTED))
+    const replica = await keep(RedisServer.replicaOf(master.address))
+    const sentinel = await sentinelOf(master)
+    const link = await keep(FaultProxy.to(sentinel.address))
+    const sentinels = [{ host: '127.0.0.1', port: link.port }]
+    const candidate = (id: string, database: RedisDatabase) => {
+      const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
+      const election = createElection({ name: 'billing', backend, candidate: { id } })
+      open.push(backend, election)
+      void election.lead(({ lost }) => lost)
+      return election
+    }
+    const first = candidate(
+      'a',
+      client === 'ioredis'
+        ? new Redis({ name: 'shop', sentinels, lazyConnect: true })
+        : createSentinel({ name: 'shop', sentinelRootNodes: sentinels }),
+    )
+    await expect.poll(() => first.isLeader, { timeout: 45_000 }).toBe(true)
+    await link[cut]()
+    await failOver(sentinel)
+    const state = async () => String(await sentinel.operator.call('SENTINEL', 'MASTER', 'shop'))
+    await expect.poll(state, { timeout: 30_000 }).toContain(`port,${nodeOf(replica).port},`)
+    const second = candidate('b', `redis://${replica.address}`)
+    await expect.poll(() => second.isLeader, { timeout: 45_000 }).toBe(true)
+    expect(first.isLeader).toBe(false)
+    await link.heal()
+    await second.close()
+    const holder = () => replica.operator.hget('{mandate}:election:billing', 'holder')
+    await expect.poll(holder, { timeout: 45_000 }).toBe('a')
+  },
+)

@@ -1,0 +1,46 @@
+import { expect, it, vi } from 'vitest'
+import { SentinelContact } from './sentinel-contact.ts'
+
+const silent = (): Promise<never> => new Promise(() => undefined)
+const failing = (message: string) => () => Promise.reject(new Error(message))
+
+function contactWith(...pings: readonly (() => Promise<unknown>)[]) {
+  const lost = vi.fn()
+  const contact = new SentinelContact({ lost, warn: vi.fn() })
+  return { contact, lost, listeners: pings.map((ping) => contact.add({ ping })) }
+}
+
+it.each([
+  ['answers', () => Promise.resolve('PONG')],
+  ['forbids PING', failing('NOPERM')],
+])('one sentinel that %s confirms, and a silent one is asked once', async (_, answer) => {
+  const ignored = vi.fn(silent)
+  const { contact } = contactWith(ignored, failing('ECONNREFUSED'), answer)
+  await contact.confirm()
+  await contact.confirm()
+  expect(ignored).toHaveBeenCalledOnce()
+})
+
+it('a confirmation rejects if all sentinels fail', async () => {
+  const { contact } = contactWith(failing('Command timed out'), failing('Command timed out'))
+  await expect(contact.confirm()).rejects.toThrow('no sentinel confirms the master: Command timed out')
+})
+
+it('a confirmation rejects when the connection is closed', async () => {
+  const { contact } = contactWith(silent)
+  const confirmed = contact.confirm()
+  contact.destroy()
+  await expect(confirmed).rejects.toThrow('closed')
+})
+
+it('the master is looked up again when the last subscription ends', () => {
+  const { lost, listeners } = contactWith(silent, silent, silent)
+  const [first, second, dead] = listeners
+  dead?.failed()
+  first?.subscribed()
+  second?.subscribed()
+  first?.failed()
+  expect(lost).not.toHaveBeenCalled()
+  second?.failed()
+  expect(lost).toHaveBeenCalledOnce()
+})

@@ -1,0 +1,81 @@
+/** Decides whether a fail-over would have been noticed. Without contact to a sentinel, the master may be a former one. */
+import { MandateError, messageOf } from '../../errors.ts'
+
+const FORBIDDEN =
+  'a sentinel refuses SUBSCRIBE, so a fail-over goes unnoticed, and two may lead. Give its user +subscribe &+switch-master'
+const UNAUTHORIZED =
+  'a sentinel refuses the login, so it reports no fail-over. Start this process with the new password'
+
+/** A connection that subscribes to `+switch-master`. */
+interface Listener {
+  ping(): Promise<unknown>
+}
+
+interface Events {
+  warn(error: Error): void
+  /** The master must be looked up again. */
+  lost(): void
+}
+
+export class SentinelContact {
+  readonly #events: Events
+  readonly #warnings = new Set<string>()
+  readonly #listeners = new Set<Listener>()
+  readonly #subscribed = new Set<Listener>()
+  /** At most one PING is under way to each sentinel, so nothing piles up at a silent one. */
+  readonly #asked = new Set<Listener>()
+  readonly #waiters: { resolve(): void; reject(error: Error): void }[] = []
+
+  constructor(events: Events) {
+    this.#events = events
+  }
+
+  /** Returns the handlers for the events of this connection. */
+  add(listener: Listener): { subscribed(): void; failed(error?: unknown): void } {
+    this.#listeners.add(listener)
+    return {
+      subscribed: () => void this.#subscribed.add(listener),
+      failed: (error) => {
+        if (String(error).includes('NOPERM')) return this.#warnOnce(FORBIDDEN)
+        if (/WRONGPASS|NOAUTH/.test(String(error))) this.#warnOnce(UNAUTHORIZED)
+        // A sentinel does not repeat the notices that were missed.
+        if (this.#subscribed.delete(listener) && this.#subscribed.size === 0) this.#events.lost()
+      },
+    }
+  }
+
+  /** Resolves when any sentinel answers a PING. Its notice of a fail-over would have arrived before that answer. */
+  confirm(): Promise<void> {
+    if (this.#listeners.size === 0) return Promise.resolve()
+    return new Promise((resolve, reject) => {
+      this.#waiters.push({ resolve, reject })
+      for (const listener of this.#listeners) if (!this.#asked.has(listener)) void this.#ask(listener)
+    })
+  }
+
+  /** Rejects the pending confirmations. */
+  destroy(): void {
+    this.#reject('the connection was closed')
+  }
+
+  async #ask(listener: Listener): Promise<void> {
+    this.#asked.add(listener)
+    const failure = await listener.ping().then(() => undefined, messageOf)
+    this.#asked.delete(listener)
+    // A refusal of the command is an answer, too.
+    if (failure === undefined || /^(NOPERM|ERR unknown)/.test(failure))
+      for (const { resolve } of this.#waiters.splice(0)) resolve()
+    else if (this.#asked.size === 0) this.#reject(failure)
+  }
+
+  #reject(reason: string): void {
+    for (const { reject } of this.#waiters.splice(0))
+      reject(new Error(`no sentinel confirms the master: ${reason}`))
+  }
+
+  #warnOnce(text: string): void {
+    if (this.#warnings.has(text)) return
+    this.#warnings.add(text)
+    this.#events.warn(new MandateError('INVALID_OPTIONS', text, { option: 'database' }))
+  }
+}
