@@ -289,6 +289,8 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   /** The candidate id to use when none is given: a peer's own id. Undefined means host name and a random suffix. */
   readonly defaultCandidateId: string | undefined
   readonly timing: LeaseTiming
+  /** True if BACKEND_UNAVAILABLE means an outage that is worth waiting for. `defineStore` sets it. */
+  readonly reconnects?: boolean
   /** Called by the first use. After a call of your own the backend runs until `close()`. Idempotent. */
   start(o?: Cancellable): Promise<void>
   /** Closes every session, and stops the backend. Idempotent. */

@@ -1,6 +1,9 @@
 /** The errors of the commands when a service is not running: the address, the reason and the exit code. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { freePorts } from '../../src/cli/free-ports.ts'
+import { eventually } from '../integration/loopback.ts'
 import { test } from './staged.ts'
 
 describe('a service that is not running', { concurrent: true, timeout: 180_000 }, () => {
@@ -33,6 +36,19 @@ describe('a service that is not running', { concurrent: true, timeout: 180_000 }
     expect(result.lastLine).toMatch(
       /not elected within 200ms: no (server has answered|etcd endpoint answers)/,
     )
+  })
+
+  test('run waits for the store of a module', async ({ stage }) => {
+    const [port = 0] = await freePorts(1)
+    const [module, config] = [join(stage.folder, 'backend.mjs'), join(stage.folder, 'mandate.json')]
+    const entry = new URL('../../lib/backends/redis.js', import.meta.url)
+    writeFileSync(module, `export { redis as createBackend } from '${entry.href}'`)
+    const options = { database: `redis://127.0.0.1:${port}` }
+    writeFileSync(config, JSON.stringify({ backend: { module, options } }))
+    const run = stage.start(['run', 'job', '--config', config, '--', 'true'])
+    const line = await eventually('run to wait', () => /.*waiting for it/.exec(run.stderr)?.[0])
+    expect(line).toContain('ECONNREFUSED')
+    expect(run.process.exitCode).toBeNull()
   })
 
   test('Kubernetes without credentials is a configuration error, not an unreachable service', async ({

@@ -32,5 +32,6 @@ export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming
 
 /** As `defineBackend`, for a `StoreDriver`. */
 export function defineStore(create: (env: BackendEnv) => StoreDriver, options: BackendOptions): Backend {
-  return defineBackend((env) => managed(create(env), env, options.timing), options)
+  const backend = defineBackend((env) => managed(create(env), env, options.timing), options)
+  return Object.assign(backend, { reconnects: true })
 }

@@ -167,8 +167,8 @@ export class Supervisor {
     const waitMs = wait === undefined ? undefined : Math.max(0, wait - waitedMs)
     return untilElected({
       ...{ ...this.#parts, election, id, waitMs, stop: this.#stopOrFailure },
-      // A module of the user's own throws BACKEND_UNAVAILABLE if waiting does not help.
-      waitsForStore: description.type !== 'module',
+      // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
+      waitsForStore: description.type !== 'module' || this.#parts.backend.reconnects === true,
       campaign: (signal) =>
         this.#parts.election.campaign({ signal, onHandoverRequest: (request) => this.#requested(request) }),
     })
