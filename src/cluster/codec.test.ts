@@ -1,11 +1,11 @@
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { isMandateError, mandateErrorCodes } from '../errors.ts'
 import type { Command, RequestResult, SessionRequest } from '../registry/types.ts'
 import type { SupportMessage } from '../protocols/support/types.ts'
 import type { RaftMessage } from '../protocols/raft/types.ts'
-import { utf8Bytes } from './shapes.ts'
-import { holderMessages, logRecords, peerMessages, gatewayMessages } from './codec.ts'
+import { decimal, utf8Bytes } from './shapes.ts'
+import { holderMessages, jsonCodec, logRecords, peerMessages, gatewayMessages } from './codec.ts'
 import type { Codec } from './codec.ts'
 import type { ErrorReply, HolderMessage, LogRecord, PeerMessage, GatewayMessage } from './messages.ts'
 
@@ -508,4 +508,13 @@ describe('utf8Bytes', () => {
     )
     expect(utf8Bytes('\ud800a')).toBe(new TextEncoder().encode('\ud800a').length)
   })
+})
+
+it('keeps a token exact if the application turns bigints into numbers for JSON', () => {
+  Reflect.set(BigInt.prototype, 'toJSON', function (this: bigint) {
+    return Number(this)
+  })
+  onTestFinished(() => void Reflect.deleteProperty(BigInt.prototype, 'toJSON'))
+  const codec = jsonCodec('Token', decimal)
+  expect(codec.decode(codec.encode(2n ** 60n + 1n))).toBe(2n ** 60n + 1n)
 })

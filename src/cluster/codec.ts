@@ -47,9 +47,10 @@ export function jsonCodec<T>(
   }
 }
 
-/** JSON has no bigints; `decimal` reads them back. */
-function withoutBigints(_key: string, value: unknown): unknown {
-  return typeof value === 'bigint' ? value.toString() : value
+/** JSON has no bigints; `decimal` reads them back. `value` may come from the application's `BigInt.prototype.toJSON`. */
+function withoutBigints(this: Record<string, unknown>, key: string, value: unknown): unknown {
+  const original = this[key]
+  return typeof original === 'bigint' ? original.toString() : value
 }
 
 const commands: Codec<Command> = jsonCodec('Command', command)
