@@ -46,6 +46,8 @@ export class RedisServer extends LoneServer {
         ...(isSentinel ? [settings] : []),
         ...['--port', `${port}`, '--bind', '127.0.0.1', '--dir', folder],
         ...(isSentinel ? [] : ['--save', '', '--appendonly', 'yes', '--appendfsync', 'no']),
+        // By default a new replica waits for 5 s.
+        ...(isSentinel ? [] : ['--repl-diskless-sync-delay', '0']),
         ...[...cluster, ...options],
       ],
       ...(libraries === undefined ? {} : { env: { LD_LIBRARY_PATH: libraries } }),
@@ -54,8 +56,8 @@ export class RedisServer extends LoneServer {
   }
 
   /** Starts a server that follows the one at this address. */
-  static async replicaOf(address: string): Promise<RedisServer> {
-    const replica = await RedisServer.start(['--replicaof', ...address.split(':')])
+  static async replicaOf(address: string, options: readonly string[] = []): Promise<RedisServer> {
+    const replica = await RedisServer.start(['--replicaof', ...address.split(':'), ...options])
     await replica.process.until('following', async () =>
       (await replica.operator.info('replication')).includes('master_link_status:up'),
     )

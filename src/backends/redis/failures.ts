@@ -50,7 +50,7 @@ const MEANINGS = {
   "unknown command 'eval'": SENTINEL,
   'unknown command `eval`': SENTINEL,
   'No such master': 'the sentinel knows no master with this name: check the name',
-  'no valid master node': 'a sentinel reports that the master is down, and no replica has taken over yet',
+  'no valid master node': 'the sentinels report that the master is down, or that a fail-over is under way',
   // The address of a node that was only found may belong to another Redis by now.
   'All sentinels are unreachable':
     'no listed sentinel names a master, and the backend asks no others: list them all, and check their password and TLS options',

@@ -59,3 +59,15 @@ it('asks each sentinel once, and ends all attempts with its signal', async () =>
     '2 true',
   ])
 })
+
+it('asks the next sentinel at once if one names no master, and rejects after the last', async () => {
+  const { attempts, opening } = race()
+  const outcome = opening.catch(String)
+  for (const index of [0, 1, 2]) {
+    expect(attempts).toHaveLength(index + 1)
+    attempts[index]?.answer.reject(new Error('no valid master node'))
+    await vi.advanceTimersByTimeAsync(0)
+  }
+  expect(await outcome).toContain('no valid master node')
+  expect(vi.getTimerCount()).toBe(0)
+})

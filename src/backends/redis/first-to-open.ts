@@ -1,7 +1,10 @@
-/** Tries the next sentinel while one is silent. A client would wait for the silent one until the start times out. */
+/** Tries the next sentinel while one is silent or names no master. The clients would keep asking that one. */
 
 /** An attempt that takes longer gets a rival, which begins at the next sentinel. */
 const HEAD_START_MS = 1000
+
+/** The error of the package `redis` if its sentinel has lost the master, or performs a fail-over. */
+const NO_MASTER = 'no valid master node'
 
 interface Attempt {
   readonly signal: AbortSignal
@@ -31,6 +34,7 @@ export function firstToOpen<Open extends { close(): Promise<void> }>(
   signal.addEventListener('abort', giveUp)
   return new Promise((resolve, reject) => {
     const begin = (): void => {
+      clearTimeout(timer)
       const first = (start + attempts.length) % sentinels
       const attempt = new AbortController()
       if (attempts.push(attempt) < sentinels) timer = setTimeout(begin, HEAD_START_MS)
@@ -44,6 +48,11 @@ export function firstToOpen<Open extends { close(): Promise<void> }>(
       const failed = (error: unknown): void => {
         // The end of a rival says nothing.
         if (attempt.signal.aborted && !signal.aborted) return
+        if (!signal.aborted && String(error).includes(NO_MASTER)) {
+          attempt.abort()
+          if (attempts.length < sentinels) return begin()
+          if (attempts.some((rival) => !rival.signal.aborted)) return
+        }
         endOthers()
         reject(error)
       }

@@ -44,3 +44,10 @@ it('the master is looked up again when the last subscription ends', () => {
   second?.failed()
   expect(lost).toHaveBeenCalledOnce()
 })
+
+it('a sentinel that has promoted a replica does not confirm the old master', async () => {
+  const { contact, listeners } = contactWith(() => Promise.resolve('PONG'))
+  const confirmed = contact.confirm()
+  listeners[0]?.promoted()
+  await expect(confirmed).rejects.toThrow('a replica was promoted')
+})

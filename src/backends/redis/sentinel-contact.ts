@@ -2,11 +2,11 @@
 import { MandateError, messageOf } from '../../errors.ts'
 
 const FORBIDDEN =
-  'a sentinel refuses SUBSCRIBE, so a fail-over goes unnoticed, and two may lead. Give its user +subscribe &+switch-master'
+  'a sentinel refuses SUBSCRIBE, so a fail-over goes unnoticed, and two may lead. Give its user +subscribe &+switch-master &+promoted-slave'
 const UNAUTHORIZED =
   'a sentinel refuses the login, so it reports no fail-over. Start this process with the new password'
 
-/** A connection that subscribes to `+switch-master`. */
+/** A connection that subscribes to the notices of a sentinel. */
 interface Listener {
   ping(): Promise<unknown>
 }
@@ -17,11 +17,19 @@ interface Events {
   lost(): void
 }
 
+interface Handlers {
+  subscribed(): void
+  failed(error?: unknown): void
+  /** The sentinel has promoted a replica. It sends `+switch-master` only when the other replicas follow that one. */
+  promoted(): void
+}
+
 export class SentinelContact {
   readonly #events: Events
   readonly #warnings = new Set<string>()
   readonly #listeners = new Set<Listener>()
   readonly #subscribed = new Set<Listener>()
+  readonly #promoters = new Set<Listener>()
   /** At most one PING is under way to each sentinel, so nothing piles up at a silent one. */
   readonly #asked = new Set<Listener>()
   readonly #waiters: { resolve(): void; reject(error: Error): void }[] = []
@@ -31,15 +39,19 @@ export class SentinelContact {
   }
 
   /** Returns the handlers for the events of this connection. */
-  add(listener: Listener): { subscribed(): void; failed(error?: unknown): void } {
+  add(listener: Listener): Handlers {
     this.#listeners.add(listener)
     return {
       subscribed: () => void this.#subscribed.add(listener),
       failed: (error) => {
         if (String(error).includes('NOPERM')) return this.#warnOnce(FORBIDDEN)
         if (/WRONGPASS|NOAUTH/.test(String(error))) this.#warnOnce(UNAUTHORIZED)
-        // A sentinel does not repeat the notices that were missed.
-        if (this.#subscribed.delete(listener) && this.#subscribed.size === 0) this.#events.lost()
+        this.#unsubscribed(listener)
+      },
+      // The connection waits for the notice of another sentinel, which might still name the old master to a new one.
+      promoted: () => {
+        this.#promoters.add(listener)
+        this.#unsubscribed(listener)
       },
     }
   }
@@ -58,9 +70,15 @@ export class SentinelContact {
     this.#reject('the connection was closed')
   }
 
+  /** A sentinel does not repeat the notices that were missed. */
+  #unsubscribed(listener: Listener): void {
+    if (this.#subscribed.delete(listener) && this.#subscribed.size === 0) this.#events.lost()
+  }
+
   async #ask(listener: Listener): Promise<void> {
     this.#asked.add(listener)
-    const failure = await listener.ping().then(() => undefined, messageOf)
+    const refusal = await listener.ping().then(() => undefined, messageOf)
+    const failure = this.#promoters.has(listener) ? 'a replica was promoted' : refusal
     this.#asked.delete(listener)
     // A refusal of the command is an answer, too.
     if (failure === undefined || /^(NOPERM|ERR unknown)/.test(failure))

@@ -27,10 +27,12 @@ interface Sentinel {
   readonly options: { autoResubscribe?: boolean }
   readonly stream?: { setKeepAlive(isOn: boolean, idleMs: number): unknown }
   on(event: 'ready' | 'error' | 'close', listener: (error: unknown) => void): unknown
+  on(event: 'message', listener: (channel: string, message: string) => void): unknown
 }
 
 /** Private members of the client, so each of them may be absent. */
 interface Internals {
+  readonly options?: { readonly name?: string }
   readonly connector?: {
     readonly failoverDetector?: {
       readonly sentinels?: readonly { readonly client: Sentinel }[]
@@ -41,18 +43,23 @@ interface Internals {
 /** Firewalls forget idle connections, and version 5 of the client waits for two hours. */
 const KEEP_ALIVE_MS = 10_000
 
+/** Of the notices that are subscribed to, only `+promoted-slave` has the form `slave … @ NAME HOST PORT`. */
+const isPromotion = (message: string, name: string | undefined): boolean => message.includes(` @ ${name} `)
+
 /** Repeats the subscription of `ioredis`, which hides a refusal, and gives up on a sentinel that starts late. */
 export function subscribeToSentinels(redis: object, contact: SentinelContact): void {
-  const sentinels = (redis as Internals).connector?.failoverDetector?.sentinels ?? []
-  for (const { client } of sentinels) {
-    const { subscribed, failed } = contact.add(client)
+  const { connector, options } = redis as Internals
+  for (const { client } of connector?.failoverDetector?.sentinels ?? []) {
+    const { subscribed, failed, promoted } = contact.add(client)
     const subscribe = (): void => {
       client.stream?.setKeepAlive(true, KEEP_ALIVE_MS)
       client.subscribe('+switch-master').then(subscribed, failed)
+      client.subscribe('+promoted-slave').catch(failed)
     }
     // Version 5 does not catch a refusal of its own attempt, which would end the process.
     client.options.autoResubscribe = false
     client.on('error', failed)
+    client.on('message', (_, message) => isPromotion(message, options?.name) && promoted())
     client.on('close', failed)
     client.on('ready', subscribe)
     subscribe()
@@ -117,9 +124,13 @@ export function listenToSentinels(
     const own = { host, port, signal: closed.signal, reconnectStrategy: () => beforeRetry(closed.signal) }
     const socket = { ...sentinelClientOptions?.socket, ...own }
     const client = Client.create({ RESP, ...sentinelClientOptions, socket, disableOfflineQueue: false })
-    const { subscribed, failed } = contact.add(client)
+    const { subscribed, failed, promoted } = contact.add(client)
     client.on('error', failed)
-    client.on('ready', () => void client.subscribe('+switch-master', switched).then(subscribed, failed))
+    const noticed = (message: string): void => void (isPromotion(message, name) && promoted())
+    client.on('ready', () => {
+      client.subscribe('+switch-master', switched).then(subscribed, failed)
+      client.subscribe('+promoted-slave', noticed).catch(failed)
+    })
     client.connect().catch(failed)
     const destroy = (): void => {
       if (client.isOpen) client.destroy()

@@ -150,7 +150,8 @@ it('follows a planned fail-over of Sentinel while the old master still takes wri
 it.each([
   [['-subscribe'], true],
   [['resetchannels'], true],
-  [['resetchannels', '&+switch-master'], false],
+  [['resetchannels', '&+switch-master'], true],
+  [['resetchannels', '&+switch-master', '&+promoted-slave'], false],
 ])('with the rules %j for the user of the sentinels, it warns: %s', async (rules, warns) => {
   const sentinel = await sentinelOf(await keep(RedisServer.start()))
   await sentinel.operator.call('ACL', 'SETUSER', 'app', 'on', '>pw', '+@all', ...rules)
@@ -276,7 +277,7 @@ it('a sentinel of redis leaves the old master if its own sentinel is silent duri
   open.push(backend, election)
   void election.lead(({ lost }) => lost)
   await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
-  await expect.poll(() => second.operator.client('LIST'), { timeout: 30_000 }).toContain(' sub=1 ')
+  await expect.poll(() => second.operator.client('LIST'), { timeout: 30_000 }).toContain(' sub=2 ')
   silent.blackHole()
   await failOver(second)
   await expect.poll(() => replica.operator.client('LIST'), { timeout: 30_000 }).toContain('name=ours')
@@ -421,5 +422,35 @@ it.each([
     await second.close()
     const holder = () => replica.operator.hget('{mandate}:election:billing', 'holder')
     await expect.poll(holder, { timeout: 45_000 }).toBe('a')
+  },
+)
+
+it.each(['ioredis', 'redis'])(
+  '%s leaves the old master before the other replicas follow the new one',
+  async (client) => {
+    const master = await keep(RedisServer.start(NEVER_DEMOTED))
+    await keep(RedisServer.replicaOf(master.address))
+    // Sentinel waits three minutes for this one.
+    await keep(RedisServer.replicaOf(master.address, [...NEVER_DEMOTED, '--replica-priority', '0']))
+    const sentinel = await sentinelOf(master)
+    const sentinels = [nodeOf(sentinel)]
+    const database =
+      client === 'ioredis'
+        ? new Redis({ name: 'shop', sentinels, lazyConnect: true })
+        : createSentinel({
+            name: 'shop',
+            sentinelRootNodes: sentinels,
+            nodeClientOptions: { name: 'mandate' },
+          })
+    const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
+    const election = createElection({ name: 'billing', backend })
+    open.push(backend, election)
+    void election.lead(({ lost }) => lost)
+    await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+    await failOver(sentinel)
+    await expect.poll(() => master.operator.client('LIST'), { timeout: 30_000 }).not.toContain('name=mandate')
+    expect(String(await sentinel.operator.call('SENTINEL', 'MASTER', 'shop'))).toContain(
+      'failover_in_progress',
+    )
   },
 )
