@@ -11,6 +11,7 @@ export function onFirstSignal(
 ): void {
   const first = (signal: NodeJS.Signals): void => {
     if (isRepeated) ignoreBriefly(signal)
+    else if (process.listenerCount(signal) > 1) stayListed(signal)
     for (const each of signals) process.off(each, first)
     stop(signal)
   }
@@ -22,4 +23,14 @@ function ignoreBriefly(signal: NodeJS.Signals): void {
   process.on(signal, ignore)
   // oxlint-disable-next-line no-restricted-globals -- signals belong to the process, and to no backend's clock
   setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
+}
+
+/**
+ * The package `signal-exit` ends the process if it finds no listener but its own. So one stays, which lets the next
+ * signal have its usual effect.
+ */
+function stayListed(signal: NodeJS.Signals): void {
+  process.prependOnceListener(signal, () => {
+    if (process.listenerCount(signal) === 0) process.kill(process.pid, signal)
+  })
 }

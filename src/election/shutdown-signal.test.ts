@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { shutdownSignal } from './shutdown-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
@@ -28,6 +28,30 @@ describe('shutdownSignal()', () => {
     expect(String(signal.reason)).toContain(name)
     expect(SIGNALS.filter((each) => process.listenerCount(each) > 0)).toEqual([name])
     await expect.poll(() => process.listenerCount(name), { timeout: 30_000 }).toBe(0)
+  })
+
+  it('leaves only the second signal to a listener that acts when it is alone, like signal-exit', () => {
+    alone()
+    vi.stubEnv('npm_lifecycle_event', undefined)
+    shutdownSignal()
+    const counts: number[] = []
+    process.on('SIGTERM', () => counts.push(process.listenerCount('SIGTERM')))
+    process.emit('SIGTERM', 'SIGTERM')
+    process.emit('SIGTERM', 'SIGTERM')
+    expect(counts).toEqual([2, 1])
+  })
+
+  it('ends the process at a second signal if the other listener is gone', () => {
+    alone()
+    vi.stubEnv('npm_lifecycle_event', undefined)
+    const kill = vi.spyOn(process, 'kill').mockReturnValue(true)
+    onTestFinished(() => kill.mockRestore())
+    shutdownSignal()
+    process.once('SIGTERM', () => undefined)
+    process.emit('SIGTERM', 'SIGTERM')
+    expect(kill).not.toHaveBeenCalled()
+    process.emit('SIGTERM', 'SIGTERM')
+    expect(kill).toHaveBeenCalledExactlyOnceWith(process.pid, 'SIGTERM')
   })
 
   it('catches no second signal outside of npm', () => {
