@@ -37,9 +37,10 @@ export async function waitForOthers(
   const { api, env, candidateId, processId, ttlMs } = candidate
   const call = { timeoutMs: Math.max(1000, ttlMs / 3), signal }
   const name = namePrefixOf(candidate)
-  let fromMs = env.clock.monotonicMs()
+  let fromMs = 0
   let leader: string | undefined
   for (;;) {
+    const askedMs = env.clock.monotonicMs()
     const sessions = await api.sessions(undefined, call)
     const ownIndex = sessions.find(({ id }) => id === own)?.createIndex
     const other = sessions.find(
@@ -49,11 +50,11 @@ export async function waitForOthers(
         (ownIndex === undefined || each.createIndex < ownIndex),
     )
     if (other === undefined) return ownIndex
-    // A new leader of the servers renews every session.
+    // A new leader of the servers renews every session. The wait also begins only when they have one.
     const present = await api.leader(call)
-    if (leader !== undefined && present !== leader) fromMs = env.clock.monotonicMs()
+    if (present !== leader) fromMs = env.clock.monotonicMs()
     leader = present
-    const waitedMs = env.clock.monotonicMs() - fromMs
+    const waitedMs = askedMs - fromMs
     // Consul may keep a session for twice its time to live.
     if (waitedMs > 2 * (other.ttlMs ?? ttlMs) + 2000)
       throw duplicateId(candidateId, waitedMs, ` (Consul session ${other.id} at agent '${other.agent}')`)

@@ -189,3 +189,22 @@ it('names a second lease of one candidate at once, and opens it when the first s
   await clock.advanceAsync(5000)
   await (await second).leave({})
 })
+
+it.each([
+  ['once, by a late request', [1, 9000, 4000, 0], 'open'],
+  ['again and again', [9000, 8000, 7000], 'in use by another live process'],
+])('an earlier session with the same candidate id is renewed %s', async (_, leftMs, outcome) => {
+  const clock = manualClock()
+  const table: Partial<ElectionTable> = {
+    prepare: async () => 'scope',
+    join: async () => leftMs.shift() ?? 0,
+    renew: async () => 'same server',
+    leave: async () => undefined,
+    close: async () => undefined,
+  }
+  const backend = defineDatabase({ clock }, () => table as ElectionTable)
+  const opening = backend.share({ candidateId: 'a' }, {}).then(() => 'open', String)
+  await clock.advanceAsync(20_000)
+  expect(await opening).toContain(outcome)
+  await backend.close()
+})

@@ -86,6 +86,7 @@ export class DatabaseDriver implements StoreDriver {
     const { table, env, ownLeases } = this.#host
     const scope = await this.scope(o)
     let leftMs = Infinity
+    let renewals = 0
     for (;;) {
       const sentAt = env.clock.monotonicMs()
       const takenMs = await this.#host.ask((call) => table.join({ ...session, leaseMs }, call), o)
@@ -95,8 +96,8 @@ export class DatabaseDriver implements StoreDriver {
         this.#host.history.opened(session.id, history, env.clock.monotonicMs())
         return { scope, leaseMs, sentAt, history, ...session }
       }
-      // The session of a dead process is not renewed, and ends soon.
-      if (takenMs > leftMs) throw duplicateId(session.candidateId)
+      // The session of a dead process ends soon, but its last renewal may arrive late.
+      if (takenMs > leftMs && ++renewals >= 2) throw duplicateId(session.candidateId)
       const ownMs = ownLeases.get(session.candidateId) ?? leaseMs
       // The other election may be closed soon, so this is no refusal yet.
       if (leftMs === Infinity && ownMs !== leaseMs)
@@ -108,8 +109,10 @@ export class DatabaseDriver implements StoreDriver {
         const message = `another process has, or had, the id '${session.candidateId}': waiting up to ${Math.ceil(takenMs / 1000)} s for its session to end`
         env.report({ during: 'opening a session', error: new Error(message) })
       }
-      leftMs = takenMs
-      await pause(env.clock, Math.min(takenMs, leaseMs / 2, ownMs / 2), o.signal)
+      const pauseMs = Math.min(takenMs, leaseMs / 2, ownMs / 2)
+      // Without a renewal, the whole pause passes. Half of it is left for rounding and drift.
+      leftMs = takenMs - Math.floor(pauseMs / 2)
+      await pause(env.clock, pauseMs, o.signal)
     }
   }
 

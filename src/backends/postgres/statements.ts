@@ -67,12 +67,13 @@ WHERE relname = '${store}' ORDER BY c.oid <> '${store}'::regclass, 1`,
     quiet: `UPDATE ${store} SET timeline = ${TIMELINE}, quiet_until = greatest(${inMs('$1')},
   clock_timestamp() + (SELECT max(lease) FROM ${session} WHERE expires_at + lease > clock_timestamp()))
 WHERE timeline <> ${TIMELINE}`,
+    // FOR UPDATE reads the renewal that the INSERT has waited for, which the snapshot lacks.
     join: `WITH mine AS (
   INSERT INTO ${session} AS known VALUES ($1, $2, ${inMs('$3')}, $4::float8 * interval '1 ms')
   ON CONFLICT (candidate) DO UPDATE SET id = excluded.id, expires_at = excluded.expires_at, lease = excluded.lease
   WHERE known.expires_at <= clock_timestamp() OR known.id = excluded.id RETURNING id
 ) SELECT CASE WHEN EXISTS (SELECT FROM mine) THEN 0 ELSE
-  coalesce((SELECT greatest(1, ${leftMs('expires_at')}) FROM ${session} WHERE candidate = $1), 1) END AS answer`,
+  coalesce((SELECT greatest(1, ${leftMs('expires_at')}) FROM ${session} WHERE candidate = $1 FOR UPDATE), 1) END AS answer`,
     renew: `UPDATE ${session} SET expires_at = ${inMs('$2')} WHERE id = $1 AND expires_at > clock_timestamp()
 RETURNING ${TIMELINE} AS answer, ${durably}`,
     leave: `WITH gone AS (DELETE FROM ${session} WHERE id = $1 RETURNING id)
