@@ -11,7 +11,7 @@ export function onFirstSignal(
 ): void {
   const first = (signal: NodeJS.Signals): void => {
     if (isRepeated) ignoreBriefly(signal)
-    else if (process.listenerCount(signal) > 1) stayListed(signal)
+    else stayListed(signal)
     for (const each of signals) process.off(each, first)
     stop(signal)
   }
@@ -25,12 +25,17 @@ function ignoreBriefly(signal: NodeJS.Signals): void {
   setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
 }
 
+const placeholder = (): void => undefined
+
 /**
- * The package `signal-exit` ends the process if it finds no listener but its own. So one stays, which lets the next
- * signal have its usual effect.
+ * The package `signal-exit` ends the process if it finds no listener but its own. So a placeholder stays until the next
+ * signal. It leaves with the last other listener, because alone it would swallow that signal.
  */
 function stayListed(signal: NodeJS.Signals): void {
-  process.prependOnceListener(signal, () => {
-    if (process.listenerCount(signal) === 0) process.kill(process.pid, signal)
-  })
+  if (process.listeners(signal).includes(placeholder)) return
+  const leaveIfAlone = (): void => {
+    if (process.listeners(signal).some((listener) => listener !== placeholder)) return
+    process.off('removeListener', leaveIfAlone).off(signal, placeholder)
+  }
+  process.prependOnceListener(signal, placeholder).on('removeListener', leaveIfAlone)
 }

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { shutdownSignal } from './shutdown-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
@@ -41,17 +41,15 @@ describe('shutdownSignal()', () => {
     expect(counts).toEqual([2, 1])
   })
 
-  it('ends the process at a second signal if the other listener is gone', () => {
+  it('catches no signal that another listener raises again after it has removed itself', () => {
     alone()
     vi.stubEnv('npm_lifecycle_event', undefined)
-    const kill = vi.spyOn(process, 'kill').mockReturnValue(true)
-    onTestFinished(() => kill.mockRestore())
     shutdownSignal()
-    process.once('SIGTERM', () => undefined)
+    shutdownSignal()
+    let count: number | undefined
+    process.once('SIGTERM', () => (count = process.listenerCount('SIGTERM')))
     process.emit('SIGTERM', 'SIGTERM')
-    expect(kill).not.toHaveBeenCalled()
-    process.emit('SIGTERM', 'SIGTERM')
-    expect(kill).toHaveBeenCalledExactlyOnceWith(process.pid, 'SIGTERM')
+    expect(count).toBe(0)
   })
 
   it('catches no second signal outside of npm', () => {
