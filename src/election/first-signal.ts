@@ -25,16 +25,17 @@ function ignoreBriefly(signal: NodeJS.Signals): void {
   setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
 }
 
-const placeholder = (): void => undefined
+/** Another copy of this package may have a placeholder, too. */
+const MARK = Symbol.for('mandate.placeholder')
 
 /**
  * The package `signal-exit` ends the process if it finds no listener but its own. So a placeholder stays until the next
  * signal. It leaves with the last other listener, because alone it would swallow that signal.
  */
 function stayListed(signal: NodeJS.Signals): void {
-  if (process.listeners(signal).includes(placeholder)) return
+  const placeholder = Object.assign(() => undefined, { [MARK]: true })
   const leaveIfAlone = (): void => {
-    if (process.listeners(signal).some((listener) => listener !== placeholder)) return
+    if (!process.listeners(signal).every((listener) => MARK in listener)) return
     process.off('removeListener', leaveIfAlone).off(signal, placeholder)
   }
   process.prependOnceListener(signal, placeholder).on('removeListener', leaveIfAlone)
