@@ -16,9 +16,12 @@ export function failureOf(error: unknown, prefix: string): unknown {
   if (/NOPERM|No permissions|can't run this command/i.test(message)) {
     const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
     const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
+    const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
+      ? '. A user of sentinels needs others: see "Rights" in docs/redis.md'
+      : ''
     return new MandateError(
       'FORBIDDEN',
-      `${message}: give this user the rights \`${rights}${ofCluster}\``,
+      `${message}: give this user the rights \`${rights}${ofCluster}\`${ofSentinel}`,
       { reason: message },
       cause,
     )

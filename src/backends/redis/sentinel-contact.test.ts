@@ -51,3 +51,16 @@ it('a sentinel that has promoted a replica does not confirm the old master', asy
   listeners[0]?.promoted()
   await expect(confirmed).rejects.toThrow('a replica was promoted')
 })
+
+it('a listener that reconnects beside a silent one confirms nothing, and the master is looked up again', async () => {
+  const { contact, lost, listeners } = contactWith(silent, () => Promise.resolve('PONG'))
+  for (const listener of listeners) listener.subscribed()
+  listeners[1]?.failed()
+  const confirmed = vi.fn()
+  void contact.confirm().then(confirmed)
+  await new Promise(setImmediate)
+  expect(confirmed).not.toHaveBeenCalled()
+  expect(lost).not.toHaveBeenCalled()
+  listeners[1]?.subscribed()
+  expect(lost).toHaveBeenCalledOnce()
+})

@@ -2,7 +2,7 @@
 import { MandateError, messageOf } from '../../errors.ts'
 
 const FORBIDDEN =
-  'a sentinel refuses SUBSCRIBE, so a fail-over goes unnoticed, and two may lead. Give its user +subscribe &+switch-master &+promoted-slave'
+  'a sentinel refuses SUBSCRIBE, so a fail-over may go unnoticed, and two may lead. Give its user +subscribe &+switch-master &+promoted-slave'
 const UNAUTHORIZED =
   'a sentinel refuses the login, so it reports no fail-over. Start this process with the new password'
 
@@ -29,7 +29,8 @@ export class SentinelContact {
   readonly #warnings = new Set<string>()
   readonly #listeners = new Set<Listener>()
   readonly #subscribed = new Set<Listener>()
-  readonly #promoters = new Set<Listener>()
+  /** Why the answers of a listener confirm nothing. A sentinel does not repeat the notices that were missed. */
+  readonly #doubts = new Map<Listener, string>()
   /** At most one PING is under way to each sentinel, so nothing piles up at a silent one. */
   readonly #asked = new Set<Listener>()
   readonly #waiters: { resolve(): void; reject(error: Error): void }[] = []
@@ -41,18 +42,20 @@ export class SentinelContact {
   /** Returns the handlers for the events of this connection. */
   add(listener: Listener): Handlers {
     this.#listeners.add(listener)
+    const subscribed = (): void =>
+      this.#doubts.has(listener) ? this.#events.lost() : void this.#subscribed.add(listener)
     return {
-      subscribed: () => void this.#subscribed.add(listener),
+      subscribed,
       failed: (error) => {
-        if (String(error).includes('NOPERM')) return this.#warnOnce(FORBIDDEN)
+        if (String(error).includes('NOPERM')) {
+          this.#warnOnce(FORBIDDEN)
+          return subscribed()
+        }
         if (/WRONGPASS|NOAUTH/.test(String(error))) this.#warnOnce(UNAUTHORIZED)
-        this.#unsubscribed(listener)
+        this.#doubt(listener, 'the contact was interrupted')
       },
-      // The connection waits for the notice of another sentinel, which might still name the old master to a new one.
-      promoted: () => {
-        this.#promoters.add(listener)
-        this.#unsubscribed(listener)
-      },
+      // It is too early to look up the master, because the other sentinels may still name the old one.
+      promoted: () => this.#doubt(listener, 'a replica was promoted'),
     }
   }
 
@@ -70,20 +73,23 @@ export class SentinelContact {
     this.#reject('the connection was closed')
   }
 
-  /** A sentinel does not repeat the notices that were missed. */
-  #unsubscribed(listener: Listener): void {
+  #doubt(listener: Listener, reason: string): void {
+    this.#doubts.set(listener, reason)
     if (this.#subscribed.delete(listener) && this.#subscribed.size === 0) this.#events.lost()
   }
 
   async #ask(listener: Listener): Promise<void> {
     this.#asked.add(listener)
     const refusal = await listener.ping().then(() => undefined, messageOf)
-    const failure = this.#promoters.has(listener) ? 'a replica was promoted' : refusal
+    const failure = this.#doubts.get(listener) ?? refusal
     this.#asked.delete(listener)
     // A refusal of the command is an answer, too.
     if (failure === undefined || /^(NOPERM|ERR unknown)/.test(failure))
       for (const { resolve } of this.#waiters.splice(0)) resolve()
-    else if (this.#asked.size === 0) this.#reject(failure)
+    else if (this.#asked.size === 0) {
+      this.#reject(failure)
+      this.#events.lost()
+    }
   }
 
   #reject(reason: string): void {

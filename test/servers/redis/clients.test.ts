@@ -174,3 +174,13 @@ it.each(['ioredis', 'redis'])(
     await election.close()
   },
 )
+
+it('a cluster of ioredis says that it is not ready if slots have no master', async () => {
+  const partial = await RedisServer.start(['--cluster-enabled', 'yes', '--cluster-announce-ip', '127.0.0.1'])
+  ending.push(() => partial.close())
+  await partial.operator.call('CLUSTER', 'ADDSLOTS', 0)
+  const database = new Cluster([partial.url], { lazyConnect: true })
+  const election = createElection({ name: 'billing', backend: redis({ database }) })
+  await expect(election.campaign()).rejects.toThrow('the cluster is not ready')
+  await election.close()
+})

@@ -179,11 +179,14 @@ it('listens to a sentinel that starts after the client has given up on it', asyn
     database: new Redis({ sentinels, name: 'shop', lazyConnect: true, updateSentinels: false }),
   })
   open.push(backend)
-  await backend.shareObserver({})
   // The client makes 20 attempts, two a second.
-  await pause(12_000)
+  const [leadership] = await Promise.all([
+    createElection({ name: 'billing', backend }).campaign(),
+    pause(12_000),
+  ])
   await proxy.heal()
   await expect.poll(() => late.operator.client('LIST', 'TYPE', 'PUBSUB'), { timeout: 30_000 }).not.toBe('')
+  expect(leadership.isValid()).toBe(true)
 })
 
 it.each(['ioredis', 'redis'])(
