@@ -2,6 +2,8 @@
 
 /** An attempt that takes longer gets a rival, which begins at the next sentinel. */
 const HEAD_START_MS = 1000
+/** The head start passes in steps, so a blocked event loop hardly counts. A rival would only add to the load. */
+const STEP_MS = 50
 
 /** The error of the package `redis` if its sentinel has lost the master, or performs a fail-over. */
 const NO_MASTER = 'no valid master node'
@@ -23,7 +25,7 @@ export function firstToOpen<Open extends { close(): Promise<void> }>(
   const attempts: AbortController[] = []
   let timer: NodeJS.Timeout | undefined
   const endOthers = (winner?: AbortController): void => {
-    clearTimeout(timer)
+    clearInterval(timer)
     signal.removeEventListener('abort', giveUp)
     for (const attempt of attempts) if (attempt !== winner) attempt.abort(signal.reason)
   }
@@ -34,10 +36,12 @@ export function firstToOpen<Open extends { close(): Promise<void> }>(
   signal.addEventListener('abort', giveUp)
   return new Promise((resolve, reject) => {
     const begin = (): void => {
-      clearTimeout(timer)
+      clearInterval(timer)
       const first = (start + attempts.length) % sentinels
       const attempt = new AbortController()
-      if (attempts.push(attempt) < sentinels) timer = setTimeout(begin, HEAD_START_MS)
+      let waitedMs = 0
+      const step = (): void => void ((waitedMs += STEP_MS) >= HEAD_START_MS && begin())
+      if (attempts.push(attempt) < sentinels) timer = setInterval(step, STEP_MS)
       const own = { signal: attempt.signal, lost: () => void (attempt.signal.aborted || lost()) }
       const opened = (connection: Open): unknown => {
         if (attempt.signal.aborted) return connection.close().then(() => failed(signal.reason))

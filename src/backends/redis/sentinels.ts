@@ -113,7 +113,8 @@ export function listenToSentinels(
   { contact, lost }: { readonly contact: SentinelContact; lost(): void },
 ): readonly { destroy(): void }[] {
   // This is the class of the application's own copy of the package, which an import might not find.
-  const Client = master.constructor as unknown as { create(options: object): Subscriber }
+  // Its `create` would build another class with all commands for each client, which blocks the event loop.
+  const Client = master.constructor as new (options: object) => Subscriber
   const switched = (message: string): void => void (message.startsWith(`${name} `) && lost())
   return sentinelRootNodes.map((node) => {
     const listed = `${node.host}:${node.port}`
@@ -123,7 +124,7 @@ export function listenToSentinels(
     const closed = new AbortController()
     const own = { host, port, signal: closed.signal, reconnectStrategy: () => beforeRetry(closed.signal) }
     const socket = { ...sentinelClientOptions?.socket, ...own }
-    const client = Client.create({ RESP, ...sentinelClientOptions, socket, disableOfflineQueue: false })
+    const client = new Client({ RESP, ...sentinelClientOptions, socket, disableOfflineQueue: false })
     const { subscribed, failed, promoted } = contact.add(client)
     client.on('error', failed)
     const noticed = (message: string): void => void (isPromotion(message, name) && promoted())
