@@ -50,7 +50,7 @@ export async function waitForOthers(
         (ownIndex === undefined || each.createIndex < ownIndex),
     )
     if (other === undefined) return ownIndex
-    // A new leader of the servers renews every session. The wait also begins only when they have one.
+    // A new leader of the servers renews every session. So the wait begins when that leader is first seen.
     const present = await api.leader(call)
     if (present !== leader) fromMs = env.clock.monotonicMs()
     leader = present

@@ -18,7 +18,7 @@ export async function clientOfUrl(url: string, options: object) {
   return client.duplicate(byName)
 }
 
-/** `ioredis` leaves the values of a query as text. It throws at a time as text, and takes 'false' for true. */
+/** `ioredis` leaves the values of a query as text. So a timeout makes it throw, and 'false' counts as true. */
 export function typedKeys(url: string): { readonly address: string; readonly typed: object } {
   const [start = '', query = ''] = url.split(/\?(.*)/s)
   const typed: Record<string, number> = {}

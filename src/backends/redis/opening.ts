@@ -36,7 +36,7 @@ export function opened(client: Client, lost: () => void): Promise<unknown> {
   // The cluster client of `ioredis` emits the refusal of a node, and rejects with an error that hides it.
   let refusal: unknown
   let closed = new Error('the connection was closed')
-  // It also closes without a reason if it has read the slots, and its ready check then fails.
+  // A cluster of `ioredis` checks CLUSTER INFO after this event. If that check fails, it closes without an error.
   client.on('refresh', () => (closed = new Error('the cluster is not ready: see CLUSTER INFO')))
   client.on('node error', (error: unknown) => {
     if (isRefusal(error)) refusal ??= error

@@ -43,7 +43,7 @@ interface Internals {
 /** Firewalls forget idle connections, and version 5 of the client waits for two hours. */
 const KEEP_ALIVE_MS = 10_000
 
-/** Of the notices that are subscribed to, only `+promoted-slave` has the form `slave … @ NAME HOST PORT`. */
+/** `+promoted-slave` has the form `slave … @ NAME HOST PORT`. `+switch-master` has no `@`. */
 const isPromotion = (message: string, name: string | undefined): boolean => message.includes(` @ ${name} `)
 
 /** Repeats the subscription of `ioredis`, which hides a refusal, and gives up on a sentinel that starts late. */

@@ -60,7 +60,7 @@ it(
       'another ZooKeeper leader',
       async () => {
         for (const other of others) if ((await other.mode()) === 'leader') return monotonicMs()
-        // Its votes pass the cut and its log is the longest, so it could win every election. It serves no client any more.
+        // The deposed server could be elected again, because its votes pass the cut and its log is the longest.
         if (!(await deposed.leads())) await deposed.kill()
         return undefined
       },
