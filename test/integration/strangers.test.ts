@@ -193,7 +193,8 @@ test('a session that another process releases loses its leaderships, and the can
   const guard = stage.backend({ peers })
   expect(await guard.releaseSession?.(ticket, {})).toBe('released')
   expect(await first.lost).toBe('revoked')
-  expect(await guard.releaseSession?.(ticket, {})).toBe('gone')
+  // The next request may reach a follower that has not applied the end yet.
+  await expect.poll(() => guard.releaseSession?.(ticket, {}), { timeout: 30_000 }).toBe('gone')
   expect((await billing.campaign()).token).toBeGreaterThan(first.token)
   await elsewhere.resign()
   expect((await waiting).token).toBeGreaterThan(elsewhere.token)
