@@ -98,7 +98,11 @@ it.each([
 it('handles the errors of the sentinels of ioredis before the master is ready', async () => {
   const listeners: number[] = []
   const duplicate = (): object => {
-    const client = clientOf({ options: {}, subscribe: async () => undefined }) as EventEmitter
+    const client = clientOf({
+      options: {},
+      subscribe: async () => undefined,
+      ping: async () => undefined,
+    }) as EventEmitter
     return clientOf({
       duplicate,
       connector: { failoverDetector: { sentinels: [{ client }] } },

@@ -9,6 +9,7 @@ import { keySlot } from './key-slot.ts'
 import { clientOfNode, ended, opened, type Client, type Closable } from './opening.ts'
 import { SentinelContact } from './sentinel-contact.ts'
 import {
+  dialledBy,
   listenToSentinels,
   masterOf,
   sentinelCount,
@@ -218,7 +219,11 @@ async function overIoRedis(
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
   const owner = ownerNow()
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
+  // The second look-up follows the subscription, so it shows a fail-over that ended before that.
+  await contact.confirm()
   const ears = await open((node ?? commands).duplicate({ ...own, failoverDetector: false }))
+  if (sentinelCount(commands) > 0 && dialledBy(ears) !== dialledBy(commands))
+    throw new Error('the sentinels have named another master in the meantime')
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
   const hasMoved = (): boolean => ownerNow() !== owner

@@ -32,12 +32,23 @@ interface Sentinel {
 
 /** Private members of the client, so each of them may be absent. */
 interface Internals {
+  readonly stream?: {
+    readonly _host?: string | null
+    readonly remoteAddress?: string
+    readonly remotePort?: number
+  }
   readonly options?: { readonly name?: string }
   readonly connector?: {
     readonly failoverDetector?: {
       readonly sentinels?: readonly { readonly client: Sentinel }[]
     }
   }
+}
+
+/** The server that a client of `ioredis` has dialled. Its name comes first, because a name may have several addresses. */
+export function dialledBy(redis: object): string {
+  const { stream } = redis as Internals
+  return `${stream?._host ?? stream?.remoteAddress}:${stream?.remotePort}`
 }
 
 /** Firewalls forget idle connections, and version 5 of the client waits for two hours. */

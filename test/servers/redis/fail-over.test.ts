@@ -457,3 +457,22 @@ it.each(['ioredis', 'redis'])(
     )
   },
 )
+
+it('leaves the old master if a fail-over ends before ioredis listens to the sentinel', async () => {
+  const master = await keep(RedisServer.start(NEVER_DEMOTED))
+  const replica = await keep(RedisServer.replicaOf(master.address))
+  const sentinel = await sentinelOf(master)
+  await failOver(sentinel)
+  const state = () => sentinel.operator.info('sentinel')
+  await expect.poll(state, { timeout: 30_000 }).toContain(`address=${replica.address}`)
+  // The first look-up gets the answer from before the fail-over.
+  let lookUps = 0
+  const natMap = (address: string) => (address === replica.address && lookUps++ === 0 ? nodeOf(master) : null)
+  const database = new Redis({ sentinels: [nodeOf(sentinel)], name: 'shop', lazyConnect: true, natMap })
+  const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
+  const election = createElection({ name: 'billing', backend })
+  open.push(backend, election)
+  void election.lead(({ lost }) => lost)
+  await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+  expect(await master.operator.keys('*')).toEqual([])
+})
