@@ -29,7 +29,7 @@ export async function refuseDuplicate(
 
 /**
  * Resolves with true if a process renews the lease of this key. Only the remaining time of the lease shows that, so the
- * answer may take as long as that lease. Resolves with false if the key disappears, or if the answer cannot be found.
+ * answer may take as long as two leases. Resolves with false if the key disappears, or if the answer cannot be found.
  */
 async function isAlive(cluster: EtcdCluster, other: KeyValue, signal: AbortSignal): Promise<boolean> {
   // A key without a lease belongs to no session.
@@ -37,6 +37,7 @@ async function isAlive(cluster: EtcdCluster, other: KeyValue, signal: AbortSigna
   const limits = { signal, withinMs: cluster.attemptMs }
   let since: { readonly term: bigint; readonly endMs: number } | undefined
   let last = 0n
+  let wasRenewed = false
   try {
     for (;;) {
       const { kvs } = await cluster.call(({ kv }, context) => kv.range({ key: other.key }, context), limits)
@@ -48,9 +49,16 @@ async function isAlive(cluster: EtcdCluster, other: KeyValue, signal: AbortSigna
       if (left < 0n) return false
       const term = header?.raftTerm ?? 0n
       const nowMs = cluster.clock.monotonicMs()
+      const fresh = { term, endMs: nowMs + Number(left) * 1000 + SLACK_MS }
       // A new leader of the servers renews every lease.
-      if (since?.term !== term) since = { term, endMs: nowMs + Number(left) * 1000 + SLACK_MS }
-      else if (left > last || nowMs > since.endMs) return true
+      if (since?.term !== term) since = fresh
+      else if (nowMs > since.endMs) return true
+      else if (left > last) {
+        // One renewal may be the last one of a session that has ended, which an outage delayed.
+        if (wasRenewed) return true
+        wasRenewed = true
+        since = fresh
+      }
       last = left
       await cluster.pause(LOOK_MS, signal)
     }
