@@ -9,6 +9,7 @@ import { resolveTiming } from '../lease/timing.ts'
 import { systemClock } from '../system/clock.ts'
 import type { BackendEnv } from './backend.ts'
 import { defineBackend } from './define-backend.ts'
+import { absolutePaths } from './embedded/absolute-paths.ts'
 import type { ClusterView, StatusRequest } from './embedded/cluster-view.ts'
 import { isPeerId } from './embedded/options.ts'
 import { anything, checkOptions, oneOf } from './option-problems.ts'
@@ -71,7 +72,6 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
   const { discover, expect, bootstrap = 'auto', logBytesMax = 256 * 1024 * 1024, tuning } = options
   const lookUp = lookUpOf(discover)
   const { self, listen } = ownPlace(options)
-  const { dataDir } = options
   checkOptions<DiscoveryOptions>(
     options,
     {
@@ -86,7 +86,8 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
       if (typeof discover === 'function' && options.cluster === undefined)
         add('cluster', undefined, 'a name for the cluster, because `discover` is a function')
       if (expect === undefined) {
-        if (dataDir !== undefined) add('expect', expect, 'the number of voters, because dataDir is given')
+        if (options.dataDir !== undefined)
+          add('expect', expect, 'the number of voters, because dataDir is given')
         return
       }
       if (!isPeerId(self)) add('self', self, 'an id of 1-64 letters, digits, dots, dashes or underscores')
@@ -104,10 +105,11 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
   const text = JSON.stringify(typeof discover === 'function' ? '' : discover)
   const cluster = options.cluster ?? createHash('sha256').update(text).digest('hex').slice(0, 16)
   const peers: Record<string, string> = {}
+  const { dataDir, ...files } = absolutePaths(options)
   let driver!: DiscoveringDriver
   const create = (env: BackendEnv): DiscoveringDriver => {
     const isReplica = expect !== undefined && listen !== undefined
-    const credentials = credentialsOf(options, isReplica ? self : undefined, (failure) => env.report(failure))
+    const credentials = credentialsOf(files, isReplica ? self : undefined, (failure) => env.report(failure))
     driver = discoveringDriver(
       { cluster, timing, tuning, logBytesMax, peers, leaseMaxMs: Math.max(timing.leaseMs, GRANTED_MIN_MS) },
       {

@@ -10,6 +10,7 @@ import type { BackendEnv, Guarantee } from './backend.ts'
 import { defineBackend } from './define-backend.ts'
 import type { EngineOptions } from './logless/engine.ts'
 import { clusterIdOf } from './cluster-id.ts'
+import { absolutePaths } from './embedded/absolute-paths.ts'
 import type { ClusterView, EmbeddedBackend, StatusRequest } from './embedded/cluster-view.ts'
 import type { EmbeddedDriver } from './embedded/embedded-driver.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
@@ -54,11 +55,12 @@ export function embeddedBackend<
   const { name: cluster, ...id } = clusterIdOf(options.cluster, { engine, peers: options.peers, tokenBase })
   const ids = Object.keys(peers)
   if (name !== 'raft' && id.firstAmong(ids)?.length !== ids.length) throw fixedPeers(name)
+  const paths = absolutePaths(options)
   let driver!: EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
   const backend = defineBackend<G>(
     (env) => {
       const edgeEnv = { cluster: id.whole, heartbeatMs: timing.heartbeatMs, env }
-      const edges = peerEdges({ ...options, peers }, wire, edgeEnv)
+      const edges = peerEdges({ ...options, ...paths, peers }, wire, edgeEnv)
       const { firstAmong } = id
       const common = { peers, listed: options.peers, firstAmong, cluster, timing, tokenBase }
       driver = createDriver(common, edges, env)

@@ -1,0 +1,17 @@
+/** A peer opens its files again at each start, and the working directory may have changed by then. */
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import type { EmbeddedOptions } from './options.ts'
+
+type Paths = Pick<EmbeddedOptions, 'dataDir' | 'secretFile' | 'tls'>
+
+/** The name of a missing file may be the secret itself, which its error has to recognize. */
+const ofFile = (file: string): string => (existsSync(file) ? resolve(file) : file)
+
+export function absolutePaths({ dataDir, secretFile, tls }: Paths): Paths {
+  return {
+    dataDir: dataDir && resolve(dataDir),
+    secretFile: secretFile && ofFile(secretFile),
+    tls: tls && { certFile: ofFile(tls.certFile), keyFile: ofFile(tls.keyFile), caFile: ofFile(tls.caFile) },
+  }
+}
