@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { connect as connectPlain } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { connect } from 'node:tls'
-import { afterAll, describe, expect, it, vi } from 'vitest'
+import tls, { connect } from 'node:tls'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Connection } from '../../seams/connector.ts'
 import { systemClock } from '../../system/clock.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
@@ -209,4 +209,11 @@ describe('a limited key', () => {
     const file = fileWith(limitedKey(fileWith(SECRET), 'operator'))
     expect(() => credentialsOf({ secretFile: file }, 'a')).toThrow('give each peer the secret itself')
   })
+})
+
+it('connects if the default of Node.js is at most TLS 1.2', async () => {
+  const { DEFAULT_MAX_VERSION } = tls
+  onTestFinished(() => void Object.assign(tls, { DEFAULT_MAX_VERSION }))
+  Object.assign(tls, { DEFAULT_MAX_VERSION: 'TLSv1.2' })
+  expect((await meet(SECRET, SECRET)).here).toBeTypeOf('object')
 })

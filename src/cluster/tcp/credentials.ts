@@ -35,7 +35,7 @@ export interface Credentials {
   identityOf(socket: TLSSocket, end: 'dialled' | 'was dialled'): Identity | string
 }
 
-const PROTOCOL = { minVersion: 'TLSv1.3', ecdhCurve: 'X25519:P-256' } as const
+const PROTOCOL = { minVersion: 'TLSv1.3', maxVersion: 'TLSv1.3', ecdhCurve: 'X25519:P-256' } as const
 
 /** Undefined: connections are neither encrypted nor authenticated. @throws INVALID_OPTIONS for a file that cannot be used */
 export function credentialsOf(
