@@ -1,4 +1,12 @@
+import { MandateError } from '../../errors.ts'
 import type { SessionDriver } from './store-driver.ts'
+
+/** The error of a request that was cancelled for taking too long names only the cancellation. This names the outage. */
+export function asOutage(cause: unknown): unknown {
+  const { code, name } = Object(cause) as { readonly code?: unknown; readonly name?: unknown }
+  if (code !== 'CANCELLED' && code !== 'CLOSED' && name !== 'AbortError') return cause
+  return new MandateError('BACKEND_UNAVAILABLE', 'the store did not answer in time', {}, { cause })
+}
 
 /**
  * Ends a session at the store. `answer` limits the wait. Returns false if the store did not confirm the end. The
@@ -13,7 +21,7 @@ export async function closeDriver(
   const closed = driver.close({ signal: limit.signal }).then(
     () => true,
     (error: unknown) => {
-      report('close of a session, which ends with its lease', error)
+      report('close of a session, which ends with its lease', limit.signal.aborted ? asOutage(error) : error)
       return false
     },
   )
