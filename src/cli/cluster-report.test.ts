@@ -136,6 +136,13 @@ test('a missing quorum is one line: the peers that answer, and the reason for ea
   expect(missingQuorum({ answers: [peerStatus('a', { quorum: true })], silent }, true)).toBeUndefined()
 })
 
+test('a peer that does not vote yet does not count for the quorum', () => {
+  const members = { voters: ['a', 'b', 'c'], learners: [], wanted: {}, isCommitted: true }
+  const silent = ['b', 'c', 'd'].map((peer) => ({ peer, address: 'h:2', reason: 'ECONNREFUSED' }))
+  const line = missingQuorum({ answers: [peerStatus('a', { members })], silent })
+  expect(line).toContain('1 of 3 voters answer, 2 must')
+})
+
 test('a quorum of peers that are not connected yet is not reported as missing, and only Raft has roles', () => {
   const answers = [peerStatus('b', {}), peerStatus('c', {})]
   const silent = [{ peer: 'a', address: 'h:1', reason: 'ECONNREFUSED' }]

@@ -46,3 +46,9 @@ it('says how to take back a new address of a voter', () => {
   expect(outcomeOf({ add: { d: 'e:1' } }, before).join()).toContain('mandate members add d=d:1')
   expect(outcomeOf({ add: { d: 'd:1' } }, before)).toEqual([])
 })
+
+it('names the voter that leaves when its replacement is removed', () => {
+  const staying = { a: 'a:1', b: 'b:1' }
+  const lines = outcomeOf({ remove: ['e'] }, { ...staying, e: 'e:1' }, { ...staying, c: 'c:1' })
+  expect(lines).toContain('c was being replaced, and still leaves. To keep it: mandate members add c=c:1')
+})

@@ -130,6 +130,12 @@ export function outcomeOf(
       lines.push(
         `${id} was a voter already, and the peers will look for it at ${address}. If you meant a new peer, take this back before ${id} restarts: mandate members add ${id}=${before[id]}`,
       )
+  if (next === undefined && remove.some((id) => id in before && !(id in voters)))
+    for (const [id, address] of Object.entries(voters))
+      if (!(id in before) && !remove.includes(id))
+        lines.push(
+          `${id} was being replaced, and still leaves. To keep it: mandate members add ${id}=${address}`,
+        )
   const wanted = Object.keys({ ...before, ...add }).filter((id) => !remove.includes(id))
   return wanted.length === 2 ? [...lines, TWO_PEERS] : lines
 }

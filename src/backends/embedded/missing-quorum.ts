@@ -21,16 +21,19 @@ export function missingQuorum(
 ): string | undefined {
   if (noCluster !== undefined) return `no cluster yet: ${noCluster}`
   if (answers.some((answer) => answer.quorum)) return undefined
-  const peers = answers.length + silent.length
+  const all = [...answers, ...silent].map(({ peer }) => peer)
+  const voters = answers.find(({ members }) => members?.voters.length)?.members?.voters ?? all
+  const votes = answers.filter(({ peer }) => voters.includes(peer)).length
+  const count = `${votes} of ${voters.length} ${voters.length < all.length ? 'voters' : 'peers'}`
   const named = answers.map(({ peer, role }) => (showsRoles ? `${peer} (${role})` : peer))
   const answered = named.length === 0 ? 'none' : named.join(', ')
   const silence = silent
     .map(({ peer, address, reason }) => `${peer} at ${address} (${reason.replace(` at ${address}`, '')})`)
     .join(', ')
-  const needed = majoritySize(peers)
-  const must = answers.length < needed ? `${needed} must` : 'but not yet each other'
+  const needed = majoritySize(voters.length)
+  const must = votes < needed ? `${needed} must` : 'but not yet each other'
   const not = silence === '' ? '' : `; no answer from ${silence}`
-  return `no quorum yet: ${answers.length} of ${peers} peers answer, ${must}. Answered: ${answered}${not}${waitIn(answers)}`
+  return `no quorum yet: ${count} answer, ${must}. Answered: ${answered}${not}${waitIn(answers)}`
 }
 
 /** Peers without data refuse each other until a lease is over. That looks like a fault of the network. */
