@@ -17,7 +17,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
     const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
     const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
     const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
-      ? '. A user of sentinels needs others: see "Rights" in docs/redis.md'
+      ? '. If this is a sentinel, see "Rights" in docs/redis.md'
       : ''
     return new MandateError(
       'FORBIDDEN',

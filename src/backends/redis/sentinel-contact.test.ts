@@ -52,15 +52,27 @@ it('a sentinel that has promoted a replica does not confirm the old master', asy
   await expect(confirmed).rejects.toThrow('a replica was promoted')
 })
 
-it('a listener that reconnects beside a silent one confirms nothing, and the master is looked up again', async () => {
+it('a listener that reconnects beside a silent one confirms nothing, and causes no look-up', async () => {
   const { contact, lost, listeners } = contactWith(silent, () => Promise.resolve('PONG'))
   for (const listener of listeners) listener.subscribed()
   listeners[1]?.failed()
+  listeners[1]?.subscribed()
   const confirmed = vi.fn()
   void contact.confirm().then(confirmed)
   await new Promise(setImmediate)
   expect(confirmed).not.toHaveBeenCalled()
   expect(lost).not.toHaveBeenCalled()
-  listeners[1]?.subscribed()
+  listeners[0]?.failed()
   expect(lost).toHaveBeenCalledOnce()
+})
+
+it('keeps the connection if a dead sentinel fails after another one has confirmed', async () => {
+  const late = new Promise(setImmediate).then(failing('Command timed out'))
+  const { contact, lost } = contactWith(
+    () => late,
+    () => Promise.resolve('PONG'),
+  )
+  await contact.confirm()
+  await new Promise(setImmediate)
+  expect(lost).not.toHaveBeenCalled()
 })

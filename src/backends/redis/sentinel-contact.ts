@@ -42,8 +42,8 @@ export class SentinelContact {
   /** Returns the handlers for the events of this connection. */
   add(listener: Listener): Handlers {
     this.#listeners.add(listener)
-    const subscribed = (): void =>
-      this.#doubts.has(listener) ? this.#events.lost() : void this.#subscribed.add(listener)
+    // A sentinel that returns causes no look-up, because it may still name a former master.
+    const subscribed = (): void => void (this.#doubts.has(listener) || this.#subscribed.add(listener))
     return {
       subscribed,
       failed: (error) => {
@@ -86,8 +86,8 @@ export class SentinelContact {
     // A refusal of the command is an answer, too.
     if (failure === undefined || /^(NOPERM|ERR unknown)/.test(failure))
       for (const { resolve } of this.#waiters.splice(0)) resolve()
-    else if (this.#asked.size === 0) {
-      this.#reject(failure)
+    else if (this.#asked.size === 0 && this.#waiters.length > 0) {
+      this.#reject(refusal ?? failure)
       this.#events.lost()
     }
   }
