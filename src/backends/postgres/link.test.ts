@@ -10,7 +10,7 @@ import { PostgresLink } from './link.ts'
  * a statement.
  */
 async function reportsOf(
-  when: 'always' | 'never' | 'with answers',
+  when: 'always' | 'after a slow commit' | 'never' | 'with answers',
 ): Promise<{ readonly arrive: boolean; readonly reports: string[] }> {
   const clock = manualClock()
   const notices = new Notices(clock)
@@ -32,18 +32,19 @@ async function reportsOf(
       },
       connectAside: () =>
         Promise.resolve({
-          query: (text) => {
+          query: async (text) => {
             payload = /'(probe \w+)'/.exec(text)?.[1] ?? ''
-            if (when === 'always') listeners.at(-1)?.notice(payload)
-            return Promise.resolve([])
+            if (payload === '') return [{ pid: 2 }]
+            if (when === 'after a slow commit') await new Promise<void>((done) => clock.setTimer(800, done))
+            if (when === 'always' || when === 'after a slow commit') listeners.at(-1)?.notice(payload)
+            return []
           },
           close: () => Promise.resolve(),
         }),
     },
   })
   const ask = (): Promise<unknown> => link.run(new AbortController().signal, ({ query }) => query('SELECT 1'))
-  await ask()
-  await clock.advanceAsync(1000)
+  await Promise.all([ask(), clock.advanceAsync(1000)])
   await ask()
   await clock.advanceAsync(1000)
   listeners.at(-1)?.lost()
@@ -59,6 +60,10 @@ it('reports missing notices once, even after another connection', async () => {
   const unheard = { arrive: false, reports: [expect.stringContaining('PgBouncer in transaction mode')] }
   expect(await reportsOf('never')).toEqual(unheard)
   expect(await reportsOf('with answers')).toEqual(unheard)
+})
+
+it('does not take a slow commit for a pooler', async () => {
+  expect(await reportsOf('after a slow commit')).toEqual({ arrive: true, reports: [] })
 })
 
 it('does not take a blocked event loop for a pooler', async () => {

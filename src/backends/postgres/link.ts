@@ -89,18 +89,23 @@ export class PostgresLink {
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []
     let isLent = false
+    let notifying: Promise<unknown> | undefined
     let refusal: string | undefined
     const received = new Promise<boolean>((resolve) => {
       const payload = `probe ${env.random.id()}`
       this.#probe = { payload, arrived: () => resolve(true) }
       const send = async (): Promise<void> => {
         const aside = await connectAside({ signal })
-        isLent = true
         try {
-          const [other] = await aside.query(`${askPid}, pg_notify('${channel}', '${payload}')`)
+          // A full pooler accepts the login, and holds the first statement.
+          const [other] = await aside.query(askPid)
+          isLent = true
           // Both connections reach the same server process, so a pooler shares it between them.
-          if (own?.['pid'] === other?.['pid']) resolve(false)
+          if (own?.['pid'] === other?.['pid']) return resolve(false)
+          const limit = `set_config('lock_timeout', '${Math.ceil(connectMs)}', true)`
+          await (notifying = aside.query(`SELECT ${limit}, pg_notify('${channel}', '${payload}')`))
         } finally {
+          notifying = undefined
           await aside.close()
         }
       }
@@ -109,7 +114,16 @@ export class PostgresLink {
     const ms = Math.min(connectMs / 4, Math.max(PROBE_MAX_MS, loginMs))
     // Two waits, because an application that starts may block the event loop for all of the first.
     const wait = () => answerWithin(received, false, { clock: env.clock, ms, signal })
-    const isReceived = (await wait()) || (await wait())
+    let isReceived = (await wait()) || (await wait())
+    if (!isReceived && notifying !== undefined) {
+      // A notice waits for the commit of the one before, which hangs while a synchronous standby is away.
+      await answerWithin(
+        notifying.catch(() => undefined),
+        undefined,
+        { clock: env.clock, ms: connectMs, signal },
+      )
+      isReceived = await wait()
+    }
     if (signal.aborted) return undefined
     if (!isReceived) {
       const [cause, fix] = isLent

@@ -2,7 +2,11 @@
  * The primary is replaced by its standby, which may lack the newest writes, because PostgreSQL replicates
  * asynchronously by default.
  */
+import { setTimeout as pause } from 'node:timers/promises'
+import { Client } from 'pg'
 import { afterEach, expect, it } from 'vitest'
+import { postgres } from '../../../src/backends/postgres.ts'
+import { createElection } from '../../../src/index.ts'
 import { CandidateProcess, monotonicMs } from '../../chaos/candidate-process.ts'
 import { judge } from '../../chaos/oracle.ts'
 import { eventually } from '../../integration/loopback.ts'
@@ -56,4 +60,39 @@ it('a promoted standby that lacks the newest win elects no leader for one lease,
   expect(next.at).toBeGreaterThan(promotedAt + leaseMs)
   expect(BigInt(next.token)).toBeGreaterThan(BigInt(lost.token))
   expect(judge([a, b])).toMatchObject({ overlapMs: 0, tokenRegressions: 0 })
+})
+
+it('a start while the synchronous standby is away is not taken for a pooler', async () => {
+  const primary = await keep(PostgresServer.start())
+  const database = `postgres://mandate@${primary.address}/postgres`
+  const waitFor = async (standby: string): Promise<void> => {
+    await primary.run(`ALTER SYSTEM SET synchronous_standby_names = '${standby}'`)
+    await primary.run('SELECT pg_reload_conf()')
+  }
+  const waitingFor = async (event: string): Promise<number | null> =>
+    (await primary.run(`SELECT 1 FROM pg_stat_activity WHERE wait_event = '${event}'`)).rowCount
+  await waitFor('away')
+  const other = new Client(database)
+  await other.connect()
+  open.push({ close: () => other.end() })
+  let isAway = true
+  const commit = async (): Promise<void> => {
+    await other.query('SET synchronous_commit = on; CREATE TABLE t (); DROP TABLE t; NOTIFY other')
+    if (isAway) await commit()
+  }
+  const committed = commit()
+  await expect.poll(() => waitingFor('SyncRep'), { timeout: 30_000 }).toBe(1)
+
+  const reports: string[] = []
+  const backend = postgres({ database, onBackgroundFailure: ({ error }) => void reports.push(String(error)) })
+  const election = createElection({ name: 'billing', backend })
+  open.push(backend, election)
+  void election.lead(({ lost }) => lost)
+  // The first attempt to connect ends meanwhile.
+  await pause(6000)
+  isAway = false
+  await waitFor('')
+  await committed
+  await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
+  expect(reports.join()).not.toContain('PgBouncer')
 })
