@@ -1,6 +1,18 @@
+import { X509Certificate } from 'node:crypto'
+import { rootCertificates } from 'node:tls'
 import { expect, it } from 'vitest'
 import { pemOf } from './http.ts'
 
 it('joins a list of authorities', () => {
   expect(pemOf(['first', Buffer.from('second')])).toBe('first\nsecond')
 })
+
+it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n'])(
+  'reads certificates with %j for their line breaks',
+  (gap) => {
+    const both = rootCertificates.slice(0, 2)
+    const blocks = pemOf(both.join('\n').replaceAll('\n', gap))?.split(/^(?=-----BEGIN)/m)
+    const serialOf = (pem: string): string => new X509Certificate(pem).serialNumber
+    expect(blocks?.map(serialOf)).toEqual(both.map(serialOf))
+  },
+)

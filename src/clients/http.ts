@@ -18,8 +18,12 @@ export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined
   // Node also takes a list of authorities.
   if (Array.isArray(pem)) return pem.map((each: Pem) => String(pemOf(each))).join('\n')
   const text = pem === undefined || typeof pem === 'string' ? pem : Buffer.from(pem as Uint8Array).toString()
-  // `cat` joins two files in one line if the first has no last line break. OpenSSL then reads neither.
-  return text?.replaceAll('----------BEGIN', '-----\n-----BEGIN')
+  // OpenSSL silently skips a block whose markers do not have lines of their own. `cat`, YAML and variables cause that.
+  return text
+    ?.replace(/(\\r)?\\n/g, '\n')
+    .replace(/^[ \t]+/gm, '')
+    .replace(/(-----(?:BEGIN|END) [A-Z\d ]+-----) *(?=\S)/g, '$1\n')
+    .replace(/(?<=\S) *(?=-----END )/g, '\n')
 }
 
 /** An agent that keeps connections for later requests. Without `tls` they are not encrypted. */
