@@ -250,7 +250,7 @@ export interface BackendDriver<G extends Guarantee = 'linearizable'> extends Has
   readonly memo?: Memo
   /** For observers without a candidate. */
   openObserver(o: Cancellable): Promise<Observer & { close(): Promise<void> }>
-  /** Releases at the store a session of another process that is surely dead. A repeat may give either result. */
+  /** Releases at the store a session of another process that is surely dead. Safe to repeat, with either result. */
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
   /**
    * Carries an operator's request to the session that leads with this token, and repeats it until the session answers.

@@ -143,6 +143,12 @@ test('a peer that does not vote yet does not count for the quorum', () => {
   expect(line).toContain('1 of 3 voters answer, 2 must')
 })
 
+test('a peer that answers at two addresses counts once', () => {
+  const silent = [{ peer: 'c', address: 'h:2', reason: 'ECONNREFUSED' }]
+  const answers = [peerStatus('a', {}), peerStatus('a', {})]
+  expect(missingQuorum({ answers, silent })).toContain('1 of 3 peers answer, 2 must')
+})
+
 test('a quorum of peers that are not connected yet is not reported as missing, and only Raft has roles', () => {
   const answers = [peerStatus('b', {}), peerStatus('c', {})]
   const silent = [{ peer: 'a', address: 'h:1', reason: 'ECONNREFUSED' }]

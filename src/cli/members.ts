@@ -122,7 +122,8 @@ export function outcomeOf(
   const lines = remove.map((id) => {
     const address = before[id] ?? voters[id]
     if (address === undefined) return `${id} is not a member: nothing has changed for it`
-    if (next === undefined || next === id) return `${id} is not a member any more`
+    if (next === undefined || next === id || (next in voters && next in before))
+      return `${id} is not a member any more`
     return `${next} takes the place of ${id} as soon as it runs. To take this back: mandate members replace ${next} ${id}=${address}`
   })
   for (const [id, address] of Object.entries(add))

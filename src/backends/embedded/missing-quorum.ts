@@ -22,8 +22,10 @@ export function missingQuorum(
   if (noCluster !== undefined) return `no cluster yet: ${noCluster}`
   if (answers.some((answer) => answer.quorum)) return undefined
   const all = [...answers, ...silent].map(({ peer }) => peer)
-  const voters = answers.find(({ members }) => members?.voters.length)?.members?.voters ?? all
-  const votes = answers.filter(({ peer }) => voters.includes(peer)).length
+  const newestFirst = answers.toSorted((a, b) => b.appliedIndex - a.appliedIndex)
+  const voters = newestFirst.find(({ members }) => members?.voters.length)?.members?.voters ?? all
+  // Two addresses of a wrong list may lead to one peer.
+  const votes = new Set(answers.map(({ peer }) => peer).filter((peer) => voters.includes(peer))).size
   const count = `${votes} of ${voters.length} ${voters.length < all.length ? 'voters' : 'peers'}`
   const named = answers.map(({ peer, role }) => (showsRoles ? `${peer} (${role})` : peer))
   const answered = named.length === 0 ? 'none' : named.join(', ')
