@@ -44,8 +44,9 @@ interface MemosHost {
   enqueue(task: () => void): void
 }
 
-/** Beyond it the one that was written longest ago is forgotten. */
+/** Each write replaces the whole file. Beyond this number, the memo that was written longest ago is forgotten. */
 const MEMOS_MAX = 1000
+const MEMOS_NEAR_MAX = 900
 
 const memos = jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX))
 
@@ -54,6 +55,9 @@ export class Memos {
   readonly #file: StoredFile | undefined
   readonly #memos = new Map<string, MemoVersion>()
   #isSaved = true
+  /** A write waits for the one before, and will take all changes until then. */
+  #isQueued = false
+  #hasForgotten = false
   /** Why the last write failed. */
   #problem: string | undefined
   #saving: Promise<void> = Promise.resolve()
@@ -93,8 +97,7 @@ export class Memos {
     if (newest !== undefined && newest !== known) {
       this.#memos.delete(name)
       this.#memos.set(name, newest)
-      const [oldest] = this.#memos.keys()
-      if (this.#memos.size > MEMOS_MAX && oldest !== undefined) this.#memos.delete(oldest)
+      if (known === undefined) this.#keepLimit()
       this.#isSaved = false
     }
     // Whoever learns of it acts on it, so it is durable first.
@@ -117,10 +120,31 @@ export class Memos {
     return this.#saving.catch(() => undefined)
   }
 
+  #keepLimit(): void {
+    const { size } = this.#memos
+    const report = (effect: string): void => {
+      const message = `peers keep the ticks of ${MEMOS_MAX} schedules, and ${effect}: put several jobs into one schedule`
+      const error = new MandateError('LIMIT_EXCEEDED', message, {
+        limit: 'schedules',
+        value: size,
+        max: MEMOS_MAX,
+      })
+      this.#host.report({ during: 'keeping the ticks of a schedule', error })
+    }
+    if (size === MEMOS_NEAR_MAX) report(`${size} have run`)
+    const [oldest] = this.#memos.keys()
+    if (size <= MEMOS_MAX || oldest === undefined) return
+    this.#memos.delete(oldest)
+    if (!this.#hasForgotten) report(`forget the others, first '${oldest}'. Their ticks may run again`)
+    this.#hasForgotten = true
+  }
+
   #save(): Promise<void> {
-    if (this.#isSaved) return this.#saving
-    this.#isSaved = true
+    if (this.#isSaved || this.#isQueued) return this.#saving
+    this.#isQueued = true
     const write = async (): Promise<void> => {
+      this.#isQueued = false
+      this.#isSaved = true
       try {
         const all = [...this.#memos].map(([name, memo]) => ({ election: name, memo }))
         await this.#file?.write(memos.encode(all))
