@@ -50,7 +50,11 @@ export interface ConnectOptions {
 
 interface IoRedisClient extends Client {
   readonly isCluster?: boolean
-  readonly options?: { readonly host?: string | undefined; readonly port?: number | undefined }
+  readonly options?: {
+    readonly host?: string | undefined
+    readonly port?: number | undefined
+    readonly role?: string
+  }
   /** By slot, `host:port` of its master and its replicas. */
   readonly slots?: readonly (readonly string[] | undefined)[]
   nodes?(role: 'master'): IoRedisClient[]
@@ -222,7 +226,11 @@ async function overIoRedis(
   // The second look-up follows the subscription, so it shows a fail-over that ended before that.
   await contact.confirm()
   const ears = await open((node ?? commands).duplicate({ ...own, failoverDetector: false }))
-  if (sentinelCount(commands) > 0 && dialledBy(ears) !== dialledBy(commands))
+  if (
+    sentinelCount(commands) > 0 &&
+    commands.options?.role === 'master' &&
+    dialledBy(ears) !== dialledBy(commands)
+  )
     throw new Error('the sentinels have named another master in the meantime')
   ears.on('message', (_channel: string, election: string) => heard(election))
   await ears.subscribe(channel)
