@@ -44,3 +44,10 @@ it('belongs to Raft', () => {
   for (const engine of [paxos, bully])
     expect(() => engine(base as never)).toThrow(expect.objectContaining({ code: 'UNSUPPORTED' }))
 })
+
+it.each<Readonly<Record<string, unknown>>>([
+  { peers: undefined },
+  { peers: { a: '127.0.0.1:7401' }, discover: undefined, expect: undefined },
+])('takes an undefined option for an absent one: %o', (options) => {
+  expect(raft({ ...base, ...options }).engine).toBe('raft')
+})

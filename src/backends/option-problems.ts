@@ -100,7 +100,7 @@ export function checkOptions<Options extends object>(
     const names = Object.keys(rules)
     // A client in the place of the options has dozens of fields.
     for (const option of Object.keys(given)
-      .filter((name) => !names.includes(name))
+      .filter((name) => !names.includes(name) && given[name] !== undefined)
       .slice(0, 3))
       add(option, NOT_SHOWN, `no such option; the options are ${names.join(', ')}`)
     checkMore?.(add)

@@ -45,5 +45,6 @@ export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
 
 /** In JavaScript `options` may be anything. Wrong options are reported later. */
 function isDiscovery(options: RaftOptions | DiscoveryOptions): options is DiscoveryOptions {
-  return typeof options === 'object' && options !== null && !('peers' in options) && 'discover' in options
+  const given = Object(options) as Partial<RaftOptions>
+  return given.peers === undefined && 'discover' in given
 }
