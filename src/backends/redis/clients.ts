@@ -53,7 +53,7 @@ interface IoRedisClient extends Client {
   readonly options?: {
     readonly host?: string | undefined
     readonly port?: number | undefined
-    readonly role?: string
+    readonly role?: string | undefined
   }
   /** By slot, `host:port` of its master and its replicas. */
   readonly slots?: readonly (readonly string[] | undefined)[]
