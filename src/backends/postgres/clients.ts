@@ -49,9 +49,14 @@ export interface ConnectionEvents extends Opening {
   lost(): void
 }
 
+export interface ListeningConnection extends SqlConnection {
+  /** The id of the server process, as told at the login. A pooler makes one up. */
+  readonly loginPid?: unknown
+}
+
 export interface ConnectionSource {
   /** Listens to the channel. */
-  connect(channel: string, on: ConnectionEvents): Promise<SqlConnection>
+  connect(channel: string, on: ConnectionEvents): Promise<ListeningConnection>
   /** Opens another connection, which does not listen. Absent if there is only one. */
   connectAside?(o: Opening): Promise<SqlConnection>
   /** True if all statements of a connection reach the same session of the server, which keeps locks. */
@@ -183,7 +188,11 @@ function connectionOf({ client, close, isShared = false }: OpenClient): SqlConne
   }
 }
 
-async function listenBy(open: OpenClient, channel: string, on: ConnectionEvents): Promise<SqlConnection> {
+async function listenBy(
+  open: OpenClient,
+  channel: string,
+  on: ConnectionEvents,
+): Promise<ListeningConnection> {
   const { client } = open
   const notice = ({ payload = '' }: { readonly payload?: string | undefined }): void => on.notice(payload)
   const lost = (): void => on.lost()
@@ -198,7 +207,7 @@ async function listenBy(open: OpenClient, channel: string, on: ConnectionEvents)
   }
   try {
     await client.query(`LISTEN "${channel}"`)
-    return { ...connectionOf(open), close }
+    return { ...connectionOf(open), close, loginPid: Reflect.get(client, 'processID') }
   } catch (error) {
     // A standby refuses to listen.
     await close()

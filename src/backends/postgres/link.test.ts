@@ -10,7 +10,7 @@ import { PostgresLink } from './link.ts'
  * a statement.
  */
 async function reportsOf(
-  when: 'always' | 'after a slow commit' | 'never' | 'with answers',
+  when: 'always' | 'never' | 'with answers',
 ): Promise<{ readonly arrive: boolean; readonly reports: string[] }> {
   const clock = manualClock()
   const notices = new Notices(clock)
@@ -32,19 +32,18 @@ async function reportsOf(
       },
       connectAside: () =>
         Promise.resolve({
-          query: async (text) => {
+          query: (text) => {
             payload = /'(probe \w+)'/.exec(text)?.[1] ?? ''
-            if (payload === '') return [{ pid: 2 }]
-            if (when === 'after a slow commit') await new Promise<void>((done) => clock.setTimer(800, done))
-            if (when === 'always' || when === 'after a slow commit') listeners.at(-1)?.notice(payload)
-            return []
+            if (when === 'always') listeners.at(-1)?.notice(payload)
+            return Promise.resolve([])
           },
           close: () => Promise.resolve(),
         }),
     },
   })
   const ask = (): Promise<unknown> => link.run(new AbortController().signal, ({ query }) => query('SELECT 1'))
-  await Promise.all([ask(), clock.advanceAsync(1000)])
+  await ask()
+  await clock.advanceAsync(1000)
   await ask()
   await clock.advanceAsync(1000)
   listeners.at(-1)?.lost()
@@ -60,10 +59,6 @@ it('reports missing notices once, even after another connection', async () => {
   const unheard = { arrive: false, reports: [expect.stringContaining('PgBouncer in transaction mode')] }
   expect(await reportsOf('never')).toEqual(unheard)
   expect(await reportsOf('with answers')).toEqual(unheard)
-})
-
-it('does not take a slow commit for a pooler', async () => {
-  expect(await reportsOf('after a slow commit')).toEqual({ arrive: true, reports: [] })
 })
 
 it('does not take a blocked event loop for a pooler', async () => {
@@ -118,4 +113,25 @@ it('ends its probe in time for the first request, however long the lease is', as
   const waitedMs = link.run(new AbortController().signal, async () => clock.monotonicMs() - startMs)
   await clock.advanceAsync(30_000)
   expect(await waitedMs).toBe(2500)
+})
+
+it.each([
+  ['the server', 1, []],
+  ['a pooler', 77, [expect.stringContaining('commits hang')]],
+])('while commits hang, it recognizes %s by the login', async (_, loginPid, expected) => {
+  const clock = manualClock()
+  const reports: string[] = []
+  const connection = { loginPid, query: async () => [{ pid: 1 }], close: async () => undefined }
+  const link = new PostgresLink({
+    ...{ notices: new Notices(clock), leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
+    env: { clock, random: seededRandom(1), report: ({ error }) => void reports.push(String(error)) },
+    source: {
+      hasSessions: true,
+      connect: async () => connection,
+      connectAside: async () => ({ ...connection, query: () => new Promise(() => undefined) }),
+    },
+  })
+  await Promise.all([link.run(new AbortController().signal, connection.query), clock.advanceAsync(1000)])
+  expect(link.keepsLocks).toBe(loginPid === 1)
+  expect(reports).toEqual(expected)
 })

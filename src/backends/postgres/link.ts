@@ -5,11 +5,13 @@ import { Link } from '../database/link.ts'
 import type { LinkOptions } from '../database/link.ts'
 import type { SqlConnection } from '../database/sql-table.ts'
 import { answerWithin } from '../settled.ts'
-import type { ConnectionSource } from './clients.ts'
+import type { ConnectionSource, ListeningConnection } from './clients.ts'
 import { withLockTimeout } from './lock-timeout.ts'
 
 /** For each wait of the probe, unless the server is far away. Behind a pooler, both waits delay the start. */
 const PROBE_MAX_MS = 1250
+
+type ProbeStage = 'connecting' | 'sending' | 'sent'
 
 export interface PostgresLinkOptions extends TableEnv {
   readonly source: ConnectionSource
@@ -79,7 +81,7 @@ export class PostgresLink {
    * `signal` aborts.
    */
   async #isProbeReceived(
-    connection: SqlConnection,
+    connection: ListeningConnection,
     loginMs: number,
     signal: AbortSignal,
   ): Promise<boolean | undefined> {
@@ -88,24 +90,20 @@ export class PostgresLink {
     if (connectAside === undefined) return false
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []
-    let isLent = false
-    let notifying: Promise<unknown> | undefined
+    let stage = 'connecting' as ProbeStage
     let refusal: string | undefined
     const received = new Promise<boolean>((resolve) => {
       const payload = `probe ${env.random.id()}`
       this.#probe = { payload, arrived: () => resolve(true) }
       const send = async (): Promise<void> => {
         const aside = await connectAside({ signal })
+        stage = 'sending'
         try {
-          // A full pooler accepts the login, and holds the first statement.
-          const [other] = await aside.query(askPid)
-          isLent = true
+          const [other] = await aside.query(`${askPid}, pg_notify('${channel}', '${payload}')`)
+          stage = 'sent'
           // Both connections reach the same server process, so a pooler shares it between them.
-          if (own?.['pid'] === other?.['pid']) return resolve(false)
-          const limit = `set_config('lock_timeout', '${Math.ceil(connectMs)}', true)`
-          await (notifying = aside.query(`SELECT ${limit}, pg_notify('${channel}', '${payload}')`))
+          if (own?.['pid'] === other?.['pid']) resolve(false)
         } finally {
-          notifying = undefined
           await aside.close()
         }
       }
@@ -114,36 +112,35 @@ export class PostgresLink {
     const ms = Math.min(connectMs / 4, Math.max(PROBE_MAX_MS, loginMs))
     // Two waits, because an application that starts may block the event loop for all of the first.
     const wait = () => answerWithin(received, false, { clock: env.clock, ms, signal })
-    let isReceived = (await wait()) || (await wait())
-    if (!isReceived && notifying !== undefined) {
-      // A notice waits for the commit of the one before, which hangs while a synchronous standby is away.
-      await answerWithin(
-        notifying.catch(() => undefined),
-        undefined,
-        { clock: env.clock, ms: connectMs, signal },
-      )
-      isReceived = await wait()
-    }
+    const isReceived = (await wait()) || (await wait())
     if (signal.aborted) return undefined
-    if (!isReceived) {
-      const [cause, fix] = isLent
-        ? [
-            'notices of other connections do not arrive, as behind PgBouncer in transaction mode',
-            'Give the address of the server itself, or of a pooler in session mode',
-          ]
-        : [
-            `no second connection was free to test notices${refusal ? ` (${refusal})` : ', as with a busy pool or a pool of one connection'}`,
-            refusal
-              ? 'Start this process again when two are free'
-              : 'Give a URL, or a pool with two free connections at the start',
-          ]
-      const error = new Error(
-        `${cause}: ` +
-          'elections are read at short intervals instead, and a dead leader is followed when its lease is over, in token mode too. ' +
-          fix,
-      )
-      env.report({ during: 'listening to PostgreSQL', error })
-    }
-    return isReceived
+    if (isReceived) return true
+    // A notice waits for the commit of the one before, which hangs while a synchronous standby is away.
+    if (stage === 'sending' && Number(own?.['pid']) === connection.loginPid) return true
+    const [cause, fix] = causeAndFix(stage, refusal)
+    const effect =
+      'elections are read at short intervals instead, and a dead leader is followed when its lease is over, in token mode too'
+    env.report({ during: 'listening to PostgreSQL', error: new Error(`${cause}: ${effect}. ${fix}`) })
+    return false
   }
+}
+
+function causeAndFix(stage: ProbeStage, refusal: string | undefined): readonly [string, string] {
+  if (stage === 'sent')
+    return [
+      'notices of other connections do not arrive, as behind PgBouncer in transaction mode',
+      'Give the address of the server itself, or of a pooler in session mode',
+    ]
+  if (stage === 'sending')
+    return [
+      `a test notice could not be sent (${refusal ?? 'commits hang, or a pool is full'})`,
+      'Start this process again when that is over',
+    ]
+  const cause = 'no second connection was free to test notices'
+  return refusal
+    ? [`${cause} (${refusal})`, 'Start this process again when two are free']
+    : [
+        `${cause}, as with a busy pool or a pool of one connection`,
+        'Give a URL, or a pool with two free connections at the start',
+      ]
 }

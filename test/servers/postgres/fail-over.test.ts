@@ -88,11 +88,11 @@ it('a start while the synchronous standby is away is not taken for a pooler', as
   const election = createElection({ name: 'billing', backend })
   open.push(backend, election)
   void election.lead(({ lost }) => lost)
-  // The first attempt to connect ends meanwhile.
-  await pause(6000)
+  // The probe ends meanwhile.
+  await pause(4000)
   isAway = false
   await waitFor('')
   await committed
   await expect.poll(() => election.isLeader, { timeout: 45_000 }).toBe(true)
-  expect(reports.join()).not.toContain('PgBouncer')
+  expect(reports.join()).not.toMatch(/PgBouncer|could not be sent/)
 })
