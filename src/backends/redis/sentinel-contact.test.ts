@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { SentinelContact } from './sentinel-contact.ts'
 
 const silent = (): Promise<never> => new Promise(() => undefined)
@@ -75,4 +75,27 @@ it('keeps the connection if a dead sentinel fails after another one has confirme
   await contact.confirm()
   await new Promise(setImmediate)
   expect(lost).not.toHaveBeenCalled()
+})
+
+it.each([
+  [9000, false],
+  [10_000, true],
+])('a sentinel that returned %d ms before another one confirmed counts again: %s', async (ms, counts) => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const answer = () => Promise.resolve('PONG')
+  const { contact, listeners } = contactWith(
+    vi.fn<() => Promise<unknown>>(silent).mockImplementationOnce(answer),
+    answer,
+  )
+  for (const listener of listeners) listener.subscribed()
+  listeners[1]?.failed()
+  listeners[1]?.subscribed()
+  await vi.advanceTimersByTimeAsync(ms)
+  await contact.confirm()
+  await vi.advanceTimersByTimeAsync(60_000)
+  let isConfirmed = false
+  void contact.confirm().then(() => (isConfirmed = true))
+  await vi.advanceTimersByTimeAsync(1)
+  expect(isConfirmed).toBe(counts)
 })

@@ -6,6 +6,9 @@ const FORBIDDEN =
 const UNAUTHORIZED =
   'a sentinel refuses the login, so it reports no fail-over. Start this process with the new password'
 
+/** Sentinels tell each other of a fail-over every two seconds. After this time, all that are in contact know of it. */
+const SPREAD_MS = 10_000
+
 /** A connection that subscribes to the notices of a sentinel. */
 interface Listener {
   ping(): Promise<unknown>
@@ -31,6 +34,8 @@ export class SentinelContact {
   readonly #subscribed = new Set<Listener>()
   /** Why the answers of a listener confirm nothing. A sentinel does not repeat the notices that were missed. */
   readonly #doubts = new Map<Listener, string>()
+  /** When each of those has subscribed again. */
+  readonly #returnedAt = new Map<Listener, number>()
   /** At most one PING is under way to each sentinel, so nothing piles up at a silent one. */
   readonly #asked = new Set<Listener>()
   readonly #waiters: { resolve(): void; reject(error: Error): void }[] = []
@@ -43,7 +48,10 @@ export class SentinelContact {
   add(listener: Listener): Handlers {
     this.#listeners.add(listener)
     // A sentinel that returns causes no look-up, because it may still name a former master.
-    const subscribed = (): void => void (this.#doubts.has(listener) || this.#subscribed.add(listener))
+    const subscribed = (): void => {
+      if (this.#doubts.has(listener)) this.#returnedAt.set(listener, performance.now())
+      else this.#subscribed.add(listener)
+    }
     return {
       subscribed,
       failed: (error) => {
@@ -75,20 +83,32 @@ export class SentinelContact {
 
   #doubt(listener: Listener, reason: string): void {
     this.#doubts.set(listener, reason)
+    this.#returnedAt.delete(listener)
     if (this.#subscribed.delete(listener) && this.#subscribed.size === 0) this.#events.lost()
   }
 
   async #ask(listener: Listener): Promise<void> {
     this.#asked.add(listener)
+    const askedAt = performance.now()
     const refusal = await listener.ping().then(() => undefined, messageOf)
     const failure = this.#doubts.get(listener) ?? refusal
     this.#asked.delete(listener)
     // A refusal of the command is an answer, too.
-    if (failure === undefined || /^(NOPERM|ERR unknown)/.test(failure))
-      for (const { resolve } of this.#waiters.splice(0)) resolve()
+    if (failure === undefined || /^(NOPERM|ERR unknown)/.test(failure)) this.#confirmed(askedAt)
     else if (this.#asked.size === 0 && this.#waiters.length > 0) {
       this.#reject(refusal ?? failure)
       this.#events.lost()
+    }
+  }
+
+  /** A sentinel without a gap knew of no fail-over at that time. So those that returned long before have missed none. */
+  #confirmed(askedAt: number): void {
+    for (const { resolve } of this.#waiters.splice(0)) resolve()
+    for (const [listener, returnedAt] of this.#returnedAt) {
+      if (askedAt - returnedAt < SPREAD_MS) continue
+      this.#returnedAt.delete(listener)
+      this.#doubts.delete(listener)
+      this.#subscribed.add(listener)
     }
   }
 
