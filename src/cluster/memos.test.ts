@@ -97,7 +97,7 @@ it('a peer warns before it forgets a schedule, and once when it does', () => {
   for (let index = 0; index < 1000; index++) give(`tenant-${index}`)
   expect(reports).toEqual([expect.stringContaining('900 have run')])
   for (const name of ['more', 'still-more']) give(name)
-  expect(reports.slice(1)).toEqual([expect.stringContaining("first 'tenant-0'. Their ticks may run again")])
+  expect(reports.slice(1)).toEqual([expect.stringContaining("with 'tenant-0'. Their ticks may run again")])
 })
 
 it('memos that arrive during a write share the next one, and are answered after it', async () => {

@@ -57,6 +57,7 @@ export class Memos {
   #isSaved = true
   /** A write waits for the one before, and will take all changes until then. */
   #isQueued = false
+  #hasWarned = false
   #hasForgotten = false
   /** Why the last write failed. */
   #problem: string | undefined
@@ -131,11 +132,14 @@ export class Memos {
       })
       this.#host.report({ during: 'keeping the ticks of a schedule', error })
     }
-    if (size === MEMOS_NEAR_MAX) report(`${size} have run`)
+    if (size < MEMOS_NEAR_MAX) return
+    if (!this.#hasWarned) report(`${size} have run`)
+    this.#hasWarned = true
     const [oldest] = this.#memos.keys()
     if (size <= MEMOS_MAX || oldest === undefined) return
     this.#memos.delete(oldest)
-    if (!this.#hasForgotten) report(`forget the others, first '${oldest}'. Their ticks may run again`)
+    if (!this.#hasForgotten)
+      report(`forget the oldest, beginning with '${oldest}'. Their ticks may run again`)
     this.#hasForgotten = true
   }
 
