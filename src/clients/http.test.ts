@@ -7,7 +7,7 @@ it('joins a list of authorities', () => {
   expect(pemOf(['first', Buffer.from('second')])).toBe('first\nsecond')
 })
 
-it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n'])(
+it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n', '\r'])(
   'reads certificates with %j for their line breaks',
   (gap) => {
     const both = rootCertificates.slice(0, 2)

@@ -20,10 +20,10 @@ export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined
   const text = pem === undefined || typeof pem === 'string' ? pem : Buffer.from(pem as Uint8Array).toString()
   // OpenSSL silently skips a block whose markers do not have lines of their own. `cat`, YAML and variables cause that.
   return text
-    ?.replace(/(\\r)?\\n/g, '\n')
+    ?.replace(/(\\r)?\\n|\r(?!\n)/g, '\n')
     .replace(/^[ \t]+/gm, '')
     .replace(/(-----(?:BEGIN|END) [A-Z\d ]+-----) *(?=\S)/g, '$1\n')
-    .replace(/(?<=\S) *(?=-----END )/g, '\n')
+    .replace(/(?<=\S) *(?=-----(?:BEGIN|END) )/g, '\n')
 }
 
 /** An agent that keeps connections for later requests. Without `tls` they are not encrypted. */
