@@ -53,7 +53,7 @@ it('names the voter that leaves when its replacement is removed', () => {
   expect(lines).toContain('c was being replaced, and still leaves. To keep it: mandate members add c=c:1')
 })
 
-it('a replacement by a peer that votes already is a removal', () => {
+it('replacing a peer with an existing voter only removes that peer', () => {
   const [line] = outcomeOf({ add: { a: 'a:1' }, remove: ['c'] }, { a: 'a:1', b: 'b:1', c: 'c:1' })
   expect(line).toBe('c is not a member any more')
 })

@@ -18,7 +18,7 @@ export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined
   // Node also takes a list of authorities.
   if (Array.isArray(pem)) return pem.map((each: Pem) => String(pemOf(each))).join('\n')
   const text = pem === undefined || typeof pem === 'string' ? pem : Buffer.from(pem as Uint8Array).toString()
-  // OpenSSL silently skips a block whose markers do not have lines of their own. `cat`, YAML and variables cause that.
+  // OpenSSL silently skips a certificate unless BEGIN and END have their own lines. Pasted or joined texts lack them.
   return text
     ?.replace(/(\\r)?\\n|\r(?!\n)/g, '\n')
     .replace(/^[ \t]+/gm, '')

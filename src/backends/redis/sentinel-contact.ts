@@ -34,7 +34,7 @@ export class SentinelContact {
   readonly #subscribed = new Set<Listener>()
   /** Why the answers of a listener confirm nothing. A sentinel does not repeat the notices that were missed. */
   readonly #doubts = new Map<Listener, string>()
-  /** When each of those has subscribed again. */
+  /** The time at which an interrupted listener subscribed again. */
   readonly #returnedAt = new Map<Listener, number>()
   /** At most one PING is under way to each sentinel, so nothing piles up at a silent one. */
   readonly #asked = new Set<Listener>()
@@ -101,7 +101,7 @@ export class SentinelContact {
     }
   }
 
-  /** A sentinel without a gap knew of no fail-over at that time. So those that returned long before have missed none. */
+  /** A sentinel that stayed connected has reported no fail-over. So sentinels that returned earlier count again. */
   #confirmed(askedAt: number): void {
     for (const { resolve } of this.#waiters.splice(0)) resolve()
     for (const [listener, returnedAt] of this.#returnedAt) {
