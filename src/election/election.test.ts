@@ -1,10 +1,21 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { createElection } from './election.ts'
 import { memory } from '../backends/memory.ts'
 import { ScriptedArbiter, settle } from '../testing/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
 describe('an election', () => {
+  it('lets many calls share a signal without a warning, and takes that of a polyfill', async () => {
+    const election = createElection({ name: 'a', backend: memory() })
+    const warned = vi.spyOn(process, 'emitWarning')
+    const { signal } = new AbortController()
+    await Promise.all(Array.from({ length: 20 }, () => election.current({ signal })))
+    expect(warned).not.toHaveBeenCalled()
+    const foreign = { aborted: false, addEventListener: vi.fn(), removeEventListener: vi.fn() }
+    expect(await election.current({ signal: foreign as never })).toMatchObject({ type: 'vacant' })
+    await election.close()
+  })
+
   it('opens nothing before its first use, and one session for all elections of one backend', async () => {
     const arbiter = new ScriptedArbiter()
     const elections = ['a', 'b', 'c'].map((name) => createElection({ name, backend: arbiter.backend }))

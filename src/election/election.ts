@@ -1,4 +1,4 @@
-import { setMaxListeners } from 'node:events'
+import { allowManyListeners } from '../backends/backend.ts'
 import type { Cancellable, Guarantee, Observer, SessionShare } from '../backends/backend.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
 import { campaign } from './campaign.ts'
@@ -87,7 +87,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   constructor(settings: ElectionSettings, drain: Drain | undefined) {
     // Every call of `current()` listens, and a server may make one for each request.
-    setMaxListeners(0, this.#closed.signal)
+    allowManyListeners(this.#closed.signal)
     this.settings = settings
     this.name = settings.name
     this.candidateId = settings.candidateId

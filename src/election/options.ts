@@ -1,4 +1,5 @@
 import {
+  allowManyListeners,
   checkCandidateId,
   checkElectionName,
   checkExclusivity,
@@ -120,11 +121,11 @@ export function checkKeys(options: unknown, known: readonly string[], prefix: st
 
 /** The signal of a call. Accepts a signal in place of the options, because without it the call could wait for ever. */
 export function signalOf(options: object, known: readonly string[] = ['signal']): AbortSignal | undefined {
-  if (isSignal(options)) return options
+  if (isSignal(options)) return allowManyListeners(options)
   checkKeys(options, known, '')
   const signal: unknown = Reflect.get(options, 'signal')
   if (signal === undefined || signal === null) return undefined
-  if (isSignal(signal)) return signal
+  if (isSignal(signal)) return allowManyListeners(signal)
   throw invalid('signal', signal, 'an AbortSignal, such as the `signal` of an AbortController')
 }
 

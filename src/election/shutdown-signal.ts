@@ -1,4 +1,4 @@
-import { setMaxListeners } from 'node:events'
+import { allowManyListeners } from '../backends/backend.ts'
 import { onFirstSignal } from './first-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
@@ -10,7 +10,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
   // Every election of the process may listen.
-  setMaxListeners(0, controller.signal)
+  allowManyListeners(controller.signal)
   // npm, `node --watch` and `mandate run` pass a signal on. Without them, a program may raise it again to end itself.
   const isRepeated = ['npm_lifecycle_event', 'WATCH_REPORT_DEPENDENCIES', 'MANDATE_ELECTION'].some(
     (name) => name in process.env,

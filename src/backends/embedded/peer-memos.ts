@@ -2,12 +2,12 @@
  * The memos that the peers of an embedded cluster keep: for each election a register that a majority reads and writes (Attiya, Bar-Noy
  * and Dolev, "Sharing memory robustly in message-passing systems", 1995). Only leaders write, and their tokens order the versions.
  */
-import { setMaxListeners } from 'node:events'
 import type { MemoVersion } from '../../cluster/fields.ts'
 import { newerOf, type Memos, type TellStatus } from '../../cluster/memos.ts'
 import { MandateError } from '../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock } from '../../seams/clock.ts'
+import { allowManyListeners } from '../many-listeners.ts'
 import type { BackendEnv, Cancellable, Memo, MemoChange } from '../backend.ts'
 import { SHOWN_MEMO } from '../memo.ts'
 import { deferred, pause, settledOrAborted } from '../settled.ts'
@@ -44,7 +44,7 @@ export class PeerMemos implements Memo {
     this.#peers = peers
     this.#ask = ask
     // One for each question to each peer.
-    setMaxListeners(0, this.#closed.signal)
+    allowManyListeners(this.#closed.signal)
   }
 
   async read(election: string, { signal }: Cancellable): Promise<string | null> {
