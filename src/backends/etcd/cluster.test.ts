@@ -1,15 +1,23 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
+import { allowManyListeners } from '../many-listeners.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
+import { pause } from '../settled.ts'
 import { StoreHistory } from '../store-history.ts'
+import { CALLS_MAX } from './call-queue.ts'
 import { EtcdCluster, type Endpoint } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
 import { withdraw } from './requests.ts'
 
 function stage(count = 1, credentials?: { readonly user: string; readonly password: string }) {
   const clock = manualClock()
-  let drops = 0
-  const link = { drop: () => void drops++, close: () => Promise.resolve() }
+  const link = {
+    drops: 0,
+    drop() {
+      this.drops++
+    },
+    close: () => Promise.resolve(),
+  }
   const endpoints = Array.from(
     { length: count },
     (_, index) =>
@@ -22,7 +30,7 @@ function stage(count = 1, credentials?: { readonly user: string; readonly passwo
     history: new StoreHistory(),
     onWentBack: ({ message }) => void reports.push(message),
   })
-  return { clock, cluster, endpoints, reports, drops: () => drops }
+  return { clock, cluster, endpoints, reports, drops: () => endpoints[0]?.link.drops }
 }
 
 const never = (): Promise<never> => new Promise(() => undefined)
@@ -47,6 +55,48 @@ describe('a call', () => {
     await clock.advanceAsync(1000)
     await refused
     expect(drops()).toBe(1)
+  })
+})
+
+describe('of many calls at once', () => {
+  const many = <T>(call: () => Promise<T>) =>
+    Promise.all(Array.from({ length: 5 * CALLS_MAX }, () => call().catch(({ code }) => code))).then(
+      (outcomes) => [...new Set(outcomes)],
+    )
+
+  it('a limited number is under way, and the wait does not count as an outage', async () => {
+    const { clock, cluster } = stage()
+    const ask = vi.fn(() => pause(clock, 900).then(() => 'done'))
+    const called = many(() => cluster.call(ask, { withinMs: 1000 }))
+    await clock.advanceAsync(800)
+    expect(ask).toHaveBeenCalledTimes(CALLS_MAX)
+    expect(await cluster.call(async () => 'renewed', { withinMs: 0, isUrgent: true })).toBe('renewed')
+    await clock.advanceAsync(4000)
+    expect(await called).toEqual(['done'])
+  })
+
+  it('all fail in time in an outage, and only the first closes the connection', async () => {
+    const { clock, cluster, drops } = stage()
+    const called = many(() => cluster.call(never, { withinMs: 500 }))
+    await clock.advanceAsync(1000)
+    expect([await called, drops()]).toEqual([['BACKEND_UNAVAILABLE'], 1])
+  })
+
+  it.each(['signal', 'wanted'])('those given up by `%s` are not sent, and free their places', async (by) => {
+    const { clock, cluster } = stage()
+    const abort = new AbortController()
+    const { signal } = abort
+    allowManyListeners(signal)
+    const ask = vi.fn(() => pause(clock, 100))
+    const limits = by === 'signal' ? { signal } : { wanted: () => !signal.aborted }
+    const called = many(() => cluster.call(ask, { withinMs: 500, ...limits }))
+    abort.abort()
+    await clock.advanceAsync(100)
+    expect(await called).toContain('CANCELLED')
+    const later = many(() => cluster.call(ask, { withinMs: 500 }))
+    expect(ask).toHaveBeenCalledTimes(2 * CALLS_MAX)
+    await cluster.close()
+    expect(await later).toEqual(['CLOSED'])
   })
 })
 

@@ -2,17 +2,18 @@
  * The endpoints of one etcd cluster. One is in use, and a failure switches to the next. Calls are repeated until they
  * are answered, so each of them must be safe to repeat.
  */
-import { setMaxListeners } from 'node:events'
 import { unauthorized } from '../../clients/etcd/refusals.ts'
 import { SharedLogin } from '../../clients/etcd/shared-login.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
+import { allowManyListeners } from '../many-listeners.ts'
 import { shuffled, type Random } from '../../seams/random.ts'
 import { NoAnswer, requestWithin } from '../request-within.ts'
 import { retryDelayMs } from '../session/failures.ts'
 import { cancelled, pause } from '../settled.ts'
 import { wentBack } from '../store-history.ts'
 import type { StoreHistory } from '../store-history.ts'
+import { CallQueue } from './call-queue.ts'
 import { checkAnyEtcd, failureOf, reasonOf, unavailable, type Failure } from './failures.ts'
 import type { EtcdApi } from './grpc.ts'
 import type { Link } from './link.ts'
@@ -27,15 +28,19 @@ export interface CallContext {
   readonly headers: Readonly<Record<string, string>>
 }
 
+type Ask<T> = (api: EtcdApi, context: CallContext) => Promise<T>
+
 export interface CallLimits {
   /** Also ends an attempt that is under way. */
   readonly signal?: AbortSignal | undefined
-  /** Checked before each further attempt. An attempt that is under way continues. */
+  /** Checked after a wait in the queue, and before each further attempt. An attempt that is under way continues. */
   readonly wanted?: () => boolean
-  /** Attempts begin within this time. There is at least one. */
+  /** Attempts begin within this time after the first. In an outage it also limits the wait in the queue. */
   readonly withinMs: number
   /** Called if an attempt ended without an answer. It may have taken effect, or may still do so. */
   readonly uncertain?: () => void
+  /** The call does not wait for others. */
+  readonly isUrgent?: boolean
 }
 
 export interface EtcdClusterOptions {
@@ -68,6 +73,7 @@ export class EtcdCluster {
   readonly #endpoints: readonly Endpoint[]
   readonly #login: SharedLogin | undefined
   readonly #closed = new AbortController()
+  readonly #queue: CallQueue
   #index = 0
   #silentLogins = 0
   /** The newest term of the servers' own election in any answer so far. */
@@ -83,10 +89,11 @@ export class EtcdCluster {
     this.clock = clock
     this.random = random
     this.attemptMs = attemptMs
+    this.#queue = new CallQueue(clock)
     this.#endpoints = shuffled(endpoints, random)
     if (credentials !== undefined) this.#login = new SharedLogin(() => this.#logIn(credentials))
     // Each call adds a listener.
-    setMaxListeners(0, this.#closed.signal)
+    allowManyListeners(this.#closed.signal)
   }
 
   get current(): Endpoint {
@@ -102,7 +109,15 @@ export class EtcdCluster {
    * @throws BACKEND_UNAVAILABLE with the failures, UNAUTHORIZED, FORBIDDEN, PROTOCOL_ERROR, CANCELLED, CLOSED, and
    * errors that `isLeaseGone` accepts
    */
-  async call<T>(ask: (api: EtcdApi, context: CallContext) => Promise<T>, limits: CallLimits): Promise<T> {
+  call<T>(ask: Ask<T>, limits: CallLimits): Promise<T> {
+    if (limits.isUrgent === true) return this.#repeat(ask, limits)
+    return this.#queue.run((hasWaited) => {
+      if (hasWaited && limits.wanted?.() === false) throw cancelled(limits.signal)
+      return this.#repeat(ask, limits)
+    }, limits)
+  }
+
+  async #repeat<T>(ask: Ask<T>, limits: CallLimits): Promise<T> {
     const { signal, withinMs, wanted, uncertain } = limits
     const endMs = this.clock.monotonicMs() + withinMs
     /** The last failure of each endpoint. */
@@ -110,6 +125,7 @@ export class EtcdCluster {
     for (let attempt = 0; ; attempt++) {
       this.#checkOpen(signal)
       const endpoint = this.current
+      const { drops } = endpoint.link
       try {
         return await this.attempt(endpoint, ask, signal)
       } catch (error) {
@@ -120,7 +136,7 @@ export class EtcdCluster {
         }
         const isGivenUp = signal?.aborted === true
         // An abort of the caller says nothing about the server, so the connection stays open for other calls.
-        if (!isGivenUp) this.failed(endpoint, failure)
+        if (!isGivenUp) this.failed(endpoint, failure, drops)
         if (isGivenUp || failure.is === 'broken' || failure.is === 'busy') uncertain?.()
         this.#checkOpen(signal)
         if (failure.is === 'final') throw failure.error
@@ -130,7 +146,11 @@ export class EtcdCluster {
         if (this.#clusterId === undefined) checkAnyEtcd(tried, this.#endpoints.length)
       }
       const waitMs = attempt === 0 ? 0 : retryDelayMs(this.random, attempt - 1)
-      if (this.clock.monotonicMs() + waitMs >= endMs) throw unavailable(tried)
+      if (this.clock.monotonicMs() + waitMs >= endMs) {
+        const error = unavailable(tried)
+        this.#queue.failOverdue(error)
+        throw error
+      }
       await this.pause(waitMs, signal)
     }
   }
@@ -139,10 +159,7 @@ export class EtcdCluster {
    * As `call`, for a request that reads the present state of the store. Its revisions only grow, unless the store went
    * back in time.
    */
-  async read<T extends { readonly at: bigint }>(
-    ask: (api: EtcdApi, context: CallContext) => Promise<T>,
-    limits: CallLimits,
-  ): Promise<T> {
+  async read<T extends { readonly at: bigint }>(ask: Ask<T>, limits: CallLimits): Promise<T> {
     const before = this.history.revision
     const result = await this.call(ask, limits)
     if (this.history.wentBack(result.at, before))
@@ -151,11 +168,7 @@ export class EtcdCluster {
   }
 
   /** Makes one attempt at one endpoint. After the login it takes at most `attemptMs`. */
-  async attempt<T>(
-    endpoint: Endpoint,
-    ask: (api: EtcdApi, context: CallContext) => Promise<T>,
-    signal?: AbortSignal,
-  ): Promise<T> {
+  async attempt<T>(endpoint: Endpoint, ask: Ask<T>, signal?: AbortSignal): Promise<T> {
     return this.withLogin(
       (headers) =>
         this.#within(this.attemptMs, signal, (limit) => ask(endpoint.api, { signal: limit, headers })),
@@ -205,9 +218,10 @@ export class EtcdCluster {
 
   /**
    * Switches to the next endpoint, unless another call has done so. Closes a broken connection. A busy server keeps its
-   * streams.
+   * streams. `drops` is the count of the link when the call began: a newer connection has not failed.
    */
-  failed(endpoint: Endpoint, failure: Failure): void {
+  failed(endpoint: Endpoint, failure: Failure, drops = endpoint.link.drops): void {
+    if (drops !== endpoint.link.drops) return
     const isForeign = failure.is === 'final' && failure.error.code === 'CLUSTER_MISMATCH'
     if (failure.is === 'broken') endpoint.link.drop()
     if (failure.is !== 'broken' && failure.is !== 'busy' && !isForeign) return

@@ -11,6 +11,8 @@ import { anyServerLookup as lookup, KEEP_ALIVE_MS } from '../../system/store-loo
 export class Link {
   /** The name in gRPC requests. */
   readonly authority: string
+  /** Counts the calls of `drop`. */
+  drops = 0
   readonly #options: () => ConnectionOptions
   /**
    * Sockets are counted instead of sessions, because Node does not report the end of a session whose TLS handshake was
@@ -54,6 +56,7 @@ export class Link {
 
   /** Ends everything on the connection. The next request opens a new one. */
   drop(): void {
+    this.drops++
     this.#session = undefined
     const dropped = [...this.#open]
     // The caller may run inside of Node's handler for a reset stream. Another reset there makes Node 20 loop for ever,

@@ -121,6 +121,7 @@ export class WatchHub {
     const { random } = this.#cluster
     for (let failures = 0; !this.#isClosed && this.#watches.size > 0; failures++) {
       const { current } = this.#cluster
+      const { drops } = current.link
       const stream: Stream = {
         endpoint: current,
         outgoing: new Outgoing(),
@@ -142,7 +143,7 @@ export class WatchHub {
         this.#endStream()
         if (this.#isClosed || this.#cluster.closed || this.#watches.size === 0) break
         // There was no watch for a moment, so this process ended the stream itself. That says nothing about the server.
-        if (wasWanted) this.#failed(current, error)
+        if (wasWanted) this.#failed(current, error, drops)
       }
       if (failures > 0)
         await this.#cluster.pause(between(random, BACKOFF_MS / 2, BACKOFF_MS * 1.5)).catch(() => undefined)
@@ -202,10 +203,10 @@ export class WatchHub {
     watch.on.refused(error)
   }
 
-  #failed(endpoint: Endpoint, error: unknown): void {
+  #failed(endpoint: Endpoint, error: unknown, drops: number): void {
     const failure = failureOf(error)
     this.#cause = failure.is === 'final' ? failure.error : error
-    this.#cluster.failed(endpoint, failure)
+    this.#cluster.failed(endpoint, failure, drops)
     let refusal: MandateError | undefined = failure.is === 'final' ? failure.error : undefined
     // A proxy may block only the watches. After a refusal, the listener polls the keys.
     if (failure.is === 'broken' && failure.isStranger)

@@ -1,0 +1,71 @@
+/**
+ * Limits the calls that are under way. Thousands at once would delay each other and the renewals beyond their time
+ * limit, and each repetition would do so again.
+ */
+import type { Clock } from '../../seams/clock.ts'
+import { deferred, settledOrAborted, type Deferred } from '../settled.ts'
+
+/** Below the 100 streams that proxies commonly allow on one connection. */
+export const CALLS_MAX = 64
+
+interface Waiting extends Deferred<void> {
+  readonly endMs: number
+}
+
+export class CallQueue {
+  readonly #clock: Clock
+  readonly #waiting = new Set<Waiting>()
+  #free = CALLS_MAX
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** @throws CANCELLED, the error of `failOverdue`, and what `call` throws */
+  async run<T>(
+    call: (hasWaited: boolean) => Promise<T>,
+    { signal, withinMs }: { readonly signal?: AbortSignal | undefined; readonly withinMs: number },
+  ): Promise<T> {
+    const mustWait = this.#free === 0
+    if (mustWait) await this.#turn(this.#clock.monotonicMs() + withinMs, signal)
+    else this.#free--
+    try {
+      return await call(mustWait)
+    } finally {
+      this.#next()
+    }
+  }
+
+  /** Ends the calls that have waited for their whole time. Without an outage, they keep their place. */
+  failOverdue(error: Error): void {
+    const nowMs = this.#clock.monotonicMs()
+    for (const turn of this.#waiting) {
+      if (turn.endMs > nowMs) continue
+      this.#waiting.delete(turn)
+      turn.reject(error)
+    }
+  }
+
+  async #turn(endMs: number, signal: AbortSignal | undefined): Promise<void> {
+    const turn = { endMs, ...deferred<void>() }
+    this.#waiting.add(turn)
+    try {
+      await settledOrAborted(turn.promise, signal)
+    } catch (error) {
+      this.#waiting.delete(turn)
+      // The turn may have come together with the abort.
+      turn.promise.then(
+        () => this.#next(),
+        () => undefined,
+      )
+      throw error
+    }
+  }
+
+  #next(): void {
+    const [turn] = this.#waiting
+    if (turn === undefined) return void this.#free++
+    this.#waiting.delete(turn)
+    turn.resolve()
+  }
+}
