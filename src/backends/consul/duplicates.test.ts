@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../settled.ts'
-import { namePrefixOf, waitForOthers, type Candidate } from './duplicates.ts'
+import { namePrefixOf, sessionListOf, waitForOthers, type Candidate } from './duplicates.ts'
 
 it.each([
   [23_000, 'free'],
@@ -16,9 +16,24 @@ it.each([
   }
   const candidate = {
     ...{ candidateId: 'a', prefix: 'mandate', processId: 'own', ttlMs: 10_000 },
-    ...{ api: { sessions, leader: async () => 'server' }, env: { clock } },
+    ...{ sessionList: { read: sessions }, api: { leader: async () => 'server' }, env: { clock } },
   } as unknown as Candidate
   const waiting = waitForOthers(candidate, undefined, {}).then(() => 'free', String)
   await clock.advanceAsync(30_000)
   expect(await waiting).toContain(outcome)
+})
+
+it('candidates that begin together read the sessions once, even if the first gives up', async () => {
+  const sessions = vi.fn(async () => [])
+  const base = { api: { sessions }, env: { clock: manualClock() }, ttlMs: 10_000 } as unknown as Candidate
+  const candidate = { ...base, sessionList: sessionListOf(base.api, base.env) }
+  const waits = [AbortSignal.abort(), undefined, undefined].map((signal) =>
+    waitForOthers(candidate, undefined, { signal }),
+  )
+  expect((await Promise.allSettled(waits)).map(({ status }) => status)).toEqual([
+    'rejected',
+    'fulfilled',
+    'fulfilled',
+  ])
+  expect(sessions).toHaveBeenCalledOnce()
 })

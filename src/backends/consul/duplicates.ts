@@ -1,11 +1,19 @@
 /** Allows one living session for each candidate id. Of two, the older one stays. */
+import type { SessionInfo } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { duplicateId } from '../../errors.ts'
 import type { BackendEnv, Cancellable } from '../backend.ts'
-import { pause } from '../settled.ts'
+import { pause, settledOrAborted } from '../settled.ts'
+import { SharedReads } from './shared-reads.ts'
+
+/** Reads all sessions within the given ms. The candidates of a process share the list, which grows with their number. */
+export function sessionListOf(api: ConsulApi, { clock }: BackendEnv): Candidate['sessionList'] {
+  return new SharedReads(clock, (timeoutMs) => api.sessions(undefined, { timeoutMs }))
+}
 
 export interface Candidate {
   readonly api: ConsulApi
+  readonly sessionList: SharedReads<number, readonly SessionInfo[]>
   readonly env: BackendEnv
   readonly candidateId: string
   readonly prefix: string
@@ -34,14 +42,14 @@ export async function waitForOthers(
   own: string | undefined,
   { signal }: Cancellable,
 ): Promise<bigint | undefined> {
-  const { api, env, candidateId, processId, ttlMs } = candidate
+  const { api, env, sessionList, candidateId, processId, ttlMs } = candidate
   const call = { timeoutMs: Math.max(1000, ttlMs / 3), signal }
   const name = namePrefixOf(candidate)
   let fromMs = 0
   let leader: string | undefined
   for (;;) {
     const askedMs = env.clock.monotonicMs()
-    const sessions = await api.sessions(undefined, call)
+    const sessions = await settledOrAborted(sessionList.read(call.timeoutMs), signal)
     const ownIndex = sessions.find(({ id }) => id === own)?.createIndex
     const other = sessions.find(
       (each) =>

@@ -2,19 +2,21 @@
  * The connections to one agent. Each lane has sockets of its own, so that a renewal never waits behind campaigns or a
  * blocking query.
  */
-import { setMaxListeners } from 'node:events'
 import type { Agent } from 'node:http'
 import type { ConsulReply, ConsulRequest, ConsulTransport } from '../../clients/consul/requests.ts'
 import { bigintOf } from '../../clients/consul/exact-json.ts'
 import { agentWith, closeIdleSockets, destroyAgents, exchange, pemOf, textOf } from '../../clients/http.ts'
 import { MandateError, messageOf } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
+import { allowManyListeners } from '../many-listeners.ts'
 import { NoAnswer, requestWithin } from '../request-within.ts'
 import { cancelled, pause } from '../settled.ts'
 import type { ConsulSettings } from './options.ts'
 
 /** Ten thousand elections under one prefix are 5 MB. */
 const REPLY_BYTES_MAX = 64 * 1024 * 1024
+/** For each lane. By default an agent of Consul accepts 200 connections from one host. */
+const SOCKETS_MAX = 16
 
 export class ConsulHttp implements ConsulTransport {
   readonly target: string
@@ -33,11 +35,10 @@ export class ConsulHttp implements ConsulTransport {
     this.#settings = settings
     this.#clock = clock
     // Each request adds a listener.
-    setMaxListeners(0, this.#closed.signal)
-    const agent = (maxSockets: number): Agent =>
-      agentWith(secure ? {} : undefined, { maxSockets, maxFreeSockets: maxSockets })
-    // By default an agent of Consul accepts 200 connections from one host.
-    this.#agents = { live: agent(2), work: agent(16), watch: agent(16) }
+    allowManyListeners(this.#closed.signal)
+    const agent = (): Agent =>
+      agentWith(secure ? {} : undefined, { maxSockets: SOCKETS_MAX, maxFreeSockets: SOCKETS_MAX })
+    this.#agents = { live: agent(), work: agent(), watch: agent() }
   }
 
   async send(request: ConsulRequest): Promise<ConsulReply> {

@@ -3,7 +3,7 @@
  * prefix if there are more. An agent of Consul allows 200 connections for each client, too few for a thousand
  * elections.
  */
-import { setMaxListeners } from 'node:events'
+import { allowManyListeners } from '../many-listeners.ts'
 import type { KvEntry } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { MandateError } from '../../errors.ts'
@@ -11,7 +11,7 @@ import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../backend.ts'
 import { isForbidden, isRefusal } from '../session/failures.ts'
 import { pause } from '../settled.ts'
-import { KeyReads } from './key-reads.ts'
+import { SharedReads } from './shared-reads.ts'
 
 /** The state of one key, by a linearizable read. */
 export interface KeyState {
@@ -61,7 +61,7 @@ interface Follower {
 }
 
 export class KeyWatches {
-  readonly reads: KeyReads
+  readonly reads: SharedReads<string, KvEntry | undefined>
   readonly #options: KeyWatchesOptions
   readonly #followers = new Map<string, Set<Follower>>()
   /** By key; '' is the query for everything. */
@@ -73,11 +73,11 @@ export class KeyWatches {
 
   constructor(options: KeyWatchesOptions) {
     this.#options = options
-    this.reads = new KeyReads(options.env.clock, (key) =>
+    this.reads = new SharedReads(options.env.clock, (key) =>
       options.api.getKey(key, { timeoutMs: ANSWER_MS, signal: this.#over.signal }),
     )
     this.#mayList = options.root !== ''
-    setMaxListeners(0, this.#over.signal)
+    allowManyListeners(this.#over.signal)
   }
 
   /** Requests from now on have a higher number. */

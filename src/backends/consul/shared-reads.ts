@@ -1,29 +1,26 @@
-/** Plain reads of keys. Callers share a read until it is sent, so that frequent ones take one connection for each key. */
-import type { KvEntry } from '../../clients/consul/answers.ts'
+/** Callers share a read until it is sent, so that frequent ones take one connection for each key. */
 import type { Clock } from '../../seams/clock.ts'
 import { answerWithin } from '../settled.ts'
-
-type Read = Promise<KvEntry | undefined>
 
 /** A read waits no longer for the one before, whose connection may be dead. */
 const WAIT_MS = 250
 
-export class KeyReads {
+export class SharedReads<Key, Answer> {
   readonly #clock: Clock
-  readonly #send: (key: string) => Read
+  readonly #send: (key: Key) => Promise<Answer>
   /** By key: the newest read, which may wait for the one before. */
-  readonly #reads = new Map<string, { readonly read: Read; isSent: boolean }>()
+  readonly #reads = new Map<Key, { readonly read: Promise<Answer>; isSent: boolean }>()
 
-  constructor(clock: Clock, send: (key: string) => Read) {
+  constructor(clock: Clock, send: (key: Key) => Promise<Answer>) {
     this.#clock = clock
     this.#send = send
   }
 
   /** The answer includes everything that was done before this call. */
-  read(key: string): Read {
+  read(key: Key): Promise<Answer> {
     const before = this.#reads.get(key)
     if (before?.isSent === false) return before.read
-    const send = (): Read => {
+    const send = (): Promise<Answer> => {
       next.isSent = true
       return this.#send(key).finally(() => {
         if (this.#reads.get(key) === next) this.#reads.delete(key)

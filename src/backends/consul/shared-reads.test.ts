@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { KeyReads } from './key-reads.ts'
+import { SharedReads } from './shared-reads.ts'
 
 it('lets callers share the next read of a key while one is under way', async () => {
   const sent: ((error: Error) => void)[] = []
-  const reads = new KeyReads(manualClock(), () => new Promise((_, reject) => sent.push(reject)))
+  const reads = new SharedReads(manualClock(), () => new Promise((_, reject) => sent.push(reject)))
   const read = (): Promise<unknown> => reads.read('job').catch((error: Error) => error.message)
   const first = read()
   await setImmediate()
@@ -21,7 +21,7 @@ it('lets callers share the next read of a key while one is under way', async () 
 it('does not wait for a read that gets no answer', async () => {
   const clock = manualClock()
   let sent = 0
-  const reads = new KeyReads(clock, () =>
+  const reads = new SharedReads(clock, () =>
     ++sent === 1 ? new Promise(() => undefined) : Promise.resolve(undefined),
   )
   void reads.read('job')
