@@ -84,13 +84,17 @@ export function endError(end: SessionEnd): MandateError {
     case 'unreachable': {
       const { tried } = end
       const list = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
-      const message = `no ZooKeeper server takes a session: tried ${list}`
+      const hint = /EPIPE|ECONNRESET|server closed/.test(list) ? CLOSED_AT_ONCE : ''
+      const message = `no ZooKeeper server takes a session: tried ${list}${hint}`
       return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
     }
     default:
       return end satisfies never
   }
 }
+
+const CLOSED_AT_ONCE =
+  "; check the servers' quorum, the TLS settings, and maxClientCnxns: each candidate id takes a connection"
 
 function unauthorized(reason: string): MandateError<'UNAUTHORIZED'> {
   const message = `${reason}; give \`auth\` as user:password (for the commands: MANDATE_ZOOKEEPER_AUTH)`

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest'
+import { endError } from './refusals.ts'
+
+it.each([
+  ['write EPIPE', true],
+  ['the server closed the connection', true],
+  ['no answer in time', false],
+])('names the limit of connections after "%s": %s', (reason, isNamed) => {
+  const { message } = endError({ why: 'unreachable', tried: [{ target: 'zk:2181', reason }] })
+  expect(message.includes('maxClientCnxns')).toBe(isNamed)
+})
