@@ -53,7 +53,8 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
   }
   for (const name of flat.keys()) {
     if (known.includes(name)) continue
-    const section = name.slice(0, name.indexOf('.') + 1)
+    const start = name.slice(0, name.indexOf('.') + 1)
+    const section = known.some((place) => place.startsWith(start)) ? start : ''
     const others = known
       .filter((place) => place.startsWith(section))
       .map((place) => place.slice(section.length))
