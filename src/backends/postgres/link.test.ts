@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { Notices } from '../database/notices.ts'
@@ -121,6 +121,7 @@ it.each([
 ])('while commits hang, it recognizes %s by the login', async (_, loginPid, expected) => {
   const clock = manualClock()
   const reports: string[] = []
+  const hang = vi.fn(() => new Promise<never>(() => undefined))
   const connection = { loginPid, query: async () => [{ pid: 1 }], close: async () => undefined }
   const link = new PostgresLink({
     ...{ notices: new Notices(clock), leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
@@ -128,10 +129,11 @@ it.each([
     source: {
       hasSessions: true,
       connect: async () => connection,
-      connectAside: async () => ({ ...connection, query: () => new Promise(() => undefined) }),
+      connectAside: async () => ({ ...connection, query: hang }),
     },
   })
   await Promise.all([link.run(new AbortController().signal, connection.query), clock.advanceAsync(1000)])
+  expect(hang).toHaveBeenCalledWith(expect.stringMatching(/'lock_timeout', '1000'.*pg_notify/))
   expect(link.keepsLocks).toBe(loginPid === 1)
   expect(reports).toEqual(expected)
 })

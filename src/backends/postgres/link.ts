@@ -99,7 +99,9 @@ export class PostgresLink {
         const aside = await connectAside({ signal })
         stage = 'sending'
         try {
-          const [other] = await aside.query(`${askPid}, pg_notify('${channel}', '${payload}')`)
+          // Without the limit, each start would leave a waiting server process while commits hang.
+          const limit = `set_config('lock_timeout', '${Math.ceil(connectMs)}', true)`
+          const [other] = await aside.query(`${askPid}, ${limit}, pg_notify('${channel}', '${payload}')`)
           stage = 'sent'
           // Both connections reach the same server process, so a pooler shares it between them.
           if (own?.['pid'] === other?.['pid']) resolve(false)
