@@ -8,13 +8,20 @@ import { deferred, settledOrAborted, type Deferred } from '../settled.ts'
 /** Below the 100 streams that proxies commonly allow on one connection. */
 export const CALLS_MAX = 64
 
+export interface QueueLimits {
+  readonly signal?: AbortSignal | undefined
+  readonly withinMs: number
+  /** `high` calls go before the waiting `normal` ones. `immediate` calls do not wait. @default 'normal' */
+  readonly priority?: 'normal' | 'high' | 'immediate'
+}
+
 interface Waiting extends Deferred<void> {
   readonly endMs: number
 }
 
 export class CallQueue {
   readonly #clock: Clock
-  readonly #waiting = new Set<Waiting>()
+  readonly #waiting = { high: new Set<Waiting>(), normal: new Set<Waiting>() }
   #free = CALLS_MAX
 
   constructor(clock: Clock) {
@@ -24,10 +31,11 @@ export class CallQueue {
   /** @throws CANCELLED, the error of `failOverdue`, and what `call` throws */
   async run<T>(
     call: (hasWaited: boolean) => Promise<T>,
-    { signal, withinMs }: { readonly signal?: AbortSignal | undefined; readonly withinMs: number },
+    { signal, withinMs, priority = 'normal' }: QueueLimits,
   ): Promise<T> {
+    if (priority === 'immediate') return call(false)
     const mustWait = this.#free === 0
-    if (mustWait) await this.#turn(this.#clock.monotonicMs() + withinMs, signal)
+    if (mustWait) await this.#turn(this.#waiting[priority], this.#clock.monotonicMs() + withinMs, signal)
     else this.#free--
     try {
       return await call(mustWait)
@@ -39,20 +47,21 @@ export class CallQueue {
   /** Ends the calls that have waited for their whole time. Without an outage, they keep their place. */
   failOverdue(error: Error): void {
     const nowMs = this.#clock.monotonicMs()
-    for (const turn of this.#waiting) {
-      if (turn.endMs > nowMs) continue
-      this.#waiting.delete(turn)
-      turn.reject(error)
-    }
+    for (const waiting of Object.values(this.#waiting))
+      for (const turn of waiting) {
+        if (turn.endMs > nowMs) continue
+        waiting.delete(turn)
+        turn.reject(error)
+      }
   }
 
-  async #turn(endMs: number, signal: AbortSignal | undefined): Promise<void> {
+  async #turn(waiting: Set<Waiting>, endMs: number, signal: AbortSignal | undefined): Promise<void> {
     const turn = { endMs, ...deferred<void>() }
-    this.#waiting.add(turn)
+    waiting.add(turn)
     try {
       await settledOrAborted(turn.promise, signal)
     } catch (error) {
-      this.#waiting.delete(turn)
+      waiting.delete(turn)
       // The turn may have come together with the abort.
       turn.promise.then(
         () => this.#next(),
@@ -63,9 +72,11 @@ export class CallQueue {
   }
 
   #next(): void {
-    const [turn] = this.#waiting
+    const { high, normal } = this.#waiting
+    const waiting = high.size > 0 ? high : normal
+    const [turn] = waiting
     if (turn === undefined) return void this.#free++
-    this.#waiting.delete(turn)
+    waiting.delete(turn)
     turn.resolve()
   }
 }

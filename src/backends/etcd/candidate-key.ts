@@ -179,7 +179,11 @@ export class CandidateKey {
     if (this.#revision === undefined && !this.#isUncertain) return 'absent'
     const { cluster, key } = this.#options
     let isUnanswered = false
-    const limits = { withinMs: cluster.attemptMs, uncertain: () => (isUnanswered = true) }
+    const limits = {
+      withinMs: cluster.attemptMs,
+      uncertain: () => (isUnanswered = true),
+      priority: 'high',
+    } as const
     // The successor waits for the removal of the key. The watch is closed later.
     const isRemoved = await cluster
       .call(withdraw(key, this.#revision, this.#leads ? this.#next : undefined), limits)

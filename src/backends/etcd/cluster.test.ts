@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream'
 import { describe, expect, it, vi } from 'vitest'
 import { allowManyListeners } from '../many-listeners.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
@@ -8,6 +9,7 @@ import { CALLS_MAX } from './call-queue.ts'
 import { EtcdCluster, type Endpoint } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
 import { withdraw } from './requests.ts'
+import { EtcdSession, type EtcdSessionOptions } from './session.ts'
 
 function stage(count = 1, credentials?: { readonly user: string; readonly password: string }) {
   const clock = manualClock()
@@ -70,16 +72,34 @@ describe('of many calls at once', () => {
     const called = many(() => cluster.call(ask, { withinMs: 1000 }))
     await clock.advanceAsync(800)
     expect(ask).toHaveBeenCalledTimes(CALLS_MAX)
-    expect(await cluster.call(async () => 'renewed', { withinMs: 0, isUrgent: true })).toBe('renewed')
     await clock.advanceAsync(4000)
     expect(await called).toEqual(['done'])
   })
 
-  it('all fail in time in an outage, and only the first closes the connection', async () => {
+  it('none delays a renewal', async () => {
+    const { cluster } = stage()
+    const leaseKeepAlive = () => Readable.from([{ TTL: 5n }])
+    Object.assign(cluster.current.api, { lease: { leaseKeepAlive } })
+    void many(() => cluster.call(never, { withinMs: 500 }))
+    const session = new EtcdSession({ cluster, lease: 1n, grantedMs: 5000 } as EtcdSessionOptions)
+    expect(await session.renew({})).toBe(5000)
+  })
+
+  it('one of high priority gets the next turn', async () => {
+    const { clock, cluster } = stage()
+    const ask = vi.fn(() => pause(clock, 100))
+    void many(() => cluster.call(ask, { withinMs: 500 }))
+    const before = cluster.call(async () => ask.mock.calls.length, { withinMs: 500, priority: 'high' })
+    await clock.advanceAsync(600)
+    expect(await before).toBe(CALLS_MAX)
+  })
+
+  it('the overdue ones fail in an outage, and only the first closes the connection', async () => {
     const { clock, cluster, drops } = stage()
     const called = many(() => cluster.call(never, { withinMs: 500 }))
+    const patient = cluster.call(async () => 'done', { withinMs: 5000 })
     await clock.advanceAsync(1000)
-    expect([await called, drops()]).toEqual([['BACKEND_UNAVAILABLE'], 1])
+    expect([await called, await patient, drops()]).toEqual([['BACKEND_UNAVAILABLE'], 'done', 1])
   })
 
   it.each(['signal', 'wanted'])('those given up by `%s` are not sent, and free their places', async (by) => {

@@ -13,7 +13,7 @@ import { retryDelayMs } from '../session/failures.ts'
 import { cancelled, pause } from '../settled.ts'
 import { wentBack } from '../store-history.ts'
 import type { StoreHistory } from '../store-history.ts'
-import { CallQueue } from './call-queue.ts'
+import { CallQueue, type QueueLimits } from './call-queue.ts'
 import { checkAnyEtcd, failureOf, reasonOf, unavailable, type Failure } from './failures.ts'
 import type { EtcdApi } from './grpc.ts'
 import type { Link } from './link.ts'
@@ -30,7 +30,7 @@ export interface CallContext {
 
 type Ask<T> = (api: EtcdApi, context: CallContext) => Promise<T>
 
-export interface CallLimits {
+export interface CallLimits extends QueueLimits {
   /** Also ends an attempt that is under way. */
   readonly signal?: AbortSignal | undefined
   /** Checked after a wait in the queue, and before each further attempt. An attempt that is under way continues. */
@@ -39,8 +39,6 @@ export interface CallLimits {
   readonly withinMs: number
   /** Called if an attempt ended without an answer. It may have taken effect, or may still do so. */
   readonly uncertain?: () => void
-  /** The call does not wait for others. */
-  readonly isUrgent?: boolean
 }
 
 export interface EtcdClusterOptions {
@@ -110,7 +108,6 @@ export class EtcdCluster {
    * errors that `isLeaseGone` accepts
    */
   call<T>(ask: Ask<T>, limits: CallLimits): Promise<T> {
-    if (limits.isUrgent === true) return this.#repeat(ask, limits)
     return this.#queue.run((hasWaited) => {
       if (hasWaited && limits.wanted?.() === false) throw cancelled(limits.signal)
       return this.#repeat(ask, limits)

@@ -27,6 +27,8 @@ export class KeyRange {
   readonly #options: KeyRangeOptions
   readonly #target: WatchTarget
   readonly #on: KeyRangeEvents
+  /** A range that was known is read again before new ones are read, because a leader may depend on it. */
+  #priority: 'normal' | 'high' = 'normal'
   readonly #abort = new AbortController()
   #keys = new Map<string, KeyValue>()
   #watch: { close(): void } | undefined
@@ -52,7 +54,7 @@ export class KeyRange {
     this.#isKnown = false
     this.#watch?.close()
     // An attempt outlives `close()`. Otherwise callers with short time limits would never leave a server that hangs.
-    const limits = { wanted: () => !signal.aborted, withinMs: patienceMs }
+    const limits = { wanted: () => !signal.aborted, withinMs: patienceMs, priority: this.#priority }
     while (!signal.aborted) {
       try {
         return this.#follow(await cluster.read(queueOf(this.#target), limits))
@@ -77,6 +79,7 @@ export class KeyRange {
         events: (events) => this.#change(events),
         ...{ missed: readAgain, lostContact: lose },
         refused: (error) => {
+          this.#priority = 'normal'
           lose(error)
           void this.#options.cluster.pause(RETRY_MS, this.#abort.signal).then(readAgain, () => undefined)
         },
@@ -84,6 +87,7 @@ export class KeyRange {
     )
     this.#keys = new Map(all.map((kv) => [nameOf(kv), kv]))
     this.#isKnown = true
+    this.#priority = 'high'
     this.#on.changed(this.#keys)
   }
 
