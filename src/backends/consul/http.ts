@@ -36,9 +36,10 @@ export class ConsulHttp implements ConsulTransport {
     this.#clock = clock
     // Each request adds a listener.
     allowManyListeners(this.#closed.signal)
-    const agent = (): Agent =>
-      agentWith(secure ? {} : undefined, { maxSockets: SOCKETS_MAX, maxFreeSockets: SOCKETS_MAX })
-    this.#agents = { live: agent(), work: agent(), watch: agent() }
+    const agent = (maxFreeSockets = SOCKETS_MAX): Agent =>
+      agentWith(secure ? {} : undefined, { maxSockets: SOCKETS_MAX, maxFreeSockets })
+    // Renewals are regular, so they would keep all sockets of one burst open.
+    this.#agents = { live: agent(2), work: agent(), watch: agent() }
   }
 
   async send(request: ConsulRequest): Promise<ConsulReply> {
