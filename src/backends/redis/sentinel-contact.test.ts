@@ -78,24 +78,28 @@ it('keeps the connection if a dead sentinel fails after another one has confirme
 })
 
 it.each([
-  [9000, false],
-  [10_000, true],
-])('a sentinel that returned %d ms before another one confirmed counts again: %s', async (ms, counts) => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
-  const answer = () => Promise.resolve('PONG')
-  const { contact, listeners } = contactWith(
-    vi.fn<() => Promise<unknown>>(silent).mockImplementationOnce(answer),
-    answer,
-  )
-  for (const listener of listeners) listener.subscribed()
-  listeners[1]?.failed()
-  listeners[1]?.subscribed()
-  await vi.advanceTimersByTimeAsync(ms)
-  await contact.confirm()
-  await vi.advanceTimersByTimeAsync(60_000)
-  let isConfirmed = false
-  void contact.confirm().then(() => (isConfirmed = true))
-  await vi.advanceTimersByTimeAsync(1)
-  expect(isConfirmed).toBe(counts)
-})
+  [['failed', 'subscribed'], 9000, false],
+  [['failed', 'subscribed'], 10_000, true],
+  [['failed', 'subscribed', 'failed'], 10_000, false],
+  [['promoted', 'failed', 'subscribed'], 10_000, false],
+] as const)(
+  'a sentinel that %j %d ms before another one confirmed counts: %s',
+  async (events, ms, counts) => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const answer = () => Promise.resolve('PONG')
+    const { contact, listeners } = contactWith(
+      vi.fn<() => Promise<unknown>>(silent).mockImplementationOnce(answer),
+      answer,
+    )
+    for (const listener of listeners) listener.subscribed()
+    for (const event of events) listeners[1]?.[event]()
+    await vi.advanceTimersByTimeAsync(ms)
+    await contact.confirm()
+    await vi.advanceTimersByTimeAsync(60_000)
+    let isConfirmed = false
+    void contact.confirm().then(() => (isConfirmed = true))
+    await vi.advanceTimersByTimeAsync(1)
+    expect(isConfirmed).toBe(counts)
+  },
+)

@@ -47,8 +47,10 @@ export class SentinelContact {
   /** Returns the handlers for the events of this connection. */
   add(listener: Listener): Handlers {
     this.#listeners.add(listener)
+    let hasPromoted = false
     // A sentinel that returns causes no look-up, because it may still name a former master.
     const subscribed = (): void => {
+      if (hasPromoted) return
       if (this.#doubts.has(listener)) this.#returnedAt.set(listener, performance.now())
       else this.#subscribed.add(listener)
     }
@@ -63,7 +65,10 @@ export class SentinelContact {
         this.#doubt(listener, 'the contact was interrupted')
       },
       // It is too early to look up the master, because the other sentinels may still name the old one.
-      promoted: () => this.#doubt(listener, 'a replica was promoted'),
+      promoted: () => {
+        hasPromoted = true
+        this.#doubt(listener, 'a replica was promoted')
+      },
     }
   }
 
