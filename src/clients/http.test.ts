@@ -16,3 +16,14 @@ it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n', '\r'])(
     expect(blocks?.map(serialOf)).toEqual(both.map(serialOf))
   },
 )
+
+it('leaves comments as they are, and finds a certificate behind other text', () => {
+  const [old = '', valid = ''] = rootCertificates
+  const comments = [
+    old.replace(/^/gm, '# '),
+    `# ${old.replaceAll('\n', ' ')}`,
+    'see -----BEGIN CERTIFICATE----- below',
+  ]
+  for (const comment of comments) expect(pemOf(`${comment}\n${valid}`)).toBe(`${comment}\n${valid}\n`)
+  expect(pemOf(`Issuer: ${valid}`)).toBe(`Issuer: \n${valid}\n`)
+})

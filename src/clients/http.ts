@@ -13,6 +13,9 @@ import { storeLookup } from '../system/store-lookup.ts'
 /** A certificate or key in PEM, as options take it. */
 export type Pem = string | Uint8Array
 
+/** A whole block, unless it is in a comment. */
+const PEM_BLOCK = /-----BEGIN (?<!^#.*)([A-Z\d ]+)-----([\w+/=\s]+)-----END \1-----\s*/gm
+
 /** In the type that `node:tls` declares, which has `Buffer` in place of `Uint8Array`. */
 export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined {
   // Node also takes a list of authorities.
@@ -22,8 +25,11 @@ export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined
   return text
     ?.replace(/(\\r)?\\n|\r(?!\n)/g, '\n')
     .replace(/^[ \t]+/gm, '')
-    .replace(/(-----(?:BEGIN|END) [A-Z\d ]+-----) *(?=\S)/g, '$1\n')
-    .replace(/(?<=\S) *(?=-----(?:BEGIN|END) )/g, '\n')
+    .replace(
+      PEM_BLOCK,
+      (_, kind: string, body: string) => `\n-----BEGIN ${kind}-----\n${body.trim()}\n-----END ${kind}-----\n`,
+    )
+    .replace(/^\n+(?=-----BEGIN)/gm, '')
 }
 
 /** An agent that keeps connections for later requests. Without `tls` they are not encrypted. */
