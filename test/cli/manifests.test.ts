@@ -33,6 +33,11 @@ test('warns of a flag that a shell has left empty', async () => {
   expect(code).toBe(0)
 })
 
+test('warns of --mandate-image without a sidecar', async () => {
+  const { stderr } = await stage.finish(['manifests', 'billing', '--mandate-image', 'mandate:1'])
+  expect(stderr).toContain('no effect without --sidecar')
+})
+
 test('writes the same objects as files, with a kustomization that lists them', async () => {
   const printed = await stage.finish(['manifests', 'billing', '--sidecar'])
   const written = await stage.finish(['manifests', 'billing', '--json', '--out', 'deploy'], {

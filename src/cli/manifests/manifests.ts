@@ -31,7 +31,7 @@ export async function manifests(context: CommandContext): Promise<number> {
   // A variable of the shell may not have been set.
   for (const flag of ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset'])
     if (context.flags[flagKey(flag)] === '') printError(`mandate: --${flag} is empty, so its default is used`)
-  if (plan.shape !== 'sidecar' && context.flags['mandate-image'] !== undefined)
+  if (plan.shape !== 'sidecar' && context.flags['mandateImage'] !== undefined)
     printError('mandate: --mandate-image has no effect without --sidecar')
   const objects = objectsFor(plan)
   const out = context.flags['out']
