@@ -15,6 +15,7 @@ import type { ClusterView, EmbeddedBackend, StatusRequest } from './embedded/clu
 import type { EmbeddedDriver } from './embedded/embedded-driver.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
 import { peerEdges, type PeerEdges } from './embedded/peer-edges.ts'
+import { warningOfBlank } from './stray-blank.ts'
 
 interface Typed {
   readonly type: string
@@ -58,14 +59,14 @@ export function embeddedBackend<
   const paths = absolutePaths(options)
   let driver!: EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
   const backend = defineBackend<G>(
-    (env) => {
+    warningOfBlank('dataDir', options.dataDir ?? '', (env) => {
       const edgeEnv = { cluster: id.whole, heartbeatMs: timing.heartbeatMs, env }
       const edges = peerEdges({ ...options, ...paths, peers }, wire, edgeEnv)
       const { firstAmong } = id
       const common = { peers, listed: options.peers, firstAmong, cluster, timing, tokenBase }
       driver = createDriver(common, edges, env)
       return driver
-    },
+    }),
     {
       timing,
       defaultCandidateId: self,
