@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { rootCertificates } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { certificates } from './certificates.ts'
 
@@ -34,4 +35,16 @@ it.each([
 it('checks the files that a URL of PostgreSQL names', async () => {
   const checks = await certificates({ type: 'postgres', url: 'postgres://db/app?sslcert=/missing.pem' })
   expect(checks).toMatchObject([{ ok: false, found: expect.stringContaining('/missing.pem') }])
+})
+
+it('reads the dates of an indented certificate behind one in a comment', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const caFile = join(folder, 'ca.pem')
+  const check = (text: string) => {
+    writeFileSync(caFile, text)
+    return certificates({ type: 'etcd', endpoints: [], tls: { caFile } })
+  }
+  const [old = '', pem = ''] = rootCertificates
+  expect(await check(`${old.replace(/^/gm, '# ')}\n${pem.replace(/^/gm, '  ')}`)).toEqual(await check(pem))
 })
