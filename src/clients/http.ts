@@ -10,28 +10,6 @@ import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
 import { storeLookup } from '../system/store-lookup.ts'
 
-/** A certificate or key in PEM, as options take it. */
-export type Pem = string | Uint8Array
-
-/** A whole block, unless it is in a comment. */
-const PEM_BLOCK = /-----BEGIN (?<!^#.*)([A-Z\d ]+)-----([\w+/=\s]+)-----END \1-----\s*/gm
-
-/** In the type that `node:tls` declares, which has `Buffer` in place of `Uint8Array`. */
-export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined {
-  // Node also takes a list of authorities.
-  if (Array.isArray(pem)) return pem.map((each: Pem) => String(pemOf(each))).join('\n')
-  const text = pem === undefined || typeof pem === 'string' ? pem : Buffer.from(pem as Uint8Array).toString()
-  // OpenSSL silently skips a certificate unless BEGIN and END have their own lines. Pasted or joined texts lack them.
-  return text
-    ?.replace(/(\\r)?\\n|\r(?!\n)/g, '\n')
-    .replace(/^[ \t]+/gm, '')
-    .replace(
-      PEM_BLOCK,
-      (_, kind: string, body: string) => `\n-----BEGIN ${kind}-----\n${body.trim()}\n-----END ${kind}-----\n`,
-    )
-    .replace(/^\n+(?=-----BEGIN)/gm, '')
-}
-
 /** An agent that keeps connections for later requests. Without `tls` they are not encrypted. */
 export function agentWith(tls: ConnectionOptions | undefined, options: AgentOptions = {}): Agent {
   const kept = { ...options, keepAlive: true, lookup: storeLookup }

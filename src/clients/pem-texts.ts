@@ -1,7 +1,7 @@
 /** Checks the option `tls` of a store. A mistake in it would only fail at each connection, like an outage. */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { createSecureContext } from 'node:tls'
-import { pemOf, type Pem } from './http.ts'
+import { pemOf, type Pem } from '../system/pem.ts'
 
 export const PEM_TEXTS =
   'the first three are PEM texts, not paths, and key is that of cert, without a passphrase'

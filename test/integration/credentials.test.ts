@@ -1,6 +1,7 @@
 /** Peers and clients with credentials, as users configure them. */
 import { generateKeyPairSync } from 'node:crypto'
-import { cpSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { rootCertificates } from 'node:tls'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, it } from 'vitest'
 import { isContent } from '../../src/cli/config/file-content.ts'
@@ -56,6 +57,16 @@ describe('with certificates', () => {
     const asked = client.requestHandover?.({ election: 'billing', token, to: null }, {})
     await expect(asked).rejects.toThrow("do not allow the role 'operator'")
     await election.close()
+  })
+
+  it('trusts a second authority that is indented, and reports one that is cut off', async () => {
+    const peers = await peerTable('a')
+    const tls = authority.issue('a')
+    const [caFile, pem] = [`${tls.caFile}.pasted`, readFileSync(tls.caFile, 'utf8')]
+    writeFileSync(caFile, `${rootCertificates[0]}\n${pem.replace(/^/gm, '  ')}${pem.slice(0, 200)}`)
+    const peer = await stage.peer(peers, 'a', { tls: { ...tls, caFile } })
+    expect((await stage.backend({ peers, tls: authority.issue('web') }).status({})).answers).toHaveLength(1)
+    await told(peer, 'certificate 3 is damaged')
   })
 
   it('reports a role that is misspelt, and refuses a file of authorities without one', async () => {

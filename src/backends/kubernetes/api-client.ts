@@ -3,7 +3,8 @@
  * request can delay a renewal. A connection that hung once is never used again.
  */
 import { messageOf } from '../../errors.ts'
-import { pemOf, textOf } from '../../clients/http.ts'
+import { textOf } from '../../clients/http.ts'
+import { pemOf } from '../../system/pem.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
 import type { ClusterAccess, Credentials } from './access/access.ts'

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { Authority } from '../../../test/integration/authority.ts'
-import { pemOf } from '../../clients/http.ts'
+import { pemOf } from '../../system/pem.ts'
 import { Fields } from './fields.ts'
 import { readTls, renewedTls } from './tls-files.ts'
 

@@ -2,7 +2,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
 import type { BackgroundFailure } from '../../backends/backend.ts'
-import { pemOf } from '../../clients/http.ts'
+import { pemOf } from '../../system/pem.ts'
 import { READING_AGAIN, unreadable } from '../../cluster/tcp/credential-files.ts'
 import { MandateError } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'

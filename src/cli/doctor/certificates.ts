@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
-import { pemOf } from '../../clients/http.ts'
-import { PEM_CERTIFICATE } from '../../cluster/tcp/certificate-expiry.ts'
+import { certificatesIn } from '../../system/pem.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { ANSWER_LIMIT_MS } from '../reader.ts'
@@ -57,7 +56,7 @@ async function checkFile(file: string, kind: 'chain' | 'bundle'): Promise<Check>
 /** A chain needs all its certificates. A bundle may hold authorities that are not in use. */
 function checkDates(file: string, text: string, kind: 'chain' | 'bundle', soonMs: number): Check {
   const name = 'certificate'
-  const all = pemOf(text)?.replace(/^#.*/gm, '').match(PEM_CERTIFICATE) ?? []
+  const all = certificatesIn(text)
   if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
   const parsed = all.map((pem) => new X509Certificate(pem))
   const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]

@@ -1,11 +1,10 @@
 /** Open connections outlive a certificate, so a cluster looks sound after its end. Each new connection checks it. */
 import { X509Certificate } from 'node:crypto'
+import { certificatesIn } from '../../system/pem.ts'
 import { unusable, type ReportUnusable } from './credential-files.ts'
 
 /** Tools renew a certificate far earlier. Of a year, this leaves 18 days. */
 const LAST_SHARE = 1 / 20
-
-export const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g
 
 /**
  * Gives a function that reports once that the file expires soon, and once that it has expired. A chain needs all its
@@ -17,10 +16,7 @@ export function expiryCheck(
   pem: string,
   report: ReportUnusable,
 ): (nowMs?: number) => void {
-  const { validFrom, validTo } = [
-    new X509Certificate(pem),
-    ...(pem.match(PEM_CERTIFICATE) ?? []).flatMap(parsed),
-  ]
+  const { validFrom, validTo } = [new X509Certificate(pem), ...certificatesIn(pem).flatMap(parsed)]
     .toSorted((one, other) => Date.parse(one.validTo) - Date.parse(other.validTo))
     .at(kind === 'chain' ? 0 : -1)!
   const untilMs = Date.parse(validTo)

@@ -1,13 +1,13 @@
 import { X509Certificate } from 'node:crypto'
 import { rootCertificates } from 'node:tls'
 import { expect, it } from 'vitest'
-import { pemOf } from './http.ts'
+import { pemOf } from './pem.ts'
 
 it('joins a list of authorities', () => {
   expect(pemOf(['first', Buffer.from('second')])).toBe('first\nsecond')
 })
 
-it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n', '\r'])(
+it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n', '\r', '\n\n'])(
   'reads certificates with %j for their line breaks',
   (gap) => {
     const both = rootCertificates.slice(0, 2)
