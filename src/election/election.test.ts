@@ -5,7 +5,7 @@ import { ScriptedArbiter, settle } from '../testing/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
 describe('an election', () => {
-  it('lets many calls share a signal without a warning, and takes that of a polyfill', async () => {
+  it('lets many calls share a signal without a warning, and accepts a polyfilled signal', async () => {
     const election = createElection({ name: 'a', backend: memory() })
     const warned = vi.spyOn(process, 'emitWarning')
     const { signal } = new AbortController()

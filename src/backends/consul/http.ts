@@ -39,7 +39,7 @@ export class ConsulHttp implements ConsulTransport {
     allowManyListeners(this.#closed.signal)
     const agent = (maxFreeSockets = SOCKETS_MAX): Agent =>
       agentWith(secure ? {} : undefined, { maxSockets: SOCKETS_MAX, maxFreeSockets })
-    // Renewals are regular, so they would keep all sockets of one burst open.
+    // The `live` lane keeps only two idle sockets, because all processes of a host share the agent's limit.
     this.#agents = { live: agent(2), work: agent(), watch: agent() }
   }
 

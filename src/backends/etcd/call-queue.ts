@@ -1,11 +1,10 @@
 /**
- * Limits the calls that are under way. Thousands at once would delay each other and the renewals beyond their time
- * limit, and each repetition would do so again.
+ * Limits the calls that are under way. Thousands of calls at once would time out, and so would the renewals.
  */
 import type { Clock } from '../../seams/clock.ts'
 import { deferred, settledOrAborted, type Deferred } from '../settled.ts'
 
-/** Below the 100 streams that proxies commonly allow on one connection. */
+/** Each call is an HTTP/2 stream. Proxies commonly allow 100 streams on one connection. */
 export const CALLS_MAX = 64
 
 export interface QueueLimits {
@@ -62,7 +61,7 @@ export class CallQueue {
       await settledOrAborted(turn.promise, signal)
     } catch (error) {
       waiting.delete(turn)
-      // The turn may have come together with the abort.
+      // If the aborted call has just got its turn, the next call takes that turn.
       turn.promise.then(
         () => this.#next(),
         () => undefined,

@@ -37,7 +37,7 @@ it('checks the files that a URL of PostgreSQL names', async () => {
   expect(checks).toMatchObject([{ ok: false, found: expect.stringContaining('/missing.pem') }])
 })
 
-it('reads the dates of an indented certificate behind one in a comment', async () => {
+it('reads an indented certificate, and skips a certificate that is commented out', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const caFile = join(folder, 'ca.pem')
