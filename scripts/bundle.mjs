@@ -114,6 +114,8 @@ await share('zookeeper-client', plainModulesIn('clients/zookeeper', 'backends/zo
 await share('schedule-rules', plainModulesIn('schedule', 'testing/index'))
 await share('memory-election', plainModulesIn('backends/memory', 'testing/index'))
 await share('database', plainModulesIn('backends/database', 'backends/redis'))
+await share('redis-election', plainModulesIn('backends/redis', 'backends/redis'))
+await share('mysql-election', plainModulesIn('backends/mysql', 'backends/mysql'))
 await Promise.all([
   bundle(inputOf([...entries, 'cli/main']), {
     format: 'esm',
