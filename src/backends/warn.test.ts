@@ -49,3 +49,19 @@ it('accepts an error that is its own cause', () => {
   warn({ during: 'renewal', error })
   expect(emitted).toHaveBeenCalledOnce()
 })
+
+it('names only the first elections that one outage fails', () => {
+  const clock = manualClock()
+  const report = warnSparingly(clock)
+  const error = new Error('no answer')
+  for (let index = 0; index < 1000; index++) report({ during: `release ${index}`, error })
+  report({ during: 'release 999', error: new Error('refused') })
+  clock.advance(60_000)
+  report({ during: 'release 999', error })
+  expect(emitted.mock.calls.map(([text]) => text).slice(9)).toEqual([
+    'release 9: no answer',
+    'release 10 (further ones are not shown): no answer',
+    'release 999: refused',
+    'release 999: no answer',
+  ])
+})

@@ -9,20 +9,26 @@ const BUGS = [TypeError, ReferenceError, RangeError, SyntaxError]
 const CAUSES_MAX = 5
 const QUIET_MS = 60_000
 const TEXTS_MAX = 100
+/** One outage may fail thousands of elections. So many of them are named in a minute. */
+const NAMED_MAX = 10
 
-/** An outage may be noticed ten times a second. Each text passes once a minute. */
+/** An outage may be noticed ten times a second. Each failure is shown once a minute. */
 export class Repetitions {
-  readonly #passedAtMs = new Map<string, number>()
+  /** By the text of an error: the activities that it has failed, and when each was shown. */
+  readonly #shown = new Map<string, Map<string, number>>()
 
-  passes(text: string, nowMs: number): boolean {
-    if (nowMs - (this.#passedAtMs.get(text) ?? -Infinity) < QUIET_MS) return false
-    if (this.#passedAtMs.size >= TEXTS_MAX) this.forget()
-    this.#passedAtMs.set(text, nowMs)
-    return true
+  /** Returns the activity to show before `reason`, or undefined for a repetition. */
+  toShow(during: string, reason: string, nowMs: number): string | undefined {
+    const shown = this.#shown.get(reason) ?? new Map<string, number>()
+    for (const [activity, atMs] of shown) if (nowMs - atMs >= QUIET_MS) shown.delete(activity)
+    if (shown.has(during) || shown.size > NAMED_MAX) return undefined
+    if (this.#shown.size >= TEXTS_MAX) this.forget()
+    this.#shown.set(reason, shown.set(during, nowMs))
+    return shown.size > NAMED_MAX ? `${during} (further ones are not shown)` : during
   }
 
   forget(): void {
-    this.#passedAtMs.clear()
+    this.#shown.clear()
   }
 }
 
@@ -30,23 +36,19 @@ export class Repetitions {
 export function warnSparingly(clock: Clock): (failure: BackgroundFailure) => void {
   const repetitions = new Repetitions()
   return (failure) => {
-    if (failure.fromCallback === true || repetitions.passes(textOf(failure), clock.monotonicMs()))
-      warn(failure)
+    if (failure.fromCallback === true) return warn(failure)
+    const during = repetitions.toShow(failure.during, messageOf(failure.error), clock.monotonicMs())
+    if (during !== undefined) warn({ ...failure, during })
   }
 }
 
-function textOf({ during, error }: BackgroundFailure): string {
-  return `${during}: ${messageOf(error)}`
-}
-
 /** Reports a failure as a warning, if no listener was given. */
-export function warn(failure: BackgroundFailure): void {
-  const { error, fromCallback } = failure
+export function warn({ during, error, fromCallback }: BackgroundFailure): void {
   // A bug is found by its stack. The stack of an outage would only hide the message.
   const isBug = fromCallback === true || BUGS.some((kind) => error instanceof kind)
   const detail = isBug && isError(error) ? { detail: stacksOf(error) } : {}
   // Another peer may have written the reason, and Node prints warnings unescaped.
-  process.emitWarning(printable(textOf(failure)), { type: 'MandateWarning', ...detail })
+  process.emitWarning(printable(`${during}: ${messageOf(error)}`), { type: 'MandateWarning', ...detail })
 }
 
 /** Includes the causes, because `fetch failed` alone does not say what was refused. */

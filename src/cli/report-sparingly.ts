@@ -42,11 +42,12 @@ export function reportSparingly(
   return (failure) => {
     if (isQuorumFailure(failure)) return
     const { during, error } = failure
-    const text = `${during}: ${readable(error)}`
+    const reason = readable(error)
     const isOutage = isMandateError(error, 'BACKEND_UNAVAILABLE')
     if (isOutage) failedAt = performance.now()
-    if (!repetitions.passes(text, performance.now())) return
-    say(text)
+    const shown = repetitions.toShow(during, reason, performance.now())
+    if (shown === undefined) return
+    say(`${shown}: ${reason}`)
     if (answers === undefined || isAway || !isOutage) return
     isAway = true
     void awaitReturn()
