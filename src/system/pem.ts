@@ -1,3 +1,5 @@
+import { X509Certificate } from 'node:crypto'
+
 /** A certificate or key in PEM, as options take it. */
 export type Pem = string | Uint8Array
 
@@ -25,4 +27,19 @@ export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined
 export function certificatesIn(pem: string): readonly string[] {
   const blocks = pemOf(pem)?.split(/^(?=-----BEGIN )/m) ?? []
   return blocks.filter((block) => /^-----BEGIN (TRUSTED )?CERTIFICATE-/.test(block))
+}
+
+/** Names the first damaged certificate, because OpenSSL silently stops reading there. */
+export function damageIn(pem: string): string | undefined {
+  const index = certificatesIn(pem).findIndex((each) => !beginsWithCertificate(each))
+  if (index === -1) return undefined
+  return `certificate ${index + 1} is damaged, so it and those after it are not trusted`
+}
+
+export function beginsWithCertificate(pem: string): boolean {
+  try {
+    return new X509Certificate(pem).raw.length > 0
+  } catch {
+    return false
+  }
 }

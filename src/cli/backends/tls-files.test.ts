@@ -59,3 +59,20 @@ it.each([
   expect(path === undefined).toBe(isRefused)
   expect(problems).toEqual(isRefused ? [expect.stringMatching(/^secretFile takes the path of a file/)] : [])
 })
+
+it('reports a damaged authority at the start, and when the file changes', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
+  vi.useFakeTimers({ toFake: ['setTimeout'] })
+  onTestFinished(() => {
+    vi.useRealTimers()
+    rmSync(folder, { recursive: true })
+  })
+  const { caFile } = new Authority(join(folder, 'ca')).issue('app')
+  const pem = readFileSync(caFile, 'utf8')
+  const reported: string[] = []
+  writeFileSync(caFile, pem + pem.slice(0, 200))
+  await renewedTls({ caFile }, ({ error }) => reported.push(String(error)))
+  writeFileSync(caFile, pem + pem + pem.slice(0, 200))
+  while (reported.length < 2) await vi.advanceTimersByTimeAsync(5000)
+  expect(reported).toEqual([2, 3].map((place) => expect.stringContaining(`certificate ${place} is damaged`)))
+})

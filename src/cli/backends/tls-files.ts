@@ -2,8 +2,8 @@
 import { readFile, stat } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
 import type { BackgroundFailure } from '../../backends/backend.ts'
-import { pemOf } from '../../system/pem.ts'
-import { READING_AGAIN, unreadable } from '../../cluster/tcp/credential-files.ts'
+import { damageIn, pemOf } from '../../system/pem.ts'
+import { READING_AGAIN, unreadable, unusable } from '../../cluster/tcp/credential-files.ts'
 import { MandateError } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { TlsFiles } from './description.ts'
@@ -26,12 +26,22 @@ export async function renewedTls<Tls extends true | TlsFiles | undefined>(
 ): Promise<TlsTexts | Exclude<Tls, TlsFiles>> {
   const texts = await readTls(tls)
   if (typeof tls !== 'object') return texts
+  const reportDamage = (): void => {
+    const damage = damageIn((texts as TlsTexts).ca ?? '')
+    if (damage !== undefined)
+      report({
+        during: 'checking a certificate',
+        error: unusable(tls.caFile ?? '', `${damage}; write it again`),
+      })
+  }
+  reportDamage()
   let failures = 0
   const renew = async (): Promise<void> => {
     // A pipe can be read once, and the second read would block a thread for ever.
     for (const file of [tls.caFile, tls.certFile, tls.keyFile])
       if (file !== undefined && !(await stat(file)).isFile()) return
-    Object.assign(texts as TlsTexts, await readTls<TlsFiles>(tls))
+    const { ca } = texts as TlsTexts
+    if (Object.assign(texts as TlsTexts, await readTls<TlsFiles>(tls)).ca !== ca) reportDamage()
     failures = 0
   }
   // The first failure is not reported, because the certificate may be replaced before its key.

@@ -37,7 +37,7 @@ it('checks the files that a URL of PostgreSQL names', async () => {
   expect(checks).toMatchObject([{ ok: false, found: expect.stringContaining('/missing.pem') }])
 })
 
-it('reads an indented certificate, and skips a certificate that is commented out', async () => {
+it('reads an indented certificate, skips one that is commented out, and names a damaged one', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const caFile = join(folder, 'ca.pem')
@@ -47,4 +47,6 @@ it('reads an indented certificate, and skips a certificate that is commented out
   }
   const [old = '', pem = ''] = rootCertificates
   expect(await check(`${old.replace(/^/gm, '# ')}\n${pem.replace(/^/gm, '  ')}`)).toEqual(await check(pem))
+  const found = expect.stringContaining(`${caFile}: certificate 2 is damaged`)
+  expect(await check(`${pem}\n${old.slice(0, 200)}`)).toMatchObject([{ ok: false, found }])
 })

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
-import { certificatesIn } from '../../system/pem.ts'
+import { certificatesIn, damageIn } from '../../system/pem.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { ANSWER_LIMIT_MS } from '../reader.ts'
@@ -58,6 +58,8 @@ function checkDates(file: string, text: string, kind: 'chain' | 'bundle', soonMs
   const name = 'certificate'
   const all = certificatesIn(text)
   if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
+  const damage = damageIn(text)
+  if (damage !== undefined) return bad(name, `${file}: ${damage}`, 'write it again')
   const parsed = all.map((pem) => new X509Certificate(pem))
   const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]
   const fromMs = begin(...parsed.map(({ validFrom }) => Date.parse(validFrom)))

@@ -1,6 +1,6 @@
 /** Open connections outlive a certificate, so a cluster looks sound after its end. Each new connection checks it. */
 import { X509Certificate } from 'node:crypto'
-import { certificatesIn } from '../../system/pem.ts'
+import { beginsWithCertificate, certificatesIn } from '../../system/pem.ts'
 import { unusable, type ReportUnusable } from './credential-files.ts'
 
 /** Tools renew a certificate far earlier. Of a year, this leaves 18 days. */
@@ -16,7 +16,9 @@ export function expiryCheck(
   pem: string,
   report: ReportUnusable,
 ): (nowMs?: number) => void {
-  const { validFrom, validTo } = [new X509Certificate(pem), ...certificatesIn(pem).flatMap(parsed)]
+  // TLS works with a file whose later certificates are damaged.
+  const { validFrom, validTo } = [pem, ...certificatesIn(pem).filter(beginsWithCertificate)]
+    .map((each) => new X509Certificate(each))
     .toSorted((one, other) => Date.parse(one.validTo) - Date.parse(other.validTo))
     .at(kind === 'chain' ? 0 : -1)!
   const untilMs = Date.parse(validTo)
@@ -27,14 +29,5 @@ export function expiryCheck(
     if (nowMs < soonMs || reported === problem) return
     reported = problem
     report({ during: 'checking the certificate of this process', error: unusable(file, problem) })
-  }
-}
-
-/** TLS works with a file whose later certificates are damaged. */
-function parsed(pem: string): readonly X509Certificate[] {
-  try {
-    return [new X509Certificate(pem)]
-  } catch {
-    return []
   }
 }

@@ -7,7 +7,7 @@ import { isIP } from 'node:net'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
-import { certificatesIn, pemOf } from '../../system/pem.ts'
+import { beginsWithCertificate, damageIn, pemOf } from '../../system/pem.ts'
 import { addressIn } from './address.ts'
 import { expiryCheck } from './certificate-expiry.ts'
 import { fresh, NO_ROOT, SECRET_LENGTH_MIN, unusable, type ReportUnusable } from './credential-files.ts'
@@ -55,16 +55,14 @@ function certificates(
 ): Credentials {
   const parse = (files: readonly string[]) => {
     const [cert, key, ca] = files.map(pemOf)
-    if (!isListOfCertificates(ca ?? ''))
+    if (!beginsWithCertificate(ca ?? ''))
       throw unusable(
         caFile,
         'is no list of certificates; write those of the authorities as PEM, each from a new line',
       )
-    const damaged = certificatesIn(ca ?? '').findIndex((each) => !isListOfCertificates(each))
-    if (damaged !== -1) {
-      const problem = `certificate ${damaged + 1} is damaged, so it and those after it are not trusted; write it again`
-      report({ during: 'checking a certificate', error: unusable(caFile, problem) })
-    }
+    const damage = damageIn(ca ?? '')
+    if (damage !== undefined)
+      report({ during: 'checking a certificate', error: unusable(caFile, `${damage}; write it again`) })
     const texts = { ...PROTOCOL, cert, key, ca }
     const secureContext = createSecureContext(texts)
     // Node.js accepts an empty text, and a key of another type.
@@ -122,14 +120,6 @@ function certificates(
       if (identity.role === 'peer') checkRole(certificate)
       return identity
     },
-  }
-}
-
-function isListOfCertificates(text: string): boolean {
-  try {
-    return new X509Certificate(text).raw.length > 0 && !text.includes('----------')
-  } catch {
-    return false
   }
 }
 
