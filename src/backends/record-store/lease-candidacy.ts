@@ -21,7 +21,7 @@ import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from './lease-sto
 import { isForbidden } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
 import { deferred } from '../settled.ts'
-import { requestWithin } from '../request-within.ts'
+import { askStore } from './ask-store.ts'
 import type { RecordWatches, WatchShare } from './lease-watch.ts'
 
 export interface LeaseCandidacyHost<V> {
@@ -183,7 +183,7 @@ export class LeaseCandidacy<V extends VersionValue> {
   async #read(timeoutMs: number = this.#host.settings.attemptMs): Promise<LeaseSeen<V>> {
     const { store, env, settings, allowed } = this.#host
     const limits = { timeoutMs, signal: this.#closed.signal }
-    const seen = await requestWithin(env.clock, limits, (signal) => store.read(settings.election, { signal }))
+    const seen = await askStore(env.clock, limits, (signal) => store.read(settings.election, { signal }))
     allowed.add(`read ${settings.election}`)
     this.#watch.seen(seen.version)
     return seen
@@ -197,7 +197,7 @@ export class LeaseCandidacy<V extends VersionValue> {
     const { store, env, settings, allowed } = this.#host
     const limits = { timeoutMs, signal: this.#closed.signal }
     try {
-      const written = await requestWithin(env.clock, limits, (signal) =>
+      const written = await askStore(env.clock, limits, (signal) =>
         store.write(settings.election, next, expect, { signal }),
       )
       if (written.is === 'applied') {

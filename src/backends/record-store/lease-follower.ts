@@ -9,7 +9,7 @@ import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv, ObserveEvents } from '../backend.ts'
 import type { LeaseSeen, LeaseStore } from './lease-store.ts'
-import { requestWithin } from '../request-within.ts'
+import { askStore } from './ask-store.ts'
 import type { RecordWatches, WatchShare } from './lease-watch.ts'
 
 export interface FollowerHost<V> {
@@ -99,7 +99,7 @@ class FollowLoop<V extends VersionValue> {
     this.#isReading = true
     this.#hinted = 'no'
     const limits = { timeoutMs: settings.attemptMs, signal: this.#stopped.signal }
-    const read = requestWithin(env.clock, limits, (signal) => store.read(this.#election, { signal }))
+    const read = askStore(env.clock, limits, (signal) => store.read(this.#election, { signal }))
     const outcome = await read.then(
       (seen): ReadOutcome<V> => ({ is: 'read', ...seen }),
       (error: unknown): ReadOutcome<V> => ({ is: 'failed', error }),
