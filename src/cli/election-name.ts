@@ -1,5 +1,6 @@
 import { MandateError } from '../errors.ts'
 import { holdsControl } from '../system/control-characters.ts'
+import { hasLogin } from './secrets.ts'
 
 /** Refuses names that no backend accepts. @throws INVALID_NAME */
 export function checkElectionName(name: string): void {
@@ -11,8 +12,12 @@ export function checkElectionName(name: string): void {
   throw new MandateError('INVALID_NAME', message, { name, reason })
 }
 
-/** A warning for a name that looks like another one. It is valid, so running replicas may use it. */
+/** A warning for a name that looks like a mistake. It is valid, so running replicas may use it. */
 export function misleadingName(name = ''): readonly string[] {
+  if (hasLogin(name))
+    return [
+      'the election name is a URL with a password, and names are stored and shown: if it is the backend, write --backend before it',
+    ]
   if (!/^[\s"']|[\s"']$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/.test(name) || holdsControl(name)) return []
   const shown = JSON.stringify(name).replaceAll(
     /[\u00a0\u00ad\u200b-\u200f\u2060\ufeff]/g,
