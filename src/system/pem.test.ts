@@ -1,7 +1,9 @@
 import { X509Certificate } from 'node:crypto'
 import { rootCertificates } from 'node:tls'
 import { expect, it } from 'vitest'
-import { pemOf } from './pem.ts'
+import { certificatesIn, damageIn, pemOf } from './pem.ts'
+
+const serialOf = (pem: string): string => new X509Certificate(pem).serialNumber
 
 it('joins a list of authorities', () => {
   expect(pemOf(['first', Buffer.from('second')])).toBe('first\nsecond')
@@ -12,7 +14,6 @@ it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n', '\r', '\n\n'])(
   (gap) => {
     const both = rootCertificates.slice(0, 2)
     const blocks = pemOf(both.join('\n').replaceAll('\n', gap))?.split(/^(?=-----BEGIN)/m)
-    const serialOf = (pem: string): string => new X509Certificate(pem).serialNumber
     expect(blocks?.map(serialOf)).toEqual(both.map(serialOf))
   },
 )
@@ -20,10 +21,32 @@ it.each([' ', '', '\\n', '\\r\\n', '\n    ', '\r\n', '\r', '\n\n'])(
 it('leaves comments as they are, and finds a certificate behind other text', () => {
   const [old = '', valid = ''] = rootCertificates
   const comments = [
-    old.replace(/^/gm, '# '),
+    ...['# ', '// ', ';'].map((sign) => old.replace(/^/gm, sign)),
     `# ${old.replaceAll('\n', ' ')}`,
     'see -----BEGIN CERTIFICATE----- below',
   ]
   for (const comment of comments) expect(pemOf(`${comment}\n${valid}`)).toBe(`${comment}\n${valid}\n`)
   expect(pemOf(`Issuer: ${valid}`)).toBe(`Issuer: \n${valid}\n`)
+})
+
+const [first = '', second = ''] = rootCertificates
+
+it.each([`;${second}`, `DISABLED ${second}`, second.slice(1)])(
+  'does not trust a certificate whose BEGIN line was changed, and says so: %#',
+  (disabled) => {
+    for (const text of [`${first}\n${disabled}`, `${disabled}\n${first}`]) {
+      expect(certificatesIn(text)).toEqual([expect.stringContaining(first)])
+      expect(damageIn(text)).toContain('no BEGIN line of its own')
+    }
+  },
+)
+
+it.each([
+  `# Root ${first} # Next ${second}`.replaceAll('\n', ' '),
+  JSON.stringify(`${first}\n${second}`),
+  `\uFEFF${first}\n\uFEFF${second}`,
+  `${first}\n# ----------\n${first.replace(/^/gm, '// ')}\n${second}`,
+])('finds both certificates beside labels, quotes and comments: %#', (text) => {
+  expect(certificatesIn(text).map(serialOf)).toEqual([first, second].map(serialOf))
+  expect(damageIn(text)).toBeUndefined()
 })

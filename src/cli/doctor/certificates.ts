@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
-import { certificatesIn, damageIn } from '../../system/pem.ts'
+import { beginsWithCertificate, certificatesIn, damageIn } from '../../system/pem.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { ANSWER_LIMIT_MS } from '../reader.ts'
@@ -16,10 +16,11 @@ const SOON_MS = 14 * DAY_MS
 export async function certificates(description: BackendDescription): Promise<readonly Check[]> {
   if (description.type === 'kubernetes') return ofKubeconfig(description.context)
   const tls = 'tls' in description && typeof description.tls === 'object' ? description.tls : {}
-  const { certFile, caFile } = description.type === 'postgres' ? filesOfPostgres(description.url) : tls
+  const isPostgres = description.type === 'postgres'
+  const { certFile, caFile } = isPostgres ? filesOfPostgres(description.url) : tls
   return Promise.all([
-    ...(certFile ? [checkFile(certFile, 'chain')] : []),
-    ...(caFile ? [checkFile(caFile, 'bundle')] : []),
+    ...(certFile ? [checkFile(certFile, 'chain', isPostgres)] : []),
+    ...(caFile ? [checkFile(caFile, 'bundle', isPostgres)] : []),
   ])
 }
 
@@ -45,9 +46,21 @@ async function ofKubeconfig(context: string | undefined): Promise<readonly Check
   }
 }
 
-async function checkFile(file: string, kind: 'chain' | 'bundle'): Promise<Check> {
+/** `isReadAsIs`: the client of the store reads the file itself, and repairs nothing. */
+async function checkFile(file: string, kind: 'chain' | 'bundle', isReadAsIs: boolean): Promise<Check> {
   try {
-    return checkDates(file, decodeText(await readFile(file)), kind, SOON_MS)
+    const bytes = await readFile(file)
+    const text = decodeText(bytes)
+    const readable = String(bytes)
+      .split(/^\uFEFF?(?=-----BEGIN )/m)
+      .filter(beginsWithCertificate)
+    if (isReadAsIs && readable.length < certificatesIn(text).length)
+      return bad(
+        'certificate',
+        `the client cannot read all of ${file}`,
+        'save it as plain PEM: UTF-8, with line breaks, not indented',
+      )
+    return checkDates(file, text, kind, SOON_MS)
   } catch (error) {
     return failed('certificate', error, `let this user read ${file}, which must be PEM`)
   }
@@ -59,7 +72,7 @@ function checkDates(file: string, text: string, kind: 'chain' | 'bundle', soonMs
   const all = certificatesIn(text)
   if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
   const damage = damageIn(text)
-  if (damage !== undefined) return bad(name, `${file}: ${damage}`, 'write it again')
+  if (damage !== undefined) return bad(name, `${file}: ${damage}`, 'write it again, or remove it')
   const parsed = all.map((pem) => new X509Certificate(pem))
   const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]
   const fromMs = begin(...parsed.map(({ validFrom }) => Date.parse(validFrom)))

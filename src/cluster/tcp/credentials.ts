@@ -56,13 +56,13 @@ function certificates(
   const parse = (files: readonly string[]) => {
     const [cert, key, ca] = files.map(pemOf)
     if (!beginsWithCertificate(ca ?? ''))
-      throw unusable(
-        caFile,
-        'is no list of certificates; write those of the authorities as PEM, each from a new line',
-      )
+      throw unusable(caFile, 'is no list of certificates; write those of the authorities as PEM')
     const damage = damageIn(ca ?? '')
     if (damage !== undefined)
-      report({ during: 'checking a certificate', error: unusable(caFile, `${damage}; write it again`) })
+      report({
+        during: 'checking a certificate',
+        error: unusable(caFile, `${damage}; write it again, or remove it`),
+      })
     const texts = { ...PROTOCOL, cert, key, ca }
     const secureContext = createSecureContext(texts)
     // Node.js accepts an empty text, and a key of another type.
