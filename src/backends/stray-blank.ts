@@ -2,7 +2,8 @@ import { MandateError } from '../errors.ts'
 import type { BackendEnv } from './backend.ts'
 
 const OTHER_LEADER = 'so replicas without it elect another leader: stop those that have it, and remove it'
-const OTHER_FOLDER = 'so it names another folder: stop this peer, move its data, and remove the blank'
+const OTHER_FOLDER =
+  'so the path without it is another folder: stop this peer, move its data, and remove the blank'
 
 /**
  * Returns `create`, which also warns once of a blank at an end of the path or beside a slash. The blank stays, because
@@ -16,7 +17,7 @@ export function warningOfBlank<Driver>(
   let mustWarn = /(^|\/)\s|\s($|\/)/.test(value)
   return (env) => {
     if (mustWarn) {
-      const message = `${option} '${value}' has a blank, ${option === 'dataDir' ? OTHER_FOLDER : OTHER_LEADER}`
+      const message = `${option} '${value}' has a blank at an end or beside a slash, ${option === 'dataDir' ? OTHER_FOLDER : OTHER_LEADER}`
       env.report({
         during: 'reading the options',
         error: new MandateError('INVALID_OPTIONS', message, { option, value }),

@@ -58,9 +58,9 @@ it('names only the first elections that one outage fails', () => {
   report({ during: 'release 999', error: new Error('refused') })
   clock.advance(60_000)
   report({ during: 'release 999', error })
-  expect(emitted.mock.calls.map(([text]) => text).slice(9)).toEqual([
-    'release 9: no answer',
-    'release 10 (further ones are not shown): no answer',
+  expect(emitted.mock.calls.map(([text]) => text).slice(8)).toEqual([
+    'release 8: no answer',
+    'release 9 (further ones are not shown): no answer',
     'release 999: refused',
     'release 999: no answer',
   ])

@@ -9,7 +9,7 @@ const BUGS = [TypeError, ReferenceError, RangeError, SyntaxError]
 const CAUSES_MAX = 5
 const QUIET_MS = 60_000
 const TEXTS_MAX = 100
-/** One outage may fail thousands of elections. So many of them are named in a minute. */
+/** One outage may fail thousands of elections. At most this number of them is named in a minute. */
 const NAMED_MAX = 10
 
 /** An outage may be noticed ten times a second. Each failure is shown once a minute. */
@@ -21,10 +21,10 @@ export class Repetitions {
   toShow(during: string, reason: string, nowMs: number): string | undefined {
     const shown = this.#shown.get(reason) ?? new Map<string, number>()
     for (const [activity, atMs] of shown) if (nowMs - atMs >= QUIET_MS) shown.delete(activity)
-    if (shown.has(during) || shown.size > NAMED_MAX) return undefined
+    if (shown.has(during) || shown.size === NAMED_MAX) return undefined
     if (this.#shown.size >= TEXTS_MAX) this.forget()
     this.#shown.set(reason, shown.set(during, nowMs))
-    return shown.size > NAMED_MAX ? `${during} (further ones are not shown)` : during
+    return shown.size === NAMED_MAX ? `${during} (further ones are not shown)` : during
   }
 
   forget(): void {

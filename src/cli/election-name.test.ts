@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest'
 import { misleadingName } from './election-name.ts'
 
-it('warns of a name with a password, without repeating it', () => {
-  const warnings = misleadingName('postgres://app:hunter2@db/app ')
-  expect(warnings).toEqual([expect.stringContaining('write --backend')])
-  expect(warnings.join()).not.toContain('hunter2')
-  expect(misleadingName('https://example.com:8443/feed')).toEqual([])
-})
+it.each(['postgres://app:hunter2@db/app ', 'redis://hunter2@db', 'postgres://db/app?password=hunter2'])(
+  'warns of the password in %s, without repeating it',
+  (name) => {
+    const warnings = misleadingName(name)
+    expect(warnings).toEqual([expect.stringContaining('write --backend')])
+    expect(warnings.join()).not.toContain('hunter2')
+    expect(misleadingName('https://example.com:8443/feed')).toEqual([])
+  },
+)

@@ -39,7 +39,7 @@ export class ConsulHttp implements ConsulTransport {
     allowManyListeners(this.#closed.signal)
     const agent = (maxFreeSockets = SOCKETS_MAX): Agent =>
       agentWith(secure ? {} : undefined, { maxSockets: SOCKETS_MAX, maxFreeSockets })
-    // The `live` lane keeps only two idle sockets, because all processes of a host share the agent's limit.
+    // The `live` lane keeps only two idle sockets, because all processes of a host share Consul's limit.
     this.#agents = { live: agent(2), work: agent(), watch: agent() }
   }
 
