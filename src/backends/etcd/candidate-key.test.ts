@@ -1,5 +1,5 @@
 /** When a candidate leads after the key before its own has disappeared. Tests with a real etcd are in `test/servers/etcd`. */
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../settled.ts'
 import type { Claim } from '../session/store-driver.ts'
@@ -45,7 +45,7 @@ async function candidate(ahead: readonly KeyValue[]) {
     })
   }
   const ask = <T>(request: (api: EtcdApi) => T): T => request({ kv: { txn } } as unknown as EtcdApi)
-  const cluster = { clock, call: ask, read: ask, pause: (ms: number) => pause(clock, ms) }
+  const cluster = { clock, call: vi.fn<typeof ask>(ask), read: ask, pause: (ms: number) => pause(clock, ms) }
   const hub = { watch: (_target: unknown, on: WatchEvents) => ((watch = on), { close: () => undefined }) }
   const claim = {
     ...{ election: 'x', metadata: {}, signal: new AbortController().signal },
@@ -59,7 +59,7 @@ async function candidate(ahead: readonly KeyValue[]) {
   void key.acquire().then(() => (isLeading = true))
   await clock.advanceAsync(0)
   return {
-    ...{ clock, key, removals },
+    ...{ clock, cluster, key, removals },
     leads: () => isLeading,
     event: async (...events: readonly KeyEvent[]) => {
       watch.events(events)
@@ -106,4 +106,13 @@ it('gives up the election although its successor has left', async () => {
   loseSuccessor()
   expect(await key.withdraw()).toBe('released')
   expect(removals).toEqual([['deleteRange', 'put'], ['deleteRange']])
+})
+
+it('sends its release before the calls that wait', async () => {
+  const { key, cluster } = await candidate([])
+  await key.withdraw()
+  expect(cluster.call).toHaveBeenLastCalledWith(
+    expect.anything(),
+    expect.objectContaining({ priority: 'high' }),
+  )
 })
