@@ -64,10 +64,10 @@ export class MemoFailures {
     const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
     // A failed write may still reach the memo, and a successor would then skip its tick, unless ticks repeat.
     // So the leader resigns for failed writes only after one tick was lost.
+    // For failed reads it resigns once another tick waits behind those that it wrote.
+    const written = open.filter(({ isBeingWritten }) => isBeingWritten).length
     const mayBeOwn =
-      !repeats &&
-      (failed === 'read' || !this.hasLostTick) &&
-      open.some(({ isBeingWritten }) => isBeingWritten)
+      !repeats && (failed === 'read' ? written === open.length : written > 0 && !this.hasLostTick)
     if (!isForbidden(error) && (!lasts || mayBeOwn)) return
     const tick = Math.max(...open.map((each) => each.tick))
     const last = this.#resigned?.tick === tick ? this.#resigned : undefined

@@ -858,3 +858,28 @@ it('a leader that cannot write the memo passes on the first tick if ticks repeat
   expect(runs).toEqual(['b'])
   for (const { schedule } of schedules) await cluster.run(schedule.close())
 })
+
+it.each(['report', 'backup'])(
+  'a leader that cannot read back a tick of %s passes on the next report',
+  async (job) => {
+    const options = { catchUpMs: Infinity }
+    const { cluster, start, runs, end } = replicasOf('store', options)
+    const { backend, clock } = cluster.process('a')
+    let hasWritten = false
+    const memo = {
+      read: () => (hasWritten ? Promise.reject(new Error('away')) : Promise.resolve(null)),
+      write: () => Promise.resolve(void (hasWritten = true)),
+    }
+    const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }), ...options })
+    void schedule.run(job, clock.wallMs(), () => 'ran')
+    await cluster.advance(MINUTE_MS)
+    expect(schedule.leadership?.token).toBe(1n)
+    const tick = clock.wallMs()
+    void start('b').fire(tick)
+    void schedule.run('report', tick, () => 'ran')
+    await cluster.advance(10_000)
+    expect(runs).toMatchObject([{ id: 'b', tick }])
+    await cluster.run(schedule.close())
+    await end()
+  },
+)
