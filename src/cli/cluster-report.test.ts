@@ -235,3 +235,16 @@ test.each([
   const { elections } = reportOf({ ...backend, engine: 'paxos' }, { answers, silent: [] }, undefined, 7)
   expect(elections).toMatchObject([{ state }])
 })
+
+test.each([
+  [['a', 'b'], true, ['a is being removed, and still votes']],
+  [['b'], false, ['the change of the members is not committed yet']],
+  [['b'], true, []],
+])(
+  'a replaced peer is needed until its removal is committed: voters %j, committed %s',
+  (voters, isCommitted, missing) => {
+    const members = { voters, learners: [], wanted: { b: 'h:2' }, isCommitted }
+    const answers = ['a', 'b'].map((peer) => peerStatus(peer, { quorum: true, members }))
+    expect(reportOf(backend, { answers, silent: [] }, undefined, 7).cluster?.missing).toEqual(missing)
+  },
+)

@@ -90,7 +90,7 @@ export function reportOf(
         const report = peerReport(id, address, view, best, votersOf(backend, best).includes(id))
         return backend.engine === 'raft' ? report : { ...report, ...withoutRoles }
       }),
-      missing: missingPeers(view, peersOf(backend, best)),
+      missing: [...missingPeers(view, peersOf(backend, best)), ...unfinishedChange(best)],
       rivals: view.rivals ?? [],
     },
     elections: electionReports(
@@ -169,6 +169,16 @@ function missingPeers(
     ...silent.filter(isPeer).map(({ peer, reason }) => `${peer} does not answer (${reason})`),
     ...new Set(incomplete),
   ]
+}
+
+/** Until a change of the voters is committed, the cluster needs a majority of the old voters, too. */
+function unfinishedChange(best: PeerStatus | undefined): readonly string[] {
+  const members = membersOf(best)
+  if (members === undefined || best?.quorum !== true) return []
+  if (!members.isCommitted) return ['the change of the members is not committed yet']
+  return members.voters
+    .filter((id) => !Object.hasOwn(members.wanted, id))
+    .map((id) => `${id} is being removed, and still votes`)
 }
 
 /** For engines without a leader of the cluster, terms and a log. */

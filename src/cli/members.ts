@@ -151,11 +151,10 @@ function nextStep(view: ClusterView): string {
   const { voters = [], wanted = {} } = bestView(view)?.members ?? {}
   const awaited = Object.keys(wanted).filter((id) => !voters.includes(id))
   const down = view.silent.flatMap(({ peer }) => (wanted[peer] === undefined ? [] : peer))
-  if (awaited.length === 0 && down.length > 0)
-    return `the change waits for ${down.join(' and ')}. Start what is missing, and the cluster goes on by itself`
-  if (awaited.length === 0)
+  const missing = awaited.length > 0 ? awaited : down
+  if (missing.length === 0)
     return 'see `mandate status`, and repeat the command. A removal waits for the leases of silent peers and candidates'
-  return `the last voter waits for ${awaited.join(' and ')}. Start what is missing, and the cluster goes on by itself`
+  return `the change waits for ${missing.join(' and ')}. Start what is missing, and the cluster goes on by itself`
 }
 
 function canChange(backend: Backend<Guarantee>): backend is RaftBackend {
