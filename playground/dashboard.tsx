@@ -53,9 +53,9 @@ const read = (html: string): Document => new DOMParser().parseFromString(html, '
 
 /** The server writes the tables, so the page and its updates look alike. */
 function show(html: string): void {
-  say('')
   // An update would end the selection of a text that somebody copies.
-  if (getSelection()?.isCollapsed === false) return
+  if (getSelection()?.isCollapsed === false) return say('The page is not updated while text is selected.')
+  say('')
   const page = read(html)
   const parts = [...page.querySelectorAll('[data-live]')]
   for (const [at, old] of document.querySelectorAll('[data-live]').entries())

@@ -22,6 +22,8 @@ function ask(path: string, init: RequestInit): Promise<Response> {
 
 /** The page as it is now; null: the token is missing or wrong. */
 export async function askPage(): Promise<string | null> {
+  // No header can hold such a token.
+  if (/[\u0100-\uffff]/.test(storedToken.get() ?? '')) return null
   const answer = await ask(location.pathname, { signal: AbortSignal.timeout(ANSWER_MAX_MS) })
   if (answer.status === 401) return null
   if (!answer.ok) throw new Error(`status ${answer.status}`)

@@ -64,9 +64,12 @@ test('an operator signs in with the token, and the leader that is asked to resig
   page.on('dialog', (dialog) => void dialog.accept())
   await page.goto(`${url}/ui`)
   const field = page.getByLabel(/token/)
-  await field.fill('not the token')
-  await field.press('Enter')
-  await page.getByRole('alert').getByText('This is not the token').waitFor()
+  for (const wrong of ['not the token', '“quoted”']) {
+    await page.reload()
+    await field.fill(wrong)
+    await field.press('Enter')
+    await page.getByRole('alert').getByText('This is not the token').waitFor()
+  }
   await field.fill(token)
   await field.press('Enter')
   await page.getByRole('button', { name: 'Ask web-1 to resign' }).click()

@@ -23,6 +23,7 @@ td { border-top: 1px solid var(--line); }
 .health { display: flex; flex-wrap: wrap; gap: 4px 20px; margin: 0; padding: 0; list-style: none; }
 .good { color: var(--good); }
 .bad { color: var(--bad); }
+#problem { min-height: 1lh; margin-block: 0; }
 @media (max-width: 640px) {
   thead { display: none; }
   tr { display: block; padding: 8px 0; border-top: 1px solid var(--line); }
