@@ -1,6 +1,7 @@
 /** A leader that cannot use the memo runs no tick. Another replica may have the right or the connection that it lacks. */
 import { isForbidden } from '../backends/session/failures.ts'
 import type { Leadership } from '../election/leadership.ts'
+import { MandateError } from '../errors.ts'
 import type { Clock } from '../seams/clock.ts'
 
 export interface MemoFailureOptions {
@@ -20,6 +21,8 @@ interface WaitingTick {
 }
 
 const PATIENCE_MIN_MS = 5000
+/** How long a written tick may delay others. It is below the default of `catchUpMs`. */
+const READ_BACK_MS = 25_000
 /** Between two resignations for the same ticks. It doubles, because all replicas may have the same fault. */
 const PAUSE_FIRST_MS = 2000
 
@@ -64,15 +67,18 @@ export class MemoFailures {
     const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
     // A failed write may still reach the memo, and a successor would then skip its tick, unless ticks repeat.
     // So the leader resigns for failed writes only after one tick was lost.
-    // For failed reads it resigns once another tick waits behind those that it wrote.
-    const written = open.filter(({ isBeingWritten }) => isBeingWritten).length
-    const mayBeOwn =
-      !repeats && (failed === 'read' ? written === open.length : written > 0 && !this.hasLostTick)
+    const written = repeats ? [] : open.filter(({ isBeingWritten }) => isBeingWritten)
+    const delaysOthers = written.length < open.length && nowMs - this.#first.atMs > READ_BACK_MS
+    const mayBeOwn = written.length > 0 && !(failed === 'read' ? delaysOthers : this.hasLostTick)
     if (!isForbidden(error) && (!lasts || mayBeOwn)) return
     const tick = Math.max(...open.map((each) => each.tick))
     const last = this.#resigned?.tick === tick ? this.#resigned : undefined
     if (last !== undefined && nowMs < last.atMs + last.pauseMs) return
     this.#resigned = { tick, atMs: nowMs, pauseMs: last === undefined ? PAUSE_FIRST_MS : 2 * last.pauseMs }
+    if (failed === 'read' && delaysOthers && written[0] !== undefined) {
+      const message = `the tick ${written[0].tick} may run nowhere: this leader cannot read back its record, and resigns`
+      report(new MandateError('TIMEOUT', message, { afterMs: READ_BACK_MS }))
+    }
     leadership.resign().catch(() => undefined)
   }
 }

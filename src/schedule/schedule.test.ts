@@ -784,7 +784,7 @@ it('a leader that cannot reach the memo for a lease resigns, but only after its 
   await end()
 })
 
-it('a leader that has written a tick down waits for the memo, and runs that tick', async () => {
+it('a leader that has written a tick down waits for the memo although another is due, and runs both', async () => {
   const cluster = testCluster()
   const { backend, clock } = cluster.process('a')
   const stored = backend.memo!
@@ -795,7 +795,10 @@ it('a leader that has written a tick down waits for the memo, and runs that tick
     write: (...asked) => stored.write(...asked).then(() => void (backAtMs = clock.monotonicMs() + 20_000)),
   }
   const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
-  expect(await cluster.run(schedule.run('report', clock.wallMs(), () => 'ran'))).toBe('ran')
+  const report = schedule.run('report', clock.wallMs(), () => 'ran')
+  await cluster.advance(2000)
+  const ping = schedule.run('ping', clock.wallMs(), () => 'ran')
+  expect(await cluster.run(Promise.all([report, ping]))).toEqual(['ran', 'ran'])
   await cluster.run(schedule.close())
 })
 
