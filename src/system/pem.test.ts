@@ -42,7 +42,9 @@ it.each([`;${second}`, `DISABLED ${second}`, second.slice(1)])(
 )
 
 it.each([
-  `# Root ${first} # Next ${second}`.replaceAll('\n', ' '),
+  `Issuer: ${first}\n${second}`,
+  `CA="${first}\n${second}"`,
+  `Root ${first} # Next ${second}`.replaceAll('\n', ' '),
   JSON.stringify(`${first}\n${second}`),
   `\uFEFF${first}\n\uFEFF${second}`,
   `${first}\n# ----------\n${first.replace(/^/gm, '// ')}\n${second}`,
@@ -50,3 +52,11 @@ it.each([
   expect(certificatesIn(text).map(serialOf)).toEqual([first, second].map(serialOf))
   expect(damageIn(text)).toBeUndefined()
 })
+
+it.each([`# old: ${first}`, `DISABLED ${first}\nDISABLED ${second}`, `# ${first}`.replaceAll('\n', ' ')])(
+  'trusts nothing if all certificates are disabled, and says so: %#',
+  (text) => {
+    expect(certificatesIn(text)).toEqual([])
+    expect(damageIn(text)).toContain('not trusted')
+  },
+)

@@ -31,7 +31,7 @@ export async function renewedTls<Tls extends true | TlsFiles | undefined>(
     if (damage !== undefined)
       report({
         during: 'checking a certificate',
-        error: unusable(tls.caFile ?? '', `${damage}; write it again, or remove it`),
+        error: unusable(tls.caFile ?? '', `${damage}; repair or remove that certificate`),
       })
   }
   reportDamage()

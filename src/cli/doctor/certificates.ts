@@ -72,7 +72,7 @@ function checkDates(file: string, text: string, kind: 'chain' | 'bundle', soonMs
   const all = certificatesIn(text)
   if (all.length === 0) return bad(name, `${file} holds none`, 'name a file in PEM')
   const damage = damageIn(text)
-  if (damage !== undefined) return bad(name, `${file}: ${damage}`, 'write it again, or remove it')
+  if (damage !== undefined) return bad(name, `${file}: ${damage}`, 'repair or remove that certificate')
   const parsed = all.map((pem) => new X509Certificate(pem))
   const [begin, end] = kind === 'chain' ? [Math.max, Math.min] : [Math.min, Math.max]
   const fromMs = begin(...parsed.map(({ validFrom }) => Date.parse(validFrom)))

@@ -61,7 +61,7 @@ function certificates(
     if (damage !== undefined)
       report({
         during: 'checking a certificate',
-        error: unusable(caFile, `${damage}; write it again, or remove it`),
+        error: unusable(caFile, `${damage}; repair or remove that certificate`),
       })
     const texts = { ...PROTOCOL, cert, key, ca }
     const secureContext = createSecureContext(texts)
