@@ -54,7 +54,7 @@ const read = (html: string): Document => new DOMParser().parseFromString(html, '
 /** The server writes the tables, so the page and its updates look alike. */
 function show(html: string): void {
   // An update would end the selection of a text that somebody copies.
-  if (getSelection()?.isCollapsed === false) return say('The page is not updated while text is selected.')
+  if (getSelection()?.isCollapsed === false) return say('Paused while text is selected.')
   say('')
   const page = read(html)
   const parts = [...page.querySelectorAll('[data-live]')]

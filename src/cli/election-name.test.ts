@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { misleadingName } from './election-name.ts'
 
-it.each(['postgres://app:hunter2@db/app ', 'redis://hunter2@db', 'postgres://db/app?password=hunter2'])(
+it.each(['postgres://app:hunter2 x@db/app ', 'redis://hunter2@db', 'postgres://db/app?password=hunter2'])(
   'warns of the password in %s, without repeating it',
   (name) => {
     const warnings = misleadingName(name)
     expect(warnings).toEqual([expect.stringContaining('write --backend')])
     expect(warnings.join()).not.toContain('hunter2')
-    expect(misleadingName('https://example.com:8443/feed')).toEqual([])
+    expect(misleadingName('https://example.com:8443/feed?auth=none')).toEqual([])
   },
 )

@@ -1,6 +1,6 @@
 import { MandateError } from '../errors.ts'
 import { holdsControl } from '../system/control-characters.ts'
-import { hideSecrets } from './secrets.ts'
+import { hasLogin } from './secrets.ts'
 
 /** Refuses names that no backend accepts. @throws INVALID_NAME */
 export function checkElectionName(name: string): void {
@@ -14,7 +14,7 @@ export function checkElectionName(name: string): void {
 
 /** A warning for a name that looks like a mistake. It is valid, so running replicas may use it. */
 export function misleadingName(name = ''): readonly string[] {
-  if (name.includes('://') && hideSecrets(name, {}) !== name)
+  if (hasLogin(name) || /^rediss?:\/\/.+@|:\/\/.*[?&]password=/i.test(name))
     return [
       'the election name is a URL with a password, and names are stored and shown: if it is the backend, write --backend before it',
     ]
