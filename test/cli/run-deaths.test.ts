@@ -123,7 +123,13 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
     const all = await cast(stage, mode, short, 'daemonises', 'stubborn')
     const { mandate } = all
     mandate.kill('SIGSTOP')
-    await until(nobodyRuns(all.family), 'the death of the command')
+    await until(nobodyRuns(all.family), 'the death of the command', () =>
+      JSON.stringify({
+        ...all.pids,
+        running: [all.pids.guard, ...all.family].filter(isRunning),
+        log: mandate.stderr,
+      }),
+    )
     mandate.kill('SIGCONT')
     await mandate.commandPid(3)
     const tokens = mandate.told('start').map((line) => BigInt(String(line['MANDATE_TOKEN'])))

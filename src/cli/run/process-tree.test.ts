@@ -85,12 +85,13 @@ onLinux('signalAll() reaches a process that has left the group', async () => {
   await tree.gone()
 })
 
-onLinux('kill() finds a process with a lower id if the system does not count processes', async () => {
+onLinux.each([
+  ['does not count processes', '/proc/stat', 'processes 0\n'],
+  ['has skipped the remaining ids', '/proc/sys/kernel/ns_last_pid', '1\n'],
+])('kill() finds a process with a lower id if the system %s', async (_, file, text) => {
   const { readFileSync } = fs
   const stat = vi.spyOn(fs, 'readFileSync')
-  stat.mockImplementation((path, options) =>
-    path === '/proc/stat' ? 'processes 0\n' : readFileSync(path, options),
-  )
+  stat.mockImplementation((path, options) => (path === file ? text : readFileSync(path, options)))
   syncBuiltinESMExports()
   onTestFinished(() => {
     stat.mockRestore()

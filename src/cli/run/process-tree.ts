@@ -89,7 +89,9 @@ export class ProcessTree {
     // Linux counts process ids up to a limit, and then begins again. Until then, whatever the command has started has a
     // higher id than the command. Half of the way is left as a margin, because the count is read a little later.
     const started = processesStarted() - this.#startedBefore
-    const isInOrder = started < (numberIn('/proc/sys/kernel/pid_max', /\d+/) - this.pgid) / 2
+    const areFew = started < (numberIn('/proc/sys/kernel/pid_max', /\d+/) - this.pgid) / 2
+    // Linux skips ids that are in use, so a few processes may reach the limit, too.
+    const isInOrder = areFew && numberIn('/proc/sys/kernel/ns_last_pid', /\d+/) >= this.pgid
     return marked(this.#marks, isInOrder ? this.pgid : 0, this.pgid)
   }
 }
