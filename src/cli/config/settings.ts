@@ -2,7 +2,7 @@
  * Every setting, with its flag, its place in the configuration file, its parser and its default. Flags, variables,
  * files and `config print` all use this table.
  */
-import { hidden } from '../secrets.ts'
+import { hidden, isSecretName } from '../secrets.ts'
 import type { Exclusivity, Metadata } from '../../backends/backend.ts'
 import { serveSettings } from '../serve/settings.ts'
 import type { ServeSettingValues } from '../serve/settings.ts'
@@ -79,7 +79,7 @@ export const settings: { readonly [Key in SettingKey]: Setting<SettingValues[Key
     parseFileValue: readMetadata,
     show: (metadata) =>
       Object.entries(metadata)
-        .map(([key, value]) => `${key}=${value}`)
+        .map(([key, value]) => `${key}=${isSecretName(key) ? hidden : value}`)
         .join(','),
   },
   exclusivity: {
