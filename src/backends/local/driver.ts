@@ -174,7 +174,8 @@ export class LocalDriver implements StoreDriver, LocalHost {
         if (isRemoved) this.#unwatch()
         this.#changed(name === null || isRemoved ? undefined : `elections/${name.replace(/\.json$/, '')}`)
       }).on('error', () => this.#unwatch())
-      watchFile(path, { persistent: false, interval: MOVED_LOOK_MS }, this.#looked)
+      // All backends of this folder share one watcher.
+      watchFile(path, { persistent: false, interval: MOVED_LOOK_MS }, this.#looked).setMaxListeners(Infinity)
     } catch {
       this.#unwatch()
     }
