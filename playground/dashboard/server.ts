@@ -22,7 +22,7 @@ function ask(path: string, init: RequestInit): Promise<Response> {
 
 /** The page as it is now; null: the token is missing or wrong. */
 export async function askPage(): Promise<string | null> {
-  // No header can hold such a token.
+  // An HTTP header holds only Latin-1, so a token with other characters is wrong.
   if (/[\u0100-\uffff]/.test(storedToken.get() ?? '')) return null
   const answer = await ask(location.pathname, { signal: AbortSignal.timeout(ANSWER_MAX_MS) })
   if (answer.status === 401) return null

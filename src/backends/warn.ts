@@ -9,12 +9,12 @@ const BUGS = [TypeError, ReferenceError, RangeError, SyntaxError]
 const CAUSES_MAX = 5
 const QUIET_MS = 60_000
 const TEXTS_MAX = 100
-/** One outage may fail thousands of elections. At most this number of them is named in a minute. */
+/** The most warnings a minute with the same error message. One outage may affect thousands of elections. */
 const NAMED_MAX = 10
 
 /** An outage may be noticed ten times a second. Each failure is shown once a minute. */
 export class Repetitions {
-  /** By the text of an error: the activities that it has failed, and when each was shown. */
+  /** Maps an error message and an activity to the time of their last warning. */
   readonly #shown = new Map<string, Map<string, number>>()
 
   /** Returns the activity to show before `reason`, or undefined for a repetition. */

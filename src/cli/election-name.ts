@@ -12,7 +12,7 @@ export function checkElectionName(name: string): void {
   throw new MandateError('INVALID_NAME', message, { name, reason })
 }
 
-/** A warning for a name that looks like a mistake. It is valid, so running replicas may use it. */
+/** Warns of a name that looks like a mistake. The name is not refused, because running replicas may use it. */
 export function misleadingName(name = ''): readonly string[] {
   if (hasLogin(name) || /^rediss?:\/\/.+@|:\/\/.*[?&]password=/i.test(name))
     return [

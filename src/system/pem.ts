@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto'
 /** A certificate or key in PEM, as options take it. */
 export type Pem = string | Uint8Array
 
-/** Matches from BEGIN to END. A comment is left alone, and so is a BEGIN line behind a word, such as `DISABLED`. */
+/** Matches a block from BEGIN to END, unless it is commented out or follows a word such as `DISABLED`. */
 const PEM_BLOCK =
   /(?!(?<=\w ?)-----BEGIN [A-Z\d ]+-----$)-----BEGIN (?<!^(?:[#;]|\/\/).*)([A-Z\d ]+)-----([\w+/=\s]+)-----END \1-----\s*/gm
 

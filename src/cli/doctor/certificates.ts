@@ -46,7 +46,7 @@ async function ofKubeconfig(context: string | undefined): Promise<readonly Check
   }
 }
 
-/** `isReadAsIs`: the client of the store reads the file itself, and repairs nothing. */
+/** `isReadAsIs`: the database client reads the file, so Mandate cannot repair its line breaks. */
 async function checkFile(file: string, kind: 'chain' | 'bundle', isReadAsIs: boolean): Promise<Check> {
   try {
     const bytes = await readFile(file)

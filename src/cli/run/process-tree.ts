@@ -90,7 +90,7 @@ export class ProcessTree {
     // higher id than the command. Half of the way is left as a margin, because the count is read a little later.
     const started = processesStarted() - this.#startedBefore
     const areFew = started < (numberIn('/proc/sys/kernel/pid_max', /\d+/) - this.pgid) / 2
-    // Linux skips ids that are in use, so a few processes may reach the limit, too.
+    // Linux skips ids that are in use, so the ids may wrap around after only a few new processes.
     const isInOrder = areFew && numberIn('/proc/sys/kernel/ns_last_pid', /\d+/) >= this.pgid
     return marked(this.#marks, isInOrder ? this.pgid : 0, this.pgid)
   }
