@@ -5,7 +5,8 @@ import { createServer, type AddressInfo } from 'node:net'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { setTimeout as pause } from 'node:timers/promises'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Backend, BackgroundFailure } from '../../../src/backends/backend.ts'
 import { zookeeper, type ZooKeeperOptions } from '../../../src/backends/zookeeper.ts'
 import { isZooKeeperError } from '../../../src/clients/zookeeper/error-codes.ts'
@@ -418,4 +419,19 @@ it('reports a persistent znode before the candidates, and does not show it as th
   expect(error.code).toBe('BACKEND_UNAVAILABLE')
   expect(`${error.message} ${String(error.cause)}`).toContain('is persistent')
   await election.close()
+})
+
+it('after a slow handshake, the first win waits for a renewal that heartbeats prove', async () => {
+  const proxy = await FaultProxy.to(servers.addresses[0]!)
+  onTestFinished(() => proxy.close())
+  proxy.blackHole('up')
+  const backend = backendOn({ servers: [proxy.address], sessionMs: 8000, serverTickMs: 200 })
+  const winning = electionOn(backend, 'a', 'slow-handshake').campaign()
+  await expect.poll(() => proxy.connections, { timeout: 30_000 }).toBeGreaterThan(0)
+  await pause(2000)
+  const healedMs = performance.now()
+  await proxy.heal()
+  const leadership = await winning
+  // A lease that counts from the handshake ends at most 6 s after the healing.
+  expect(leadership.remainingMs() + performance.now() - healedMs).toBeGreaterThan(7000)
 })
