@@ -137,3 +137,32 @@ it.each([
   expect(link.keepsLocks).toBe(loginPid === 1)
   expect(reports).toEqual(expected)
 })
+
+it('probes again if the connection is lost during the probe', async () => {
+  const clock = manualClock()
+  const report = vi.fn<() => void>()
+  const connection = { query: async () => [], close: async () => undefined }
+  const listeners: ConnectionEvents[] = []
+  const query = async (text: string) => {
+    if (listeners.length === 1) listeners[0]?.lost()
+    else listeners[1]?.notice(/'(probe \w+)'/.exec(text)?.[1] ?? '')
+    return [{ pid: 2 }]
+  }
+  const link = new PostgresLink({
+    ...{ notices: new Notices(clock), leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
+    env: { clock, random: seededRandom(1), report },
+    source: {
+      hasSessions: true,
+      connect: async (_channel, on) => {
+        listeners.push(on)
+        return connection
+      },
+      connectAside: async () => ({ ...connection, query }),
+    },
+  })
+  const ask = (): Promise<unknown> => link.run(new AbortController().signal, connection.query)
+  await Promise.all([ask(), clock.advanceAsync(1000)])
+  await ask()
+  expect(link.keepsLocks).toBe(true)
+  expect(report).not.toHaveBeenCalled()
+})

@@ -11,6 +11,9 @@ import { withLockTimeout } from './lock-timeout.ts'
 /** For each wait of the probe, unless the server is far away. Behind a pooler, both waits delay the start. */
 const PROBE_MAX_MS = 1250
 
+/** A pooler that closes idle connections early would interrupt every probe. */
+const PROBE_REPEATS_MAX = 2
+
 type ProbeStage = 'connecting' | 'sending' | 'sent'
 
 export interface PostgresLinkOptions extends TableEnv {
@@ -36,8 +39,13 @@ export class PostgresLink {
       if (payload === this.#probe?.payload) this.#probe.arrived()
       else notices.received(payload)
     }
+    let losses = 0
     const open: LinkOptions<SqlConnection>['open'] = async (o) => {
+      const probing = new AbortController()
+      o.signal.addEventListener('abort', () => probing.abort(o.signal.reason), { once: true })
       const lost = (): void => {
+        // No notice can arrive any more, so the next connection repeats the probe.
+        if (++losses <= PROBE_REPEATS_MAX) probing.abort()
         o.lost()
         // A leader without its lock soon counts as dead, so a lost connection is replaced at once.
         if (this.locked.size > 0)
@@ -48,7 +56,7 @@ export class PostgresLink {
       this.#isNotified ??= await this.#isProbeReceived(
         connection,
         env.clock.monotonicMs() - startMs,
-        o.signal,
+        probing.signal,
       )
       notices.arrive = this.#isNotified === true
       const timeoutMs = Math.ceil(connectMs)
