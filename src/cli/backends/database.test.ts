@@ -90,6 +90,9 @@ describe('the URL of a database', () => {
       expect.stringContaining('a key of other backends'),
     ])
     expect(await warningsOf('postgres://h/db?a=1?prefix=shop')).toEqual([expect.stringContaining('&prefix=')])
+    expect(await warningsOf('postgres://h/db?a=1&amp;prefix=shop')).toEqual([
+      expect.stringContaining("write '&'"),
+    ])
     expect(await warningsOf('local:///run/f?prefix=shop')).toEqual([expect.stringContaining('no effect')])
     expect(await warningsOf('postgres://h/db?leaseMss=5000&Lease=5s&prefx=a')).toEqual([
       expect.stringMatching(/^'leaseMss' .*did you mean 'lease'/),

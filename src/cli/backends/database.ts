@@ -107,6 +107,7 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
     const text = `'${key}' in the URL of the backend has no effect on the election`
     if (isOfOtherBackends(type, word))
       return [`${text}: ${word.startsWith('tls') ? TLS_HINTS[type] : 'it is a key of other backends'}`]
+    if (word.startsWith('amp;')) return [`${text}: write '&' in place of '&amp;'`]
     if (meant !== undefined) return [`${text}: did you mean '${meant}'?`]
     return type === 'local' ? [text] : []
   })
