@@ -314,4 +314,17 @@ describe('local', () => {
       Object.defineProperty(process, 'platform', platform)
     }
   })
+
+  it('does not warn of a leak if many backends share a folder', async () => {
+    const warn = vi.spyOn(process, 'emitWarning')
+    const backends = Array.from({ length: 12 }, () => local({ folder }))
+    try {
+      for (const [index, backend] of backends.entries())
+        await createElection({ name: `job-${index}`, backend }).campaign()
+      expect(warn).not.toHaveBeenCalled()
+    } finally {
+      warn.mockRestore()
+      await Promise.all(backends.map((backend) => backend.close()))
+    }
+  })
 })
