@@ -94,6 +94,8 @@ export abstract class SqlTable<
   #isInspected = false
   /** When a read first found the server replaced, by `clock.monotonicMs()`. Undefined: a candidate has noted that. */
   #movedAtMs: number | undefined
+  /** Since when every statement has failed, by `clock.monotonicMs()`. */
+  #failingSinceMs: number | undefined
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
     this.options = options
@@ -212,11 +214,13 @@ export abstract class SqlTable<
         // A new connection to the same address may reach the new primary.
         open.query(text, values).then(
           (rows) => {
+            this.#failingSinceMs = undefined
             if (rows[0] !== undefined && this.isDemoted?.(rows[0]) === true) abandon()
             return rows
           },
           (error: unknown) => {
-            if ([codes.readOnly, spoilt].some((each) => each?.test(codeOf(error)))) abandon()
+            const isSpoilt = [codes.readOnly, spoilt].some((each) => each?.test(codeOf(error)))
+            if (this.#hasFailedForALease() || isSpoilt) abandon()
             throw error
           },
         ),
@@ -229,6 +233,18 @@ export abstract class SqlTable<
       const reason = `${(error as Error).message}: ${TABLE_DROPPED}`
       throw new MandateError('FORBIDDEN', reason, { reason }, { cause: error })
     }
+  }
+
+  /**
+   * Counts a failed statement, and is true at most once a lease. A connection keeps the rights, limits and settings of its
+   * login, so only a new one shows that an operator has mended them.
+   */
+  #hasFailedForALease(): boolean {
+    const nowMs = this.options.env.clock.monotonicMs()
+    this.#failingSinceMs ??= nowMs
+    if (nowMs - this.#failingSinceMs < this.options.leaseMs) return false
+    this.#failingSinceMs = undefined
+    return true
   }
 }
 

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import type { AddressInfo } from 'node:net'
+import { inspect } from 'node:util'
 import { Client, Pool } from 'pg'
 import postgresJs from 'postgres'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -39,6 +40,26 @@ async function handsOver(options: PostgresOptions): Promise<void> {
 }
 
 describe('postgres()', () => {
+  it('observes again when a wrong setting of its role is mended', async () => {
+    const operator = await server.client()
+    await operator.query('CREATE ROLE misled LOGIN SUPERUSER')
+    const leader = candidate({ database: server.url, prefix: 'misled' })
+    await leader.campaign()
+    const database = server.url.replace(/\/\/[^@]*@/, '//misled@')
+    const observer = candidate({ database, prefix: 'misled', leaseMs: 1000 })
+    const states = observer.observe()[Symbol.asyncIterator]()
+    const until = async (text: string): Promise<void> => {
+      for (;;) if (inspect((await states.next()).value).includes(text)) return
+    }
+    await until("'led'")
+    await operator.query('ALTER ROLE misled SET search_path = elsewhere')
+    await operator.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'misled'")
+    await until('FORBIDDEN')
+    await operator.query('ALTER ROLE misled RESET search_path')
+    expect((await states.next()).value).toMatchObject({ type: 'led' })
+    await Promise.all([observer.close(), leader.close()])
+  }, 25_000)
+
   it('accepts a pool, and keeps one of its connections while it is in use', async () => {
     const pool = new Pool({ connectionString: server.url, max: 2 })
     const election = candidate({ database: pool, prefix: 'by_pool' })
