@@ -20,6 +20,11 @@ describe('an error of any shape becomes a sentence', () => {
   })
 })
 
+test('a cause at the end of the message is not repeated', () => {
+  const error = unavailable('the leader is unknown: no route', new Error('no route'))
+  expect(explain(error)).not.toContain('because')
+})
+
 test('ends if a cause contains itself', () => {
   const error = new Error('again')
   error.cause = error

@@ -66,8 +66,10 @@ function fixAfter(error: unknown, lines: readonly string[]): string | undefined 
 
 /** The message, its causes and the fix. Only a defect has a stack. */
 export function explain(error: unknown): string {
-  const lines = [`mandate: ${messageOf(error)}`]
-  for (const cause of causesOf(error)) lines.push(`  because: ${printable(cause)}`)
+  const message = messageOf(error)
+  const lines = [`mandate: ${message}`]
+  for (const cause of causesOf(error).map(printable))
+    if (!message.endsWith(`: ${cause}`)) lines.push(`  because: ${cause}`)
   if (isMandateError(error, 'BACKEND_UNAVAILABLE')) {
     for (const { target, reason } of error.details.tried ?? [])
       lines.push(`  ${printable(`${target}: ${reason}`)}`)

@@ -222,7 +222,11 @@ describe('current()', () => {
   it('rejects if the leader is unknown, and when its signal aborts', async () => {
     const { arbiter, election, clock } = scripted()
     const state = election.current()
-    const unavailable = expect(state).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE', cause: 'cut' })
+    const unavailable = expect(state).rejects.toMatchObject({
+      code: 'BACKEND_UNAVAILABLE',
+      message: expect.stringMatching(/is unknown: cut$/),
+      cause: 'cut',
+    })
     await clock.advanceAsync(0)
     arbiter.observers[0]?.unknown('cut')
     await unavailable

@@ -9,7 +9,7 @@ import type {
 import { AdvisoryLeader, Leader, type LeaderOf } from './leader.ts'
 import { Mailbox } from './mailbox.ts'
 import { backOffMs, cancelled, isTransient, linkSignals, pause } from './waiting.ts'
-import { isMandateError, lastingCause, MandateError } from '../errors.ts'
+import { isMandateError, lastingCause, MandateError, messageOf } from '../errors.ts'
 
 /** Delay before the next attempt to open an observer, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
@@ -54,7 +54,7 @@ function known(election: string, state: AnyState): AnyState {
   if (state.type !== 'unknown') return state
   // A refusal shows that the arbiter can be reached.
   if (isMandateError(state.cause) && !isTransient(state.cause)) throw state.cause
-  const message = `the leader of election '${election}' is unknown: the arbiter cannot be reached`
+  const message = `the leader of election '${election}' is unknown: ${messageOf(state.cause)}`
   throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause: state.cause })
 }
 
