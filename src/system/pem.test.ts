@@ -26,12 +26,14 @@ it('leaves comments as they are, and finds a certificate behind other text', () 
     'see -----BEGIN CERTIFICATE----- below',
   ]
   for (const comment of comments) expect(pemOf(`${comment}\n${valid}`)).toBe(`${comment}\n${valid}\n`)
-  expect(pemOf(`Issuer: ${valid}`)).toBe(`Issuer: \n${valid}\n`)
+  expect(pemOf(`CA=${valid}`)).toBe(`CA=\n${valid}\n`)
 })
 
 const [first = '', second = ''] = rootCertificates
 
-it.each([`;${second}`, `DISABLED ${second}`, second.slice(1)])(
+const marks = [';', 'DISABLED ', 'DISABLED: ', 'DISABLED\t', '[disabled] ', '/* ', '<!-- ', '! ', 'old: # ']
+
+it.each([...marks.map((mark) => mark + second), `OLD ${second.replace('\n', ' \r\n')}`, second.slice(1)])(
   'does not trust a certificate whose BEGIN line was changed, and says so: %#',
   (disabled) => {
     for (const text of [`${first}\n${disabled}`, `${disabled}\n${first}`]) {
@@ -42,7 +44,7 @@ it.each([`;${second}`, `DISABLED ${second}`, second.slice(1)])(
 )
 
 it.each([
-  `Issuer: ${first}\n${second}`,
+  `Issuer: a\n${first}${second}`,
   `CA="${first}\n${second}"`,
   `Root ${first} # Next ${second}`.replaceAll('\n', ' '),
   JSON.stringify(`${first}\n${second}`),

@@ -3,9 +3,16 @@ import { X509Certificate } from 'node:crypto'
 /** A certificate or key in PEM, as options take it. */
 export type Pem = string | Uint8Array
 
-/** Matches a block from BEGIN to END, unless it is commented out or follows a word such as `DISABLED`. */
-const PEM_BLOCK =
-  /(?!(?<=\w ?)-----BEGIN [A-Z\d ]+-----$)-----BEGIN (?<!^(?:[#;]|\/\/).*)([A-Z\d ]+)-----([\w+/=\s]+)-----END \1-----\s*/gm
+const PEM_BLOCK = /-----BEGIN ([A-Z\d ]+)-----([\w+/=\s]+)-----END \1-----\s*/g
+
+/** `before`: the text on the line of BEGIN. OpenSSL skips a block behind any text, so people disable one that way. */
+function isDisabled(before: string, body: string): boolean {
+  if (/^([#;]|\/\/)/.test(before)) return true
+  // A block that lost its line breaks shares the line with its label.
+  if (!/^[ \t]*[\r\n]/.test(body)) return false
+  // Pasting leaves a quote, `NAME=` or the END line of another block.
+  return !/(^|["'=]|-----)$/.test(before.trimEnd())
+}
 
 /** Returns the PEM as a string, with its line breaks repaired. */
 export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined {
@@ -16,10 +23,10 @@ export function pemOf(pem: Pem | readonly Pem[] | undefined): string | undefined
   return text
     ?.replace(/(\\r)?\\n|\r(?!\n)/g, '\n')
     .replace(/^[ \t\uFEFF]+/gm, '')
-    .replace(
-      PEM_BLOCK,
-      (_, kind: string, body: string) =>
-        `\n-----BEGIN ${kind}-----\n${body.trim().replace(/\n\s+/g, '\n')}\n-----END ${kind}-----\n`,
+    .replace(PEM_BLOCK, (block, kind: string, body: string, at: number, all: string) =>
+      isDisabled(all.slice(all.lastIndexOf('\n', at) + 1, at), body)
+        ? block
+        : `\n-----BEGIN ${kind}-----\n${body.trim().replace(/\n\s+/g, '\n')}\n-----END ${kind}-----\n`,
     )
     .replace(/^\n+(?=-----BEGIN)/gm, '')
 }
