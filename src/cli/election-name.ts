@@ -1,6 +1,6 @@
 import { MandateError } from '../errors.ts'
 import { holdsControl } from '../system/control-characters.ts'
-import { hasLogin } from './secrets.ts'
+import { hasLogin, hideSecrets } from './secrets.ts'
 
 /** Refuses names that no backend accepts. @throws INVALID_NAME */
 export function checkElectionName(name: string): void {
@@ -14,7 +14,9 @@ export function checkElectionName(name: string): void {
 
 /** Warns of a name that looks like a mistake. The name is not refused, because running replicas may use it. */
 export function misleadingName(name = ''): readonly string[] {
-  if (hasLogin(name) || /^rediss?:\/\/.+@|:\/\/.*[?&]password=/i.test(name))
+  // `auth=` mostly names a method.
+  const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
+  if (hasLogin(url) || hideSecrets(url, {}) !== url)
     return [
       'the election name is a URL with a password, and names are stored and shown: if it is the backend, write --backend before it',
     ]

@@ -93,6 +93,7 @@ describe('the URL of a database', () => {
     expect(await warningsOf('postgres://h/db?a=1&amp;prefix=shop')).toEqual([
       expect.stringContaining("write '&'"),
     ])
+    expect(String(await warningsOf('postgres://h/db?password=a&amp;s3cr-t'))).not.toContain('s3cr-t')
     expect(await warningsOf('local:///run/f?prefix=shop')).toEqual([expect.stringContaining('no effect')])
     expect(await warningsOf('postgres://h/db?leaseMss=5000&Lease=5s&prefx=a')).toEqual([
       expect.stringMatching(/^'leaseMss' .*did you mean 'lease'/),

@@ -90,6 +90,9 @@ const TLS_HINTS = {
   local: 'there is no connection',
 }
 
+/** The key is not shown, because it may be the rest of a password. */
+const ESCAPED_AMPERSAND = "a key after '&amp;' in the URL of the backend has no effect: write '&'"
+
 /** True for a key that only our other backends read. On Redis `tls` is valid, because `ioredis` reads it. */
 const isOfOtherBackends = (type: string, key: string): boolean =>
   /^(tls(-.+)?|secret-file|token-base|ttl)$/.test(key) && !(type === 'redis' && key === 'tls')
@@ -107,7 +110,7 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
     const text = `'${key}' in the URL of the backend has no effect on the election`
     if (isOfOtherBackends(type, word))
       return [`${text}: ${word.startsWith('tls') ? TLS_HINTS[type] : 'it is a key of other backends'}`]
-    if (word.startsWith('amp;')) return [`${text}: write '&' in place of '&amp;'`]
+    if (word.startsWith('amp;')) return [ESCAPED_AMPERSAND]
     if (meant !== undefined) return [`${text}: did you mean '${meant}'?`]
     return type === 'local' ? [text] : []
   })
