@@ -138,14 +138,16 @@ it.each([
   expect(reports).toEqual(expected)
 })
 
-it('probes again if the connection is lost during the probe', async () => {
+it('probes again if two connections are lost during the probe', async () => {
   const clock = manualClock()
   const report = vi.fn<() => void>()
   const connection = { query: async () => [], close: async () => undefined }
   const listeners: ConnectionEvents[] = []
   const query = async (text: string) => {
-    if (listeners.length === 1) listeners[0]?.lost()
-    else listeners[1]?.notice(/'(probe \w+)'/.exec(text)?.[1] ?? '')
+    const listener = listeners.at(-1)
+    // `pg` reports a loss as an error, and again as the end.
+    if (listeners.length <= 2) for (const _ of ['error', 'end']) listener?.lost()
+    else listener?.notice(/'(probe \w+)'/.exec(text)?.[1] ?? '')
     return [{ pid: 2 }]
   }
   const link = new PostgresLink({
@@ -161,8 +163,7 @@ it('probes again if the connection is lost during the probe', async () => {
     },
   })
   const ask = (): Promise<unknown> => link.run(new AbortController().signal, connection.query)
-  await Promise.all([ask(), clock.advanceAsync(1000)])
-  await ask()
+  for (let count = 0; count < 3; count++) await Promise.all([ask(), clock.advanceAsync(1000)])
   expect(link.keepsLocks).toBe(true)
   expect(report).not.toHaveBeenCalled()
 })

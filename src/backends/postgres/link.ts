@@ -45,7 +45,7 @@ export class PostgresLink {
       o.signal.addEventListener('abort', () => probing.abort(o.signal.reason), { once: true })
       const lost = (): void => {
         // No notice can arrive any more, so the next connection repeats the probe.
-        if (++losses <= PROBE_REPEATS_MAX) probing.abort()
+        if (!probing.signal.aborted && ++losses <= PROBE_REPEATS_MAX) probing.abort()
         o.lost()
         // A leader without its lock soon counts as dead, so a lost connection is replaced at once.
         if (this.locked.size > 0)
