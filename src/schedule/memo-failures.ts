@@ -23,6 +23,8 @@ interface WaitingTick {
 const PATIENCE_MIN_MS = 5000
 /** How long a written tick may delay others. It is below the default of `catchUpMs`. */
 const READ_BACK_MS = 25_000
+/** The time that a successor needs to begin a tick. */
+const HAND_OVER_MS = 5000
 /** Between two resignations for the same ticks. It doubles, because all replicas may have the same fault. */
 const PAUSE_FIRST_MS = 2000
 
@@ -63,21 +65,26 @@ export class MemoFailures {
       .flatMap((tick) => [tick, tick.next ?? tick])
       .filter(({ untilMs }) => repeats || nowMs < untilMs)
     if (open.length === 0 || isWorking()) return
+    const failedMs = nowMs - this.#first.atMs
     // An outage of the whole backend ends the leadership within a lease.
-    const lasts = nowMs - this.#first.atMs > Math.max(leaseMs, PATIENCE_MIN_MS)
+    const lasts = failedMs > Math.max(leaseMs, PATIENCE_MIN_MS)
     // A failed write may still reach the memo, and a successor would then skip its tick, unless ticks repeat.
     // So the leader resigns for failed writes only after one tick was lost.
     const written = repeats ? [] : open.filter(({ isBeingWritten }) => isBeingWritten)
-    const delaysOthers = written.length < open.length && nowMs - this.#first.atMs > READ_BACK_MS
+    const delaysOthers = open.some(
+      ({ isBeingWritten, untilMs }) =>
+        !isBeingWritten && (failedMs > READ_BACK_MS || untilMs - nowMs < HAND_OVER_MS),
+    )
     const mayBeOwn = written.length > 0 && !(failed === 'read' ? delaysOthers : this.hasLostTick)
     if (!isForbidden(error) && (!lasts || mayBeOwn)) return
     const tick = Math.max(...open.map((each) => each.tick))
     const last = this.#resigned?.tick === tick ? this.#resigned : undefined
     if (last !== undefined && nowMs < last.atMs + last.pauseMs) return
     this.#resigned = { tick, atMs: nowMs, pauseMs: last === undefined ? PAUSE_FIRST_MS : 2 * last.pauseMs }
-    if (failed === 'read' && delaysOthers && written[0] !== undefined) {
-      const message = `the tick ${written[0].tick} may run nowhere: this leader cannot read back its record, and resigns`
-      report(new MandateError('TIMEOUT', message, { afterMs: READ_BACK_MS }))
+    const unread = waiting.find(({ isBeingWritten }) => isBeingWritten)
+    if (failed === 'read' && !repeats && unread !== undefined) {
+      const message = `the tick ${unread.tick} may run nowhere: this leader cannot read back its record, and resigns`
+      report(new MandateError('TIMEOUT', message, { afterMs: Math.round(failedMs) }))
     }
     leadership.resign().catch(() => undefined)
   }

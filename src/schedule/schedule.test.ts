@@ -886,3 +886,33 @@ it.each(['report', 'backup'])(
     await end()
   },
 )
+
+it.each([10_000, 20_000, 30_000])(
+  'a leader that cannot read back a tick passes on another one within a catchUpMs of %i',
+  async (catchUpMs) => {
+    const { cluster, start, runs, end } = replicasOf('store', { catchUpMs })
+    const { backend, clock } = cluster.process('a')
+    let hasWritten = false
+    const memo = {
+      read: () => (hasWritten ? Promise.reject(new Error('away')) : Promise.resolve(null)),
+      write: () => Promise.resolve(void (hasWritten = true)),
+    }
+    const reported: string[] = []
+    const env = {
+      ...backend.env,
+      report: ({ error }: { readonly error: unknown }) => void reported.push(String(error)),
+    }
+    const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo, env }), catchUpMs })
+    const written = clock.wallMs()
+    void schedule.run('backup', written, () => 'ran')
+    await cluster.advance(2000)
+    const tick = clock.wallMs()
+    void start('b').fire(tick)
+    void schedule.run('report', tick, () => 'ran')
+    await cluster.advance(catchUpMs)
+    expect(runs).toMatchObject([{ id: 'b', tick }])
+    expect(reported).toContainEqual(expect.stringContaining(`the tick ${written} may run nowhere`))
+    await cluster.run(schedule.close())
+    await end()
+  },
+)
