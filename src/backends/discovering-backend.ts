@@ -18,7 +18,7 @@ import { discoveringDriver } from './raft/discovery.ts'
 import { ownPlace, problemOfListener } from './raft/own-place.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import type { RaftBackend } from './raft/raft-backend.ts'
-import { warningOfBlank } from './stray-blank.ts'
+import { strayBlank, warningOnce } from './option-warnings.ts'
 
 const EXPECT_MAX = 15
 /** `mandate run` has it by default, also as a client of replicas whose own lease is shorter. */
@@ -130,7 +130,7 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
     )
     return driver
   }
-  const backend = defineBackend(warningOfBlank('dataDir', options.dataDir ?? '', create), {
+  const backend = defineBackend(warningOnce([strayBlank('dataDir', options.dataDir ?? '')], create), {
     timing,
     defaultCandidateId: expect === undefined ? undefined : self,
     clock: options.clock ?? systemClock({ onClockStep: options.onClockStep ?? 'lose' }),

@@ -15,7 +15,7 @@ import type { ClusterView, EmbeddedBackend, StatusRequest } from './embedded/clu
 import type { EmbeddedDriver } from './embedded/embedded-driver.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
 import { peerEdges, type PeerEdges } from './embedded/peer-edges.ts'
-import { warningOfBlank } from './stray-blank.ts'
+import { strayBlank, warningOnce } from './option-warnings.ts'
 
 interface Typed {
   readonly type: string
@@ -59,7 +59,7 @@ export function embeddedBackend<
   const paths = absolutePaths(options)
   let driver!: EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
   const backend = defineBackend<G>(
-    warningOfBlank('dataDir', options.dataDir ?? '', (env) => {
+    warningOnce([strayBlank('dataDir', options.dataDir ?? '')], (env) => {
       const edgeEnv = { cluster: id.whole, heartbeatMs: timing.heartbeatMs, env }
       const edges = peerEdges({ ...options, ...paths, peers }, wire, edgeEnv)
       const { firstAmong } = id

@@ -60,7 +60,7 @@ it.each([
   expect(problems).toEqual(isRefused ? [expect.stringMatching(/^secretFile takes the path of a file/)] : [])
 })
 
-it('reports a damaged authority at the start, and when the file changes', async () => {
+it('reports a damaged authority when the file changes', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
   vi.useFakeTimers({ toFake: ['setTimeout'] })
   onTestFinished(() => {
@@ -73,6 +73,6 @@ it('reports a damaged authority at the start, and when the file changes', async 
   writeFileSync(caFile, pem + pem.slice(0, 200))
   await renewedTls({ caFile }, ({ error }) => reported.push(String(error)))
   writeFileSync(caFile, pem + pem + pem.slice(0, 200))
-  while (reported.length < 2) await vi.advanceTimersByTimeAsync(5000)
-  expect(reported).toEqual([2, 3].map((place) => expect.stringContaining(`certificate ${place} is damaged`)))
+  while (reported.length === 0) await vi.advanceTimersByTimeAsync(5000)
+  expect(reported).toEqual([expect.stringContaining('certificate 3 is damaged')])
 })

@@ -2,8 +2,9 @@
 import { readFile, stat } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
 import type { BackgroundFailure } from '../../backends/backend.ts'
-import { damageIn, pemOf } from '../../system/pem.ts'
-import { READING_AGAIN, unreadable, unusable } from '../../cluster/tcp/credential-files.ts'
+import { damagedAuthority } from '../../backends/option-warnings.ts'
+import { pemOf } from '../../system/pem.ts'
+import { READING_AGAIN, unreadable } from '../../cluster/tcp/credential-files.ts'
 import { MandateError } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
 import type { TlsFiles } from './description.ts'
@@ -26,22 +27,16 @@ export async function renewedTls<Tls extends true | TlsFiles | undefined>(
 ): Promise<TlsTexts | Exclude<Tls, TlsFiles>> {
   const texts = await readTls(tls)
   if (typeof tls !== 'object') return texts
-  const reportDamage = (): void => {
-    const damage = damageIn((texts as TlsTexts).ca ?? '')
-    if (damage !== undefined)
-      report({
-        during: 'checking a certificate',
-        error: unusable(tls.caFile ?? '', `${damage}; repair or remove that certificate`),
-      })
-  }
-  reportDamage()
   let failures = 0
   const renew = async (): Promise<void> => {
     // A pipe can be read once, and the second read would block a thread for ever.
     for (const file of [tls.caFile, tls.certFile, tls.keyFile])
       if (file !== undefined && !(await stat(file)).isFile()) return
     const { ca } = texts as TlsTexts
-    if (Object.assign(texts as TlsTexts, await readTls<TlsFiles>(tls)).ca !== ca) reportDamage()
+    const renewed = Object.assign(texts as TlsTexts, await readTls<TlsFiles>(tls))
+    // The backend checks the first text.
+    const error = renewed.ca === ca ? undefined : damagedAuthority(renewed)
+    if (error !== undefined) report({ during: `reading ${tls.caFile} again`, error })
     failures = 0
   }
   // The first failure is not reported, because the certificate may be replaced before its key.

@@ -1,3 +1,4 @@
+import { rootCertificates } from 'node:tls'
 import { describe, expect, it } from 'vitest'
 import type { Backend, BackgroundFailure } from './backend.ts'
 import { consul } from './consul.ts'
@@ -31,4 +32,18 @@ describe.each(Object.entries(backends))('%s', (_, create) => {
       Array.from({ length: times }, () => expect.stringContaining(`${path}' has a blank`)),
     )
   })
+})
+
+it.each(['etcd', 'consul', 'zookeeper'])('%s warns once of a damaged authority', async (name) => {
+  const [first = '', second = ''] = rootCertificates
+  const reportsOf = async (ca: string): Promise<readonly string[]> => {
+    const reports: string[] = []
+    const onBackgroundFailure = ({ error }: BackgroundFailure) => reports.push(String(error))
+    await backends[name]?.('app', { tls: { ca }, onBackgroundFailure }).close()
+    return reports
+  }
+  expect(await reportsOf(`${first}\n${second}`)).toEqual([])
+  expect(await reportsOf(`${first}\n${second.slice(0, 200)}`)).toEqual([
+    expect.stringContaining('certificate 2 is damaged'),
+  ])
 })
