@@ -22,6 +22,7 @@ class Observation {
   #isLooking = false
   #isOutdated = false
   #isClosed = false
+  #retry: Timer | undefined
   #watched: { readonly client: ZooKeeperClient; readonly path: string }[] = []
 
   constructor(election: string, on: ObserveEvents, host: ZooKeeperObservers) {
@@ -32,6 +33,7 @@ class Observation {
 
   close(): void {
     this.#isClosed = true
+    this.#retry?.cancel()
     this.#unwatch()
   }
 
@@ -51,6 +53,7 @@ class Observation {
   async #lookWhileOutdated(): Promise<void> {
     for (let { client } = this.#host; this.#isOutdated && !this.#isClosed; { client } = this.#host) {
       this.#isOutdated = false
+      this.#retry?.cancel()
       if (client === undefined) return
       try {
         const leader = await this.#read(client)
@@ -61,10 +64,18 @@ class Observation {
         if (client.end !== undefined) return
         // The election changed during the read, or the connection broke.
         if (isZooKeeperError(error, 'NONODE', 'CONNECTIONLOSS')) this.#isOutdated = true
-        else this.lost(await refusalOf(error, client, { what: 'read the election', path: this.#election }))
+        else
+          this.#refused(await refusalOf(error, client, { what: 'read the election', path: this.#election }))
       }
     }
     if (this.#isClosed) this.#unwatch()
+  }
+
+  /** A refused read leaves no watch, and ZooKeeper sends no event when an ACL changes. */
+  #refused(cause: unknown): void {
+    const { env, silenceMs } = this.#host.options
+    if (!this.#isClosed) this.#retry = env.clock.setTimer(silenceMs, this.look)
+    this.lost(cause)
   }
 
   async #read(client: ZooKeeperClient): Promise<LeaderRecord | undefined> {

@@ -114,6 +114,20 @@ describe('rights', () => {
     expect(right.isValid()).toBe(true)
   })
 
+  it('that are missing for an observer are asked for again', async () => {
+    const client = await bareClient(servers.addresses, { auth: root })
+    onTestFinished(() => client.close())
+    await client.create('/hidden', Buffer.alloc(0), { mode: 'persistent', acl: openAcl })
+    await electionOn(backendOn({ chroot: '/hidden' }), 'a', 'other').campaign()
+    await client.create('/hidden/jobs', Buffer.alloc(0), { mode: 'persistent', acl: onlyRoot.slice(0, 1) })
+    const states = electionOn(backendOn({ chroot: '/hidden' }), 'b', 'jobs')
+      .observe()
+      [Symbol.asyncIterator]()
+    expect((await states.next()).value).toMatchObject({ type: 'unknown', cause: { code: 'UNAUTHORIZED' } })
+    await client.delete('/hidden/jobs')
+    expect((await states.next()).value).toEqual({ type: 'vacant' })
+  }, 25_000)
+
   it('above the chroot are not needed', async () => {
     const client = await bareClient(servers.addresses, { auth: root })
     await client.create('/locked', Buffer.alloc(0), { mode: 'persistent', acl: onlyRoot })
