@@ -122,7 +122,7 @@ function write(
     'content-length': Buffer.byteLength(body),
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
-    // No request with a body is answered, so the body is not read.
+    // The body may not have been read.
     ...(hasBody ? { connection: 'close' } : {}),
     ...headers,
   })

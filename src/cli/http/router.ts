@@ -11,7 +11,7 @@ import type { Answer, Takeover } from './http-server.ts'
 
 export type Route = (request: IncomingMessage) => Answer | Takeover
 /** Answers a request that changes something. `query` has what follows the path. */
-export type Change = (query: URLSearchParams) => Promise<Answer>
+export type Change = (query: URLSearchParams, request: IncomingMessage) => Promise<Answer>
 
 export interface RouterOptions {
   /** The name of the command, for its answers. */
@@ -58,7 +58,7 @@ export function router(
       options.counted(route === undefined && change === undefined ? 'other' : pathname, status)
     const answer = (): Answer | Takeover | Promise<Answer> =>
       refusal(request, options, pathname, query) ??
-      change?.(query) ??
+      change?.(query, request) ??
       route?.(request) ??
       notFound(options.command, pathname, [...routes.keys()])
     const result = orDefect(answer, options)

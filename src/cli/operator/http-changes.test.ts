@@ -41,7 +41,7 @@ async function setUp({ hasToken = true } = {}) {
     path: string,
     headers: Record<string, string> = asked,
     method = 'POST',
-    body?: URLSearchParams,
+    body?: URLSearchParams | string,
   ) => {
     const answer = await fetch(`${server.url}${path}`, { method, headers, ...(body && { body }) })
     return { status: answer.status, body: (await answer.json()) as Record<string, unknown> }
@@ -89,6 +89,8 @@ test.each([
   ['/v1/transfer?election=billing', 400, 'say who shall lead'],
   ['/v1/resign?election=billing&if-token=first', 400, "'first'"],
   ['/v1/resign?election=billing&if-token=', 400, 'if-token'],
+  ['/v1/resign?election=billing&if-tokne=7', 400, "did you mean 'if-token'"],
+  ['/v1/resign?election=billing&to=b', 400, 'use /v1/transfer'],
   ['/v1/resign?election=other', 404, "answers for 'billing'"],
   ['/v1/transfer?election=billing&to=nobody', 409, 'nobody'],
   ['/v1/resign?election=billing&if-token=1234567', 409, '1234567'],
@@ -100,9 +102,22 @@ test.each([
   expect(leadership.isValid()).toBe(true)
 })
 
-test('a condition in a form is refused, and not dropped', async () => {
+test.each([
+  new URLSearchParams('if-token=7'),
+  '{"if-token":"7"}',
+  '{"ifToken":7}',
+  '{"token":7}',
+  '{"to":"b"}',
+  'if_token=7',
+])('the condition in the body %s is refused, and not dropped', async (body) => {
   const { leadership, post } = await setUp()
-  const answer = await post('/v1/resign?election=billing', asked, 'POST', new URLSearchParams('if-token=7'))
+  const answer = await post('/v1/resign?election=billing', asked, 'POST', body)
   expect(answer.status).toBe(400)
   expect(leadership.isValid()).toBe(true)
+})
+
+test('the body of a webhook is ignored', async () => {
+  const { post } = await setUp()
+  const body = JSON.stringify({ status: 'firing', alerts: [{ labels: { to: 'ops' } }] })
+  expect((await post('/v1/resign?election=billing', asked, 'POST', body)).status).toBe(200)
 })

@@ -1,4 +1,5 @@
 /** `POST /v1/resign` and `/v1/transfer`: what `mandate resign` and `mandate transfer` do, for `/ui` and for programs. */
+import type { IncomingMessage } from 'node:http'
 import type {
   Backend,
   Guarantee,
@@ -6,7 +7,9 @@ import type {
   OperatorAnswer,
   OperatorRequest,
 } from '../../backends/backend.ts'
+import { textOf } from '../../clients/http.ts'
 import { isMandateError } from '../../errors.ts'
+import { nearestName } from '../config/nearest-name.ts'
 import type { Operations } from '../dashboard/picture.ts'
 import { checkElectionName } from '../election-name.ts'
 import { exitCode } from '../exit-codes.ts'
@@ -20,6 +23,8 @@ import { handOver } from './hand-over.ts'
 import { codeOf, factsOf, sentence } from './report.ts'
 import { defaultWaitMs, readToken } from './request.ts'
 import type { OperatorCommand } from './request.ts'
+
+const BODY_BYTES_MAX = 1024 * 1024
 
 /** A leadership in this process. */
 export interface OwnLeadership {
@@ -43,17 +48,18 @@ export function operationsOf({ backend, own }: Operated): Operations | null {
 
 export function operatorChanges(operated: Operated): ReadonlyMap<string, Change> {
   return new Map([
-    ['/v1/resign', (query) => change('resign', query, operated)],
-    ['/v1/transfer', (query) => change('transfer', query, operated)],
+    ['/v1/resign', (query, request) => change('resign', query, request, operated)],
+    ['/v1/transfer', (query, request) => change('transfer', query, request, operated)],
   ])
 }
 
 async function change(
   name: OperatorCommand['command'],
   query: URLSearchParams,
+  request: IncomingMessage,
   { backend, election: only, own }: Operated,
 ): Promise<Answer> {
-  const command = commandOf(name, query)
+  const command = (await conditionInBody(request)) ?? commandOf(name, query)
   if (typeof command === 'string') return problem(name, 400, command)
   if (only !== null && command.election !== only)
     return problem(name, 404, `this process answers for '${only}', not for '${command.election}'`)
@@ -79,12 +85,25 @@ function askOwn(leadership: OwnLeadership, token: bigint, to: string | null): Op
   return 'told'
 }
 
+/** A body is ignored, because webhooks send one. But a condition in it must not be dropped. */
+async function conditionInBody(request: IncomingMessage): Promise<string | undefined> {
+  const body = await textOf(request, BODY_BYTES_MAX).catch(() => undefined)
+  if (body === undefined)
+    return `the body is incomplete, or has more than ${BODY_BYTES_MAX} bytes: leave it out`
+  return /\bif[-_]?token\b|^\s*\{[^{]*"(to|token)"\s*:/i.test(body)
+    ? 'the body is not read: put if-token and to into the address'
+    : undefined
+}
+
 /** A text says what is wrong. */
 function commandOf(name: OperatorCommand['command'], query: URLSearchParams): OperatorCommand | string {
   const example = `/v1/${name}?election=billing${name === 'transfer' ? '&to=web-2' : ''}`
   const [election, wanted, token] = ['election', 'to', 'if-token'].map((key) => query.get(key) ?? '')
   if (!election) return `say which election, such as POST ${example}`
   if (name === 'transfer' && !wanted) return `say who shall lead, such as POST ${example}`
+  if (name === 'resign' && wanted) return 'resign names no successor: use /v1/transfer'
+  const misspelt = [...query.keys()].find((key) => key !== 'if-token' && nearestName(key, ['if-token']))
+  if (misspelt !== undefined) return `there is no key '${misspelt}': did you mean 'if-token'?`
   const ifToken = query.has('if-token') ? readToken(token ?? '') : null
   if (typeof ifToken === 'string') return `if-token: ${ifToken}`
   return {
