@@ -132,7 +132,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       // One turn for all requests of a write. Otherwise `proclaim` could change the entry while the transaction waits.
       return inTurn(signal, async (): Promise<ConsulWriteResult> => {
         const expected = await scopeNow(signal)
-        if (fence.scope !== expected) throw foreignScope(fence, expected)
+        if (fence.scope !== expected) throw foreignScope(fence, expected, 'datacenter, prefix and scope')
         const call = { timeoutMs: REQUEST_MS, signal }
         for (let tries = 0; tries < TRIES; tries++) {
           const entry = await api.getKey(Key, call)

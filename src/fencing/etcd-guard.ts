@@ -107,7 +107,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
     })
     const mark = marked?.kvs?.[0]?.value
     const scope = tokenScope(reply.header?.cluster_id ?? '', mark && Buffer.from(mark, 'base64').toString())
-    if (scope !== fence.scope) throw foreignScope(fence, scope)
+    if (scope !== fence.scope) throw foreignScope(fence, scope, 'endpoints and prefix')
     const key = reply.kvs?.[0]?.key
     if (key === undefined) throw unknownToken(fence, 'prefix, layout or tokenBase')
     const made = { key: Buffer.from(key, 'base64').toString(), createRevision }

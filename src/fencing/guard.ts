@@ -176,13 +176,24 @@ export function unknownToken(fence: Fence, option: string): MandateError<'LEADER
   )
 }
 
-/** The error for a token of another scope, which is neither older nor newer. Nothing was written. */
-export function foreignScope(fence: Fence, expected: string): MandateError<'CLUSTER_MISMATCH'> {
+/**
+ * The error for a token of another scope, which is neither older nor newer. Nothing was written. A guard that reads the
+ * scope from a store has nothing to reset, and names the `options` that decide where it looks.
+ */
+export function foreignScope(
+  fence: Fence,
+  expected: string,
+  options?: string,
+): MandateError<'CLUSTER_MISMATCH'> {
   const { scope, election } = fence
+  const fix =
+    options === undefined
+      ? 'give a backend that moved a tokenBase above all tokens so far, and reset the guard to the new scope'
+      : `give the guard the ${options} of the backend. If it has them, the store has lost its data since this win`
   return new MandateError(
     'CLUSTER_MISMATCH',
     `election '${election}' is guarded by tokens of '${expected}', this one is of '${scope}', and the two cannot be ` +
-      'compared: give a backend that moved a tokenBase above all tokens so far, and reset the guard to the new scope',
+      `compared: ${fix}`,
     { expected, actual: scope },
   )
 }

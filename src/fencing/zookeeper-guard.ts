@@ -191,10 +191,7 @@ class Guard implements ZooKeeperGuard {
     const { chroot, tokenBase = 0n } = this.#options
     const scope = own?.data.toString()
     if (scope !== fence.scope)
-      throw foreignScope(
-        fence,
-        scope ?? `none: ${chroot}${ownPath} is gone, or the backend has another chroot`,
-      )
+      throw foreignScope(fence, scope ?? `none: there is no ${chroot}${ownPath}`, 'servers and chroot')
     for (const name of listed?.children ?? []) {
       const path = `${parent}/${name}`
       const stat = await unlessRefused(client.exists(path), 'NONODE')

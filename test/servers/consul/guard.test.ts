@@ -92,6 +92,7 @@ describe('the guard of Consul', () => {
     const fence = fenceOf(election, await stand('a', election).leadership())
     await expect(guard.write({ ...fence, scope: 'consul:dc9' }, write('a'))).rejects.toMatchObject({
       code: 'CLUSTER_MISMATCH',
+      message: expect.stringContaining('prefix and scope of the backend'),
       details: { expected: 'consul:dc1', actual: 'consul:dc9' },
     })
   })
