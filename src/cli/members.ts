@@ -169,9 +169,12 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
   const wanted = Object.keys(known.wanted).length
   const peers = reportsOf(backend, view, known)
   const quorum = best?.quorum === true
+  // Only an answer shows that the peers have this id.
+  const clusterId =
+    best !== undefined && canChange(backend) && backend.clusterId.includes('~') ? backend.clusterId : null
   if (isJson) {
     const cluster = best?.cluster ?? backend.cluster
-    printJson('members', version, { at: Date.now(), cluster, quorum, wanted, members: peers })
+    printJson('members', version, { at: Date.now(), cluster, clusterId, quorum, wanted, members: peers })
   } else {
     const { length } = known.voters
     if (best !== undefined && length > 0)
@@ -183,10 +186,9 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
       ),
     )
   }
-  // Only an answer shows that the peers have this id.
-  if (best !== undefined && canChange(backend) && backend.clusterId.includes('~') && !isJson)
+  if (clusterId !== null && !isJson)
     print(
-      `\nto start a process with another list of peers, add ?cluster=${backend.clusterId} to its URL (with & after other keys)`,
+      `\nto start a process with another list of peers, add ?cluster=${clusterId} to its URL (with & after other keys)`,
     )
   if (quorum) return exitCode.done
   tell(missingQuorum(view, backend.engine === 'raft') ?? 'no peer answers')

@@ -56,6 +56,9 @@ describe('the members of a cluster', { concurrent: true }, () => {
     const { addresses, short, long, peers, start, stop, ask, voters, job } = await runningCluster(stage)
     const withNewList = await stage.finish(['members'], { MANDATE_BACKEND: long.replace(/~.*/, '') })
     expect(withNewList.stdout).not.toContain('?cluster=')
+    expect(JSON.parse((await ask('members', '--json')).stdout)).toMatchObject({
+      clusterId: /cluster=([^&]+)/.exec(long)?.[1],
+    })
     const added = await ask('members', 'add', `d=${addresses.get('d')}`, `e=${addresses.get('e')}`)
     expect(added.code).toBe(0)
     for (const id of ['d', 'e'] as const) start(id, long)

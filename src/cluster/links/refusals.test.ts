@@ -5,6 +5,8 @@ it.each([
   ['x~be785465', 'x~e6993186561aa648', 'only the side there has `discover`'],
   ['x~e6993186561aa648', '2de72d969fb1f033', 'only the side here has `discover`'],
   ['y~be785465', 'x~be785465', "it is 'x' there, and 'y' here"],
+  ['2de72d969fb1f033~be785465', '2de72d969fb1f033', 'write ?cluster=~2de72d969fb1f033'],
+  ['2de72d969fb1f033', '2de72d969fb1f033~be785465', 'there needs ?cluster=~2de72d969fb1f033'],
 ])('a process of %s at a peer of %s is told what differs', (theirs, cluster, told) => {
   expect(wrongCluster(theirs, { self: 'a', cluster, peers: ['a'] })?.message).toContain(told)
 })

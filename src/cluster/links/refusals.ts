@@ -60,6 +60,9 @@ function differentNames(ours: string, theirs: string): string | undefined {
     return `only the side ${isFoundThere ? 'there' : 'here'} has \`discover\`: every process needs the same \`cluster\`, and the same \`discover\` or list`
   const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8}$/.exec(id)?.[1])
   if (there === here) return undefined
+  // `status` shows the id of a cluster without a name, which is then taken for a name.
+  if (here === ours) return `write ?cluster=~${ours} in the URL, with the ~`
+  if (there === theirs) return `the peer there needs ?cluster=~${theirs} in its URL, with the ~`
   const named = (name: string | undefined): string => (name === undefined ? 'none' : `'${name}'`)
   return `every process needs the same \`cluster\`: it is ${named(there)} there, and ${named(here)} here`
 }
