@@ -224,7 +224,7 @@ describe('current()', () => {
     const state = election.current()
     const unavailable = expect(state).rejects.toMatchObject({
       code: 'BACKEND_UNAVAILABLE',
-      message: expect.stringMatching(/is unknown: cut$/),
+      message: expect.stringMatching(/cannot be read: cut$/),
       cause: 'cut',
     })
     await clock.advanceAsync(0)

@@ -54,7 +54,7 @@ function known(election: string, state: AnyState): AnyState {
   if (state.type !== 'unknown') return state
   // A refusal shows that the arbiter can be reached.
   if (isMandateError(state.cause) && !isTransient(state.cause)) throw state.cause
-  const message = `the leader of election '${election}' is unknown: ${messageOf(state.cause)}`
+  const message = `the leader of election '${election}' cannot be read: ${messageOf(state.cause)}`
   throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause: state.cause })
 }
 
