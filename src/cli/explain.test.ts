@@ -23,6 +23,7 @@ describe('an error of any shape becomes a sentence', () => {
 test('a cause at the end of the message is not repeated', () => {
   const error = unavailable('the leader is unknown: no route', new Error('no route'))
   expect(explain(error)).not.toContain('because')
+  expect(explain(unavailable('x', error)).match(/no route/g)).toHaveLength(1)
 })
 
 test('ends if a cause contains itself', () => {

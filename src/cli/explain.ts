@@ -68,8 +68,10 @@ function fixAfter(error: unknown, lines: readonly string[]): string | undefined 
 export function explain(error: unknown): string {
   const message = messageOf(error)
   const lines = [`mandate: ${message}`]
-  for (const cause of causesOf(error).map(printable))
-    if (!message.endsWith(`: ${cause}`)) lines.push(`  because: ${cause}`)
+  const causes = causesOf(error).map(printable)
+  // A message may end with the text of its cause.
+  for (const [index, cause] of causes.entries())
+    if (!(causes[index - 1] ?? message).endsWith(`: ${cause}`)) lines.push(`  because: ${cause}`)
   if (isMandateError(error, 'BACKEND_UNAVAILABLE')) {
     for (const { target, reason } of error.details.tried ?? [])
       lines.push(`  ${printable(`${target}: ${reason}`)}`)
