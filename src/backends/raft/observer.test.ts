@@ -84,3 +84,18 @@ it('notices when the only gateway is silent, and when it answers again', () => {
   observer.close()
   expect(clock.pendingTimers()).toBe(0)
 })
+
+it('leaves a peer without data, and asks it again once it has a term', () => {
+  const { clock, gateway, sent, told, left } = scene(100)
+  const answer = (term: number): void => {
+    clock.advance(100)
+    gateway.message({ type: 'status', id: 0, status: { peer: 'a', term } as never })
+  }
+  gateway.up()
+  answer(0)
+  answer(0)
+  expect(told).toEqual(['unknown'])
+  expect(left[0]).toContain("peer 'a' has no data")
+  answer(1)
+  expect(sent.map(({ type }) => type)).toEqual(['observe', 'status', 'status', 'status', 'observe'])
+})

@@ -90,6 +90,11 @@ export class RaftObserver implements ClusterObserver {
     for (const observed of this.#observed.values()) this.#tellProblem(observed)
   }
 
+  #leave(reason: string): void {
+    this.#down(reason)
+    this.#link.change(reason)
+  }
+
   #tellProblem(observed: Observed): void {
     if (this.#problem !== null) this.#tell(observed, { is: 'unknown', reason: this.#problem })
   }
@@ -107,11 +112,7 @@ export class RaftObserver implements ClusterObserver {
     const { clock, timeoutMs } = this.#options
     if (timeoutMs === null) return
     const [observed] = this.#observed.values()
-    if (this.#isAnswerAwaited && this.#isUp) {
-      const reason = 'the peer does not answer'
-      this.#down(reason)
-      this.#link.change(reason)
-    }
+    if (this.#isAnswerAwaited && this.#isUp) this.#leave('the peer does not answer')
     this.#isAnswerAwaited = this.#isUp && observed !== undefined
     if (observed !== undefined) this.#link.send({ type: 'status', id: 0, election: observed.election })
     this.#timer = clock.setTimer(timeoutMs, () => this.#check())
@@ -120,8 +121,11 @@ export class RaftObserver implements ClusterObserver {
   #received(message: GatewayMessage): void {
     if (message.type === 'status') {
       this.#isAnswerAwaited = false
+      const { peer, term } = message.status
+      // A peer without data answers only requests for its status.
+      if (term === 0) this.#leave(`peer '${peer}' has no data yet, and waits for the other peers`)
       // The only peer answers again: there was no other one to change to.
-      if (!this.#isUp) this.#up()
+      else if (!this.#isUp) this.#up()
     }
     const observed = message.type === 'observed' ? this.#observed.get(message.id) : undefined
     if (message.type !== 'observed' || observed === undefined) return
