@@ -57,3 +57,8 @@ it('replacing a peer with an existing voter only removes that peer', () => {
   const [line] = outcomeOf({ add: { a: 'a:1' }, remove: ['c'] }, { a: 'a:1', b: 'b:1', c: 'c:1' })
   expect(line).toBe('c is not a member any more')
 })
+
+it('refuses two addresses for one id', async () => {
+  const operands = ['add', 'd=127.0.0.1:7404', 'd=127.0.0.1:7405']
+  await expect(members({ operands } as never)).rejects.toThrow("'d' has two addresses")
+})

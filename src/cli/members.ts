@@ -76,15 +76,18 @@ function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> 
 }
 
 function addressesOf(peers: readonly string[]): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    peers.map((peer) => {
-      const [, id, address] = /^([^=]+)=(.+)$/.exec(peer) ?? []
-      if (id !== undefined && address !== undefined) return [id, address]
+  const addresses = new Map<string, string>()
+  for (const peer of peers) {
+    const [, id, address] = /^([^=]+)=(.+)$/.exec(peer) ?? []
+    if (id === undefined || address === undefined)
       throw new UsageError(
         `'${peer}' has no address: write id=host:port, such as ${peer.split('@')[0]}=10.0.0.4:7401`,
       )
-    }),
-  )
+    if ((addresses.get(id) ?? address) !== address)
+      throw new UsageError(`'${id}' has two addresses: give each peer an id of its own`)
+    addresses.set(id, address)
+  }
+  return Object.fromEntries(addresses)
 }
 
 async function waitOf(context: CommandContext): Promise<number> {
