@@ -94,8 +94,8 @@ export abstract class SqlTable<
   #isInspected = false
   /** When a read first found the server replaced, by `clock.monotonicMs()`. Undefined: a candidate has noted that. */
   #movedAtMs: number | undefined
-  /** Since when every statement has failed, by `clock.monotonicMs()`. */
-  #failingSinceMs: number | undefined
+  /** By statement: since when it has always failed, by `clock.monotonicMs()`. */
+  readonly #failingSinceMs = new Map<string, number>()
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
     this.options = options
@@ -214,13 +214,13 @@ export abstract class SqlTable<
         // A new connection to the same address may reach the new primary.
         open.query(text, values).then(
           (rows) => {
-            this.#failingSinceMs = undefined
+            this.#failingSinceMs.delete(text)
             if (rows[0] !== undefined && this.isDemoted?.(rows[0]) === true) abandon()
             return rows
           },
           (error: unknown) => {
             const isSpoilt = [codes.readOnly, spoilt].some((each) => each?.test(codeOf(error)))
-            if (this.#hasFailedForALease() || isSpoilt) abandon()
+            if (this.#hasFailedForALease(text) || isSpoilt) abandon()
             throw error
           },
         ),
@@ -239,11 +239,15 @@ export abstract class SqlTable<
    * Counts a failed statement, and is true at most once a lease. A connection keeps the rights, limits and settings of its
    * login, so only a new one shows that an operator has mended them.
    */
-  #hasFailedForALease(): boolean {
-    const nowMs = this.options.env.clock.monotonicMs()
-    this.#failingSinceMs ??= nowMs
-    if (nowMs - this.#failingSinceMs < this.options.leaseMs) return false
-    this.#failingSinceMs = undefined
+  #hasFailedForALease(text: string): boolean {
+    const { statements, env, leaseMs } = this.options
+    // Others may fail while the process leads, and its locks would end with the connection.
+    if (![statements.join, statements.renew, statements.read].includes(text)) return false
+    const nowMs = env.clock.monotonicMs()
+    const sinceMs = this.#failingSinceMs.get(text) ?? nowMs
+    this.#failingSinceMs.set(text, sinceMs)
+    if (nowMs - sinceMs < leaseMs) return false
+    this.#failingSinceMs.clear()
     return true
   }
 }

@@ -129,22 +129,23 @@ describe('mysql()', () => {
     await election.close()
   })
 
-  it('leads again when a limit of queries is lifted', async () => {
-    await operator.query('CREATE USER limited WITH MAX_QUERIES_PER_HOUR 50')
-    await operator.query('GRANT ALL ON app.* TO limited')
-    const election = candidate(url.replace('mandate@', 'limited@'), 'limited', 1000)
-    const leadership = await election.campaign()
-    // An observer keeps the connection open.
-    const observing = election.observe()[Symbol.asyncIterator]()
-    await observing.next()
-    await expect(async () => {
-      for (let count = 0; count < 50; count++) await election.current()
-    }).rejects.toThrow('max_queries_per_hour')
-    await leadership.lost
-    await operator.query('ALTER USER limited WITH MAX_QUERIES_PER_HOUR 0')
-    expect(await election.lead(async ({ token }) => token)).toBeGreaterThan(leadership.token)
-    await election.close()
-  }, 25_000)
+  it.each(['queries', 'updates'])(
+    'leads again when a limit of %s is lifted',
+    async (kind) => {
+      await operator.query(`CREATE USER few_${kind} WITH MAX_${kind}_PER_HOUR 300`)
+      await operator.query(`GRANT ALL ON app.* TO few_${kind}`)
+      const election = candidate(url.replace('mandate@', `few_${kind}@`), `few_${kind}`, 1000)
+      // An observer keeps the connection open.
+      await election.observe()[Symbol.asyncIterator]().next()
+      const leadership = await election.campaign()
+      for (let count = 0; leadership.isValid(); count++) await leadership.proclaim({ count: String(count) })
+      await leadership.lost
+      await operator.query(`ALTER USER few_${kind} WITH MAX_${kind}_PER_HOUR 0`)
+      expect(await election.lead(async ({ token }) => token)).toBeGreaterThan(leadership.token)
+      await election.close()
+    },
+    25_000,
+  )
 
   it('leaves one connection of a pool of two to the application', async () => {
     const pool = createPool({ uri: url, connectionLimit: 2 })
