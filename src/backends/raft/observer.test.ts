@@ -93,6 +93,8 @@ it('leaves a peer without data, and asks it again once it has a term', () => {
   }
   gateway.up()
   answer(0)
+  // Another peer may know the state.
+  expect([told, left.length]).toEqual([[], 1])
   answer(0)
   expect(told).toEqual(['unknown'])
   expect(left[0]).toContain("peer 'a' has no data")

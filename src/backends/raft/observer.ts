@@ -36,6 +36,9 @@ export class RaftObserver implements ClusterObserver {
   #problem: string | null = null
   #timer: Timer | undefined
   #isAnswerAwaited = false
+  /** The peers without data that were tried since the last state. */
+  readonly #blankPeers = new Set<string>()
+  #isSkipping = false
 
   constructor(options: RaftObserverOptions) {
     this.#options = options
@@ -85,7 +88,7 @@ export class RaftObserver implements ClusterObserver {
   /** The gateway is lost, or no peer could be reached. */
   #down(reason: string): void {
     this.#isUp = false
-    if (this.#problem !== null) return
+    if (this.#problem !== null || this.#isSkipping) return
     this.#problem = reason
     for (const observed of this.#observed.values()) this.#tellProblem(observed)
   }
@@ -93,6 +96,14 @@ export class RaftObserver implements ClusterObserver {
   #leave(reason: string): void {
     this.#down(reason)
     this.#link.change(reason)
+  }
+
+  /** Such a peer answers only requests for its status. The state is unknown only after the others were tried. */
+  #leaveBlank(peer: string): void {
+    this.#isSkipping = !this.#blankPeers.has(peer)
+    this.#blankPeers.add(peer)
+    this.#leave(`peer '${peer}' has no data yet, and waits for the other peers`)
+    this.#isSkipping = false
   }
 
   #tellProblem(observed: Observed): void {
@@ -122,14 +133,14 @@ export class RaftObserver implements ClusterObserver {
     if (message.type === 'status') {
       this.#isAnswerAwaited = false
       const { peer, term } = message.status
-      // A peer without data answers only requests for its status.
-      if (term === 0) this.#leave(`peer '${peer}' has no data yet, and waits for the other peers`)
+      if (term === 0) this.#leaveBlank(peer)
       // The only peer answers again: there was no other one to change to.
       else if (!this.#isUp) this.#up()
     }
     const observed = message.type === 'observed' ? this.#observed.get(message.id) : undefined
     if (message.type !== 'observed' || observed === undefined) return
     const { state } = message
+    this.#blankPeers.clear()
     if (state.is === 'led') {
       if (state.token < observed.newest) return
       observed.newest = state.token

@@ -30,9 +30,11 @@ export class Observers {
   }
 
   observe(link: Link, id: number, election: string): void {
+    // A client asks again after a silence.
+    this.unobserve(link, id)
     const observer: Observer = { link, id, election, state: 'stale', toldUnknown: false }
     const ofLink = this.#observers.get(link) ?? new Map<number, Observer>()
-    if (ofLink.size >= observedMax && !ofLink.has(id)) {
+    if (ofLink.size >= observedMax) {
       const message = `this connection follows ${observedMax} elections already; follow the others over another one`
       const details = { limit: 'observed elections', value: observedMax + 1, max: observedMax }
       link.send({ type: 'error', id, error: { code: 'LIMIT_EXCEEDED', message, details } })
