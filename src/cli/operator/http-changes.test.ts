@@ -107,7 +107,7 @@ test.each([
   '{"if-token":"7"}',
   '{"ifToken":7}',
   '{"token":7}',
-  '{"to":"b"}',
+  '{"meta":{"by":"ops"},"to":"b"}',
   'if_token=7',
 ])('the condition in the body %s is refused, and not dropped', async (body) => {
   const { leadership, post } = await setUp()
@@ -118,6 +118,9 @@ test.each([
 
 test('the body of a webhook is ignored', async () => {
   const { post } = await setUp()
-  const body = JSON.stringify({ status: 'firing', alerts: [{ labels: { to: 'ops' } }] })
+  const body = JSON.stringify({
+    token: 'verification',
+    alerts: [{ labels: { to: 'ops' }, text: 'use --if-token' }],
+  })
   expect((await post('/v1/resign?election=billing', asked, 'POST', body)).status).toBe(200)
 })

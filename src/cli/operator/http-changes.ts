@@ -7,6 +7,7 @@ import type {
   OperatorAnswer,
   OperatorRequest,
 } from '../../backends/backend.ts'
+import { fieldsOf, jsonIn } from '../../clients/foreign-data.ts'
 import { textOf } from '../../clients/http.ts'
 import { isMandateError } from '../../errors.ts'
 import { nearestName } from '../config/nearest-name.ts'
@@ -90,9 +91,12 @@ async function conditionInBody(request: IncomingMessage): Promise<string | undef
   const body = await textOf(request, BODY_BYTES_MAX).catch(() => undefined)
   if (body === undefined)
     return `the body is incomplete, or has more than ${BODY_BYTES_MAX} bytes: leave it out`
-  return /\bif[-_]?token\b|^\s*\{[^{]*"(to|token)"\s*:/i.test(body)
-    ? 'the body is not read: put if-token and to into the address'
-    : undefined
+  const fields = fieldsOf(jsonIn(body) ?? Object.fromEntries(new URLSearchParams(body.trim())))
+  // Webhooks send a `token` of their own, which is not a number.
+  const hasCondition =
+    Object.keys(fields).some((key) => /^(if[-_]?token|to)$/i.test(key)) ||
+    /^\d+$/.test(String(fields['token']))
+  return hasCondition ? 'the body is not read: put if-token and to into the address' : undefined
 }
 
 /** A text says what is wrong. */
