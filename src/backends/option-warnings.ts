@@ -32,7 +32,7 @@ export function strayBlank(option: string, value: string): Warning {
 export function damagedAuthority(
   tls: boolean | { readonly ca?: Pem | readonly Pem[] | undefined } | undefined,
 ): Warning {
-  const damage = typeof tls === 'object' ? damageIn(pemOf(tls?.ca ?? '') ?? '') : undefined
+  const damage = typeof tls === 'object' ? damageIn(pemOf(tls?.ca || '') ?? '') : undefined
   if (damage === undefined) return undefined
   const message = `in the authorities for TLS, ${damage}: repair or remove that certificate`
   return new MandateError('INVALID_OPTIONS', message, { option: 'tls' })

@@ -47,6 +47,8 @@ it.each([
   `Issuer: a\n${first}${second}`,
   `CA="${first}\n${second}"`,
   `Root ${first} # Next ${second}`.replaceAll('\n', ' '),
+  [first, second].join(),
+  `\`${first}\n${second}\``,
   JSON.stringify(`${first}\n${second}`),
   `\uFEFF${first}\n\uFEFF${second}`,
   `${first}\n# ----------\n${first.replace(/^/gm, '// ')}\n${second}`,

@@ -11,7 +11,7 @@ function isDisabled(before: string, body: string): boolean {
   // A block that lost its line breaks shares the line with its label.
   if (!/^[ \t]*[\r\n]/.test(body)) return false
   // Pasting leaves a quote, `NAME=` or the END line of another block.
-  return !/(^|["'=]|-----)$/.test(before.trimEnd())
+  return !/(^|["'`=]|-----[,;]?)$/.test(before.trimEnd())
 }
 
 /** Returns the PEM as a string, with its line breaks repaired. */
