@@ -4,6 +4,7 @@ import { misleadingName } from './election-name.ts'
 it.each([
   'postgres://app:hunter2 x@db/app ',
   'redis://hunter2@db',
+  'redis://hunter2 x@db',
   'postgres://db/app?password=hunter2',
   'postgres://db/app?sslpassword=hunter2',
   'MANDATE_BACKEND=postgres://app:hunter2@db/app',

@@ -16,7 +16,7 @@ export function checkElectionName(name: string): void {
 export function misleadingName(name = ''): readonly string[] {
   // `auth=` mostly names a method.
   const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
-  if (hasLogin(url) || hideSecrets(url, {}) !== url)
+  if (hasLogin(url) || /rediss?:\/\/.+@|[?&]password=/i.test(url) || hideSecrets(url, {}) !== url)
     return [
       'the election name is a URL with a password, and names are stored and shown: if it is the backend, write --backend before it',
     ]
