@@ -15,8 +15,8 @@ export type EtcdRefusal =
   | { readonly is: 'lease-gone' }
   /** Repeating the request gives the same error. */
   | { readonly is: 'final'; readonly error: MandateError }
-  /** The error may pass, or another server may give an answer. */
-  | { readonly is: 'busy'; readonly reason: string }
+  /** The error may pass, or another server may give an answer. `isLasting`: all servers refuse until an operator acts. */
+  | { readonly is: 'busy'; readonly reason: string; readonly isLasting?: true }
 
 const final = (error: MandateError): EtcdRefusal => ({ is: 'final', error })
 
@@ -31,7 +31,7 @@ const table: readonly (readonly [words: RegExp, meaning: (said: string) => EtcdR
   [/permission denied/, (said) => final(forbidden(said))],
   [/too many operations|request is too large|message larger than max/, (said) => final(tooLarge(said))],
   [/duplicate key|key is not provided/, (said) => final(malformed(said))],
-  [/space exceeded/, (said) => ({ is: 'busy', reason: `${said}; ${FULL}` })],
+  [/space exceeded/, (said) => ({ is: 'busy', reason: `${said}; ${FULL}`, isLasting: true })],
   [/^etcdserver:/, (said) => ({ is: 'busy', reason: said })],
 ]
 

@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { etcd } from '../../../src/backends/etcd.ts'
 import { createElection } from '../../../src/index.ts'
+import { manualClock } from '../../../src/testing/manual-clock.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { EtcdEnsemble } from '../etcd.ts'
 
@@ -24,4 +25,18 @@ it('a leader hands over to a waiting candidate while the alarm NOSPACE is on', a
   await expect(servers.etcdctl('put', 'x', '1')).rejects.toThrow('space exceeded')
   await first.resign()
   expect((await second).token).toBeGreaterThan(first.token)
+})
+
+it('a new candidate is told of the alarm NOSPACE by its first request', async () => {
+  const servers = await EtcdEnsemble.start({ folder: 'memory' })
+  onTestFinished(() => servers.close())
+  const body = JSON.stringify({ action: 'ACTIVATE', memberID: '1', alarm: 'NOSPACE' })
+  await fetch(`http://${servers.first.address}/v3/maintenance/alarm`, { method: 'POST', body })
+  // The clock stands still, so a pause before a repetition would never end.
+  const backend = etcd({ endpoints: servers.addresses, clock: manualClock() })
+  onTestFinished(() => backend.close())
+  await expect(createElection({ name: 'job', backend }).campaign()).rejects.toMatchObject({
+    code: 'BACKEND_UNAVAILABLE',
+    message: expect.stringContaining('the store is full'),
+  })
 })
