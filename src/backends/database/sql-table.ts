@@ -76,8 +76,7 @@ export interface SqlTableOptions<Open extends SqlConnection, Statements extends 
   readonly env: BackendEnv
 }
 
-const EMPTIED =
-  'the table that ends in _store is empty: leave the tables of the elections alone, and start this process again'
+const EMPTIED = 'the table that ends in _store is empty'
 const UNSEEN =
   'the tables were created, but a read does not find them: if a proxy sends reads to replicas, connect to the primary'
 
@@ -94,6 +93,8 @@ export abstract class SqlTable<
   #isInspected = false
   /** When a read first found the server replaced, by `clock.monotonicMs()`. Undefined: a candidate has noted that. */
   #movedAtMs: number | undefined
+  /** Since when reads find the tables empty, by `clock.monotonicMs()`. */
+  #emptySinceMs: number | undefined
   /** By statement: since when it has always failed, by `clock.monotonicMs()`. */
   readonly #failingSinceMs = new Map<string, number>()
 
@@ -149,7 +150,8 @@ export abstract class SqlTable<
     const { statements, leaseMs, env } = this.options
     const { id = '', forMs = 0 } = o.standby ?? {}
     const [row] = (await this.ask(statements.read, [election, id, forMs], o)) as readonly ElectionRow[]
-    if (row === undefined) throw new MandateError('BACKEND_UNAVAILABLE', EMPTIED, {})
+    if (row === undefined) throw this.#emptied()
+    this.#emptySinceMs = undefined
     // Only a candidate notes the move. An observer may read a replica that is promoted later, and knows no lease.
     if (isTrue(row.is_moved) && o.leaseMs !== undefined) {
       await this.ask(statements.quiet, [Math.max(leaseMs, o.leaseMs)], o)
@@ -168,6 +170,16 @@ export abstract class SqlTable<
     if (!isTrue(row.is_held) || session === null || holder === null || metadata === null) return free
     const leader = { id: holder, token, metadata: JSON.parse(metadata) as Metadata }
     return { ...free, leader, ...this.watch({ election, session, seen: token }, row) }
+  }
+
+  /** A restore may fill the tables within a lease. After that only a new process does, so this one ends. */
+  #emptied(): MandateError {
+    const nowMs = this.options.env.clock.monotonicMs()
+    this.#emptySinceMs ??= nowMs
+    if (nowMs - this.#emptySinceMs < this.options.leaseMs)
+      return new MandateError('BACKEND_UNAVAILABLE', EMPTIED, {})
+    const reason = `${EMPTIED}: ${TABLE_DROPPED}`
+    return new MandateError('FORBIDDEN', reason, { reason })
   }
 
   async take(bid: Bid, o: Call): Promise<bigint | undefined> {

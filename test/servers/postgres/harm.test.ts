@@ -48,7 +48,7 @@ describe('postgres()', () => {
     await standby.close()
   })
 
-  it('reports that its tables were emptied, and leads again after a restart', async () => {
+  it('ends a campaign after its tables were emptied, and leads again after a restart', async () => {
     const first = candidate({ prefix: 'emptied' })
     await (await first.campaign()).resign()
     await server.run('TRUNCATE emptied_store, emptied_session, emptied_election')
@@ -56,9 +56,11 @@ describe('postgres()', () => {
     const leadership = await second.campaign()
     expect(leadership.tokenScope).toMatch(/^postgres:/)
     await server.run('TRUNCATE emptied_store')
-    const told = first.campaign({ signal: AbortSignal.timeout(3000) })
-    await expect(told).rejects.toMatchObject({ code: 'CANCELLED' })
-    expect(reports.join()).toContain('leave the tables of the elections alone')
+    await expect(first.campaign()).rejects.toMatchObject({
+      code: 'FORBIDDEN',
+      message: expect.stringMatching(/_store is empty.*Start this process again/),
+    })
+    expect(reports.join()).toContain('_store is empty')
     await Promise.all([first.close(), second.close()])
   })
 
