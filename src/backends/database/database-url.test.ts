@@ -95,6 +95,13 @@ it("reports other programs' keys for TLS in the URL of PostgreSQL", () => {
   expect(ignoredKeys({ database: 'postgres://h/shop?tls=true&sslmode=require' })).toEqual([])
 })
 
+it("reports other programs' keys for TLS in the URL of MySQL", () => {
+  for (const key of ['ssl-mode=REQUIRED', 'sslmode=require', 'useSSL=true'])
+    expect(String(ignoredKeys({ database: `mysql://h/shop?${key}` }))).toContain('not encrypted')
+  for (const keys of ['ssl-mode=DISABLED', 'ssl-mode=REQUIRED&ssl={}'])
+    expect(ignoredKeys({ database: `mysql://h/shop?${keys}` })).toEqual([])
+})
+
 it.each(['require', 'prefer', 'false', 'disable'])(
   'refuses ssl=%s, at which pg would end the process',
   (value) => {
