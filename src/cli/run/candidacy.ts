@@ -29,6 +29,8 @@ export interface Candidacy {
   readonly waitsForStore: boolean
   readonly stop: AbortSignal
   campaign(signal: AbortSignal): Promise<HeldLeadership>
+  /** Called for each failure that is waited out. */
+  failed?(message: string): void
 }
 
 export async function untilElected(
@@ -77,6 +79,7 @@ async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise
     } catch (error) {
       const isAway = isTransient(error) && candidacy.waitsForStore
       if (signal.aborted || !isAway) throw error
+      candidacy.failed?.(messageOf(error))
       if (isNews(error)) candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
       await pauseUnless(signal, WHILE_AWAY_MS)
     }

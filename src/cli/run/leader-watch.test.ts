@@ -31,11 +31,16 @@ test('a replica that gives up reports the leader', async () => {
   const campaign = createElection({ name: 'job', backend: memory({ space, candidateId: 'b' }) }).campaign()
   await vi.advanceTimersByTimeAsync(10)
   await campaign
-  const ask = async (election: string) => {
-    const asking = whyNotElected({ backend: memory({ space }), election }, new AbortController().signal)
+  const ask = async (election: string, failure?: string) => {
+    const asking = whyNotElected(
+      { backend: memory({ space }), election },
+      new AbortController().signal,
+      failure,
+    )
     await vi.advanceTimersByTimeAsync(10)
     return asking
   }
   expect(await ask('job')).toBe("'b' leads")
   expect(await ask('another')).toBe('nobody leads')
+  expect(await ask('another', 'the store is full')).toBe('nobody leads; the last failure: the store is full')
 })

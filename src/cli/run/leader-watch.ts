@@ -56,12 +56,15 @@ export function reportLeader({ backend, election: name, id, log }: LeaderWatch):
 export async function whyNotElected(
   { backend, election: name }: Pick<LeaderWatch, 'backend' | 'election'>,
   stop: AbortSignal,
+  lastFailure?: string,
 ): Promise<string> {
   const election = createElection({ name, backend })
   const limit = AbortSignal.timeout(ANSWER_LIMIT_MS)
   try {
     const state = await election.current({ signal: AbortSignal.any([stop, limit]) })
-    if (state.type === 'vacant') return 'nobody leads'
+    // A full store still answers reads.
+    if (state.type === 'vacant')
+      return `nobody leads${lastFailure === undefined ? '' : `; the last failure: ${lastFailure}`}`
     return state.type === 'led' ? `'${state.leader.id}' leads` : ''
   } catch (error) {
     if (isMandateError(error, 'BACKEND_UNAVAILABLE')) return readable(error.cause ?? error)

@@ -124,11 +124,12 @@ export class Supervisor {
     this.#handover = new AbortController()
     this.#resignMs = 0
     log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
-    const leadership = await this.#campaign(waitedMs)
+    let lastFailure: string | undefined
+    const leadership = await this.#campaign(waitedMs, (message) => (lastFailure = message))
     if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
     if (leadership === 'stopped') return this.#stoppedEnding()
     if (leadership === 'not-elected') {
-      const reason = await whyNotElected({ backend, election }, this.#stop.signal)
+      const reason = await whyNotElected({ backend, election }, this.#stop.signal, lastFailure)
       const why = `not elected within ${formatDuration(waitMs)}${reason === '' ? '' : `: ${reason}`}`
       return { code: exitCode.notElected, whose: 'mandate', why }
     }
@@ -162,11 +163,14 @@ export class Supervisor {
     return this.#endingOf(end)
   }
 
-  #campaign(waitedMs: number): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
+  #campaign(
+    waitedMs: number,
+    failed: (message: string) => void,
+  ): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
     const { wait, election, id, backend: description } = this.#plan
     const waitMs = wait === undefined ? undefined : Math.max(0, wait - waitedMs)
     return untilElected({
-      ...{ ...this.#parts, election, id, waitMs, stop: this.#stopOrFailure },
+      ...{ ...this.#parts, election, id, waitMs, failed, stop: this.#stopOrFailure },
       // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
       waitsForStore: description.type !== 'module' || this.#parts.backend.reconnects === true,
       campaign: (signal) =>
