@@ -9,7 +9,7 @@ const OTHER_LEADER = 'so replicas without it elect another leader: stop those th
 const OTHER_FOLDER =
   'so the path without it is another folder: stop this peer, move its data, and remove the blank'
 
-/** Returns `create`, which also reports the warnings at its first call. */
+/** Wraps `create`, so that its first call also reports the warnings. */
 export function warningOnce<Driver>(
   warnings: readonly Warning[],
   create: (env: BackendEnv) => Driver,

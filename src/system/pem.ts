@@ -8,7 +8,7 @@ const PEM_BLOCK = /-----BEGIN ([A-Z\d ]+)-----([\w+/=\s]+)-----END \1-----\s*/g
 /** `before`: the text on the line of BEGIN. OpenSSL skips a block behind any text, so people disable one that way. */
 function isDisabled(before: string, body: string): boolean {
   if (/^([#;]|\/\/)/.test(before)) return true
-  // A block that lost its line breaks shares the line with its label.
+  // If the block has lost its line breaks, the text before it is only a label.
   if (!/^[ \t]*[\r\n]/.test(body)) return false
   // Pasting leaves a quote, `NAME=` or the END line of another block.
   return !/(^|["'`=]|-----[,;]?)$/.test(before.trimEnd())

@@ -93,9 +93,9 @@ export abstract class SqlTable<
   #isInspected = false
   /** When a read first found the server replaced, by `clock.monotonicMs()`. Undefined: a candidate has noted that. */
   #movedAtMs: number | undefined
-  /** Since when reads find the tables empty, by `clock.monotonicMs()`. */
+  /** The time at which a read first found the tables empty, by `clock.monotonicMs()`. */
   #emptySinceMs: number | undefined
-  /** By statement: since when it has always failed, by `clock.monotonicMs()`. */
+  /** For each statement, the time of its first failure since its last success, by `clock.monotonicMs()`. */
   readonly #failingSinceMs = new Map<string, number>()
 
   constructor(options: SqlTableOptions<Open, Statements>, server: SqlServer) {
@@ -172,7 +172,7 @@ export abstract class SqlTable<
     return { ...free, leader, ...this.watch({ election, session, seen: token }, row) }
   }
 
-  /** A restore may fill the tables within a lease. After that only a new process does, so this one ends. */
+  /** Waits a lease for a restore to fill the tables. After that the candidate ends, because only a start fills them. */
   #emptied(): MandateError {
     const nowMs = this.options.env.clock.monotonicMs()
     this.#emptySinceMs ??= nowMs
@@ -253,7 +253,7 @@ export abstract class SqlTable<
    */
   #hasFailedForALease(text: string): boolean {
     const { statements, env, leaseMs } = this.options
-    // Others may fail while the process leads, and its locks would end with the connection.
+    // Other statements may fail while the process leads. A new connection would then cost the leader its locks.
     if (![statements.join, statements.renew, statements.read].includes(text)) return false
     const nowMs = env.clock.monotonicMs()
     const sinceMs = this.#failingSinceMs.get(text) ?? nowMs

@@ -98,7 +98,7 @@ export class RaftObserver implements ClusterObserver {
     this.#link.change(reason)
   }
 
-  /** Such a peer answers only requests for its status. The state is unknown only after the others were tried. */
+  /** A peer without data answers only requests for its status. The state is unknown only after the others were tried. */
   #leaveBlank(peer: string): void {
     this.#isSkipping = !this.#blankPeers.has(peer)
     this.#blankPeers.add(peer)

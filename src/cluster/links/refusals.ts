@@ -60,7 +60,7 @@ function differentNames(ours: string, theirs: string): string | undefined {
     return `only the side ${isFoundThere ? 'there' : 'here'} has \`discover\`: every process needs the same \`cluster\`, and the same \`discover\` or list`
   const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8}$/.exec(id)?.[1])
   if (there === here) return undefined
-  // `status` shows the id of a cluster without a name, which is then taken for a name.
+  // `status` shows the id of an unnamed cluster without its ~. In a URL, that text counts as a name.
   if (here === ours) return `write ?cluster=~${ours} in the URL, with the ~`
   if (there === theirs) return `the peer there needs ?cluster=~${theirs} in its URL, with the ~`
   const named = (name: string | undefined): string => (name === undefined ? 'none' : `'${name}'`)

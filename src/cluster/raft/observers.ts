@@ -30,7 +30,7 @@ export class Observers {
   }
 
   observe(link: Link, id: number, election: string): void {
-    // A client asks again after a silence.
+    // A client repeats its request after a silence. The new observer replaces the old one.
     this.unobserve(link, id)
     const observer: Observer = { link, id, election, state: 'stale', toldUnknown: false }
     const ofLink = this.#observers.get(link) ?? new Map<number, Observer>()
