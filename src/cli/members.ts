@@ -62,17 +62,24 @@ function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> 
       if (peers.length > 0) return { add: addressesOf(peers), remove: [] }
       throw new UsageError('say which peers to add: mandate members add d=10.0.0.4:7401')
     case 'remove':
-      if (peers.length > 0) return { add: {}, remove: peers }
+      if (peers.length > 0) return { add: {}, remove: peers.map(idOf) }
       throw new UsageError('say which peers to remove: mandate members remove c')
     case 'replace': {
       const [old, next, ...more] = peers
       if (old !== undefined && next !== undefined && more.length === 0)
-        return { add: addressesOf([next]), remove: [old] }
+        return { add: addressesOf([next]), remove: [idOf(old)] }
       throw new UsageError('name the old peer and the new one: mandate members replace c d=10.0.0.4:7401')
     }
     default:
       throw new UsageError(`'${name}' is not a change of members: write add, remove or replace`)
   }
+}
+
+/** An unknown id counts as removed before, so a peer with its address would stay a member. */
+function idOf(peer: string): string {
+  const [id = ''] = peer.split(/[=@,\s]/)
+  if (id === peer) return id
+  throw new UsageError(`'${peer}' is not an id: name each peer to remove by its id alone, such as ${id}`)
 }
 
 function addressesOf(peers: readonly string[]): Readonly<Record<string, string>> {
