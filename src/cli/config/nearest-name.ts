@@ -1,8 +1,8 @@
-/** The name that a misspelt one was meant to be: at most two characters differ. */
+/** The name that a misspelt one was meant to be: at most two characters differ, and not all after a prefix. */
 export function nearestName(misspelt: string, names: readonly string[]): string | undefined {
   const [nearest] = names
     .map((name) => ({ name, edits: editsBetween(misspelt, name) }))
-    .filter(({ edits }) => edits <= 2)
+    .filter(({ name, edits }) => edits <= 2 && edits < name.replace(/^[A-Z]+_/, '').length)
     .toSorted((a, b) => a.edits - b.edits)
   return nearest?.name
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { cleanSettings, markedVariables, misspeltVariables, quotedVariables } from './variables.ts'
 
-const settings = ['MANDATE_ON_LOSS', 'MANDATE_EXCLUSIVITY', 'MANDATE_DATA']
+const settings = ['MANDATE_ON_LOSS', 'MANDATE_EXCLUSIVITY', 'MANDATE_DATA', 'MANDATE_TO']
 const misspelt = (...names: string[]) =>
   misspeltVariables(Object.fromEntries(names.map((name) => [name, 'x'])), settings)
 
@@ -10,6 +10,7 @@ describe('a variable that is not a setting is reported', () => {
     ['MANDATE_ONLOSS', 'did you mean MANDATE_ON_LOSS?'],
     ['MANDATE_EXCLUSIVTY', 'did you mean MANDATE_EXCLUSIVITY?'],
     ['MANDATE_HTTP_TOKENS', 'did you mean MANDATE_HTTP_TOKEN?'],
+    ['MANDATE_FOO', 'see mandate config print'],
     ['MANDATE_DATA_FOLDER', 'see mandate config print'],
   ])('%s', (name, hint) => {
     expect(misspelt(name)).toEqual([`the variable ${name} has no effect, there is no such setting: ${hint}`])
