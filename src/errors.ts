@@ -134,7 +134,8 @@ export function messageOf(thrown: unknown): string {
   return `an object with no message: { ${Object.keys(Object(thrown)).join(', ')} }`
 }
 
-/** A wrong value in a message. Text has quotes, because '5000' from a variable is no number. */
+/** A wrong value in a message. A variable gives '5000' as text, which looks like a number. */
 export function shown(value: unknown): string {
-  return typeof value === 'string' ? `'${value}'` : String(value)
+  if (typeof value !== 'string') return String(value)
+  return /^\s*-?[\d.]+\s*$/.test(value) ? `the text '${value}'` : `'${value}'`
 }

@@ -547,7 +547,7 @@ describe('a schedule', () => {
     expect(create({ logger: false })).not.toThrow()
     expect(create({ catchUp: 5 })).toThrow('onInterrupted, catchUpMs')
     expect(create({ catchUpMs: -1 })).toThrow('catchUpMs is -1: expected a number of ms, at least 1000')
-    expect(create({ catchUpMs: '5000' })).toThrow("catchUpMs is '5000': expected")
+    expect(create({ catchUpMs: '5000' })).toThrow("catchUpMs is the text '5000': expected")
     expect(create({ catchUpMs: Infinity })).not.toThrow()
     await expect(schedule.run('report', new Date('x'), () => 1)).rejects.toThrow('tick is Invalid Date')
     await expect(schedule.shouldRun('report')).rejects.toThrow("key is 'report'")

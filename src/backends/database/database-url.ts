@@ -1,4 +1,4 @@
-import { MandateError, shown } from '../../errors.ts'
+import { MandateError } from '../../errors.ts'
 
 /** For errors that hide the password, which may be what is wrong. */
 export const PASSWORD_HINT =
@@ -50,7 +50,7 @@ export function checkSslKey(url: string): void {
   if (['', '0', '1', 'true', 'no-verify'].includes(value)) return
   if (['sslmode', 'sslcert', 'sslkey', 'sslrootcert'].some((key) => keys.get(key))) return
   const expected = 'sslmode=verify-full, sslmode=no-verify (TLS without a check) or sslmode=disable'
-  const message = `the client of PostgreSQL cannot read ssl=${shown(value)} in the URL: write ${expected}`
+  const message = `the client of PostgreSQL cannot read ssl='${value}' in the URL: write ${expected}`
   throw new MandateError('INVALID_OPTIONS', message, { option: 'database', expected })
 }
 
