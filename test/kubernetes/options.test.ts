@@ -18,6 +18,20 @@ const configFor = (api: FakeApiServer) => ({
 })
 
 describe('kubernetes()', () => {
+  it('warns of a damaged authority', async ({ expect, onTestFinished }) => {
+    const { api } = await stage(onTestFinished)
+    const ca = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n'
+    const applyToHTTPSOptions = (options: object) => Promise.resolve(void Object.assign(options, { ca }))
+    const told: unknown[] = []
+    const backend = kubernetes({
+      kubeconfig: { ...configFor(api), applyToHTTPSOptions },
+      onBackgroundFailure: ({ error }) => told.push(String(error)),
+    })
+    onTestFinished(() => backend.close())
+    await createElection({ name: 'billing', backend }).current()
+    expect(told).toEqual([expect.stringContaining('certificate 1 is damaged')])
+  })
+
   it.for([
     [true, 'BACKEND_UNAVAILABLE'],
     [false, 'FORBIDDEN'],

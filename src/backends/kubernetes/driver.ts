@@ -12,6 +12,7 @@ import type {
 import { fieldsOf } from '../../clients/foreign-data.ts'
 import { memoIn } from '../memo.ts'
 import type { VersionedValue } from '../memo.ts'
+import { damagedAuthority } from '../option-warnings.ts'
 import { RecordSessions } from '../record-store/record-sessions.ts'
 import { requestWithin } from '../request-within.ts'
 import type { SessionDriver, StoreDriver } from '../session/store-driver.ts'
@@ -111,6 +112,8 @@ export class KubernetesDriver implements StoreDriver {
       this.#options.access({ ended: this.#ended.signal, onSlow }),
       o.signal,
     )
+    const damage = damagedAuthority({ ca: access.authorities() })
+    if (damage !== undefined) this.#env.report({ during: 'getting credentials', error: damage })
     const client = new ApiClient(access)
     const { server } = access
     const namespace = this.#options.namespace ?? access.namespace
