@@ -31,7 +31,7 @@ export async function main(args: readonly string[], inbox: SignalInbox | undefin
     if (thrown instanceof CommanderError && thrown.code === 'commander.help') return exitCode.usage
     const error = thrown instanceof CommanderError ? usageError(thrown) : thrown
     const code = exitCodeOf(error)
-    if (args[0] === 'run') {
+    if (args[0] === 'run' || args[0] === 'serve') {
       const { endBeforeStart } = await import('./run/run-log.ts')
       await endBeforeStart(args.slice(1, separatorIndex(args)), process.env, code, explain(error))
     } else printError(explain(error))

@@ -116,6 +116,13 @@ describe('mandate serve', () => {
     await answers(serve, url, '/leader', led)
   })
 
+  test('a fatal error is a line of its JSON log', async () => {
+    const args = ['serve', 'billing', '--backend', 'nonsense://', '--log-format', 'json']
+    const { code, stderr } = await stage.finish(args)
+    expect(code).toBe(78)
+    expect(JSON.parse(stderr)).toMatchObject({ event: 'exited', exitCode: 78, election: 'billing' })
+  })
+
   test('reports a loss at once, and campaigns again', async () => {
     const loss = join(stage.folder, 'lose')
     const config = stage.scripted({ loseOnFile: loss })
