@@ -1,7 +1,7 @@
 // `npm run matrix`: installs the packed package outside of the checkout and runs its main job (matrix/job.ts) wherever users
 // do: package managers, TypeScript's module settings, Jest, bundlers and versions of Node.js. Needs the npm registry.
 // `-- install nodenext yarn` runs only the steps with one of these words in their names.
-import { spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import {
   copyFileSync,
   cpSync,
@@ -27,10 +27,14 @@ const TOOLS = [
 const NODE_VERSIONS = ['20.19', '22.3', '22.14', '22', '24.0', '24', '26']
 
 function run(cwd, file, args, env = {}) {
-  const options = { cwd, encoding: 'utf8', timeout: 900_000, env: { ...process.env, ...env } }
-  const { status, signal, stdout, stderr, error } = spawnSync(file, args, options)
-  if (status === 0) return stdout.trim()
-  throw new Error(`${file} ${args.join(' ')}: ${error ?? signal ?? status}\n${stdout}${stderr}`)
+  const options = { cwd, timeout: 900_000, maxBuffer: 2 ** 26, env: { ...process.env, ...env } }
+  return new Promise((done, fail) => {
+    const { stdin } = execFile(file, args, options, (error, stdout, stderr) => {
+      if (error === null) done(stdout.trim())
+      else fail(new Error(`${file} ${args.join(' ')}: ${error.signal ?? error.code}\n${stdout}${stderr}`))
+    })
+    stdin.end()
+  })
 }
 const node = (cwd, ...args) => run(cwd, process.execPath, args)
 
@@ -54,12 +58,12 @@ const COMMONJS_JOB = join(app, 'nodenext-commonjs/out/job.js')
 let tarball = ''
 
 async function install() {
-  run(root, 'npm', ['pack', '--ignore-scripts', '--pack-destination', folder])
+  await run(root, 'npm', ['pack', '--ignore-scripts', '--pack-destination', folder])
   tarball = join(
     folder,
     readdirSync(folder).find((name) => name.endsWith('.tgz')),
   )
-  run(app, 'npm', ['install', '--no-audit', '--no-fund', tarball, ...TOOLS])
+  await run(app, 'npm', ['install', '--no-audit', '--no-fund', tarball, ...TOOLS])
 }
 
 /** Each with its module type. Without `moduleResolution`, `commonjs` looks for types as TypeScript did before `exports`. */
@@ -76,7 +80,7 @@ async function compileAndRun({ name, type, flags }) {
   const path = project(`app/${name}-${type}`, type)
   copyFileSync(join(root, 'scripts/matrix/job.ts'), join(path, 'job.ts'))
   const lib = ['--target', 'es2022', '--lib', 'es2023,esnext.disposable', '--types', 'node']
-  node(path, tool('typescript/bin/tsc'), 'job.ts', '--outDir', 'out', '--strict', ...lib, ...flags)
+  await node(path, tool('typescript/bin/tsc'), 'job.ts', '--outDir', 'out', '--strict', ...lib, ...flags)
   return withPeers(path, ['out/job.js'])
 }
 
@@ -85,29 +89,29 @@ async function jest() {
   return withPeers(app, [tool('jest/bin/jest.js'), '--rootDir', app, '--testMatch', '**/job.test.cjs'])
 }
 
-function esbuild(out, format) {
+async function esbuild(out, format) {
   const flags = ['--bundle', '--platform=node', `--format=${format}`, `--outfile=${join(out, 'job.js')}`]
-  run(app, tool('esbuild/bin/esbuild'), [ES_JOB, ...flags])
+  await run(app, tool('esbuild/bin/esbuild'), [ES_JOB, ...flags])
 }
 
-function webpack(out) {
+async function webpack(out) {
   const output = { path: out, filename: 'job.js' }
   // Its own minifier (5.114.1) writes `{ backend }` as `{ backend: }`.
   const optimization = { minimize: false }
   const config = { mode: 'production', target: 'node', entry: ES_JOB, output, optimization }
   const report = `(error, stats) => { if (error || stats.hasErrors()) throw error ?? new Error(stats.toString()) }`
-  node(app, '--input-type=commonjs', '-e', `require('webpack')(${JSON.stringify(config)}, ${report})`)
+  await node(app, '--input-type=commonjs', '-e', `require('webpack')(${JSON.stringify(config)}, ${report})`)
 }
 
-function vite(out) {
+async function vite(out) {
   const rolldownOptions = { output: { entryFileNames: 'job.js' } }
   const build = { ssr: ES_JOB, outDir: out, emptyOutDir: false, rolldownOptions }
   const config = { configFile: false, logLevel: 'warn', ssr: { noExternal: true }, build }
-  node(app, '-e', `import('vite').then(({ build }) => build(${JSON.stringify(config)}))`)
+  await node(app, '-e', `import('vite').then(({ build }) => build(${JSON.stringify(config)}))`)
 }
 
-function rolldown(out) {
-  node(app, tool('rolldown/bin/cli.mjs'), ES_JOB, '--platform', 'node', '--dir', out)
+async function rolldown(out) {
+  await node(app, tool('rolldown/bin/cli.mjs'), ES_JOB, '--platform', 'node', '--dir', out)
 }
 
 const BUNDLERS = [
@@ -121,7 +125,7 @@ const BUNDLERS = [
 async function bundleAndRun({ name, type, write }) {
   // Outside of `app`, so that nothing is found in its node_modules.
   const out = project(`bundled by ${name}`, type)
-  write(out)
+  await write(out)
   return withPeers(out, ['job.js'])
 }
 
@@ -129,7 +133,7 @@ async function installNodes() {
   const packages = NODE_VERSIONS.map(
     (version) => `node${version}@npm:node-${process.platform}-${process.arch}@${version}`,
   )
-  run(project('nodes'), 'npm', ['install', '--no-audit', '--no-fund', '--no-bin-links', ...packages])
+  await run(project('nodes'), 'npm', ['install', '--no-audit', '--no-fund', '--no-bin-links', ...packages])
 }
 
 async function onNode(version) {
@@ -147,7 +151,7 @@ async function withManager(name, add, source) {
       join(path, 'pnpm-workspace.yaml'),
       JSON.stringify({ allowBuilds: { [`mandate@${source}`]: true } }),
     )
-  add(path, source)
+  await add(path, source)
   copyFileSync(ES_JOB, join(path, 'job.js'))
   return withPeers(path, ['job.js'])
 }
@@ -164,7 +168,7 @@ const MANAGERS = {
 async function withPlugAndPlay() {
   const path = project('plug and play')
   writeFileSync(join(path, 'yarn.lock'), '')
-  const registry = run(root, 'npm', ['config', 'get', 'registry'])
+  const registry = await run(root, 'npm', ['config', 'get', 'registry'])
   const env = {
     ...{ YARN_NPM_REGISTRY_SERVER: registry, YARN_UNSAFE_HTTP_WHITELIST: new URL(registry).hostname },
     ...{
@@ -174,9 +178,13 @@ async function withPlugAndPlay() {
     },
   }
   const yarn = (...args) => run(path, process.execPath, [tool('yarn4/bin/yarn.js'), ...args], env)
-  yarn('add', `mandate@file:${tarball}`)
-  yarn('mandate', 'run', 'job', '--backend', `local://${join(folder, 'elections')}`, '--', 'true')
-  yarn('node', '-e', "import('mandate/fencing').then(({ segmentedFile }) => segmentedFile('.').open(1n))")
+  await yarn('add', `mandate@file:${tarball}`)
+  await yarn('mandate', 'run', 'job', '--backend', `local://${join(folder, 'elections')}`, '--', 'true')
+  await yarn(
+    'node',
+    '-e',
+    "import('mandate/fencing').then(({ segmentedFile }) => segmentedFile('.').open(1n))",
+  )
 }
 
 /** The steps of deploy/Dockerfile without Docker: only the files of its context, and of its last stage. */
@@ -187,19 +195,22 @@ async function buildImage() {
       cpSync(join(from, name), join(to, name), { recursive: true, verbatimSymlinks: true })
   }
   copy(root, context, readFileSync(join(root, 'deploy/Dockerfile.dockerignore'), 'utf8').match(/(?<=^!).+/gm))
-  run(context, 'sh', ['-c', 'npm ci --ignore-scripts && npm run build && npm prune --omit=dev'])
+  await run(context, 'sh', ['-c', 'npm ci --ignore-scripts && npm run build && npm prune --omit=dev'])
   copy(context, image, ['node_modules', 'lib', 'package.json', 'LICENSE', 'bin'])
   rmSync(context, { recursive: true })
-  run(image, 'bin/mandate.js', ['run', 'job', '--backend', 'memory://', '--', 'true'])
+  await run(image, 'bin/mandate.js', ['run', 'job', '--backend', 'memory://', '--', 'true'])
 }
 
-const commit = `git+file://${root}#${run(root, 'git', ['rev-parse', 'HEAD'])}`
-const steps = [
+const commit = `git+file://${root}#${await run(root, 'git', ['rev-parse', 'HEAD'])}`
+/** The other steps need the tools and the compiled job of these. */
+const firstSteps = [
   { name: 'npm install of the tarball and the tools', check: install },
   ...MODULE_SETTINGS.map((setting) => ({
     name: `TypeScript, module ${setting.name}, ${setting.type}`,
     check: () => compileAndRun(setting),
   })),
+]
+const runtimeSteps = [
   { name: 'Jest', check: jest },
   ...BUNDLERS.map((bundler) => ({
     name: `bundled by ${bundler.name}`,
@@ -207,30 +218,39 @@ const steps = [
   })),
   { name: `npm install of Node.js ${NODE_VERSIONS.join(', ')}`, check: installNodes },
   ...NODE_VERSIONS.map((version) => ({ name: `Node.js ${version}`, check: () => onNode(version) })),
-  ...Object.entries(MANAGERS).flatMap(([name, add]) => [
-    { name: `${name}, tarball`, check: () => withManager(name, add, tarball) },
-    { name: `${name}, git`, check: () => withManager(name, add, commit) },
-  ]),
   { name: "yarn 4 with Plug'n'Play", check: withPlugAndPlay },
-  { name: 'the steps of the Dockerfile', check: buildImage },
 ]
+const managerSteps = Object.entries(MANAGERS).flatMap(([name, add]) => [
+  { name: `${name}, tarball`, check: () => withManager(name, add, tarball) },
+  { name: `${name}, git`, check: () => withManager(name, add, commit) },
+])
 
 const words = process.argv.slice(2)
-const chosen = steps.filter(({ name }) => words.length === 0 || words.some((word) => name.includes(word)))
 const failed = []
-for (const { name, check } of chosen) {
-  const startedAt = performance.now()
-  let problem = ''
-  try {
-    await check()
-  } catch (error) {
-    problem = error instanceof Error ? error.message : String(error)
-    failed.push(name)
+
+async function checkInOrder(steps) {
+  for (const { name, check } of steps) {
+    if (words.length > 0 && !words.some((word) => name.includes(word))) continue
+    const startedAt = performance.now()
+    let problem = ''
+    try {
+      await check()
+    } catch (error) {
+      problem = error instanceof Error ? error.message : String(error)
+      failed.push(name)
+    }
+    const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
+    console.log(`${problem === '' ? 'ok  ' : 'FAIL'} ${seconds.padStart(5)} s  ${name}`)
+    if (problem !== '') console.log(problem.trimEnd().replaceAll(/^/gm, '     '))
   }
-  const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
-  console.log(`${problem === '' ? 'ok  ' : 'FAIL'} ${seconds.padStart(5)} s  ${name}`)
-  if (problem !== '') console.log(problem.trimEnd().replaceAll(/^/gm, '     '))
 }
+
+// Two steps at a time, for two cores.
+await Promise.all([
+  checkInOrder(firstSteps),
+  checkInOrder([{ name: 'the steps of the Dockerfile', check: buildImage }]),
+])
+await Promise.all([checkInOrder(runtimeSteps), checkInOrder(managerSteps)])
 rmSync(folder, { recursive: true, force: true })
 console.log(failed.length === 0 ? 'matrix: all passed' : `matrix: failed: ${failed.join('; ')}`)
 process.exitCode = failed.length === 0 ? 0 : 1
