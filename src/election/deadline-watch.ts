@@ -23,6 +23,11 @@ export class DeadlineWatch {
     this.#clock = clock
   }
 
+  /** How long ago the timer was due. */
+  get lateMs(): number {
+    return this.#clock.monotonicMs() - this.#dueMs
+  }
+
   add(deadline: Deadline): void {
     this.#deadlines.add(deadline)
     this.#arm(Math.min(deadline.remainingMs(), deadline.lookEveryMs))

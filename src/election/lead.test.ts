@@ -108,6 +108,27 @@ describe('lead()', () => {
     expect(arbiter.reports.some(({ error }) => String(error).includes('stood still'))).toBe(isBlamed)
   })
 
+  it.each([
+    ['does not blame the event loop if the work sees the end of the lease before the timer does', 5, false],
+    ['names a blocked event loop, also if the work ends with the lease', 700, true],
+  ] as const)('%s', async (_, blockedMs, isBlamed) => {
+    const { arbiter, election, clock, win } = scripted()
+    let finish = (): void => undefined
+    let leftMs = 0
+    const result = election.lead(async (leadership) => {
+      leftMs = leadership.remainingMs()
+      if (leadership.token === 1n) await new Promise<void>((resolve) => (finish = resolve))
+      return leadership.token
+    })
+    await win(1n)
+    clock.advance(leftMs - blockedMs)
+    clock.stall(blockedMs + 1)
+    finish()
+    await win(2n)
+    expect(await result).toBe(2n)
+    expect(arbiter.reports.some(({ error }) => String(error).includes('stood still'))).toBe(isBlamed)
+  })
+
   it('does not start the work if the leadership has ended before that', async () => {
     const enteredAfter = new Set<number>()
     const enteredDead: number[] = []

@@ -189,7 +189,6 @@ async function leadOnce<T>(
     leadership.working = working
     const ended = leadership.lost.then(() => undefined)
     const result = await Promise.race([working, ended])
-    const hasOutrunTimer = !leadership.signal.aborted
     // Work that was aborted may return early, so its value is ignored.
     if (result !== undefined && leadership.isValid()) {
       const tookMs = env.clock.monotonicMs() - startedAtMs
@@ -199,7 +198,7 @@ async function leadOnce<T>(
     leadership.expire()
     await drain(working, leadership, plan.drainMs, env)
     const { reason } = leadership
-    if ((hasOutrunTimer || leadership.wasStalled) && reason === 'expired')
+    if (leadership.wasStalled && reason === 'expired')
       env.report({ during: `work of election '${leadership.electionName}'`, error: new Error(BLOCKED) })
     return { is: reason === 'resigned' || reason === 'transferred' ? 'resigned' : 'lost' }
   } finally {

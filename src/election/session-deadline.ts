@@ -7,7 +7,7 @@ import type { Clock, Instant } from '../seams/clock.ts'
 
 /** After the machine slept, a signal aborts at most this part of a lease late. */
 const CHECKS_PER_LEASE = 8
-/** A timer that is later than this was held up. */
+/** A timer that is later than this, or than a quarter of a short lease, was held up. */
 const STALL_MS = 250
 
 /** A leadership that ends with its deadline. */
@@ -68,7 +68,7 @@ export class LiveDeadline implements Deadline {
     // The caller may act on this answer, so it is final. The signals abort in the next timer phase.
     this.#holds = false
     this.#lapse = elapsedMs === Number.POSITIVE_INFINITY ? 'suspended' : 'expired'
-    this.#wasStalled = elapsedMs > this.#validMs + STALL_MS
+    this.#wasStalled = this.#watch.lateMs > Math.min(STALL_MS, this.#validMs / 4)
     this.#watch.lookSoon()
     return false
   }
