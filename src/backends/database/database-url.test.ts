@@ -11,6 +11,10 @@ it.each([
   'postgres://app:a#b@h/shop',
   'redis://:aB?c@h:6379',
   'redis://:a%c@h',
+  'redis://:Xk7%b2Qz@h',
+  'postgres://app:Xk7%b2Qz@h/shop',
+  'postgres://app:a%zz%99@h/shop',
+  'postgres://a%ff:b@h/shop',
   'postgres://app:P@ss#@h/shop',
   'postgres://app:P@ss/word@h/shop',
   'postgres://app:2024?Winter@h/shop',
@@ -25,6 +29,7 @@ it.each([
 
 it.each([
   ...['postgres://app:a%zz@h/shop', 'postgres://app@/shop?host=/tmp', 'postgres:///shop', 'redis://h'],
+  ...['postgres://app:a%zz%b2@h/shop', 'postgres://app:%C3%A4@h/shop', 'redis://:%C3%A4@h'],
   ...['postgres://%2Fvar%2Frun/shop', 'mysql://app:a%2Fb@h/shop', 'postgres://app:a b@h/shop'],
   ...['postgres://app:P@ss@h/shop', 'postgres://h/shop@eu', 'postgres://h/shop?user=a@b'],
   ...['postgres://h:5432?application_name=a@b', 'redis://h:6379?password=p@ss'],

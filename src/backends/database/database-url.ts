@@ -15,7 +15,7 @@ export const LOGIN_AS_QUERY =
 export function isDatabaseUrl(text: string): boolean {
   // Without a host, `pg` takes the one of the query.
   if (!URL.canParse(text.replace('@/', '@host/'))) return false
-  const { protocol, password, host, pathname, search, hash } = new URL(text.replace('@/', '@host/'))
+  const { protocol, username, password, host, pathname, search, hash } = new URL(text.replace('@/', '@host/'))
   // A /, ? or # in the password has ended the address early, and a part of the password would be the host.
   const isCut =
     hash.includes('@') ||
@@ -27,8 +27,20 @@ export function isDatabaseUrl(text: string): boolean {
   const hasSlip =
     /^\w+:((?!\/\/)|\/{3}[^?]*:)[^?]*@/.test(text) || /(&[\w-]+|password|passphrase)=/i.test(pathname)
   if (hasSlip && protocol !== 'local:') return false
-  // `pg` takes a % as it is.
-  return protocol.startsWith('postgres') || !/%(?![\da-f]{2})/i.test(password)
+  if (protocol === 'local:') return true
+  const escaped = `${username}:${password}@${pathname}`
+  // In a URL with a blank or a stray %, `pg` decodes only a % before two digits.
+  const isLenient = protocol.startsWith('postgres') && / |%[\da-f]?[^\da-f]/i.test(text)
+  return isDecodable(isLenient ? escaped.replaceAll(/%(?!\d\d)/g, '%25') : escaped)
+}
+
+export function isDecodable(text: string): boolean {
+  try {
+    // The bundler drops this call if its result is not used.
+    return decodeURIComponent(text) !== ''
+  } catch {
+    return false
+  }
 }
 
 /** Why a text was refused as the URL of a database. Errors do not show the text. */

@@ -3,7 +3,7 @@
  * The keys `lease` and `prefix` are ours. The client of the database gets the rest.
  */
 import type { Backend } from '../../backends/backend.ts'
-import { isDatabaseUrl, PASSWORD_HINT } from '../../backends/database/database-url.ts'
+import { isDatabaseUrl, isDecodable, PASSWORD_HINT } from '../../backends/database/database-url.ts'
 import { nearestName } from '../config/nearest-name.ts'
 import { hideSecretsOfUrl } from '../secrets.ts'
 import type { BackendContext, BackendKind } from './backend-kind.ts'
@@ -70,15 +70,6 @@ function databaseKind(
       const { type: _type, url, ...options } = description
       return create({ database: url, ...options, onBackgroundFailure })
     },
-  }
-}
-
-function isDecodable(url: string): boolean {
-  try {
-    // The bundler drops this call if its result is not used.
-    return decodeURIComponent(url) !== ''
-  } catch {
-    return false
   }
 }
 
