@@ -85,7 +85,7 @@ export function ignoredKeys({
     (keys.get('prefix') ?? prefix) !== prefix &&
       `prefix=${keys.get('prefix')} counts only for the commands, so they and this program elect a leader each: give the option \`prefix\`, too`,
     /^rediss?:\/\/[^/?]*\/(?!\d*\/?(\?|$))/.test(url) &&
-      'the path of a Redis URL is the number of a database, and this one is ignored: to keep applications apart, give each a `prefix`',
+      'the path of a Redis URL is the number of a database, and text in it is ignored: to keep applications apart, give each a `prefix`',
     /^redis:.*[?&](ssl(mode|-mode)?|tls-ca)=(?!false|0|disable)/i.test(url) &&
       !keys.has('tls') &&
       'ssl= and tls-ca= have no effect on Redis, so the connection is not encrypted: for TLS write rediss://',
