@@ -150,7 +150,7 @@ function causeAndFix(stage: ProbeStage, refusal: string | undefined): readonly [
   return refusal
     ? [`${cause} (${refusal})`, 'Start this process again when two are free']
     : [
-        `${cause}, as with a busy pool or a pool of one connection`,
-        'Give a URL, or a pool with two free connections at the start',
+        `${cause}, as with a slow network, a busy pool or a pool of one connection`,
+        'A pool needs two free connections at the start',
       ]
 }
