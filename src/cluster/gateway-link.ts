@@ -32,7 +32,7 @@ export interface GatewayLink<FromHolder = HolderMessage> {
   readonly beats: boolean
   /** The message is lost while the link is down. */
   send(message: FromHolder): void
-  /** The peer answers, but its cluster does not. Tries another peer if there is one. */
+  /** The peer answers, but its cluster does not. Tries another peer, or the only one if it stays silent. */
   change(reason: string): void
   /** The cluster has answered through this peer, so the next reader may begin there. */
   served?(): void

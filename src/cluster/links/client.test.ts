@@ -52,6 +52,34 @@ it('goes on while one peer does not answer, because that one may accept the cred
   expect(new Set(events)).toEqual(new Set(['a FORBIDDEN,b BACKEND_UNAVAILABLE']))
 })
 
+it.each([
+  ['replaces the connection to the only peer if it stays silent', false, ['dial', 'close', 'dial']],
+  ['keeps the connection to the only peer if that one answers', true, ['dial']],
+])('%s', async (_, answers, expected) => {
+  const clock = manualClock()
+  const calls: string[] = []
+  let answer = (): void => undefined
+  const link = connectAsClient<string, string>(
+    {
+      ...{ peers: { a: 'a:1' }, cluster: undefined, clock, random: seededRandom(1) },
+      connect: ({ events }) => {
+        calls.push('dial')
+        answer = () => events.message('no quorum')
+        return Promise.resolve({ send: () => undefined, close: () => void calls.push('close') } as never)
+      },
+    },
+    { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
+  )
+  await clock.advanceAsync(100)
+  link.change('no answer')
+  await clock.advanceAsync(500)
+  link.change('no answer')
+  if (answers) answer()
+  await clock.advanceAsync(10_000)
+  expect(calls).toEqual(expected)
+  link.close()
+})
+
 it('finds peers that have moved', async () => {
   const clock = manualClock()
   const peers = { a: 'a:1', b: 'b:1' }

@@ -54,6 +54,8 @@ const leaderBackOffMs = [50, 250] as const
 
 /** After a connection that lasted this long, in ms, the voters that its peer named are trusted for one dial. */
 const STEADY_MS = 3000
+/** The only peer is dialled again if it says nothing for this long after `change`, in ms. */
+const SILENT_MS = 1000
 
 export function connectAsClient<FromHolder, ToHolder>(
   options: ClientOptions<FromHolder, ToHolder>,
@@ -79,6 +81,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   #problems: PeerProblem[] = []
   #connection: ClientConnection<FromHolder> | null = null
   #timer: Timer | null = null
+  #silence: Timer | null = null
   readonly #ended = new AbortController()
 
   constructor(options: ClientOptions<FromHolder, ToHolder>, events: GatewayLinkEvents<ToHolder>) {
@@ -97,10 +100,16 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   change(reason: string): void {
-    if (this.#connection === null || Object.keys(this.#options.peers).length === 1) return
     const connection = this.#connection
-    this.#lost(reason)
-    connection.close()
+    if (connection === null) return
+    const leave = (): void => {
+      this.#lost(reason)
+      connection.close()
+    }
+    if (Object.keys(this.#options.peers).length > 1) return leave()
+    // A new connection helps only if this one is dead, as after a firewall has forgotten it.
+    const { clock } = this.#options
+    this.#silence ??= clock.setTimer(SILENT_MS, () => (this.#silence = clock.afterPoll(leave)))
   }
 
   served(): void {
@@ -110,8 +119,14 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   close(): void {
     this.#ended.abort()
     this.#timer?.cancel()
+    this.#endSilence()
     this.#connection?.close()
     this.#connection = null
+  }
+
+  #endSilence(): void {
+    this.#silence?.cancel()
+    this.#silence = null
   }
 
   #dial(): void {
@@ -133,7 +148,9 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
       resolving: (isResolving) => this.#events.resolving?.(isResolving),
       events: {
         message: (message) => {
-          if (connection !== null && connection === this.#connection) this.#events.message(message)
+          if (connection === null || connection !== this.#connection) return
+          this.#endSilence()
+          this.#events.message(message)
         },
         closed: (reason) => {
           over = true
@@ -195,6 +212,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   #lost(reason: string): void {
+    this.#endSilence()
     this.#connection = null
     if (this.#options.clock.monotonicMs() - this.#connectedMs >= STEADY_MS) this.#skipRemoved()
     this.#round.position = this.#position
