@@ -30,6 +30,7 @@ it.each([
 it.each([
   ...['postgres://app:a%zz@h/shop', 'postgres://app@/shop?host=/tmp', 'postgres:///shop', 'redis://h'],
   ...['postgres://app:a%zz%b2@h/shop', 'postgres://app:%C3%A4@h/shop', 'redis://:%C3%A4@h'],
+  ...['postgres://app:Ärger 1@h/shop', 'postgres://app:50%€@h/shop', 'redis://h/a%'],
   ...['postgres://%2Fvar%2Frun/shop', 'mysql://app:a%2Fb@h/shop', 'postgres://app:a b@h/shop'],
   ...['postgres://app:P@ss@h/shop', 'postgres://h/shop@eu', 'postgres://h/shop?user=a@b'],
   ...['postgres://h:5432?application_name=a@b', 'redis://h:6379?password=p@ss'],

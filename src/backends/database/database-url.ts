@@ -28,7 +28,7 @@ export function isDatabaseUrl(text: string): boolean {
     /^\w+:((?!\/\/)|\/{3}[^?]*:)[^?]*@/.test(text) || /(&[\w-]+|password|passphrase)=/i.test(pathname)
   if (hasSlip && protocol !== 'local:') return false
   if (protocol === 'local:') return true
-  const escaped = `${username}:${password}@${pathname}`
+  const [escaped = ''] = protocol.startsWith('redis') ? [`${username}:${password}`] : text.split(/[?#]/)
   // In a URL with a blank or a stray %, `pg` decodes only a % before two digits.
   const isLenient = protocol.startsWith('postgres') && / |%[\da-f]?[^\da-f]/i.test(text)
   return isDecodable(isLenient ? escaped.replaceAll(/%(?!\d\d)/g, '%25') : escaped)
