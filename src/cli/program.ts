@@ -32,9 +32,14 @@ export async function main(args: readonly string[], inbox: SignalInbox | undefin
     const error = thrown instanceof CommanderError ? usageError(thrown) : thrown
     const code = exitCodeOf(error)
     if (args[0] === 'run' || args[0] === 'serve') {
-      const { endBeforeStart } = await import('./run/run-log.ts')
-      await endBeforeStart(args.slice(1, separatorIndex(args)), process.env, code, explain(error))
-    } else printError(explain(error))
+      const { endBeforeStart, formatIn } = await import('./run/run-log.ts')
+      const own = args.slice(1, separatorIndex(args))
+      if (args[0] === 'run' || formatIn(own, process.env) === 'json') {
+        await endBeforeStart(own, process.env, code, explain(error))
+        return code
+      }
+    }
+    printError(explain(error))
     return code
   }
 }

@@ -123,6 +123,13 @@ describe('mandate serve', () => {
     expect(JSON.parse(stderr)).toMatchObject({ event: 'exited', exitCode: 78, election: 'billing' })
   })
 
+  test('so is one after a file has chosen that format', async () => {
+    const config = join(stage.folder, 'mandate.json')
+    writeFileSync(config, JSON.stringify({ log: { format: 'json' }, backend: 'memory://' }))
+    const { code, stderr } = await stage.finish(['serve', '--config', config, '--valid-for', '0s', 'billing'])
+    expect(JSON.parse(stderr)).toMatchObject({ event: 'exited', exitCode: code, election: 'billing' })
+  })
+
   test('reports a loss at once, and campaigns again', async () => {
     const loss = join(stage.folder, 'lose')
     const config = stage.scripted({ loseOnFile: loss })

@@ -199,17 +199,22 @@ function prettyFormat(env: NodeJS.ProcessEnv): (event: RunEvent) => string {
   }
 }
 
-/** For an error before the settings are known. It looks for the format in flags and variables. */
+/** The format that flags and variables ask for. */
+export function formatIn(args: readonly string[], env: NodeJS.ProcessEnv): LogFormat {
+  const flagAt = args.findIndex((arg) => arg === '--log-format' || arg.startsWith('--log-format='))
+  const flag =
+    args[flagAt] === '--log-format' ? args[flagAt + 1] : args[flagAt]?.slice('--log-format='.length)
+  return (flag ?? env['MANDATE_LOG_FORMAT'])?.toLowerCase() === 'json' ? 'json' : 'pretty'
+}
+
+/** For an error before the settings are known. */
 export async function endBeforeStart(
   args: readonly string[],
   env: NodeJS.ProcessEnv,
   code: number,
   details: string,
 ): Promise<void> {
-  const flagAt = args.findIndex((arg) => arg === '--log-format' || arg.startsWith('--log-format='))
-  const flag =
-    args[flagAt] === '--log-format' ? args[flagAt + 1] : args[flagAt]?.slice('--log-format='.length)
-  const format = (flag ?? env['MANDATE_LOG_FORMAT'])?.toLowerCase() === 'json' ? 'json' : 'pretty'
+  const format = formatIn(args, env)
   const election = args[0]?.startsWith('-') === false ? args[0] : ''
   const log = new RunLog({ election, id: '', format, level: 'info', env })
   log.end({ code, whose: 'mandate', why: 'see the error', details })

@@ -6,7 +6,8 @@ import type { CommandContext } from '../command.ts'
 import { requireBackend, resolveConfig, valuesOf, wantsJson } from '../config/config.ts'
 import type { Resolved } from '../config/config.ts'
 import { checkElectionName } from '../election-name.ts'
-import { exitCode } from '../exit-codes.ts'
+import { exitCode, exitCodeOf } from '../exit-codes.ts'
+import { explain } from '../explain.ts'
 import { hasTokens } from '../has-tokens.ts'
 import { httpAccess } from '../http/access.ts'
 import type { HttpAccess } from '../http/access.ts'
@@ -27,9 +28,9 @@ export async function serve(given: CommandContext): Promise<number> {
   const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
   const log = new RunLog({ election, id, format, level, env: process.env })
   log.takeWarnings()
-  const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
-  for (const text of context.warnings ?? []) log.warn('settings', text)
   try {
+    const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
+    for (const text of context.warnings ?? []) log.warn('settings', text)
     const starting = startService(context, resolved, access, log)
     // The `createBackend` of a module may wait for its server for ever.
     const isModule = resolved.backend.value?.type === 'module'
@@ -37,6 +38,11 @@ export async function serve(given: CommandContext): Promise<number> {
     const signal = service instanceof Service ? await service.run(stopped) : service
     log.end({ code: exitCode.done, whose: 'mandate', why: `asked to stop by ${signal}` })
     return exitCode.done
+  } catch (error) {
+    if (format !== 'json') throw error
+    const code = exitCodeOf(error)
+    log.end({ code, whose: 'mandate', why: 'see the error', details: explain(error) })
+    return code
   } finally {
     await log.flush(1000)
   }
