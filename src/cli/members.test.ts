@@ -63,11 +63,9 @@ it('refuses two addresses for one id', async () => {
   await expect(members({ operands } as never)).rejects.toThrow("'d' has two addresses")
 })
 
-it.each(['c=127.0.0.1:7403', 'c@127.0.0.1:7403', 'c,d'])(
+it.each(['c=127.0.0.1:7403', 'c@127.0.0.1:7403', '127.0.0.1:7403', 'c,d'])(
   'refuses to remove %s, which is no id',
   async (peer) => {
-    await expect(members({ operands: ['remove', peer] } as never)).rejects.toThrow(
-      'by its id alone, such as c',
-    )
+    await expect(members({ operands: ['remove', peer] } as never)).rejects.toThrow('by its id alone')
   },
 )

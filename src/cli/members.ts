@@ -2,6 +2,7 @@
 import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
 import { missingQuorum, TWO_PEERS } from '../backends/embedded/missing-quorum.ts'
+import { isPeerId } from '../backends/embedded/options.ts'
 import type { MembersChange, RaftBackend } from '../backends/raft.ts'
 import type { ClusterMembers } from '../cluster/messages.ts'
 import { MandateError, isMandateError } from '../errors.ts'
@@ -77,9 +78,10 @@ function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> 
 
 /** An unknown id counts as removed before, so a peer with its address would stay a member. */
 function idOf(peer: string): string {
-  const [id = ''] = peer.split(/[=@,\s]/)
-  if (id === peer) return id
-  throw new UsageError(`'${peer}' is not an id: name each peer to remove by its id alone, such as ${id}`)
+  if (isPeerId(peer)) return peer
+  throw new UsageError(
+    `'${peer}' is not an id: name each peer by its id alone, as in mandate members remove c`,
+  )
 }
 
 function addressesOf(peers: readonly string[]): Readonly<Record<string, string>> {
