@@ -31,9 +31,10 @@ export function strayBlank(option: string, value: string): Warning {
 /** An authority that OpenSSL skips. Connections fail only when the servers get certificates of that one. */
 export function damagedAuthority(
   tls: boolean | { readonly ca?: Pem | readonly Pem[] | undefined } | undefined,
+  option = 'tls',
 ): Warning {
   const damage = typeof tls === 'object' ? damageIn(pemOf(tls?.ca || '') ?? '') : undefined
   if (damage === undefined) return undefined
   const message = `in the authorities for TLS, ${damage}: repair or remove that certificate`
-  return new MandateError('INVALID_OPTIONS', message, { option: 'tls' })
+  return new MandateError('INVALID_OPTIONS', message, { option })
 }

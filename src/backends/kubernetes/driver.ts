@@ -112,7 +112,7 @@ export class KubernetesDriver implements StoreDriver {
       this.#options.access({ ended: this.#ended.signal, onSlow }),
       o.signal,
     )
-    const damage = damagedAuthority({ ca: access.authorities() })
+    const damage = damagedAuthority({ ca: access.authorities() }, 'kubeconfig')
     if (damage !== undefined) this.#env.report({ during: 'getting credentials', error: damage })
     const client = new ApiClient(access)
     const { server } = access

@@ -147,10 +147,6 @@ function causeAndFix(stage: ProbeStage, refusal: string | undefined): readonly [
       'Start this process again when that is over',
     ]
   const cause = 'no second connection was free to test notices'
-  return refusal
-    ? [`${cause} (${refusal})`, 'Start this process again when two are free']
-    : [
-        `${cause}, as with a slow network, a busy pool or a pool of one connection`,
-        'A pool needs two free connections at the start',
-      ]
+  const why = refusal ? ` (${refusal})` : ', as with a slow network, a busy pool or a pool of one connection'
+  return [cause + why, 'Start this process again when two are free']
 }

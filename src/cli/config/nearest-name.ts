@@ -1,8 +1,8 @@
-/** The name that a misspelt one was meant to be: at most two characters differ, and not all after a prefix. */
+/** The name that a misspelt one was meant to be: at most two characters differ. The `MANDATE_` of a variable is no likeness. */
 export function nearestName(misspelt: string, names: readonly string[]): string | undefined {
   const [nearest] = names
     .map((name) => ({ name, edits: editsBetween(misspelt, name) }))
-    .filter(({ name, edits }) => edits <= 2 && edits < name.replace(/^[A-Z]+_/, '').length)
+    .filter(({ name, edits }) => edits <= 2 && edits <= name.replace(/^MANDATE_/, '').length / 2)
     .toSorted((a, b) => a.edits - b.edits)
   return nearest?.name
 }
