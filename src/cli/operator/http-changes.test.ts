@@ -9,7 +9,8 @@ const asked = { authorization: secret, 'x-requested-with': 'test' }
 
 /** `a` leads `billing`, and `b` waits. */
 async function setUp({ hasToken = true } = {}) {
-  const backend = memory()
+  // A lease that a busy machine does not end.
+  const backend = memory({ timing: { leaseMs: 60_000 } })
   const [a, b] = ['a', 'b'].map((id) =>
     createElection({ name: 'billing', backend, candidate: { id }, logger: false }),
   )
