@@ -26,6 +26,11 @@ it('a refusal by the server is not called an outage', () => {
   expect(String(sqlFailure(error, MYSQL, []))).toContain('refuses it: The table is full')
 })
 
+it("an application's table of the same name is blamed on the prefix", () => {
+  const error = Object.assign(new Error("Unknown column 'scope'"), { code: 'ER_BAD_FIELD_ERROR' })
+  expect(String(sqlFailure(error, MYSQL, []))).toContain('choose another prefix: Unknown column')
+})
+
 it.each([
   ['ops', 'CREATE DATABASE ops'],
   ['shop', 'at the end of the URL'],

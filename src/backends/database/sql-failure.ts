@@ -2,11 +2,11 @@
 import { isError, MandateError, messageOf } from '../../errors.ts'
 import type { MandateErrorCode, MandateErrorDetails } from '../../errors.ts'
 
-type Problem = 'login' | 'rights' | 'missing' | 'database' | 'locked' | 'readOnly'
+type Problem = 'login' | 'rights' | 'missing' | 'database' | 'locked' | 'readOnly' | 'foreign'
 
 export interface SqlServer {
   readonly name: string
-  /** The database's error codes, by their meaning. `missing`: a table does not exist. */
+  /** The database's error codes, by their meaning. `missing`: a table does not exist. `foreign`: it has other columns. */
   readonly codes: Readonly<Record<Problem, RegExp>>
   /** The codes of refusals that last as long as the connection, also after their cause was mended. */
   readonly spoilt?: RegExp
@@ -75,6 +75,10 @@ export function sqlFailure(
     failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
   if (is('locked'))
     return unavailable('an open transaction holds the row of the election, or its table is locked')
+  if (is('foreign'))
+    return unavailable(
+      `${name} refuses it: a table that begins with \`prefix\` has other columns, so choose another prefix`,
+    )
   if (is('readOnly') && !reason.includes('accepting connections'))
     return unavailable('this server only reads, as a replica does')
   if (Reflect.get(error, 'syscall') === 'open') return unavailable('a file that the URL names cannot be read')

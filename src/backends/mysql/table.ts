@@ -16,6 +16,7 @@ export const MYSQL: SqlServer = {
     login: /^(ER_ACCESS_DENIED_ERROR|PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED)$/,
     rights: /^ER_(DB|TABLE|COLUMN)ACCESS_DENIED/,
     missing: /^ER_NO_SUCH_TABLE$/,
+    foreign: /^ER_(BAD_FIELD_ERROR|WRONG_VALUE_COUNT_ON_ROW)$/,
     database: /^ER_(BAD|NO)_DB_ERROR$/,
     locked: /^ER_LOCK_WAIT_TIMEOUT$/,
     readOnly: /^ER_(OPTION_PREVENTS_STATEMENT|CANT_EXECUTE_IN_READ_ONLY|READ_ONLY_MODE)/,

@@ -17,6 +17,7 @@ const SERVER = {
     login: /^28/,
     rights: /^(42501|3F000)$/,
     missing: /^42P01$/,
+    foreign: /^42703$/,
     database: /^3D000$/,
     locked: /^55P03$/,
     readOnly: /^(25006|55000)$/,
