@@ -11,6 +11,7 @@ import type { BackendEnv } from './backend.ts'
 import { defineBackend } from './define-backend.ts'
 import { absolutePaths } from './embedded/absolute-paths.ts'
 import type { ClusterView, StatusRequest } from './embedded/cluster-view.ts'
+import { TWO_VOTERS } from './embedded/missing-quorum.ts'
 import { isPeerId } from './embedded/options.ts'
 import { anything, checkOptions, oneOf } from './option-problems.ts'
 import type { DiscoveringDriver } from './raft/discovering-driver.ts'
@@ -19,6 +20,7 @@ import { ownPlace, problemOfListener } from './raft/own-place.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import type { RaftBackend } from './raft/raft-backend.ts'
 import { strayBlank, warningOnce } from './option-warnings.ts'
+import { warn } from './warn.ts'
 
 const EXPECT_MAX = 15
 /** `mandate run` has it by default, also as a client of replicas whose own lease is shorter. */
@@ -109,6 +111,9 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
   const { dataDir, ...files } = absolutePaths(options)
   let driver!: DiscoveringDriver
   const create = (env: BackendEnv): DiscoveringDriver => {
+    // This is not a failure, so a program that listens for failures is not notified.
+    if (expect === 2 && options.onBackgroundFailure === undefined)
+      warn({ during: 'start', error: new Error(TWO_VOTERS) })
     const isReplica = expect !== undefined && listen !== undefined
     const credentials = credentialsOf(files, isReplica ? self : undefined, (failure) => env.report(failure))
     driver = discoveringDriver(

@@ -20,3 +20,8 @@ it.each([
   const settings = { lease: {}, grace: { value: 1000 }, wait: {} }
   expect(checkTimes(settings as never, { type: 'raft', peers: {}, ...keys } as never).leaseMs).toBe(expected)
 })
+
+it('tells two replicas that find each other to expect three, because a third one would not vote', () => {
+  const backend = { type: 'raft', peers: {}, discover: 'dns:peers:7401', expect: 2 }
+  expect(pitfallsOf(backend as never)).toEqual([expect.stringContaining('with expect=3')])
+})

@@ -1,5 +1,5 @@
 /** Warnings about settings that do something else than most users expect. */
-import { TWO_PEERS } from '../backends/embedded/missing-quorum.ts'
+import { TWO_PEERS, TWO_VOTERS } from '../backends/embedded/missing-quorum.ts'
 import { isEmbedded } from './backends/description.ts'
 import type { BackendDescription, EmbeddedDescription } from './backends/description.ts'
 import { timingIn } from './backends/embedded.ts'
@@ -13,7 +13,8 @@ export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): rea
   if (!isEmbedded(backend)) return []
   const { peers, quorum, dataDir, expect, self, listen, discover } = backend
   const found: string[] = []
-  if ((expect ?? Object.keys(peers).length) === 2 && quorum !== false) found.push(TWO_PEERS)
+  if ((expect ?? Object.keys(peers).length) === 2 && quorum !== false)
+    found.push(expect === undefined ? TWO_PEERS : TWO_VOTERS)
   if (!isPeer(backend) && dataDir !== undefined)
     found.push(
       `the data folder ${dataDir} has no effect, because this process is no peer: ${howToBePeer(backend)}`,

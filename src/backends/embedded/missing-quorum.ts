@@ -14,6 +14,10 @@ const SILENT_MS = 5000
 export const TWO_PEERS =
   'a cluster of 2 peers has no leader while one of them is down: add a third peer (`mandate peer` on any machine is enough)'
 
+/** A third replica would only be a spare, which needs a majority to take over a vote. */
+export const TWO_VOTERS =
+  'a cluster of 2 voters has no leader while one of them is down: stop all replicas, move their data folders away, and start three or more with expect=3'
+
 /** One line for people, or undefined when there is a quorum. `showsRoles`: of the peers, which only Raft's have. */
 export function missingQuorum(
   { answers, silent, noCluster }: ClusterView,

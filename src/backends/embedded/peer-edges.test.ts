@@ -2,7 +2,9 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { raftWire } from '../../cluster/wire.ts'
 import { systemClock } from '../../system/clock.ts'
 import { systemRandom } from '../../system/random.ts'
+import { freePorts } from '../../cli/free-ports.ts'
 import { withBothNames } from '../clock-option.ts'
+import { raft } from '../raft.ts'
 import { peerEdges } from './peer-edges.ts'
 
 const env = { clock: withBothNames(systemClock()), random: systemRandom(), report: () => undefined }
@@ -25,4 +27,14 @@ it('warns two peers that one failure ends all leaderships, unless the program li
   expect(warnings(2, { onBackgroundFailure: () => undefined })).toEqual([])
   expect(warnings(2, { self: undefined, dataDir: undefined })).toEqual([])
   expect(warnings(2, {}, { ...raftWire, engine: 'bully-classic' })).toEqual([])
+})
+
+it('warns two replicas that find each other', async () => {
+  const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  onTestFinished(() => emitted.mockRestore())
+  const addresses = (await freePorts(2)).map((port) => `127.0.0.1:${port}`)
+  const backend = raft({ discover: addresses, expect: 2, listen: addresses[0] })
+  onTestFinished(() => backend.close())
+  await backend.start()
+  expect(String(emitted.mock.calls[0]?.[0])).toContain('with expect=3')
 })
