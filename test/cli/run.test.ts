@@ -114,6 +114,11 @@ describe('run', { concurrent: true }, () => {
     [['run', 'job', ...memory, '--lease', '10ms', '--', 'true'], 78, 'Choose a longer lease'],
     [['peer', '--backend', 'raft://a@127.0.0.1:1?self=a', '--data', job], 78, 'cannot be used (ENOTDIR'],
     [['peer', '--backend', 'raft://a@127.0.0.1:1?self=a', '--data', ''], 78, '--data is empty'],
+    [
+      ['run', 'job', ...memory, '--health', 'false', '--wait', '1s', '--', 'true'],
+      75,
+      'health check has not passed',
+    ],
     [['resign', 'job'], 78, 'No backend is named'],
     [['resign', 'job', '--backend', 'etcd://127.0.0.1:1'], 78, 'Send SIGTERM'],
     [['transfer', 'job', '--to', 'b', '--backend', 'zk://127.0.0.1:1'], 78, 'leadership.transfer(to)'],

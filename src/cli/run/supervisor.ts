@@ -129,7 +129,10 @@ export class Supervisor {
     if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
     if (leadership === 'stopped') return this.#stoppedEnding()
     if (leadership === 'not-elected') {
-      const reason = await whyNotElected({ backend, election }, this.#stop.signal, lastFailure)
+      const reason =
+        this.#parts.health?.isHealthy === false
+          ? 'the health check has not passed'
+          : await whyNotElected({ backend, election }, this.#stop.signal, lastFailure)
       const why = `not elected within ${formatDuration(waitMs)}${reason === '' ? '' : `: ${reason}`}`
       return { code: exitCode.notElected, whose: 'mandate', why }
     }
