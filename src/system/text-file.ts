@@ -21,6 +21,9 @@ export function decodeLines(bytes: Uint8Array): string {
   return decodeText(bytes).replace(/\r\n?/g, '\n')
 }
 
+/** A `---` at the end begins a second, empty document, which the YAML parser refuses. */
+export const oneDocument = (yaml: string): string => yaml.replace(/\n---\s*$/, '\n')
+
 /** The message of the YAML parser with its place, and without the excerpt of the file, which may hold secrets. */
 export function yamlProblem({ message }: Error): string {
   const [what = ''] = message.split(/:?\n/)

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import type { Document } from 'yaml'
-import { decodeLines, yamlProblem } from '../../system/text-file.ts'
+import { decodeLines, oneDocument, yamlProblem } from '../../system/text-file.ts'
 import { isRecord } from './file-values.ts'
 import { readable } from '../readable.ts'
 
@@ -23,7 +23,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
   try {
     const text = decodeLines(readFileSync(path))
     const { isScalar, parseDocument, visit } = await import('yaml')
-    const document: Document = parseDocument(text)
+    const document: Document = parseDocument(oneDocument(text))
     // A key may be an id that looks like a number.
     visit(document, {
       Pair: (_, { key, value }) => {

@@ -40,6 +40,11 @@ users:
 `
 
 describe('a kubeconfig', () => {
+  it('may end with the mark of another document', async () => {
+    const text = `---${config('{ token: first }')}---\n`
+    expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })
+  })
+
   it('may have the empty values and merge keys of a template', async () => {
     const text = `common: &common { token: first }${config("{ <<: *common, as: '', as-groups: [] }")}`
     expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })

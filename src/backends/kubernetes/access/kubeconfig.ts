@@ -5,7 +5,7 @@ import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreign-data.ts'
 import { MandateError } from '../../../errors.ts'
 import { namedExports } from '../../../system/named-exports.ts'
-import { decodeLines, yamlProblem } from '../../../system/text-file.ts'
+import { decodeLines, oneDocument, yamlProblem } from '../../../system/text-file.ts'
 import { ApiFailure } from '../api-failure.ts'
 import type { ClusterAccess } from './access.ts'
 import { execCredentials, type ExecEntry, type ExecSurroundings } from './exec-credential.ts'
@@ -171,7 +171,7 @@ async function parsedFile(path: string): Promise<Fields | undefined> {
     )
   })
   try {
-    const document = parseDocument(source, { merge: true })
+    const document = parseDocument(oneDocument(source), { merge: true })
     const [error] = document.errors
     if (error !== undefined) throw error
     // Keeps every value as text, even one that YAML reads as a number: `namespace: 2024`, `password: 0123`.
