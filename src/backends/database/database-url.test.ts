@@ -102,7 +102,7 @@ it("reports other programs' keys for TLS in the URL of PostgreSQL", () => {
 })
 
 it("reports other programs' keys for TLS in the URL of MySQL", () => {
-  for (const key of ['ssl-mode=REQUIRED', 'sslmode=require', 'useSSL=true'])
+  for (const key of ['ssl-mode=REQUIRED', 'sslmode=require', 'useSSL=true', 'sslaccept=strict'])
     expect(String(ignoredKeys({ database: `mysql://h/shop?${key}` }))).toContain('not encrypted')
   for (const keys of ['ssl-mode=DISABLED', 'ssl-mode=REQUIRED&ssl={}'])
     expect(ignoredKeys({ database: `mysql://h/shop?${keys}` })).toEqual([])

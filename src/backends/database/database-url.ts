@@ -92,7 +92,7 @@ export function ignoredKeys({
     /^postgres.*[?&](tls|tls-ca|ssl-mode|sslMode)=(?!false|0|disable)/.test(url) &&
       !/[?&]ssl(mode)?=/.test(url) &&
       'the client of PostgreSQL does not know the TLS key of this URL: for TLS write sslmode=verify-full, and sslrootcert=FILE',
-    /^mysql.*[?&](ssl-?mode|useSSL)=(?!false|0|disable)/i.test(url) &&
+    /^mysql.*[?&](ssl-?mode|useSSL|sslaccept)=(?!false|0|disable)/i.test(url) &&
       !keys.has('ssl') &&
       'mysql2 does not know the TLS key of this URL, so the connection is not encrypted: for TLS write ssl={"verifyIdentity":true}',
     url.startsWith('postgres') &&

@@ -2,12 +2,18 @@ import { describe, expect, it } from 'vitest'
 import { fromObject, parse } from '../../testing/backend-descriptions.ts'
 import { resolveConfig } from '../config/config.ts'
 import { hideSecretsOfUrl } from '../secrets.ts'
+import { commandLineProblem } from './database.ts'
 import { backendFrom } from './index.ts'
 
 const withLogin = 'postgres://app:s3cr-t!@db.example:5432/shop?sslmode=require'
 const inVariable = { env: { MANDATE_BACKEND: withLogin }, flags: {}, cwd: '/' }
 
 describe('the URL of a database', () => {
+  it('is not said to hold a password if a key follows its port', () => {
+    expect(commandLineProblem('redis://h:6379&prefix=shop')).toContain("write '?' before the first key")
+    expect(commandLineProblem('redis://app:12&a=b@h')).toContain('holds a password')
+  })
+
   it('is kept as its client reads it, without our own keys', () => {
     expect(parse(`${withLogin}&lease=5s&prefix=ops.mandate`)).toEqual({
       ...{ type: 'postgres', url: withLogin },
