@@ -80,7 +80,7 @@ function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> 
 function idOf(peer: string): string {
   if (isPeerId(peer)) return peer
   throw new UsageError(
-    `'${peer}' is not an id: name each peer by its id alone, as in mandate members remove c`,
+    `'${peer}' is not an id: name each peer by its id alone, as \`mandate members\` lists it`,
   )
 }
 

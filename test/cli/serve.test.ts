@@ -127,7 +127,12 @@ describe('mandate serve', () => {
     const config = join(stage.folder, 'mandate.json')
     writeFileSync(config, JSON.stringify({ log: { format: 'json' }, backend: 'memory://' }))
     const { code, stderr } = await stage.finish(['serve', '--config', config, '--valid-for', '0s', 'billing'])
-    expect(JSON.parse(stderr)).toMatchObject({ event: 'exited', exitCode: code, election: 'billing' })
+    expect(code).toBe(78)
+    expect(JSON.parse(stderr)).toMatchObject({
+      exitCode: 78,
+      election: 'billing',
+      msg: expect.stringContaining('valid-for is 0'),
+    })
   })
 
   test('reports a loss at once, and campaigns again', async () => {

@@ -28,7 +28,7 @@ it('a refusal by the server is not called an outage', () => {
 
 it("an application's table of the same name is blamed on the prefix", () => {
   const error = Object.assign(new Error("Unknown column 'scope'"), { code: 'ER_BAD_FIELD_ERROR' })
-  expect(String(sqlFailure(error, MYSQL, []))).toContain('choose another prefix: Unknown column')
+  expect(String(sqlFailure(error, MYSQL, []))).toContain('another prefix at once: Unknown column')
 })
 
 it.each([

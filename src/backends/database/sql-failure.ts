@@ -77,7 +77,7 @@ export function sqlFailure(
     return unavailable('an open transaction holds the row of the election, or its table is locked')
   if (is('foreign'))
     return unavailable(
-      `${name} refuses it: a table that begins with \`prefix\` has other columns, so choose another prefix`,
+      `${name} refuses it: a table whose name begins with \`prefix\` has other columns. Repair it, or give all processes another prefix at once`,
     )
   if (is('readOnly') && !reason.includes('accepting connections'))
     return unavailable('this server only reads, as a replica does')

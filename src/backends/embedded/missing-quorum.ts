@@ -16,7 +16,7 @@ export const TWO_PEERS =
 
 /** A third replica would only be a spare, which needs a majority to take over a vote. */
 export const TWO_VOTERS =
-  'a cluster of 2 voters has no leader while one of them is down: stop all replicas, move their data folders away, and start three or more with expect=3'
+  'a cluster of 2 voters has no leader while one of them is down: stop all replicas, move their data folders away, and start three with expect=3 and a `discover` that finds them all, also in clients'
 
 /** One line for people, or undefined when there is a quorum. `showsRoles`: of the peers, which only Raft's have. */
 export function missingQuorum(

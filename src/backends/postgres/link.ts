@@ -148,5 +148,5 @@ function causeAndFix(stage: ProbeStage, refusal: string | undefined): readonly [
     ]
   const cause = 'no second connection was free to test notices'
   const why = refusal ? ` (${refusal})` : ', as with a slow network, a busy pool or a pool of one connection'
-  return [cause + why, 'Start this process again when two are free']
+  return [cause + why, 'Start this process again when two can be opened']
 }

@@ -10,7 +10,7 @@ const inVariable = { env: { MANDATE_BACKEND: withLogin }, flags: {}, cwd: '/' }
 
 describe('the URL of a database', () => {
   it('is not said to hold a password if a key follows its port', () => {
-    expect(commandLineProblem('redis://h:6379&prefix=shop')).toContain("write '?' before the first key")
+    expect(commandLineProblem('redis://app@h:6379&prefix=shop')).toContain("write '?' before the first key")
     expect(commandLineProblem('redis://app:12&a=b@h')).toContain('holds a password')
   })
 

@@ -122,7 +122,7 @@ export function databaseObject(text: string): Readonly<Record<string, unknown>> 
 export function commandLineProblem(text: string): string | undefined {
   const withoutUser = text.replace(/\/\/[^:/@]*@/, '//')
   if (databaseObject(text) === undefined || hideSecretsOfUrl(withoutUser) === withoutUser) return undefined
-  if (/^[^@?]*:\d+&[\w-]+=[^@]*$/.test(text))
+  if (/^[^@?]*:\d+&[\w-]+=[^@]*$/.test(withoutUser))
     return "a key stands in the address: write '?' before the first key"
   return (
     'the URL holds a password, and everybody on this machine can read a command line: put it into the variable ' +

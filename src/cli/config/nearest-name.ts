@@ -1,4 +1,4 @@
-/** The name that a misspelt one was meant to be: at most two characters differ. The `MANDATE_` of a variable is no likeness. */
+/** The name that a misspelt one was meant to be. At most two characters differ, or one if the name is very short. */
 export function nearestName(misspelt: string, names: readonly string[]): string | undefined {
   const [nearest] = names
     .map((name) => ({ name, edits: editsBetween(misspelt, name) }))
