@@ -22,7 +22,8 @@ export function decodeLines(bytes: Uint8Array): string {
 }
 
 /** A `---` at the end begins a second, empty document, which the YAML parser refuses. */
-export const oneDocument = (yaml: string): string => yaml.replace(/\n---\s*$/, '\n')
+export const oneDocument = (yaml: string): string =>
+  yaml.replace(/\n---(?: +#.*| *)(?:\n(?:--- |---$)? *(?:#.*)?)*(?![^])/m, '\n')
 
 /** The message of the YAML parser with its place, and without the excerpt of the file, which may hold secrets. */
 export function yamlProblem({ message }: Error): string {

@@ -41,7 +41,7 @@ users:
 
 describe('a kubeconfig', () => {
   it('may end with the mark of another document', async () => {
-    const text = `---${config('{ token: first }')}---\n`
+    const text = `---${config('{ token: first }')}---\n# Source: empty.yaml\n---\n`
     expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })
   })
 
