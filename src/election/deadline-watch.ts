@@ -23,7 +23,7 @@ export class DeadlineWatch {
     this.#clock = clock
   }
 
-  /** How long ago the timer was due. */
+  /** How late the timer is, in ms. Negative before it is due. */
   get lateMs(): number {
     return this.#clock.monotonicMs() - this.#dueMs
   }

@@ -52,7 +52,7 @@ export interface Election<G extends Guarantee = 'linearizable'> {
   observe(o?: Cancellable): AsyncIterable<ElectionState<G>>
   /**
    * Reads the present state: `led` or `vacant`. Beside `observe()`, some backends answer with its newest state.
-   * That takes no I/O, nor does the answer of an embedded peer: a loop without a pause keeps renewals from running.
+   * Embedded peers also answer from memory. Pause between calls in a loop, or the lease is not renewed.
    * @throws BACKEND_UNAVAILABLE if it is unknown; CANCELLED, CLOSED, UNAUTHORIZED, FORBIDDEN
    */
   current(o?: Cancellable): Promise<ElectionState<G>>

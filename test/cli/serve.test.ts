@@ -123,7 +123,7 @@ describe('mandate serve', () => {
     expect(JSON.parse(stderr)).toMatchObject({ event: 'exited', exitCode: 78, election: 'billing' })
   })
 
-  test('so is one after a file has chosen that format', async () => {
+  test('a fatal error is JSON if the configuration file chooses that format', async () => {
     const config = join(stage.folder, 'mandate.json')
     writeFileSync(config, JSON.stringify({ log: { format: 'json' }, backend: 'memory://' }))
     const { code, stderr } = await stage.finish(['serve', '--config', config, '--valid-for', '0s', 'billing'])

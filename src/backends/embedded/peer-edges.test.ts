@@ -29,7 +29,7 @@ it('warns two peers that one failure ends all leaderships, unless the program li
   expect(warnings(2, {}, { ...raftWire, engine: 'bully-classic' })).toEqual([])
 })
 
-it('warns two replicas that find each other', async () => {
+it('warns of a cluster with discover and expect=2', async () => {
   const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
   onTestFinished(() => emitted.mockRestore())
   const addresses = (await freePorts(2)).map((port) => `127.0.0.1:${port}`)

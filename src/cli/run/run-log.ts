@@ -199,7 +199,7 @@ function prettyFormat(env: NodeJS.ProcessEnv): (event: RunEvent) => string {
   }
 }
 
-/** The format that flags and variables ask for. */
+/** The log format that `--log-format` or its variable names. */
 export function formatIn(args: readonly string[], env: NodeJS.ProcessEnv): LogFormat {
   const flagAt = args.findIndex((arg) => arg === '--log-format' || arg.startsWith('--log-format='))
   const flag =
@@ -207,7 +207,7 @@ export function formatIn(args: readonly string[], env: NodeJS.ProcessEnv): LogFo
   return (flag ?? env['MANDATE_LOG_FORMAT'])?.toLowerCase() === 'json' ? 'json' : 'pretty'
 }
 
-/** For an error before the settings are known. */
+/** Logs an error that occurs before the settings are known. */
 export async function endBeforeStart(
   args: readonly string[],
   env: NodeJS.ProcessEnv,

@@ -54,7 +54,7 @@ const leaderBackOffMs = [50, 250] as const
 
 /** After a connection that lasted this long, in ms, the voters that its peer named are trusted for one dial. */
 const STEADY_MS = 3000
-/** The only peer is dialled again if it says nothing for this long after `change`, in ms. */
+/** With only one peer, `change()` waits this long for a message before it dials again, in ms. */
 const SILENT_MS = 1000
 
 export function connectAsClient<FromHolder, ToHolder>(
