@@ -40,6 +40,7 @@ export class FaultProxy {
   #cut: { readonly direction: Direction; bytes: number } | undefined
   #request: { readonly matches: Matcher; readonly afterMs: number } | undefined
   #answer: Matcher | undefined
+  #firstHeld: Matcher | undefined
 
   private constructor(target: string | number) {
     this.#target = addressOf(target)
@@ -89,6 +90,11 @@ export class FaultProxy {
   /** Holds all data, including the ends of connections, without notice to either side, until `heal`. */
   blackHole(direction: Direction | 'both' = 'both'): void {
     for (const each of directions(direction)) this.#hole[each] = true
+  }
+
+  /** Holds the first request that matches, and all later ones, until `heal`. */
+  blackHoleFrom(matches: Matcher): void {
+    this.#firstHeld = matches
   }
 
   /** Resets every connection, as a middlebox may do. New ones are accepted. */
@@ -187,6 +193,10 @@ export class FaultProxy {
   }
 
   #came(line: Line, direction: Direction, piece: Buffer): void {
+    if (direction === 'up' && this.#firstHeld?.(piece) === true) {
+      this.#firstHeld = undefined
+      this.blackHole('up')
+    }
     if (direction === 'up' && this.#request?.matches(piece) === true) {
       line.losing = true
       this.#later(this.#request.afterMs, () => this.#break(line, 'reset'))

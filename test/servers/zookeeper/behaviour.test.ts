@@ -10,6 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } 
 import type { Backend, BackgroundFailure } from '../../../src/backends/backend.ts'
 import { zookeeper, type ZooKeeperOptions } from '../../../src/backends/zookeeper.ts'
 import { isZooKeeperError } from '../../../src/clients/zookeeper/error-codes.ts'
+import { ownPath } from '../../../src/clients/zookeeper/layout.ts'
 import { createElection, isMandateError, type MandateError } from '../../../src/index.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { selfSigned } from '../certificates.ts'
@@ -448,4 +449,19 @@ it('after a slow handshake, the first win waits for a renewal that heartbeats pr
   const leadership = await winning
   // A lease that counts from the handshake ends at most 6 s after the healing.
   expect(leadership.remainingMs() + performance.now() - healedMs).toBeGreaterThan(7000)
+})
+
+it('after a stall behind the handshake, the first win waits for a renewal, too', async () => {
+  const proxy = await FaultProxy.to(servers.addresses[0]!)
+  onTestFinished(() => proxy.close())
+  proxy.blackHoleFrom((piece) => piece.includes(ownPath))
+  const backend = backendOn({ servers: [proxy.address], sessionMs: 8000 })
+  const winning = electionOn(backend, 'a', 'slow-opening').campaign()
+  await expect.poll(() => proxy.isHolding(() => true), { timeout: 30_000 }).toBe(true)
+  const stalledMs = performance.now()
+  await pause(2000)
+  await proxy.heal()
+  const leadership = await winning
+  // A lease that counts from the handshake ends less than 8 s after the stall began.
+  expect(leadership.remainingMs() + performance.now() - stalledMs).toBeGreaterThan(8000)
 })
