@@ -5,6 +5,7 @@ import { campaign } from './campaign.ts'
 import type { Entry } from './candidacy.ts'
 import type { CampaignContext, CampaignOptions } from './campaign.ts'
 import { DrainedCandidate } from './drained-candidate.ts'
+import { EventLoopTurns } from './event-loop-turns.ts'
 import { HealthWatch } from './health.ts'
 import { checkLeadOptions, leadUntilDone } from './lead.ts'
 import type { AnyWork, LeadOptions, Work } from './lead.ts'
@@ -12,7 +13,7 @@ import { currentState, statesOf } from './observe.ts'
 import type { ElectionState, StateSource } from './observe.ts'
 import { checkCallback, electionSettings, signalOf } from './options.ts'
 import type { ElectionOptions, ElectionSettings } from './options.ts'
-import { linkSignals } from './waiting.ts'
+import { linkSignals, pause } from './waiting.ts'
 import { MandateError, isMandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
 
@@ -52,7 +53,6 @@ export interface Election<G extends Guarantee = 'linearizable'> {
   observe(o?: Cancellable): AsyncIterable<ElectionState<G>>
   /**
    * Reads the present state: `led` or `vacant`. Beside `observe()`, some backends answer with its newest state.
-   * Embedded peers also answer from memory. Pause between calls in a loop, or the lease is not renewed.
    * @throws BACKEND_UNAVAILABLE if it is unknown; CANCELLED, CLOSED, UNAUTHORIZED, FORBIDDEN
    */
   current(o?: Cancellable): Promise<ElectionState<G>>
@@ -79,6 +79,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   readonly drain: DrainedCandidate | null
   entry: Entry | undefined
   readonly #closed = new AbortController()
+  readonly #turns: EventLoopTurns
   /** The newest `lead()` or `campaign()`. */
   #running: Promise<unknown> = Promise.resolve()
   #share: SessionShare | undefined
@@ -93,6 +94,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     this.name = settings.name
     this.candidateId = settings.candidateId
     const { health, backend, candidateId } = settings
+    this.#turns = new EventLoopTurns(backend.env.clock)
     this.health =
       health === null
         ? null
@@ -156,6 +158,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   readonly current = async (o: Cancellable = {}): Promise<ElectionState<G>> => {
     const signal = signalOf(o)
     this.#refuseIfClosed()
+    if (this.#turns.isOverdue()) await pause(this.env.clock, 0, this.closed)
     return (await currentState(this, signal)) as ElectionState<G>
   };
 
@@ -198,6 +201,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   async #close(): Promise<void> {
     this.#closed.abort(this.#closedError())
+    this.#turns.close()
     // The signal ends `lead()` and campaigns. A leadership of `campaign()` is released here.
     await Promise.allSettled([this.#running])
     await this.entry?.release()
