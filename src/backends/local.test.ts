@@ -12,6 +12,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -285,6 +286,44 @@ describe('local', () => {
     await expect(backend.share({ candidateId: 'a' }, {})).rejects.toMatchObject(refused)
     make.mockRestore()
     await backend.close()
+  })
+
+  it('names the folder if its disk fills up after the session has opened', async () => {
+    const told: string[] = []
+    const backend = local({ folder, onBackgroundFailure: ({ error }) => told.push(String(error)) })
+    await createElection({ name: 'first', backend }).campaign()
+    const [session = ''] = new Folder(folder).sessions()
+    const draft = join(folder, 'sessions', session, 'record')
+    symlinkSync('/dev/full', draft)
+    const winning = createElection({ name: 'second', backend }).campaign()
+    await expect
+      .poll(() => told[0], { timeout: 30_000 })
+      .toContain(`${folder} cannot be used: its disk is full`)
+    rmSync(draft)
+    expect((await winning).isValid()).toBe(true)
+    await backend.close()
+  })
+
+  it.each([1, 3])('lets timers run during %i loops of current() without a pause', async (loops) => {
+    const backend = local({ folder })
+    const election = createElection({ name: 'billing', backend })
+    await election.current()
+    const timer = { hasFired: false }
+    setTimeout(() => (timer.hasFired = true))
+    const loop = async (): Promise<boolean> => {
+      for (let call = 0; call < 10_000 && !timer.hasFired; call++) await election.current()
+      return timer.hasFired
+    }
+    expect(await Promise.all(Array.from({ length: loops }, loop))).not.toContain(false)
+    await backend.close()
+  })
+
+  it('answers a loop of current() while a manual clock stands still, and leaves no timer', async () => {
+    const clock = manualClock()
+    const election = createElection({ name: 'billing', backend: local({ folder, clock }) })
+    for (let call = 0; call < 200; call++) await election.current()
+    await election.close()
+    expect(clock.pendingTimers()).toBe(0)
   })
 
   it('refuses a file in the place of the folder', async () => {

@@ -84,7 +84,7 @@ export class Folder {
   }
 
   make(path: string): void {
-    if (!unless(['EEXIST'], () => fs.mkdirSync(path))) return
+    if (!unless(['EEXIST'], () => this.#needsRoom(() => fs.mkdirSync(path)))) return
     try {
       this.#share(path, 0o2777)
     } catch (error) {
@@ -98,7 +98,7 @@ export class Folder {
   take(place: string, session: string): boolean {
     const draft = this.at('sessions', session, 'draft')
     this.make(draft)
-    fs.writeFileSync(join(draft, session), '')
+    this.#needsRoom(() => fs.writeFileSync(join(draft, session), ''))
     return unless(['ENOTEMPTY', 'EEXIST'], () => fs.renameSync(draft, this.at(place)))
   }
 
@@ -203,8 +203,17 @@ export class Folder {
 
   /** Writes a file that every user of the folder can read. */
   put(path: string, text: string, options?: fs.WriteFileOptions): void {
-    fs.writeFileSync(path, text, options)
+    this.#needsRoom(() => fs.writeFileSync(path, text, options))
     this.#share(path, 0o666)
+  }
+
+  /** Node's error for a full disk does not say which disk it is. */
+  #needsRoom(write: () => void): void {
+    try {
+      write()
+    } catch (error) {
+      throw (error as NodeJS.ErrnoException).code === 'ENOSPC' ? folderFailure(error, this.path) : error
+    }
   }
 
   /** Every user of the folder must be able to remove the files of the others, including those of root. */
