@@ -13,6 +13,7 @@ import type {
   SessionIdentity,
 } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
+import { Releases } from './releases.ts'
 
 export interface OpenSession extends LivingSession {
   readonly scope: string
@@ -28,8 +29,6 @@ export const STANDBY_LEASES = 3
 /** How long a leader waits before it reads its election again, if notices arrive. */
 const WITH_NOTICES_MS = 3_600_000
 const YIELD_MS = 100
-/** So many releases are remembered. A lock for each order would otherwise fill the memory. */
-const RELEASED_MAX = 1000
 /** The pause between two attempts if another candidate was faster, or a transaction holds the row. */
 const RETRY_MS = [10, 50] as const
 
@@ -46,15 +45,12 @@ export class DatabaseSession implements SessionDriver {
   readonly #quietUntil: number
   /** The elections that each claim holds, or may hold because an answer is missing. */
   readonly #held = new Map<Claim, Claimed & { readonly isWon: boolean }>()
-  /** By election, the token that this session released last. */
-  readonly #released = new Map<string, bigint>()
+  readonly #releases: Releases
   /** The result of the last `renew`. */
   #history: string | undefined
   /** False: the last renewal has failed, or found no session. */
   #isRenewed = true
   #checking: { readonly history: string; readonly done: Promise<unknown> } | undefined
-  /** Releases are sent again after the server was replaced. `due`: the next renewal starts that. */
-  #replay: 'due' | 'begun' | undefined
   #renewal: { readonly sentAt: number; readonly forMs: number }
 
   constructor(host: DatabaseHost, open: OpenSession, on: SessionEvents) {
@@ -64,6 +60,7 @@ export class DatabaseSession implements SessionDriver {
     this.#host = host
     this.#on = on
     this.#identity = { id, candidateId }
+    this.#releases = new Releases(host, id)
     this.#renewal = { sentAt, forMs }
     this.#history = history
     this.#quietUntil = leaseMs > host.timing.leaseMs ? host.history.changedAtMs + leaseMs : -Infinity
@@ -72,7 +69,7 @@ export class DatabaseSession implements SessionDriver {
   async acquire(claim: Claim): Promise<bigint> {
     const { table, notices, env } = this.#host
     // The notice of a release reaches the session that sent it first. Without a pause it would win again and again.
-    if (this.#released.delete(claim.election)) await pause(env.clock, YIELD_MS, claim.signal)
+    if (this.#releases.suspend(claim)) await pause(env.clock, YIELD_MS, claim.signal)
     const quietMs = this.#quietUntil - env.clock.monotonicMs()
     if (quietMs > 0) {
       claim.waiting()
@@ -126,11 +123,16 @@ export class DatabaseSession implements SessionDriver {
 
   async release(claim: Claim): Promise<'released' | 'absent'> {
     const held = this.#held.get(claim)
-    if (held === undefined) return 'released'
+    if (held === undefined) {
+      this.#releases.ended(claim)
+      return 'released'
+    }
+    const history = this.#history
     const isFreed = await this.#host.ask((call) => this.#host.table.free(held, call))
     this.#held.delete(claim)
-    if (isFreed) this.#released.set(claim.election, held.seen)
-    if (this.#released.size > RELEASED_MAX) this.#released.delete(this.#released.keys().next().value!)
+    // A win may have been freed by an earlier attempt, whose answer was lost.
+    const release = isFreed || held.isWon ? { seen: held.seen, history, isFresh: isFreed } : undefined
+    this.#releases.ended(claim, release)
     return isFreed ? 'released' : 'absent'
   }
 
@@ -164,9 +166,8 @@ export class DatabaseSession implements SessionDriver {
     if (history !== this.#history) {
       await this.#checkAll(history)
       this.#history = history
-      this.#replay = 'due'
     }
-    if (this.#replay === 'due') void this.#releaseAgain()
+    void this.#releases.repeat(history)
     this.#renewal = { sentAt, forMs }
     return this.grantedMs
   }
@@ -194,7 +195,8 @@ export class DatabaseSession implements SessionDriver {
     const sentAt = this.#host.env.clock.monotonicMs()
     const standby = (): LivingSession | undefined => {
       const isDue = this.#living.isStandby && sentAt - this.#renewal.sentAt > this.grantedMs / 2
-      return isDue ? this.#living : undefined
+      // Only `renew` notices a new server, which may lack releases.
+      return isDue && this.#releases.isEmpty ? this.#living : undefined
     }
     const seen = await this.#host.read(election, { signal, standby, last, leaseMs: this.grantedMs })
     if (seen.isRenewed) this.#renewal = { sentAt, forMs: this.grantedMs * STANDBY_LEASES }
@@ -262,22 +264,6 @@ export class DatabaseSession implements SessionDriver {
       await checking.done
     } finally {
       if (this.#checking === checking) this.#checking = undefined
-    }
-  }
-
-  /** A promoted standby may also lack releases. No renewal waits for them. */
-  async #releaseAgain(): Promise<void> {
-    this.#replay = 'begun'
-    try {
-      for (const election of [...this.#released.keys()].toReversed())
-        await this.#host.ask(async (call) => {
-          // A new campaign removes the entry, and frees the election itself.
-          const seen = this.#released.get(election)
-          if (seen !== undefined)
-            await this.#host.table.free({ election, session: this.#identity.id, seen }, call)
-        })
-    } catch {
-      this.#replay = 'due'
     }
   }
 }

@@ -1,0 +1,109 @@
+/** A standby is promoted that has a grant of a living session, and lacks its release. */
+import { expect, it, onTestFinished } from 'vitest'
+import { createElection } from '../../election/election.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
+import { defineDatabase } from './define-database.ts'
+import type { ElectionTable } from './election-table.ts'
+
+const LEASE_MS = 1000
+const ofRival = { session: 'rival', token: 100n }
+
+async function leading() {
+  const clock = manualClock()
+  const rows = new Map<string, { readonly session: string | null; readonly token: bigint }>()
+  const server = { history: 'primary', lostAnswers: 0, refusesReads: false, frees: 0 }
+  const table: Partial<ElectionTable> = {
+    prepare: async () => 'scope',
+    join: async () => 0,
+    renew: async () => server.history,
+    read: async (election, { standby }) => {
+      if (server.refusesReads) throw new Error('connection lost')
+      const { session = null, token = 0n } = rows.get(election) ?? {}
+      const leader = session === null ? null : { id: session, token, metadata: {} }
+      return { session, token, leader, freeInMs: leader ? LEASE_MS : 0, isRenewed: standby !== undefined }
+    },
+    take: async ({ election, session, seen }) => (
+      rows.set(election, { session, token: seen + 1n }),
+      seen + 1n
+    ),
+    free: async ({ election, session }) => {
+      server.frees += 1
+      const row = rows.get(election)
+      if (row?.session === session) rows.set(election, { session: null, token: row.token + 1n })
+      if (server.lostAnswers-- > 0) throw new Error('connection lost')
+      return row?.session === session
+    },
+    leave: async () => undefined,
+    close: async () => undefined,
+  }
+  const options = { clock, leaseMs: LEASE_MS, onBackgroundFailure: () => undefined }
+  const backend = defineDatabase(options, () => table as ElectionTable)
+  onTestFinished(() => backend.close())
+  const pass = (): Promise<void> => clock.advanceAsync(3 * LEASE_MS)
+  const election = createElection({ name: 'billing', backend })
+  const leadership = await election.campaign()
+  const grant = rows.get('billing')!
+  return {
+    ...{ rows, server, pass, election },
+    resign: () => Promise.all([leadership.resign(), pass()]),
+    /** Campaigns behind a rival, and resolves with a function that cancels the campaign. */
+    waitFor: async (name: string) => {
+      rows.set(name, ofRival)
+      const cancel = new AbortController()
+      const waiting = name === 'billing' ? election : createElection({ name, backend })
+      waiting.campaign({ signal: cancel.signal }).catch(() => undefined)
+      await pass()
+      return () => (cancel.abort(), pass())
+    },
+    promote: () => {
+      rows.set('billing', grant)
+      server.history = 'standby'
+      return pass()
+    },
+    holder: () => rows.get('billing')?.session,
+  }
+}
+
+it('repeats the release once after a later campaign was cancelled', async () => {
+  const { resign, waitFor, promote, holder, server } = await leading()
+  await resign()
+  const cancel = await waitFor('billing')
+  await cancel()
+  await promote()
+  expect({ holder: holder(), frees: server.frees }).toEqual({ holder: null, frees: 2 })
+})
+
+it('repeats the release if a campaign is cancelled before it has read the new server', async () => {
+  const { resign, waitFor, promote, holder, server } = await leading()
+  await resign()
+  const cancel = await waitFor('billing')
+  server.refusesReads = true
+  await promote()
+  await cancel()
+  expect(holder()).toBeNull()
+})
+
+it('repeats a release whose first answer was lost', async () => {
+  const { resign, promote, holder, server } = await leading()
+  server.lostAnswers = 1
+  await resign()
+  await promote()
+  expect(holder()).toBeNull()
+})
+
+it('repeats the release while the session only waits for another election', async () => {
+  const { resign, waitFor, promote, holder } = await leading()
+  await resign()
+  await waitFor('reports')
+  await promote()
+  expect(holder()).toBeNull()
+})
+
+it('does not repeat the release while the session leads again', async () => {
+  const { resign, election, pass, server } = await leading()
+  await resign()
+  const [leadership] = await Promise.all([election.campaign(), pass()])
+  server.history = 'standby'
+  await pass()
+  expect({ isValid: leadership.isValid(), frees: server.frees }).toEqual({ isValid: true, frees: 1 })
+})

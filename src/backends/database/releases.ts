@@ -1,0 +1,71 @@
+/**
+ * The releases of one session. A promoted standby may lack them. The session would then renew elections that it does not
+ * lead, so it sends them again to each new server.
+ */
+import type { Claim } from '../session/store-driver.ts'
+import type { DatabaseHost } from './host.ts'
+
+/** So many releases are remembered. A lock for each order would otherwise fill the memory. */
+const RELEASES_MAX = 1000
+
+interface Release {
+  readonly seen: bigint
+  /** The result of `renew` before the release was last sent. */
+  history: string | undefined
+  /** True: it has freed the election, and the session has not campaigned since. */
+  readonly isFresh: boolean
+}
+
+export class Releases {
+  readonly #host: DatabaseHost
+  readonly #session: string
+  readonly #byElection = new Map<string, Release>()
+  /** These are not sent while the claim lasts, because they could free its win. A campaign frees an old grant itself. */
+  readonly #suspended = new WeakMap<Claim, Release>()
+  #isSending = false
+
+  constructor(host: DatabaseHost, session: string) {
+    this.#host = host
+    this.#session = session
+  }
+
+  get isEmpty(): boolean {
+    return this.#byElection.size === 0
+  }
+
+  /** A claim begins. Returns true if the last one for its election ended by freeing it. */
+  suspend(claim: Claim): boolean {
+    const release = this.#byElection.get(claim.election)
+    if (release === undefined) return false
+    this.#byElection.delete(claim.election)
+    this.#suspended.set(claim, { ...release, isFresh: false })
+    return release.isFresh
+  }
+
+  /** A claim has ended. Without a release of its own, the one before it counts again. */
+  ended(claim: Claim, release = this.#suspended.get(claim)): void {
+    this.#suspended.delete(claim)
+    if (release !== undefined) this.#byElection.set(claim.election, release)
+    if (this.#byElection.size > RELEASES_MAX) this.#byElection.delete(this.#byElection.keys().next().value!)
+  }
+
+  /** Sends the releases that went to another server, the newest first. Never rejects. */
+  async repeat(history: string): Promise<void> {
+    if (this.#isSending) return
+    this.#isSending = true
+    try {
+      for (const [election, release] of [...this.#byElection].toReversed()) {
+        if (release.history === history) continue
+        await this.#host.ask(async (call) => {
+          if (this.#byElection.get(election) === release)
+            await this.#host.table.free({ election, session: this.#session, seen: release.seen }, call)
+        })
+        release.history = history
+      }
+    } catch {
+      // The next renewal sends the rest.
+    } finally {
+      this.#isSending = false
+    }
+  }
+}
