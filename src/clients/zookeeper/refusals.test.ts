@@ -9,3 +9,9 @@ it.each([
   const { message } = endError({ why: 'unreachable', tried: [{ target: 'zk:2181', reason }] })
   expect(message.includes('maxClientCnxns')).toBe(isNamed)
 })
+
+it('has one text for an outage, in whatever order the servers were tried', () => {
+  const tried = ['zk-a:2181', 'zk-b:2181'].map((target) => ({ target, reason: 'no answer in time' }))
+  const { message } = endError({ why: 'unreachable', tried })
+  expect(endError({ why: 'unreachable', tried: tried.toReversed() }).message).toBe(message)
+})

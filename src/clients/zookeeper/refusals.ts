@@ -83,7 +83,11 @@ export function endError(end: SessionEnd): MandateError {
       return unauthorized('ZooKeeper takes only clients that authenticate, and SASL is not supported')
     case 'unreachable': {
       const { tried } = end
-      const list = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
+      // The servers are tried in random order, and a failure with another text would be reported again.
+      const list = tried
+        .map(({ target, reason }) => `${target} (${reason})`)
+        .toSorted()
+        .join(', ')
       const hint = /EPIPE|ECONNRESET|server closed/.test(list) ? CLOSED_AT_ONCE : ''
       const message = `no ZooKeeper server takes a session: tried ${list}${hint}`
       return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
