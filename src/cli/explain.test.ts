@@ -80,3 +80,8 @@ test.each([
   for (const error of [unavailable(message), unavailable('the leader is unknown', unavailable(message))])
     expect(explain(error)).toContain(`fix: ${fix}`)
 })
+
+test('the failure of a module is not blamed on --backend', () => {
+  const error = unavailable("createBackend of './mongo.mjs' has failed", new Error('Authentication failed.'))
+  expect(explain(error)).toContain('fix: check the address and the credentials that this module uses')
+})
