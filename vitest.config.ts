@@ -41,6 +41,7 @@ export default defineConfig({
     // Some start a dozen processes one after the other, each of which takes ten seconds where the load is 30.
     testTimeout: 120_000,
     hookTimeout: 180_000,
+    expect: { poll: { timeout: 30_000 } },
     teardownTimeout: 10_000,
     reporters: ['default', ['./scripts/summary-reporter.mjs', { absent }]],
     projects: [

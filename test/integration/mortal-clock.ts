@@ -9,8 +9,7 @@ export interface MortalClock extends Clock {
   pending(): number
 }
 
-export function mortalClock(): MortalClock {
-  const clock = systemClock()
+export function mortalClock(clock: Clock = systemClock()): MortalClock {
   const pending = new Set<Timer>()
   let stopped = false
   const living = (arm: (fire: () => void) => Timer, fire: () => void): Timer => {

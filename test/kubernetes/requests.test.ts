@@ -1,16 +1,16 @@
 /** The requests of a leader to the API server, and its reactions to the answers. */
 import { describe, it } from 'vitest'
-import { patient, quick, stage } from './stage.ts'
+import { patient, quick, steadyStage } from './stage.ts'
 
 describe.concurrent('the requests of a leader', () => {
   it('are one GET and one POST, then one PUT per renewal', async ({ expect, onTestFinished }) => {
-    const { process, requests } = await stage(onTestFinished)
+    const { process, requests } = await steadyStage(onTestFinished)
     await process(quick).election('a').campaign()
     await expect.poll(requests, patient).toEqual(['GET billing', 'POST ', 'PUT billing', 'PUT billing'])
   })
 
   it('include one read after a conflict, and continue', async ({ expect, onTestFinished }) => {
-    const { api, process, requests } = await stage(onTestFinished)
+    const { api, process, requests } = await steadyStage(onTestFinished)
     const leadership = await process(quick).election('a').campaign()
     let conflicts = 1
     api.fault = ({ method }) =>
@@ -25,11 +25,11 @@ describe.concurrent('the requests of a leader', () => {
     expect,
     onTestFinished,
   }) => {
-    const { api, process, version, requests } = await stage(onTestFinished)
+    const { api, clock, process, version, requests } = await steadyStage(onTestFinished)
     const leadership = await process(quick).election('a').campaign()
-    const endMs = performance.now() + 2500
+    const endMs = clock.monotonicMs() + 2500
     api.fault = ({ method }) =>
-      method === 'PUT' && performance.now() < endMs ? { is: 'refused', status: 409 } : undefined
+      method === 'PUT' && clock.monotonicMs() < endMs ? { is: 'refused', status: 409 } : undefined
     const before = version()
     await expect.poll(version, patient).not.toBe(before)
     expect(leadership.isValid()).toBe(true)
@@ -39,12 +39,12 @@ describe.concurrent('the requests of a leader', () => {
   it.for([429, 503])(
     'wait for the Retry-After of a %i, without the loss of the leadership',
     async (status, { expect, onTestFinished }) => {
-      const { api, process, version } = await stage(onTestFinished)
+      const { api, clock, process, version } = await steadyStage(onTestFinished)
       const leadership = await process(quick).election('a').campaign()
       const at: number[] = []
       api.fault = ({ name }) => {
         if (name !== 'billing') return undefined
-        at.push(performance.now())
+        at.push(clock.monotonicMs())
         return at.length === 1 ? { is: 'refused', status, headers: { 'retry-after': '1' } } : undefined
       }
       const before = version()
@@ -55,7 +55,7 @@ describe.concurrent('the requests of a leader', () => {
   )
 
   it('are repeated before the deadline, however long Retry-After is', async ({ expect, onTestFinished }) => {
-    const { api, process, version } = await stage(onTestFinished)
+    const { api, process, version } = await steadyStage(onTestFinished)
     const leadership = await process(quick).election('a').campaign()
     const refused = new Set<string>()
     api.fault = ({ method, name }) => {
@@ -74,7 +74,7 @@ describe.concurrent('the requests of a leader', () => {
     expect,
     onTestFinished,
   }) => {
-    const { api, process, version, requests } = await stage(onTestFinished)
+    const { api, process, version, requests } = await steadyStage(onTestFinished)
     const leadership = await process(quick).election('a').campaign()
     let hung = 0
     api.fault = ({ method }) => (method === 'PUT' && hung++ === 0 ? { is: 'hangs' } : undefined)
@@ -88,7 +88,7 @@ describe.concurrent('the requests of a leader', () => {
     expect,
     onTestFinished,
   }) => {
-    const { api, process, version, requests } = await stage(onTestFinished)
+    const { api, process, version, requests } = await steadyStage(onTestFinished)
     api.fault = ({ method }) => (method === 'POST' ? { is: 'answer lost' } : undefined)
     const leadership = await process(quick).election('a').campaign()
     expect(requests()).toEqual(['GET billing', 'POST ', 'GET billing', 'PUT billing'])
@@ -96,14 +96,14 @@ describe.concurrent('the requests of a leader', () => {
   })
 
   it('for other elections continue when one of them is cancelled', async ({ expect, onTestFinished }) => {
-    const { api, process } = await stage(onTestFinished)
+    const { api, process } = await steadyStage(onTestFinished)
     const one = process(quick)
     await one.election('a', 'steady').campaign()
-    await expect.poll(() => api.watches).toBe(1)
+    await expect.poll(() => api.watches, patient).toBe(1)
     api.fault = ({ name }) => (name === 'cancelled' ? { is: 'hangs' } : undefined)
     const controller = new AbortController()
     const campaign = one.election('a', 'cancelled').campaign({ signal: controller.signal })
-    await expect.poll(() => api.asked).toContain('GET cancelled')
+    await expect.poll(() => api.asked, patient).toContain('GET cancelled')
     controller.abort()
     await expect(campaign).rejects.toMatchObject({ code: 'CANCELLED' })
     const watched = api.asked.filter((each) => each === 'GET watch').length

@@ -9,6 +9,8 @@ import type { ClusterAccess } from '../../src/backends/kubernetes/access/access.
 import { KubernetesDriver } from '../../src/backends/kubernetes/driver.ts'
 import { resolvePace, type PaceOptions } from '../../src/backends/kubernetes/pace-options.ts'
 import { ServerStart } from '../../src/backends/kubernetes/server-start.ts'
+import type { Clock } from '../../src/seams/clock.ts'
+import { manualClock } from '../../src/testing/manual-clock.ts'
 import { FakeApiServer } from './fake-api-server.ts'
 
 // The tests mostly wait.
@@ -32,8 +34,21 @@ interface Stage {
   requests(): readonly string[]
 }
 
+type Finished = (end: () => Promise<void>) => void
+
+/**
+ * As `stage`, on a clock that advances by one step in each turn of the event loop. The server is in this process, so a busy
+ * machine cannot make its answers late.
+ */
+export async function steadyStage(finished: Finished): Promise<Stage & { readonly clock: Clock }> {
+  const clock = manualClock({ wallMs: Date.now() })
+  const steps = setInterval(() => clock.advance(10), 4)
+  finished(async () => clearInterval(steps))
+  return { ...(await stage(finished, clock)), clock }
+}
+
 /** An API server, and processes that end with the test. */
-export async function stage(finished: (end: () => Promise<void>) => void): Promise<Stage> {
+export async function stage(finished: Finished, clock?: Clock): Promise<Stage> {
   const api = await FakeApiServer.start()
   const sockets = watchSockets()
   const ends: (() => Promise<void>)[] = [() => api.close()]
@@ -49,15 +64,14 @@ export async function stage(finished: (end: () => Promise<void>) => void): Promi
     version: () => lease()?.metadata?.resourceVersion,
     requests: () => api.asked.filter((each) => !/watch|version/.test(each)),
     process: (options = {}) => {
-      const started = processOn(api, options)
+      const started = processOn(api, options, mortalClock(clock))
       ends.push(() => started.close())
       return started
     },
   }
 }
 
-function processOn(api: FakeApiServer, options: PaceOptions): Process {
-  const clock = mortalClock()
+function processOn(api: FakeApiServer, options: PaceOptions, clock: MortalClock): Process {
   const failures: BackgroundFailure[] = []
   const pace = resolvePace(options)
   const timing = { leaseMs: pace.leaseMs, maxClockDrift: 0.001, tickMs: 1 }
