@@ -147,8 +147,14 @@ function renewed<V extends VersionValue>(
       return first([{ type: 'renewed', sentAt, leaseMs: usedMs(grant, state.settings), metadata }], step)
     }
     case 'conflict':
-    case 'unknown':
       return uncertain(state, phase, now)
+    case 'unknown':
+      // One lost answer is ordinary. Reads may work while all writes fail, so only this report would name the cause.
+      if (state.failures === 0 || outcome.error === undefined) return uncertain(state, phase, now)
+      return first(
+        [{ type: 'report', during: 'renewal', error: outcome.error }],
+        uncertain(state, phase, now),
+      )
     case 'rejected':
       return first([{ type: 'report', during: 'renewal', error: outcome.error }], pause(state, phase))
     default:
