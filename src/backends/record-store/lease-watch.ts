@@ -75,8 +75,14 @@ export class RecordWatches<Version> {
       if (seen !== undefined) watch.newest = seen
       for (const listener of watch.listeners) listener(seen)
     }
+    let call = new AbortController()
+    signal.addEventListener('abort', () => call.abort())
     while (watch.newest !== undefined && this.#store.watch !== undefined) {
-      const watching = this.#store.watch(name, watch.newest.version, changed, { signal })
+      // A store may leave a listener on the signal of each call, so one signal for all calls would collect them.
+      call.abort()
+      signal.throwIfAborted()
+      call = new AbortController()
+      const watching = this.#store.watch(name, watch.newest.version, changed, { signal: call.signal })
       await watching.catch((error: unknown) => {
         if (!signal.aborted) this.#env.report({ during: `watch of ${name}`, error })
       })
