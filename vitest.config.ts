@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { findServer, obtainableServers, otherServers, serverNames } from './scripts/servers.mjs'
 
 // Tests of a real server are in the folder of its name. Without it they are not run, and the summary says so; where all
@@ -32,6 +33,18 @@ const long = [
   'test/package/summary-reporter.test.ts',
 ]
 
+/** Short files that run whole suites or models. */
+const SLOW_FILES = /(conformance|faults|-model|src\/backends\/(raft|paxos|bully))\.test\.ts$/
+
+/** In a new clone Vitest starts with the largest files. A slow file would then run last, with the other workers idle. */
+class SlowFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (SLOW_FILES.test(moduleId) ? 0 : 1)
+    const sorted = await super.sort(files)
+    return sorted.toSorted((a, b) => a.project.name.localeCompare(b.project.name) || rank(a) - rank(b))
+  }
+}
+
 export default defineConfig({
   test: {
     pool: 'forks',
@@ -41,6 +54,9 @@ export default defineConfig({
     // Some start a dozen processes one after the other, each of which takes ten seconds where the load is 30.
     testTimeout: 120_000,
     hookTimeout: 180_000,
+    sequence: { sequencer: SlowFirst },
+    // The simulated clusters make much short-lived garbage.
+    execArgv: ['--max-semi-space-size=64'],
     expect: { poll: { timeout: 30_000 } },
     teardownTimeout: 10_000,
     reporters: ['default', ['./scripts/summary-reporter.mjs', { absent }]],
