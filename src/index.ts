@@ -3,6 +3,7 @@ import { createElection as createCandidate } from './election/election.ts'
 import type { Election } from './election/election.ts'
 import type { ElectionOptions } from './election/options.ts'
 import { machineDrain } from './system/drain-folder.ts'
+import { overdueTurn } from './system/event-loop.ts'
 
 /**
  * Creates one candidate of an election. Opens nothing before the first call of a method.
@@ -11,7 +12,7 @@ import { machineDrain } from './system/drain-folder.ts'
 export function createElection<G extends Guarantee = 'linearizable'>(
   options: ElectionOptions<G>,
 ): Election<G> {
-  return createCandidate(options, machineDrain())
+  return createCandidate(options, machineDrain(), overdueTurn)
 }
 
 export type { Election } from './election/election.ts'

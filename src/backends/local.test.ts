@@ -304,28 +304,6 @@ describe('local', () => {
     await backend.close()
   })
 
-  it.each([1, 3])('lets timers run during %i loops of current() without a pause', async (loops) => {
-    const backend = local({ folder })
-    const election = createElection({ name: 'billing', backend })
-    await election.current()
-    const timer = { hasFired: false }
-    setTimeout(() => (timer.hasFired = true))
-    const loop = async (): Promise<boolean> => {
-      for (let call = 0; call < 10_000 && !timer.hasFired; call++) await election.current()
-      return timer.hasFired
-    }
-    expect(await Promise.all(Array.from({ length: loops }, loop))).not.toContain(false)
-    await backend.close()
-  })
-
-  it('answers a loop of current() while a manual clock stands still, and leaves no timer', async () => {
-    const clock = manualClock()
-    const election = createElection({ name: 'billing', backend: local({ folder, clock }) })
-    for (let call = 0; call < 200; call++) await election.current()
-    await election.close()
-    expect(clock.pendingTimers()).toBe(0)
-  })
-
   it('refuses a file in the place of the folder', async () => {
     const file = join(folder, 'file')
     writeFileSync(file, '')

@@ -5,7 +5,6 @@ import { campaign } from './campaign.ts'
 import type { Entry } from './candidacy.ts'
 import type { CampaignContext, CampaignOptions } from './campaign.ts'
 import { DrainedCandidate } from './drained-candidate.ts'
-import { EventLoopTurns } from './event-loop-turns.ts'
 import { HealthWatch } from './health.ts'
 import { checkLeadOptions, leadUntilDone } from './lead.ts'
 import type { AnyWork, LeadOptions, Work } from './lead.ts'
@@ -13,7 +12,7 @@ import { currentState, statesOf } from './observe.ts'
 import type { ElectionState, StateSource } from './observe.ts'
 import { checkCallback, electionSettings, signalOf } from './options.ts'
 import type { ElectionOptions, ElectionSettings } from './options.ts'
-import { linkSignals, pause } from './waiting.ts'
+import { linkSignals } from './waiting.ts'
 import { MandateError, isMandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
 
@@ -62,12 +61,16 @@ export interface Election<G extends Guarantee = 'linearizable'> {
   [Symbol.asyncDispose](): Promise<void>
 }
 
+/** Returns a turn of the event loop if the caller must wait for one. */
+type OverdueTurn = () => Promise<void> | undefined
+
 /** As in `index.ts`. Without `drain`, the candidate does not care whether its machine is drained. */
 export function createElection<G extends Guarantee = 'linearizable'>(
   options: ElectionOptions<G>,
   drain?: Drain,
+  overdueTurn: OverdueTurn = () => undefined,
 ): Election<G> {
-  return new CandidateElection<G>(electionSettings(options), drain)
+  return new CandidateElection<G>(electionSettings(options), drain, overdueTurn)
 }
 
 /** `G` is the guarantee that the backend declares, hence the casts. */
@@ -79,7 +82,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   readonly drain: DrainedCandidate | null
   entry: Entry | undefined
   readonly #closed = new AbortController()
-  readonly #turns: EventLoopTurns
+  readonly #overdueTurn: OverdueTurn
   /** The newest `lead()` or `campaign()`. */
   #running: Promise<unknown> = Promise.resolve()
   #share: SessionShare | undefined
@@ -87,14 +90,14 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   #campaigning = false
   #closing: Promise<void> | undefined
 
-  constructor(settings: ElectionSettings, drain: Drain | undefined) {
+  constructor(settings: ElectionSettings, drain: Drain | undefined, overdueTurn: OverdueTurn) {
     // Every call of `current()` listens, and a server may make one for each request.
     allowManyListeners(this.#closed.signal)
     this.settings = settings
+    this.#overdueTurn = overdueTurn
     this.name = settings.name
     this.candidateId = settings.candidateId
     const { health, backend, candidateId } = settings
-    this.#turns = new EventLoopTurns(backend.env.clock)
     this.health =
       health === null
         ? null
@@ -158,7 +161,8 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   readonly current = async (o: Cancellable = {}): Promise<ElectionState<G>> => {
     const signal = signalOf(o)
     this.#refuseIfClosed()
-    if (this.#turns.isOverdue()) await pause(this.env.clock, 0, this.closed)
+    const turn = this.#overdueTurn()
+    if (turn !== undefined) await turn
     return (await currentState(this, signal)) as ElectionState<G>
   };
 
@@ -201,7 +205,6 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   async #close(): Promise<void> {
     this.#closed.abort(this.#closedError())
-    this.#turns.close()
     // The signal ends `lead()` and campaigns. A leadership of `campaign()` is released here.
     await Promise.allSettled([this.#running])
     await this.entry?.release()
