@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { createElection } from '../../election/election.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
+import { pause } from '../settled.ts'
 import { defineDatabase } from './define-database.ts'
 import type { ElectionTable } from './election-table.ts'
 
@@ -11,12 +12,13 @@ const ofRival = { session: 'rival', token: 100n }
 async function leading() {
   const clock = manualClock()
   const rows = new Map<string, { readonly session: string | null; readonly token: bigint }>()
-  const server = { history: 'primary', lostAnswers: 0, refusesReads: false, frees: 0 }
+  const server = { history: 'primary', lostAnswers: 0, refusesReads: false, frees: 0, readMs: 0 }
   const table: Partial<ElectionTable> = {
     prepare: async () => 'scope',
     join: async () => 0,
     renew: async () => server.history,
     read: async (election, { standby }) => {
+      if (server.readMs > 0) await pause(clock, server.readMs)
       if (server.refusesReads) throw new Error('connection lost')
       const { session = null, token = 0n } = rows.get(election) ?? {}
       const leader = session === null ? null : { id: session, token, metadata: {} }
@@ -26,10 +28,10 @@ async function leading() {
       rows.set(election, { session, token: seen + 1n }),
       seen + 1n
     ),
-    free: async ({ election, session }) => {
+    free: async ({ election, session, seen }) => {
       server.frees += 1
       const row = rows.get(election)
-      if (row?.session === session) rows.set(election, { session: null, token: row.token + 1n })
+      if (row?.token === seen) rows.set(election, { session: null, token: row.token + 1n })
       if (server.lostAnswers-- > 0) throw new Error('connection lost')
       return row?.session === session
     },
@@ -44,7 +46,7 @@ async function leading() {
   const leadership = await election.campaign()
   const grant = rows.get('billing')!
   return {
-    ...{ rows, server, pass, election },
+    ...{ backend, clock, server, pass, election },
     resign: () => Promise.all([leadership.resign(), pass()]),
     /** Campaigns behind a rival, and resolves with a function that cancels the campaign. */
     waitFor: async (name: string) => {
@@ -55,8 +57,8 @@ async function leading() {
       await pass()
       return () => (cancel.abort(), pass())
     },
-    promote: () => {
-      rows.set('billing', grant)
+    promote: (session = grant.session) => {
+      rows.set('billing', { ...grant, session })
       server.history = 'standby'
       return pass()
     },
@@ -79,6 +81,7 @@ it('repeats the release if a campaign is cancelled before it has read the new se
   const cancel = await waitFor('billing')
   server.refusesReads = true
   await promote()
+  server.refusesReads = false
   await cancel()
   expect(holder()).toBeNull()
 })
@@ -106,4 +109,23 @@ it('does not repeat the release while the session leads again', async () => {
   server.history = 'standby'
   await pass()
   expect({ isValid: leadership.isValid(), frees: server.frees }).toEqual({ isValid: true, frees: 1 })
+})
+
+it('does not free a rival that has got the same token from the new server', async () => {
+  const { resign, promote, holder } = await leading()
+  await resign()
+  await promote('rival')
+  expect(holder()).toBe('rival')
+})
+
+it('does not free an election that it wins again while it checks other releases', async () => {
+  const { backend, clock, resign, election, pass, server, holder } = await leading()
+  await resign()
+  for (let order = 0; order < 50; order++)
+    await createElection({ name: `order-${order}`, backend }).lead(() => 'done')
+  Object.assign(server, { history: 'standby', readMs: 50 })
+  await clock.advanceAsync(1.5 * LEASE_MS)
+  await Promise.all([election.campaign(), pass()])
+  server.readMs = 0
+  expect(holder()).not.toBeNull()
 })

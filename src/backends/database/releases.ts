@@ -1,6 +1,6 @@
 /**
  * The releases of one session. A promoted standby may lack them. The session would then renew elections that it does not
- * lead, so it sends them again to each new server.
+ * lead, so it reads them at each new server, and frees those that still name it.
  */
 import type { Claim } from '../session/store-driver.ts'
 import type { DatabaseHost } from './host.ts'
@@ -9,8 +9,7 @@ import type { DatabaseHost } from './host.ts'
 const RELEASES_MAX = 1000
 
 interface Release {
-  readonly seen: bigint
-  /** The result of `renew` before the release was last sent. */
+  /** The result of `renew` before the release was sent, or last checked. */
   history: string | undefined
   /** True: it has freed the election, and the session has not campaigned since. */
   readonly isFresh: boolean
@@ -20,7 +19,7 @@ export class Releases {
   readonly #host: DatabaseHost
   readonly #session: string
   readonly #byElection = new Map<string, Release>()
-  /** These are not sent while the claim lasts, because they could free its win. A campaign frees an old grant itself. */
+  /** These are not repeated while the claim lasts, because they could free its win. A campaign frees an old grant itself. */
   readonly #suspended = new WeakMap<Claim, Release>()
   #isSending = false
 
@@ -42,30 +41,37 @@ export class Releases {
     return release.isFresh
   }
 
-  /** A claim has ended. Without a release of its own, the one before it counts again. */
+  /** A claim has ended. If it released nothing, the earlier release is remembered again. */
   ended(claim: Claim, release = this.#suspended.get(claim)): void {
     this.#suspended.delete(claim)
     if (release !== undefined) this.#byElection.set(claim.election, release)
     if (this.#byElection.size > RELEASES_MAX) this.#byElection.delete(this.#byElection.keys().next().value!)
   }
 
-  /** Sends the releases that went to another server, the newest first. Never rejects. */
+  /** Checks the releases that went to another server, the newest first. Never rejects. */
   async repeat(history: string): Promise<void> {
     if (this.#isSending) return
     this.#isSending = true
     try {
       for (const [election, release] of [...this.#byElection].toReversed()) {
         if (release.history === history) continue
-        await this.#host.ask(async (call) => {
-          if (this.#byElection.get(election) === release)
-            await this.#host.table.free({ election, session: this.#session, seen: release.seen }, call)
-        })
+        await this.#freeIfHeld(election, release)
         release.history = history
       }
     } catch {
-      // The next renewal sends the rest.
+      // The next renewal checks the rest.
     } finally {
       this.#isSending = false
     }
+  }
+
+  async #freeIfHeld(election: string, release: Release): Promise<void> {
+    // The new server may have given the same token to another session, and `free` would end that leadership.
+    const { session, token: seen } = await this.#host.read(election, {})
+    if (session !== this.#session) return
+    await this.#host.ask(async (call) => {
+      if (this.#byElection.get(election) === release)
+        await this.#host.table.free({ election, session, seen }, call)
+    })
   }
 }

@@ -130,9 +130,8 @@ export class DatabaseSession implements SessionDriver {
     const history = this.#history
     const isFreed = await this.#host.ask((call) => this.#host.table.free(held, call))
     this.#held.delete(claim)
-    // A win may have been freed by an earlier attempt, whose answer was lost.
-    const release = isFreed || held.isWon ? { seen: held.seen, history, isFresh: isFreed } : undefined
-    this.#releases.ended(claim, release)
+    // Also without `isFreed`: an earlier attempt may have freed the election, and lost its answer.
+    this.#releases.ended(claim, { history, isFresh: isFreed })
     return isFreed ? 'released' : 'absent'
   }
 
