@@ -83,5 +83,5 @@ test.each([
 
 test('the failure of a module is not blamed on --backend', () => {
   const error = unavailable("createBackend of './mongo.mjs' has failed", new Error('Authentication failed.'))
-  expect(explain(error)).toContain('fix: check the address and the credentials that this module uses')
+  expect(explain(error)).toContain('fix: check this module, and the address and credentials that it uses')
 })

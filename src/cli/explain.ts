@@ -37,7 +37,7 @@ const FIXES_BY_CAUSE: readonly (readonly [RegExp, string])[] = [
   [/a file that the URL names/, 'check the path of the file, and who may read it'],
   [/an open transaction holds/, 'end that transaction, or wait for it'],
   [/ refuses it: |etcd cannot serve/, 'the server can be reached: look at its answer, and at its log'],
-  [/^createBackend of .* has failed/, 'check the address and the credentials that this module uses'],
+  [/^createBackend of .* has failed/, 'check this module, and the address and credentials that it uses'],
 ]
 
 /** The fix for every error of this kind. */

@@ -37,8 +37,8 @@ interface Stage {
 type Finished = (end: () => Promise<void>) => void
 
 /**
- * As `stage`, on a clock that advances by one step in each turn of the event loop. The server is in this process, so a busy
- * machine cannot make its answers late.
+ * As `stage`, on a clock that advances by at most 10 ms in a turn of the event loop. The server is in this process, so a
+ * busy machine cannot make its answers late.
  */
 export async function steadyStage(finished: Finished): Promise<Stage & { readonly clock: Clock }> {
   const clock = manualClock({ wallMs: Date.now() })

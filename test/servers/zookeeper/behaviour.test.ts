@@ -451,7 +451,7 @@ it('after a slow handshake, the first win waits for a renewal that heartbeats pr
   expect(leadership.remainingMs() + performance.now() - healedMs).toBeGreaterThan(7000)
 })
 
-it('after a stall behind the handshake, the first win waits for a renewal, too', async () => {
+it('if a stall follows the handshake, the first win waits for a renewal, too', async () => {
   const proxy = await FaultProxy.to(servers.addresses[0]!)
   onTestFinished(() => proxy.close())
   proxy.blackHoleFrom((piece) => piece.includes(ownPath))
