@@ -19,7 +19,7 @@ async function announced(play: (leadership: AbortController, lead: () => void) =
   const locks = { namespace: 'jobs', format: lockFormats.lease }
   const announcements = new Announcements(access, env, locks, { leaderLabel: undefined, events: true })
   const leadership = new AbortController()
-  play(leadership, () => announcements.lead({ candidateId: 'a', lease: 'billing' }, leadership.signal))
+  play(leadership, () => announcements.lead({ candidateId: 'a', lease: 'billing' }, '', leadership.signal))
   for (let turn = 0; turn < 20; turn++) await clock.advanceAsync(0)
   leadership.abort()
   for (let turn = 0; turn < 20; turn++) await clock.advanceAsync(0)

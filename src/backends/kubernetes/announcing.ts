@@ -44,11 +44,12 @@ export class Announcements {
   }
 
   /** Announces a leadership, and its end when `signal` aborts. */
-  lead(about: LeaseEventAbout, signal: AbortSignal): void {
+  lead(about: LeaseEventAbout, predecessor: string, signal: AbortSignal): void {
     // The candidate is notified first, and may resign at once.
     this.#clock.afterPoll(() => {
       if (signal.aborted) return
       this.#label?.add(signal)
+      void this.#label?.removeFrom(predecessor, about.candidateId, signal)
       this.#events?.tell(about, 'became leader')
       const end = (): void => {
         this.#label?.remove(signal)

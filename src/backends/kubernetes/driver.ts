@@ -152,7 +152,7 @@ export class KubernetesDriver implements StoreDriver {
   }
 
   open({ candidateId, leaseMs }: SessionRequest): Promise<SessionDriver> {
-    const { sessions, announcements } = this.#connected()
+    const { store, sessions, announcements } = this.#connected()
     const incarnation = this.#env.random.id()
     const pace = leaseMs === undefined ? this.#options.pace : scaledPace(this.#options.pace, leaseMs)
     const session = sessions.open({ candidateId, leaseMs }, { incarnation, ...intervalsOf(pace) })
@@ -168,7 +168,7 @@ export class KubernetesDriver implements StoreDriver {
         elections.set(lease, election)
         announcements?.expect()
         const token = await session.acquire(claim)
-        announcements?.lead({ candidateId, lease }, signal)
+        announcements?.lead({ candidateId, lease }, store.predecessorIn(lease), signal)
         return token
       },
       ticket: (held) => {

@@ -43,6 +43,8 @@ type Call = { readonly signal: AbortSignal }
 interface Followed {
   readonly known: KnownLease
   readonly watchers: Set<Changed>
+  /** The holder that this process last tried to replace. Empty if the Lease was free. */
+  predecessor?: string
 }
 
 export class KubernetesLeases implements LeaseStore<LeaseVersion> {
@@ -77,7 +79,9 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     const lease = this.#options.leaseOf(election)
     const { known, watchers } = this.#lease(lease)
     if (expect !== known.version) return { is: 'conflict' }
-    const renews = isRenewal(known.seen().record, next) ? known.token : null
+    const { record } = known.seen()
+    if (record?.holder !== next.holder) this.#lease(lease).predecessor = record?.holder ?? ''
+    const renews = isRenewal(record, next) ? known.token : null
     const scope = this.scopeOf(election)
     const object = writeLease({
       format,
@@ -160,6 +164,11 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   scopeOf(election: string): string {
     const object = this.#leases.get(this.#options.leaseOf(election))?.known.object
     return object?.metadata?.annotations?.[SCOPE_ANNOTATION] ?? this.scope
+  }
+
+  /** After a win: the candidate whose lease ran out. Empty if the Lease was free. */
+  predecessorIn(lease: string): string {
+    return this.#lease(lease).predecessor ?? ''
   }
 
   /** The Lease as this process saw it last; undefined: never. */

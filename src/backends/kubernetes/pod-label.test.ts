@@ -254,3 +254,41 @@ it('accepts a label with a value, with or without a prefix', () => {
   expect(checkedLabel('mandate.dev/leader=billing')).toEqual({ key: 'mandate.dev/leader', value: 'billing' })
   expect(checkedLabel('role=leader')).toEqual({ key: 'role', value: 'leader' })
 })
+
+describe('the label of a predecessor', () => {
+  it.each([
+    ['web-2', 'web-1', ['web-2']],
+    ['web-2-0123456789abcdef', 'web-1-fedcba9876543210', ['web-2']],
+    ['web-1-0123456789abcdef', 'web-1-fedcba9876543210', []],
+    ['blue', 'green', []],
+    ['..', 'web-1', []],
+    ['', 'web-1', []],
+  ])("after '%s', '%s' removes it from %j", async (predecessor, self, pods) => {
+    const { clock, label, asked } = stage()
+    void label.removeFrom(predecessor, self, new AbortController().signal)
+    await clock.advanceAsync(0)
+    expect(asked.map(({ request }) => request.path.split('/').at(-2))).toEqual(pods)
+  })
+
+  it('is tried again until the leadership ends, with one report', async () => {
+    const { clock, label, values, failures } = stage()
+    const led = new AbortController()
+    void label.removeFrom('web-2', 'web-1', led.signal)
+    await clock.advanceAsync(12_000)
+    led.abort()
+    await clock.advanceAsync(60_000)
+    expect(values()).toEqual([null, null])
+    expect(failures.map(({ error }) => String(error))).toEqual([
+      expect.stringContaining('jobs/web-2 may still'),
+    ])
+  })
+
+  it('is not reported if its pod is gone', async () => {
+    const { clock, label, last, failures } = stage()
+    const removed = label.removeFrom('web-2', 'web-1', new AbortController().signal)
+    await clock.advanceAsync(0)
+    last().answer(new ApiFailure(404, 'not found'))
+    await removed
+    expect(failures).toEqual([])
+  })
+})

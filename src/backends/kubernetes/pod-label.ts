@@ -33,6 +33,9 @@ const LEFT_OVER_MAX_MS = 4000
 /** A leader writes its label again this often, because another process of its pod may have removed it. */
 const REWRITE_MS = 30_000
 
+/** The pod's name in a candidate id: the whole id, as the manifests set it, or the host name in a default id. */
+const podIn = (id: string): string | undefined => /^([a-z\d][a-z\d.-]*?)(-[\da-f]{16})?$/.exec(id)?.[1]
+
 export class PodLabel {
   readonly #options: PodLabelOptions
   readonly #closed = new AbortController()
@@ -70,6 +73,28 @@ export class PodLabel {
     if (this.#held.delete(holder)) this.#write()
   }
 
+  /**
+   * Removes the label of a candidate whose lease ran out. That process may be cut off from the API server, and still get
+   * traffic. Tries until `led` aborts, and never rejects.
+   */
+  async removeFrom(predecessor: string, self: string, led: AbortSignal): Promise<void> {
+    const { env, pod: own } = this.#options
+    const pod = podIn(predecessor)
+    if (pod === undefined || pod === own || podIn(self) !== own) return
+    for (let attempt = 1; !led.aborted; attempt++) {
+      try {
+        await this.#patch(null, pod)
+        return
+      } catch (error) {
+        // 404: the pod is gone. 403: the write of the own label reports the missing right.
+        if (led.aborted || (error instanceof ApiFailure && [403, 404].includes(error.status))) return
+        if (attempt === 1)
+          env.report({ during: `label of pod '${pod}'`, error: this.#told(error, null, pod) })
+        await pause(env.clock, Math.min(AGAIN_MAX_MS, attempt * AGAIN_FIRST_MS), led).catch(() => undefined)
+      }
+    }
+  }
+
   /** Removes the label, or gives up after `limitMs`. */
   async close(limitMs: number): Promise<void> {
     if (!this.#isUsed) return
@@ -102,7 +127,7 @@ export class PodLabel {
     while (this.#written !== this.#wanted && !signal.aborted) {
       const wanted = this.#wanted
       try {
-        await this.#patch(wanted)
+        await this.#patch(wanted, pod)
         this.#written = wanted
         this.#hasWorked = true
         this.#mayHaveSet = wanted !== null
@@ -115,7 +140,7 @@ export class PodLabel {
         const status = error instanceof ApiFailure ? error.status : 0
         const failure = `${status} ${wanted}`
         if (failure !== refused) {
-          env.report({ during: `label of pod '${pod}'`, error: this.#told(error, wanted) })
+          env.report({ during: `label of pod '${pod}'`, error: this.#told(error, wanted, pod) })
           if (status === 403) againMs = AGAIN_FIRST_MS
         }
         if (status >= 400 && status < 500) refused = failure
@@ -142,8 +167,8 @@ export class PodLabel {
     })
   }
 
-  #patch(value: string | null): Promise<unknown> {
-    const { client, env, namespace, pod, label } = this.#options
+  #patch(value: string | null, pod: string): Promise<unknown> {
+    const { client, env, namespace, label } = this.#options
     const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/status`
     // In a merge patch null removes a label, and is valid if there is none.
     const body = { metadata: { labels: { [label.key]: value } } }
@@ -151,8 +176,8 @@ export class PodLabel {
     return requestWithin(env.clock, limits, (signal) => client.call({ method: 'PATCH', path, body, signal }))
   }
 
-  #told(cause: unknown, wanted: string | null): Error {
-    const { namespace, pod } = this.#options
+  #told(cause: unknown, wanted: string | null, pod: string): Error {
+    const { namespace } = this.#options
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
       403: `\nThis Role allows it:\n${labelRoleFor(namespace)}`,

@@ -222,7 +222,7 @@ describe('the manifests', () => {
     expect(await labels.a()).not.toHaveProperty('mandate.dev/leader')
   })
 
-  it('a process that dies leaves its label, and the next one in its pod removes it', async () => {
+  it('the label of a dead process is removed by its successor, or by the next process in its pod', async () => {
     const all = await deployed('crash', '--service', '--preset', 'fast')
     const labels = { a: await pod(all.namespace, 'crash-a'), b: await pod(all.namespace, 'crash-b') }
     const first = inPod(all, 'crash-a', serve('crash'))
@@ -231,10 +231,16 @@ describe('the manifests', () => {
     await first.ended
     const next = inPod(all, 'crash-b', serve('crash'))
     await untilLabelled(labels.b, 'crash', next)
-    expect(await labels.a()).toHaveProperty('mandate.dev/leader')
-    const again = inPod(all, 'crash-a', serve('crash'))
-    await untilLabelled(labels.a, undefined, again)
-    expect(await labels.b()).toHaveProperty('mandate.dev/leader', 'crash')
+    await untilLabelled(labels.a, undefined, next)
+    next.kill('SIGKILL')
+    await next.ended
+    // This id names no pod, so its process leaves the labels of other pods alone.
+    const third = inPod(all, 'crash-a', [...serve('crash'), '--id', 'third'])
+    await untilLabelled(labels.a, 'crash', third)
+    expect(await labels.b()).toHaveProperty('mandate.dev/leader')
+    const again = inPod(all, 'crash-b', serve('crash'))
+    await untilLabelled(labels.b, undefined, again)
+    expect(await labels.a()).toHaveProperty('mandate.dev/leader', 'crash')
   })
 })
 
