@@ -12,14 +12,15 @@ const ofRival = { session: 'rival', token: 100n }
 async function leading() {
   const clock = manualClock()
   const rows = new Map<string, { readonly session: string | null; readonly token: bigint }>()
-  const server = { history: 'primary', lostAnswers: 0, refusesReads: false, frees: 0, readMs: 0 }
+  const server = { history: 'primary', lostAnswers: 0, unreadable: '', reads: 0, frees: 0, readMs: 0 }
   const table: Partial<ElectionTable> = {
     prepare: async () => 'scope',
     join: async () => 0,
     renew: async () => server.history,
     read: async (election, { standby }) => {
       if (server.readMs > 0) await pause(clock, server.readMs)
-      if (server.refusesReads) throw new Error('connection lost')
+      server.reads += 1
+      if (server.unreadable === election) throw new Error('connection lost')
       const { session = null, token = 0n } = rows.get(election) ?? {}
       const leader = session === null ? null : { id: session, token, metadata: {} }
       return { session, token, leader, freeInMs: leader ? LEASE_MS : 0, isRenewed: standby !== undefined }
@@ -40,7 +41,7 @@ async function leading() {
   }
   const options = { clock, leaseMs: LEASE_MS, onBackgroundFailure: () => undefined }
   const backend = defineDatabase(options, () => table as ElectionTable)
-  onTestFinished(() => backend.close())
+  onTestFinished(async () => void (await Promise.all([backend.close(), clock.advanceAsync(LEASE_MS)])))
   const pass = (): Promise<void> => clock.advanceAsync(3 * LEASE_MS)
   const election = createElection({ name: 'billing', backend })
   const leadership = await election.campaign()
@@ -79,9 +80,9 @@ it('repeats the release if a campaign is cancelled before it has read the new se
   const { resign, waitFor, promote, holder, server } = await leading()
   await resign()
   const cancel = await waitFor('billing')
-  server.refusesReads = true
+  server.unreadable = 'billing'
   await promote()
-  server.refusesReads = false
+  server.unreadable = ''
   await cancel()
   expect(holder()).toBeNull()
 })
@@ -128,4 +129,23 @@ it('does not free an election that it wins again while it checks other releases'
   await Promise.all([election.campaign(), pass()])
   server.readMs = 0
   expect(holder()).not.toBeNull()
+})
+
+it('frees an election although the check of a newer release keeps failing', async () => {
+  const { backend, resign, promote, holder, server } = await leading()
+  await resign()
+  await createElection({ name: 'locked', backend }).lead(() => 'done')
+  server.unreadable = 'locked'
+  await promote()
+  expect(holder()).toBeNull()
+})
+
+it('checks each of the last 1,000 releases once', async () => {
+  const { backend, resign, promote, server } = await leading()
+  await resign()
+  for (let order = 0; order < 1000; order++)
+    await createElection({ name: `order-${order}`, backend }).lead(() => 'done')
+  server.reads = 0
+  await promote()
+  expect(server.reads).toBe(1000)
 })

@@ -13,6 +13,8 @@ interface Release {
   history: string | undefined
   /** True: it has freed the election, and the session has not campaigned since. */
   readonly isFresh: boolean
+  /** The number of its checks so far. */
+  checks?: number
 }
 
 export class Releases {
@@ -32,7 +34,7 @@ export class Releases {
     return this.#byElection.size === 0
   }
 
-  /** A claim begins. Returns true if the last one for its election ended by freeing it. */
+  /** A claim begins. Returns true if the previous claim freed this election. */
   suspend(claim: Claim): boolean {
     const release = this.#byElection.get(claim.election)
     if (release === undefined) return false
@@ -52,9 +54,12 @@ export class Releases {
   async repeat(history: string): Promise<void> {
     if (this.#isSending) return
     this.#isSending = true
+    const due = [...this.#byElection].filter(([, release]) => release.history !== history).toReversed()
+    // A check that keeps failing, as on a locked row, must not block the others.
+    due.sort(([, a], [, b]) => (a.checks ?? 0) - (b.checks ?? 0))
     try {
-      for (const [election, release] of [...this.#byElection].toReversed()) {
-        if (release.history === history) continue
+      for (const [election, release] of due) {
+        release.checks = (release.checks ?? 0) + 1
         await this.#freeIfHeld(election, release)
         release.history = history
       }

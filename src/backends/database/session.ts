@@ -130,7 +130,7 @@ export class DatabaseSession implements SessionDriver {
     const history = this.#history
     const isFreed = await this.#host.ask((call) => this.#host.table.free(held, call))
     this.#held.delete(claim)
-    // Also without `isFreed`: an earlier attempt may have freed the election, and lost its answer.
+    // This is remembered even if nothing was freed, because the answer to an earlier attempt may be lost.
     this.#releases.ended(claim, { history, isFresh: isFreed })
     return isFreed ? 'released' : 'absent'
   }
