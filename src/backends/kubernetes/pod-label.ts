@@ -86,8 +86,8 @@ export class PodLabel {
         await this.#patch(null, pod)
         return
       } catch (error) {
-        // 404: the pod is gone. 403: the write of the own label reports the missing right.
-        if (led.aborted || (error instanceof ApiFailure && [403, 404].includes(error.status))) return
+        // 404: the pod is gone.
+        if (led.aborted || (error instanceof ApiFailure && error.status === 404)) return
         if (attempt === 1)
           env.report({ during: `label of pod '${pod}'`, error: this.#told(error, null, pod) })
         await pause(env.clock, Math.min(AGAIN_MAX_MS, attempt * AGAIN_FIRST_MS), led).catch(() => undefined)
