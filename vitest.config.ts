@@ -33,7 +33,7 @@ const long = [
   'test/package/summary-reporter.test.ts',
 ]
 
-/** Short files that run whole suites or models. */
+/** Small files that take long, because they run whole suites or models. */
 const SLOW_FILES = /(conformance|faults|-model|src\/backends\/(raft|paxos|bully))\.test\.ts$/
 
 /** In a new clone Vitest starts with the largest files. A slow file would then run last, with the other workers idle. */

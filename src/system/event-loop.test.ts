@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, it, vi } from 'vitest'
 import { local } from '../backends/local.ts'
 import { createElection } from '../index.ts'
+import { overdueTurn } from './event-loop.ts'
 
 // `local` reads its files synchronously, so its answers need no turn of the event loop.
 const folder = mkdtempSync(join(tmpdir(), 'mandate-turns-'))
@@ -32,4 +33,11 @@ it('answers a loop of current() under fake timers', async () => {
     vi.useRealTimers()
   }
   await election.close()
+})
+
+it('makes no caller wait while the event loop turns by itself', async () => {
+  for (let call = 0; call < 200; call++) {
+    await new Promise((resolve) => setImmediate(resolve))
+    expect(overdueTurn()).toBeUndefined()
+  }
 })
