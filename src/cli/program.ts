@@ -46,7 +46,10 @@ export async function main(args: readonly string[], inbox: SignalInbox | undefin
 
 function usageError({ message }: CommanderError): UsageError {
   // The value of a misspelt flag may be a secret of any form.
-  const text = message.replace(/^error: /, '').replace(/^(unknown option '[^=']*)=.*'/s, "$1'")
+  const text = message
+    .replace(/^error: /, '')
+    .replace(/^(unknown option '[^=']*)=.*'/s, "$1'")
+    .replace(/^(unknown option '-[^-']).+'/s, "$1…'")
   return new UsageError(`${text}\n  fix: see --help of the command`)
 }
 

@@ -86,6 +86,7 @@ describe('run', { concurrent: true }, () => {
     [['run', 'job'], 64, 'mandate run job -- <command>'],
     [['run', 'job', '--leas', '3s', '--', 'true'], 64, "unknown option '--leas'"],
     [['run', 'job', '--backnd=mysql://u:1?x@h', '--', 'true'], 64, "unknown option '--backnd'"],
+    [['run', 'job', '-ps3cr-t', '--', 'true'], 64, "unknown option '-p…'"],
     [['run', 'a', 'b', '--', 'true'], 64, 'too many arguments'],
     [['nonsense'], 64, "unknown command 'nonsense'"],
     [['run', '', '--', 'true'], 64, 'has 0 bytes'],
