@@ -53,12 +53,14 @@ export function wrongCluster(
   return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours, runs } }
 }
 
-/** Undefined: the clusters are of one kind, and have the same name or none. Then their peers differ. */
+/** Undefined: both clusters have a list of peers, and the same name or none. Then their peers differ. */
 function differentNames(ours: string, theirs: string): string | undefined {
   const [isFoundThere, isFoundHere] = [ours, theirs].map((id) => /~[0-9a-f]{16}$/.test(id))
   if (isFoundThere !== isFoundHere)
     return `only the side ${isFoundThere ? 'there' : 'here'} has \`discover\`: every process needs the same \`cluster\`, and the same \`discover\` or list`
-  const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8}$/.exec(id)?.[1])
+  const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8,16}$/.exec(id)?.[1])
+  if (there === here && isFoundHere === true)
+    return 'both have the same `cluster`, so it was founded again: see "When most voters are gone" in docs/discovery.md'
   if (there === here) return undefined
   // `status` shows the id of an unnamed cluster without its ~. In a URL, that text counts as a name.
   if (here === ours) return `write ?cluster=~${ours} in the URL, with the ~`
