@@ -202,6 +202,11 @@ function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
     return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is not an executable file` }
   if (file.includes('/') && holds(() => statSync(file).isDirectory()))
     return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is a folder: name a program in it` }
+  const [variable] = /^\w+=/.exec(file) ?? []
+  if (variable !== undefined) {
+    const why = `there is no command '${variable}…': to set a variable, write env before it, or add --shell`
+    return { code: exitCode.notFound, whose: 'mandate', why }
+  }
   const where = file.includes('/') ? '' : ' in PATH'
   const shell = /[\s;&|<>$`]/.test(file) ? '; if it is a line for a shell, add --shell' : ''
   // The options of a whole command line may hold a password.
