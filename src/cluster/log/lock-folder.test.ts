@@ -177,6 +177,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
   it('is the whole lock if the folder accepts no socket', async () => {
     mkdirSync(join(folder, 'in-use.sock', 'cannot be replaced'), { recursive: true })
     const held = await lockFolder(folder)
+    expect(held.weakness?.message).toContain('another container is not kept out')
     await expect(lockFolder(folder)).rejects.toMatchObject(refusal)
     await held.release()
     await (await lockFolder(folder)).release()
@@ -199,4 +200,29 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     expect(await line(binder(nameOf(folder), NOBODY))).toBe('held')
     await expect(lockFolder(folder)).rejects.toMatchObject(refusal)
   })
+})
+
+it.runIf(isLinux).each([
+  [
+    'root without capabilities',
+    'fs.chownSync = fail; fs.promises.chown = async () => fail()',
+    'EPERM',
+    'in-use.sock',
+  ],
+  ['a read-only /tmp', 'fs.mkdtempSync = fail', 'EROFS', 'in-use.sock'],
+  ['a full disk', 'fs.mkdirSync = fail', 'ENOSPC', 'ENOSPC'],
+])('takes a lock that other containers see, or none, with %s', async (_, fault, code, outcome) => {
+  const long = join(folder, 'x'.repeat(150))
+  mkdirSync(long)
+  const child = start(`
+    import fs from 'node:fs'
+    import { syncBuiltinESMExports } from 'node:module'
+    import { lockFolder } from '${built}'
+    const fail = () => { throw Object.assign(new Error(), { code: '${code}' }) }
+    process.getuid = () => 0
+    ${fault}
+    syncBuiltinESMExports()
+    const folder = ${JSON.stringify(long)}
+    console.log(await lockFolder(folder).then(() => fs.readdirSync(folder).join(), (error) => error.code))`)
+  expect(await line(child)).toBe(outcome)
 })

@@ -4,28 +4,40 @@
  */
 import { randomBytes } from 'node:crypto'
 import {
-  chownSync,
+  closeSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   readdirSync,
   renameSync,
   rmSync,
   statSync,
   symlinkSync,
 } from 'node:fs'
-import { rmdir, unlink } from 'node:fs/promises'
+import { chown, rmdir, unlink } from 'node:fs/promises'
 import { connect, createServer, type Server } from 'node:net'
-import { platform } from 'node:os'
+import { constants, platform } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { isMandateError, MandateError } from '../../errors.ts'
+import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import { isBoundByUserOf } from './socket-holder.ts'
 
 const ABSTRACT_NAME_BYTES = 108
 /** On macOS. Linux allows four more. */
 const SOCKET_PATH_BYTES_MAX = 103
 const TRIES_MAX = 20
+/** These errors may end at any time. A process in another container would then get the lock, too. */
+const PASSING_ERRORS = ['ENOSPC', 'EDQUOT', 'EMFILE', 'ENFILE', 'ENOMEM', 'EIO']
+
+function codeOf(error: unknown): string {
+  const { code = '', errno } = error as NodeJS.ErrnoException
+  // Node.js 20 has no name for this number.
+  return errno === -constants.errno.EDQUOT ? 'EDQUOT' : code
+}
 
 export interface FolderLock {
+  /** Set if other containers cannot see this lock. It names the cause. */
+  readonly weakness?: Error | undefined
   /** Idempotent. */
   release(): Promise<void>
 }
@@ -33,16 +45,21 @@ export interface FolderLock {
 /** Does not see a process on another machine that shares the folder. @throws DATA_DIR_IN_USE */
 export async function lockFolder(folder: string, system: NodeJS.Platform = platform()): Promise<FolderLock> {
   const hasNames = system === 'linux'
+  let weakness: Error | undefined
   const file = await lockFile(folder).catch((error: unknown) => {
+    if (!hasNames || isMandateError(error) || PASSING_ERRORS.includes(codeOf(error))) throw error
     // Some mounted file systems have no sockets, and some folders accept no new file. Then the name alone decides.
-    if (hasNames && !isMandateError(error)) return undefined
-    throw error
+    weakness = new Error(
+      `${folder} accepts no lock socket (${messageOf(error)}), so a process in another container is not kept out: ` +
+        'use a local folder that belongs to this user, or never start two containers on it',
+    )
+    return undefined
   })
   try {
     const name = hasNames ? await lockName(folder, file === undefined) : undefined
     let released: Promise<void> | undefined
     // The name is released first, because the next process takes the file and then expects the name to be free.
-    return { release: () => (released ??= close(name).then(() => file?.release())) }
+    return { weakness, release: () => (released ??= close(name).then(() => file?.release())) }
   } catch (error) {
     await file?.release()
     throw error
@@ -69,14 +86,15 @@ async function lockFile(folder: string): Promise<FolderLock> {
     let server: Server | undefined
     try {
       // After root's process was killed, the owner of the folder must be able to use the socket.
+      // In a container, root may lack the right to change owners. The lock works without that.
       const { uid, gid } = statSync(folder)
-      if (process.getuid?.() === 0) chownSync(draft, uid, gid)
+      if (process.getuid?.() === 0) await chown(draft, uid, gid).catch(() => undefined)
       server = await withShortPath(join(draft, id), bind)
       renameSync(draft, place)
     } catch (error) {
       await close(server)
       rmSync(draft, { recursive: true, force: true })
-      const isTaken = ['ENOTEMPTY', 'EEXIST', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')
+      const isTaken = ['ENOTEMPTY', 'EEXIST', 'ENOTDIR'].includes(codeOf(error))
       if (isTaken && tries < TRIES_MAX) continue
       throw error
     }
@@ -91,9 +109,13 @@ async function lockFile(folder: string): Promise<FolderLock> {
 }
 
 function socketsAt(place: string): readonly string[] {
-  const found = statSync(place, { throwIfNoEntry: false })
-  if (found === undefined) return []
-  return found.isDirectory() ? readdirSync(place).map((name) => join(place, name)) : [place]
+  try {
+    return readdirSync(place).map((name) => join(place, name))
+  } catch (error) {
+    if (codeOf(error) === 'ENOENT') return []
+    if (codeOf(error) === 'ENOTDIR') return [place]
+    throw error
+  }
 }
 
 /**
@@ -154,6 +176,15 @@ function answers(path: string): Promise<boolean> {
 /** The system cuts off longer socket paths. A symbolic link makes the path short. */
 async function withShortPath<T>(path: string, use: (path: string) => Promise<T>): Promise<T> {
   if (Buffer.byteLength(path) <= SOCKET_PATH_BYTES_MAX) return use(path)
+  // In a container, /tmp may be read-only.
+  if (existsSync('/proc/self/fd')) {
+    // The folder of the socket may vanish at any time, unlike the one above it.
+    const above = dirname(dirname(path))
+    const descriptor = openSync(above, 'r')
+    return use(join(`/proc/self/fd/${descriptor}`, path.slice(above.length))).finally(() =>
+      closeSync(descriptor),
+    )
+  }
   const links = mkdtempSync('/tmp/mandate-')
   try {
     symlinkSync(dirname(path), join(links, 'to'))

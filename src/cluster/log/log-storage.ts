@@ -158,6 +158,8 @@ class LogStorage implements Storage<LogRecord> {
     } catch (error) {
       throw diskError(this.#dataDir, error)
     }
+    const { weakness } = this.#lock
+    if (weakness !== undefined) this.#options.report({ during: 'locking the data folder', error: weakness })
     const path = join(this.#dataDir, FILE_NAME)
     if (!existsSync(path) && readMark(path) !== undefined) {
       const otherCause = existsSync(`${path}.old`)

@@ -60,7 +60,9 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     throw diskError(folder, error)
   }
   if (existsSync(join(folder, 'log'))) throw hasFixedList(folder)
-  const lock = await lockFolder(folder)
+  const lock = await lockFolder(folder).catch((error: unknown) => {
+    throw diskError(folder, error)
+  })
   let content: Content | null = null
   // A replica may vote in one cluster again, and must not find what it knew as the voter that it was before.
   const logOf = ({ id: plan }: ClusterPlan): string =>
