@@ -45,6 +45,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
   const { clock, random } = env
   const report = env.report.bind(env)
   const folder = dataDir === undefined ? undefined : await openReplicaFolder(dataDir)
+  if (folder?.weakness !== undefined) report({ during: 'locking the data folder', error: folder.weakness })
   try {
     const listener = await lastingListener(connector, listen)
     const replica = new Replica({

@@ -211,6 +211,7 @@ it.runIf(isLinux).each([
   ],
   ['a read-only /tmp', 'fs.mkdtempSync = fail', 'EROFS', 'in-use.sock'],
   ['a full disk', 'fs.mkdirSync = fail', 'ENOSPC', 'ENOSPC'],
+  ['a full quota', 'fs.mkdirSync = fail', 'Unknown system error -122', 'Unknown system error -122'],
 ])('takes a lock that other containers see, or none, with %s', async (_, fault, code, outcome) => {
   const long = join(folder, 'x'.repeat(150))
   mkdirSync(long)
@@ -225,4 +226,14 @@ it.runIf(isLinux).each([
     const folder = ${JSON.stringify(long)}
     console.log(await lockFolder(folder).then(() => fs.readdirSync(folder).join(), (error) => error.code))`)
   expect(await line(child)).toBe(outcome)
+})
+
+it.runIf(isLinux && isRoot)('refuses a lock that this user may not read', async () => {
+  chownSync(folder, NOBODY, NOBODY)
+  mkdirSync(join(folder, 'in-use.sock'), { mode: 0o700 })
+  const child = start(`
+    import { lockFolder } from '${built}'
+    process.setuid(${NOBODY})
+    console.log(await lockFolder(${JSON.stringify(folder)}).then(() => 'held', (error) => error.code))`)
+  expect(await line(child)).toBe('EACCES')
 })

@@ -15,11 +15,12 @@ import {
   statSync,
   symlinkSync,
 } from 'node:fs'
-import { chown, rmdir, unlink } from 'node:fs/promises'
+import { chmod, chown, rmdir, unlink } from 'node:fs/promises'
 import { connect, createServer, type Server } from 'node:net'
-import { constants, platform } from 'node:os'
+import { platform } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
+import { codeOf } from './error-code.ts'
 import { isBoundByUserOf } from './socket-holder.ts'
 
 const ABSTRACT_NAME_BYTES = 108
@@ -28,12 +29,6 @@ const SOCKET_PATH_BYTES_MAX = 103
 const TRIES_MAX = 20
 /** These errors may end at any time. A process in another container would then get the lock, too. */
 const PASSING_ERRORS = ['ENOSPC', 'EDQUOT', 'EMFILE', 'ENFILE', 'ENOMEM', 'EIO']
-
-function codeOf(error: unknown): string {
-  const { code = '', errno } = error as NodeJS.ErrnoException
-  // Node.js 20 has no name for this number.
-  return errno === -constants.errno.EDQUOT ? 'EDQUOT' : code
-}
 
 export interface FolderLock {
   /** Set if other containers cannot see this lock. It names the cause. */
@@ -48,6 +43,8 @@ export async function lockFolder(folder: string, system: NodeJS.Platform = platf
   let weakness: Error | undefined
   const file = await lockFile(folder).catch((error: unknown) => {
     if (!hasNames || isMandateError(error) || PASSING_ERRORS.includes(codeOf(error))) throw error
+    // A lock that this user may not read can have a living holder.
+    if ((error as NodeJS.ErrnoException).syscall === 'scandir') throw error
     // Some mounted file systems have no sockets, and some folders accept no new file. Then the name alone decides.
     weakness = new Error(
       `${folder} accepts no lock socket (${messageOf(error)}), so a process in another container is not kept out: ` +
@@ -85,11 +82,11 @@ async function lockFile(folder: string): Promise<FolderLock> {
     mkdirSync(draft, { mode: 0o700 })
     let server: Server | undefined
     try {
-      // After root's process was killed, the owner of the folder must be able to use the socket.
-      // In a container, root may lack the right to change owners. The lock works without that.
-      const { uid, gid } = statSync(folder)
-      if (process.getuid?.() === 0) await chown(draft, uid, gid).catch(() => undefined)
       server = await withShortPath(join(draft, id), bind)
+      // After root's process was killed, the owner of the folder must be able to use the socket.
+      // In a container, root may lack the right to change owners. The mode of the folder lets the owner in then.
+      const { uid, gid, mode } = statSync(folder)
+      if (process.getuid?.() === 0) await chown(draft, uid, gid).catch(() => chmod(draft, mode & 0o1777))
       renameSync(draft, place)
     } catch (error) {
       await close(server)

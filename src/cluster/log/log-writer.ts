@@ -2,6 +2,7 @@
 import { Worker } from 'node:worker_threads'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import type { LogRecord } from '../messages.ts'
+import { codeOf } from './error-code.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from './log-format.ts'
 import { logWorkerSource } from './log-worker.generated.ts'
 
@@ -140,7 +141,8 @@ const wrongFolder = [
 /** Explains errors of the file system to the user. Our own errors stay as they are. */
 export function diskError(dataDir: string, error: unknown): unknown {
   if (isMandateError(error)) return error
-  const { code, message } = error as NodeJS.ErrnoException
+  const code = codeOf(error)
+  const { message } = error as Error
   if (code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG') {
     return new MandateError(
       'DISK_FULL',
@@ -149,7 +151,7 @@ export function diskError(dataDir: string, error: unknown): unknown {
       { cause: error },
     )
   }
-  if (code !== undefined && wrongFolder.includes(code)) {
+  if (wrongFolder.includes(code)) {
     const expected = 'a folder that this user may make and write'
     return new MandateError(
       'INVALID_OPTIONS',

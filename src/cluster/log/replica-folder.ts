@@ -35,6 +35,8 @@ const contents = jsonCodec(
 )
 
 export interface ReplicaFolder {
+  /** Set if other containers cannot see the lock of the folder. */
+  readonly weakness: Error | undefined
   /** Null for an empty folder. */
   readonly saved: SavedReplica | null
   /** Returns when it is durable. @throws DISK_FULL, … */
@@ -87,6 +89,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     throw error
   }
   return {
+    weakness: lock.weakness,
     saved: content,
     save: (saved) => write(contentOf(saved)),
     saveLater: (saved) => {
