@@ -127,7 +127,7 @@ describe('run', { concurrent: true }, () => {
     [['resign', 'job', ...memory, '--if-token', 'x'], 64, "'x' is no token"],
     [['resign', 'job', ...memory, '--wait', '0s'], 78, 'would always give up'],
     [['resign', 'job', ...memory], 1, "nobody leads 'job'"],
-    [['run', 'job', ...memory, '--', 'PGPASSWORD=s3cr-t', 'psql'], 127, "'PGPASSWORD=…': to set a variable"],
+    [['run', 'job', ...memory, '--', 'MODE=live', 'psql'], 127, "'MODE=…': to set a variable"],
     [['run', 'job', ...memory, '--', '/no/such/command'], 127, "no command '/no/such/command'"],
     [['run', 'job', ...memory, '--', 'no-such-command'], 127, 'in PATH'],
     [['run', 'job', ...memory, '--', '/etc/passwd'], 126, 'not an executable file'],
