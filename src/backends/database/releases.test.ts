@@ -1,4 +1,4 @@
-/** A standby is promoted that has a grant of a living session, and lacks its release. */
+/** A promoted standby has the grant of a living session, but lacks its release. */
 import { expect, it, onTestFinished } from 'vitest'
 import { createElection } from '../../election/election.ts'
 import { manualClock } from '../../testing/manual-clock.ts'

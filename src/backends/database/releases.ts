@@ -11,7 +11,7 @@ const RELEASES_MAX = 1000
 interface Release {
   /** The result of `renew` before the release was sent, or last checked. */
   history: string | undefined
-  /** True: it has freed the election, and the session has not campaigned since. */
+  /** True: this release freed the election, and the session has not campaigned since. */
   readonly isFresh: boolean
   /** The number of its checks so far. */
   checks?: number

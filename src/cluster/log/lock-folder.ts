@@ -43,7 +43,7 @@ export async function lockFolder(folder: string, system: NodeJS.Platform = platf
   let weakness: Error | undefined
   const file = await lockFile(folder).catch((error: unknown) => {
     if (!hasNames || isMandateError(error) || PASSING_ERRORS.includes(codeOf(error))) throw error
-    // A lock that this user may not read can have a living holder.
+    // This user cannot read the lock, so its holder may be alive.
     if ((error as NodeJS.ErrnoException).syscall === 'scandir') throw error
     // Some mounted file systems have no sockets, and some folders accept no new file. Then the name alone decides.
     weakness = new Error(
