@@ -2,7 +2,7 @@
  * The conformance suite with a real database. The cases share a server, each with data of its own, except those that
  * restart it.
  */
-import { afterAll, beforeAll, describe, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Backend, BackendCapabilities } from '../../src/backends/backend.ts'
 import type { DatabaseOptions } from '../../src/backends/database/define-database.ts'
 import { backendConformance } from '../../src/testing/conformance.ts'
@@ -30,6 +30,8 @@ export interface DatabaseSuite<Server extends DatabaseServer> {
   readonly prepare?: (server: Server, prefix: string) => Promise<unknown>
   /** Ends the connections of this candidate at the server. Absent if that frees no election. */
   readonly evidence?: (server: Server, prefix: string, id: string) => Promise<void>
+  /** Gives the election `billing` to the leader of `reports`, and keeps its token. Absent without sessions. */
+  readonly reassign?: (server: Server, prefix: string) => Promise<unknown>
   readonly ownsSockets?: boolean
   readonly skip?: NonNullable<ServerSuite['skip']>
   /** @default 2000 */
@@ -47,6 +49,7 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
     backend,
     isRequest,
     evidence,
+    reassign,
     ownsSockets,
     skip = [],
     leaseMs = 2000,
@@ -105,6 +108,24 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
   }
   const leftOut = Object.entries(suite.absent ?? {}).map(([hook, reason]) => `no ${hook} here: ${reason}`)
   playOnServers(suite, [...leftOut, ...new Set(skip.map(({ reason }) => reason))])
+
+  if (reassign !== undefined)
+    it('a release leaves a rival alone that got the same token from a promoted standby', async () => {
+      const prefix = 'same_token'
+      await suiteOf.prepare?.(shared, prefix)
+      const candidate = (election: string, id: string) => {
+        const own = backend(shared.address, { prefix, leaseMs: 60_000 })
+        const made = createElection({ name: election, candidate: { id }, backend: own })
+        onTestFinished(() => made.close())
+        return made
+      }
+      const leadership = await candidate('billing', 'former').campaign()
+      await candidate('reports', 'rival').campaign()
+      await reassign(shared, prefix)
+      await leadership.resign()
+      const leader = { id: 'rival', token: leadership.token }
+      expect(await candidate('billing', 'observer').current()).toMatchObject({ leader })
+    })
 
   const left = backendConformance(suite).filter(
     ({ skipped }) => skipped === `no restartArbiter here: ${sharing}`,

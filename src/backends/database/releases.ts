@@ -71,7 +71,6 @@ export class Releases {
   }
 
   async #freeIfHeld(election: string, release: Release): Promise<void> {
-    // The new server may have given the same token to another session, and `free` would end that leadership.
     const { session, token: seen } = await this.#host.read(election, {})
     if (session !== this.#session) return
     await this.#host.ask(async (call) => {

@@ -79,8 +79,9 @@ SET s.expires_at = ${LONG_AGO}, m.expires_at = ${inMs('$4')}, e.seen = $2, e.ses
   e.token = last_insert_id(greatest(e.token + 1, $7 + 1, ${NOW_US}))
 WHERE e.name = $1 AND e.token = $2 AND (s.id IS NULL OR s.expires_at <= ${NOW}) AND m.expires_at > ${NOW}
   AND o.server = ${SERVER} AND o.quiet_until <= ${NOW} AND ${IS_WRITABLE}`,
-    free: `UPDATE ${election} SET token = token + 1 + 0 * last_insert_id(session <=> $2), session = NULL
-WHERE name = $1 AND (token = $3 OR session = $2 AND (seen = $3 OR token < $3)) AND ${IS_WRITABLE}`,
+    free: `UPDATE ${election} e SET token = token + 1 + 0 * last_insert_id(session <=> $2), session = NULL
+WHERE name = $1 AND ${IS_WRITABLE} AND if(session = $2, token <= $3 OR seen = $3,
+  token = $3 AND (SELECT expires_at > ${NOW} FROM ${session} WHERE id = e.session) IS NOT TRUE)`,
     publish: `UPDATE ${election} SET metadata = $3 WHERE name = $1 AND session = $2 AND ${IS_WRITABLE}`,
     readMemo: `SELECT metadata FROM ${election} WHERE name = $1`,
     writeMemo: `INSERT INTO ${election} (name, token, metadata) SELECT $1, 0, $3 FROM dual WHERE ${IS_WRITABLE}

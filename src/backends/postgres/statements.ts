@@ -105,8 +105,10 @@ FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON
     free: `WITH blocked AS (
   INSERT INTO ${election} SELECT $1, 1 WHERE $3::bigint = 0 ON CONFLICT DO NOTHING
 ), mine AS (
-  SELECT name, session = $2 AS is_held FROM ${election} 
-  WHERE name = $1 AND (token = $3::bigint OR session = $2 AND (seen IN ($3::bigint, ~$3::bigint) OR token < $3::bigint)) FOR UPDATE NOWAIT
+  SELECT name, session = $2 AS is_held FROM ${election} e WHERE name = $1 AND CASE
+    WHEN session = $2 THEN token <= $3::bigint OR seen IN ($3::bigint, ~$3::bigint)
+    ELSE token = $3::bigint AND NOT EXISTS (SELECT FROM ${session} WHERE id = e.session AND expires_at > clock_timestamp())
+  END FOR UPDATE NOWAIT
 ), freed AS (
   UPDATE ${election} e SET session = NULL, token = e.token + 1 FROM mine WHERE e.name = mine.name RETURNING e.token
 ) SELECT ${durably}, is_held AS answer, ${notify('freed.token', '$2::text', 'mine.name')} FROM mine, freed`,

@@ -122,11 +122,13 @@ return token`,
    * \`take\` fails. A late release of an earlier leadership has an older token than the present one, and no effect.
    */
   free: `${common}
-local election = redis.call('HMGET', KEYS[3], 'token', 'session', 'seen')
+local election = redis.call('HMGET', KEYS[3], 'token', 'session', 'seen', 'holder')
 local isNewest = (election[1] or '0') == ARGV[2]
 local isOlder = tonumber(election[1] or 0) < tonumber(ARGV[2]) -- a promoted replica may lack the newest grant
 local isHeld = election[2] == ARGV[1] and (isNewest or isOlder or election[3] == ARGV[2])
-if not (isNewest or isHeld) then return 0 end
+local id, ends = session(election[4] or '')
+local isFree = id ~= election[2] or ends <= now
+if not (isHeld or isNewest and isFree) then return 0 end
 local token = text((election[1] or 0) + 1)
 put(KEYS[3], 'token', token, 'session', '')
 redis.call('PUBLISH', ARGV[3], token .. ' ' .. ARGV[1] .. ' ' .. ARGV[4])

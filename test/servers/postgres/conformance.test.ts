@@ -7,6 +7,9 @@ playOnDatabase({
   capabilities: postgresCapabilities,
   start: () => PostgresServer.start(),
   backend: (address, options) => postgres({ database: `postgres://mandate@${address}/postgres`, ...options }),
+  reassign: (server, prefix) =>
+    server.run(`UPDATE ${prefix}_election SET (session, holder) =
+      (SELECT session, holder FROM ${prefix}_election WHERE name = 'reports')`),
   isRequest: (piece) => /(UPDATE|DELETE|INSERT)/.test(piece.toString('latin1')),
   evidence: async (server, prefix, id) => {
     const locks = `FROM pg_locks, ${prefix}_session WHERE candidate = '${id}' AND locktype = 'advisory' AND classid = hashtext(id)::oid`

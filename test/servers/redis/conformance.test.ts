@@ -12,5 +12,9 @@ playOnDatabase({
     const [, server = ''] = /master_replid:(\w+)/.exec(await operator.info('replication')) ?? []
     await operator.hset(`{${prefix}}:store`, { scope: `redis:${prefix}`, server, quiet: 0, since: 0 })
   },
+  reassign: async ({ operator }, prefix) => {
+    const { session, holder } = await operator.hgetall(`{${prefix}}:election:reports`)
+    await operator.hset(`{${prefix}}:election:billing`, { session, holder })
+  },
   isRequest: (piece) => /(PUBLISH|renew)/.test(piece.toString('latin1')),
 })
