@@ -88,6 +88,8 @@ const ESCAPED_AMPERSAND = "a key after '&amp;' in the URL of the backend has no 
 const isOfOtherBackends = (type: string, key: string): boolean =>
   /^(tls(-.+)?|secret-file|token-base|ttl)$/.test(key) && !(type === 'redis' && key === 'tls')
 
+const hasSeveralValues = (keys: URLSearchParams, key: string): boolean => new Set(keys.getAll(key)).size > 1
+
 /** A warning for each key that looks like one of ours. Only the client knows its own keys, and it ignores others. */
 export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readonly string[] {
   if (type === 'local' && prefix !== undefined)
@@ -95,7 +97,10 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
   const [, lost] = /\?.*\?(lease|prefix)=/s.exec(url) ?? []
   if (lost !== undefined)
     return [`'${lost}' has no effect after a second '?' in the URL of the backend: write '&${lost}='`]
-  return [...new URLSearchParams(url.split('?')[1]).keys()].flatMap((key) => {
+  const keys = new URLSearchParams(url.split('?')[1])
+  return [...new Set(keys.keys())].flatMap((key) => {
+    if (OUR_KEYS.includes(key) && hasSeveralValues(keys, key))
+      return [`'${key}' is given twice in the URL of the backend, and the first counts: remove the other`]
     const word = key.toLowerCase()
     const meant = OUR_KEYS.find((ours) => word.startsWith(ours)) ?? nearestName(word, OUR_KEYS)
     const text = `'${key}' in the URL of the backend has no effect on the election`
@@ -113,7 +118,11 @@ export function databaseObject(text: string): Readonly<Record<string, unknown>> 
   if (!databaseKinds.some(({ schemes }) => schemes.includes(scheme))) return undefined
   const [address = '', query = ''] = text.trim().split(/\?(.*)/s)
   const keys = new URLSearchParams(query)
-  const rest = query.split('&').filter((pair) => pair !== '' && !/^(lease|prefix)=/.test(pair))
+  // A key with several values stays in the URL, so that `misspeltKeys` finds it.
+  const taken = OUR_KEYS.filter((key) => !hasSeveralValues(keys, key))
+  const rest = query
+    .split('&')
+    .filter((pair) => pair !== '' && !taken.some((key) => pair.startsWith(`${key}=`)))
   const url = rest.length === 0 ? address : `${address}?${rest.join('&')}`
   return { type: scheme, url, lease: keys.get('lease'), prefix: keys.get('prefix') }
 }
