@@ -49,8 +49,7 @@ export default defineConfig({
   test: {
     pool: 'forks',
     // For two cores. A third of the time is spent on waiting for processes and clocks, so four workers keep them busy.
-    // With real servers there are two, because the servers need the cores as well.
-    maxWorkers: required.length > 0 ? 2 : 4,
+    maxWorkers: 4,
     // Some start a dozen processes one after the other, each of which takes ten seconds where the load is 30.
     testTimeout: 120_000,
     hookTimeout: 180_000,

@@ -250,7 +250,12 @@ await Promise.all([
   checkInOrder(firstSteps),
   checkInOrder([{ name: 'the steps of the Dockerfile', check: buildImage }]),
 ])
-await Promise.all([checkInOrder(runtimeSteps), checkInOrder(managerSteps)])
+// Both lanes take from one iterator, so neither is idle while the other builds from git.
+const managersLeft = managerSteps.values()
+await Promise.all([
+  checkInOrder(runtimeSteps).then(() => checkInOrder(managersLeft)),
+  checkInOrder(managersLeft),
+])
 rmSync(folder, { recursive: true, force: true })
 console.log(failed.length === 0 ? 'matrix: all passed' : `matrix: failed: ${failed.join('; ')}`)
 process.exitCode = failed.length === 0 ? 0 : 1
