@@ -106,6 +106,25 @@ test('a folder that a running peer uses is DATA_DIR_IN_USE, also under another p
   expect(error.message).toContain('Give each peer a folder of its own')
 })
 
+test.runIf(process.platform === 'linux').each(['peers', 'discover'])(
+  'with %s, a folder that accepts no lock socket is reported once',
+  async (option) => {
+    const peers = await peerTable('a')
+    const dataDir = stage.dataDir('a')
+    mkdirSync(join(dataDir, 'in-use.sock', 'cannot be replaced'), { recursive: true })
+    const failures: BackgroundFailure[] = []
+    const own = { self: 'a', dataDir, onBackgroundFailure: (each: BackgroundFailure) => failures.push(each) }
+    const listen = peers['a']!
+    const backend =
+      option === 'peers'
+        ? raft({ ...own, peers })
+        : raft({ ...own, discover: () => [listen], listen, cluster: 'billing', expect: 1 })
+    stage.atEnd(() => backend.close())
+    await backend.start()
+    expect(failures.filter(({ during }) => during === 'locking the data folder')).toHaveLength(1)
+  },
+)
+
 test('a folder that another process uses is DATA_DIR_IN_USE until that process is dead, however it dies', async () => {
   const peers = await peerTable('a')
   const dataDir = stage.dataDir('a')
