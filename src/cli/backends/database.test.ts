@@ -102,7 +102,7 @@ describe('the URL of a database', () => {
     expect(String(await warningsOf('postgres://h/db?password=a&amp;s3cr-t'))).not.toContain('s3cr-t')
     expect(parse('postgres://h/db?prefix=a&prefix=b')).toMatchObject({ prefix: 'a' })
     expect(await warningsOf('postgres://h/db?prefix=a&lease=5s&prefix=b&lease=5s')).toEqual([
-      expect.stringContaining("'prefix' is given twice"),
+      expect.stringContaining("'prefix' has several values"),
     ])
     expect(await warningsOf('local:///run/f?prefix=shop')).toEqual([expect.stringContaining('no effect')])
     expect(await warningsOf('postgres://h/db?leaseMss=5000&Lease=5s&prefx=a')).toEqual([

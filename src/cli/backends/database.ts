@@ -68,7 +68,7 @@ function databaseKind(
     create: (description, { onBackgroundFailure, warn }) => {
       for (const warning of misspeltKeys(description)) warn(warning)
       const { type: _type, url, ...options } = description
-      return create({ database: url, ...options, onBackgroundFailure })
+      return create({ database: withoutKeys(url, OUR_KEYS), ...options, onBackgroundFailure })
     },
   }
 }
@@ -100,7 +100,7 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
   const keys = new URLSearchParams(url.split('?')[1])
   return [...new Set(keys.keys())].flatMap((key) => {
     if (OUR_KEYS.includes(key) && hasSeveralValues(keys, key))
-      return [`'${key}' is given twice in the URL of the backend, and the first counts: remove the other`]
+      return [`'${key}' has several values in the URL of the backend, and the later ones have no effect`]
     const word = key.toLowerCase()
     const meant = OUR_KEYS.find((ours) => word.startsWith(ours)) ?? nearestName(word, OUR_KEYS)
     const text = `'${key}' in the URL of the backend has no effect on the election`
@@ -116,15 +116,19 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
 export function databaseObject(text: string): Readonly<Record<string, unknown>> | undefined {
   const scheme = /^\s*([a-z]+):/i.exec(text)?.[1]?.toLowerCase() ?? ''
   if (!databaseKinds.some(({ schemes }) => schemes.includes(scheme))) return undefined
-  const [address = '', query = ''] = text.trim().split(/\?(.*)/s)
-  const keys = new URLSearchParams(query)
+  const keys = new URLSearchParams(text.trim().split(/\?(.*)/s)[1])
   // A key with several values stays in the URL, so that `misspeltKeys` finds it.
   const taken = OUR_KEYS.filter((key) => !hasSeveralValues(keys, key))
+  const url = withoutKeys(text.trim(), taken)
+  return { type: scheme, url, lease: keys.get('lease'), prefix: keys.get('prefix') }
+}
+
+function withoutKeys(url: string, keys: readonly string[]): string {
+  const [address = '', query = ''] = url.split(/\?(.*)/s)
   const rest = query
     .split('&')
-    .filter((pair) => pair !== '' && !taken.some((key) => pair.startsWith(`${key}=`)))
-  const url = rest.length === 0 ? address : `${address}?${rest.join('&')}`
-  return { type: scheme, url, lease: keys.get('lease'), prefix: keys.get('prefix') }
+    .filter((pair) => pair !== '' && !keys.some((key) => pair.startsWith(`${key}=`)))
+  return rest.length === 0 ? address : `${address}?${rest.join('&')}`
 }
 
 /** Why this URL must not be on a command line. */
