@@ -98,8 +98,9 @@ export interface ElectionTable {
   take(bid: Bid, o: Call): Promise<bigint | undefined>
   /**
    * Releases the election, and makes an earlier `take` fail that is still under way. Resolves with false if the session
-   * did not hold it. After a fail-over, the database may have an older token than the session. It may also have given
-   * the same token to a rival, so the election of another living session is never released.
+   * did not hold it. After a fail-over, the database may have an older token than the session.
+   *
+   * Changes nothing if it finds another living session, because a promoted standby may give the same token again.
    */
   free(claimed: Claimed, o: Call): Promise<boolean>
   /** Resolves with false if the session does not hold the election. */

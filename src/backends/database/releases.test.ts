@@ -4,7 +4,7 @@ import { createElection } from '../../election/election.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../settled.ts'
 import { defineDatabase } from './define-database.ts'
-import type { ElectionTable } from './election-table.ts'
+import type { Bid, ElectionTable } from './election-table.ts'
 
 const LEASE_MS = 1000
 const ofRival = { session: 'rival', token: 100n }
@@ -13,6 +13,8 @@ async function leading() {
   const clock = manualClock()
   const rows = new Map<string, { readonly session: string | null; readonly token: bigint }>()
   const server = { history: 'primary', lostAnswers: 0, unreadable: '', reads: 0, frees: 0, readMs: 0 }
+  /** While this is a list, each `take` is kept in it without an answer, and a rival's late renewal is committed. */
+  let delayed: Bid[] | undefined
   const table: Partial<ElectionTable> = {
     prepare: async () => 'scope',
     join: async () => 0,
@@ -25,14 +27,19 @@ async function leading() {
       const leader = session === null ? null : { id: session, token, metadata: {} }
       return { session, token, leader, freeInMs: leader ? LEASE_MS : 0, isRenewed: standby !== undefined }
     },
-    take: async ({ election, session, seen }) => (
-      rows.set(election, { session, token: seen + 1n }),
-      seen + 1n
-    ),
+    take: async (bid) => {
+      if (delayed?.push(bid)) {
+        rows.set(bid.election, { session: 'rival', token: bid.seen })
+        throw new Error('connection lost')
+      }
+      rows.set(bid.election, { session: bid.session, token: bid.seen + 1n })
+      return bid.seen + 1n
+    },
     free: async ({ election, session, seen }) => {
       server.frees += 1
       const row = rows.get(election)
-      if (row?.token === seen) rows.set(election, { session: null, token: row.token + 1n })
+      if (row?.token === seen && row.session !== 'rival')
+        rows.set(election, { session: null, token: row.token + 1n })
       if (server.lostAnswers-- > 0) throw new Error('connection lost')
       return row?.session === session
     },
@@ -47,7 +54,8 @@ async function leading() {
   const leadership = await election.campaign()
   const grant = rows.get('billing')!
   return {
-    ...{ backend, clock, server, pass, election },
+    ...{ backend, clock, server, pass, election, rows },
+    delayTakes: (): readonly Bid[] => (delayed = []),
     resign: () => Promise.all([leadership.resign(), pass()]),
     /** Campaigns behind a rival, and resolves with a function that cancels the campaign. */
     waitFor: async (name: string) => {
@@ -148,4 +156,23 @@ it('checks each of the last 1,000 releases once', async () => {
   server.reads = 0
   await promote()
   expect(server.reads).toBe(1000)
+})
+
+it('frees the win of a cancelled campaign whose request arrives after the rival has expired', async () => {
+  const { resign, delayTakes, election, pass, rows, holder, server } = await leading()
+  await resign()
+  const delayed = delayTakes()
+  const cancel = new AbortController()
+  election.campaign({ signal: cancel.signal }).catch(() => undefined)
+  await pass()
+  cancel.abort()
+  await pass()
+  expect(holder()).toBe('rival')
+  const { session, seen } = delayed[0]!
+  rows.set('billing', { session, token: seen + 1n })
+  await pass()
+  expect(holder()).toBeNull()
+  const { reads } = server
+  await pass()
+  expect(server.reads).toBe(reads)
 })

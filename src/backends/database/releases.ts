@@ -3,16 +3,19 @@
  * lead, so it reads them at each new server, and frees those that still name it.
  */
 import type { Claim } from '../session/store-driver.ts'
+import type { Claimed } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
 
 /** So many releases are remembered. A lock for each order would otherwise fill the memory. */
 const RELEASES_MAX = 1000
 
 interface Release {
-  /** The result of `renew` before the release was sent, or last checked. */
+  /** The result of `renew` before the release was sent, or last checked. Undefined: a check is due. */
   history: string | undefined
   /** True: this release freed the election, and the session has not campaigned since. */
   readonly isFresh: boolean
+  /** The token that an unanswered `take` named. It may still win, so the election is checked until it has another. */
+  readonly bidOn?: bigint
   /** The number of its checks so far. */
   checks?: number
 }
@@ -50,7 +53,7 @@ export class Releases {
     if (this.#byElection.size > RELEASES_MAX) this.#byElection.delete(this.#byElection.keys().next().value!)
   }
 
-  /** Checks the releases that went to another server, the newest first. Never rejects. */
+  /** Checks the releases that are due or went to another server, the newest first. Never rejects. */
   async repeat(history: string): Promise<void> {
     if (this.#isSending) return
     this.#isSending = true
@@ -60,8 +63,9 @@ export class Releases {
     try {
       for (const [election, release] of due) {
         release.checks = (release.checks ?? 0) + 1
-        await this.#freeIfHeld(election, release)
-        release.history = history
+        const { session, token: seen } = await this.#host.read(election, {})
+        if (session === this.#session) await this.#free({ election, session, seen }, release)
+        if (seen !== release.bidOn) release.history = history
       }
     } catch {
       // The next renewal checks the rest.
@@ -70,12 +74,9 @@ export class Releases {
     }
   }
 
-  async #freeIfHeld(election: string, release: Release): Promise<void> {
-    const { session, token: seen } = await this.#host.read(election, {})
-    if (session !== this.#session) return
+  async #free(claimed: Claimed, release: Release): Promise<void> {
     await this.#host.ask(async (call) => {
-      if (this.#byElection.get(election) === release)
-        await this.#host.table.free({ election, session, seen }, call)
+      if (this.#byElection.get(claimed.election) === release) await this.#host.table.free(claimed, call)
     })
   }
 }

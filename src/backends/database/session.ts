@@ -131,7 +131,8 @@ export class DatabaseSession implements SessionDriver {
     const isFreed = await this.#host.ask((call) => this.#host.table.free(held, call))
     this.#held.delete(claim)
     // This is remembered even if nothing was freed, because the answer to an earlier attempt may be lost.
-    this.#releases.ended(claim, { history, isFresh: isFreed })
+    if (held.isWon || isFreed) this.#releases.ended(claim, { history, isFresh: isFreed })
+    else this.#releases.ended(claim, { history: undefined, isFresh: false, bidOn: held.seen })
     return isFreed ? 'released' : 'absent'
   }
 

@@ -120,6 +120,7 @@ return token`,
   /**
    * ARGV: session, its token or the one that it read, the channel, the election. Raises the token, so that a late
    * \`take\` fails. A late release of an earlier leadership has an older token than the present one, and no effect.
+   * The election of another living session stays as it is.
    */
   free: `${common}
 local election = redis.call('HMGET', KEYS[3], 'token', 'session', 'seen', 'holder')
