@@ -7,6 +7,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { AdvisoryRank } from '../../backends/advisory-rank.ts'
 import type { Exclusivity, LossReason } from '../../backends/backend.ts'
+import { unkillableWarning } from './command-warnings.ts'
 import { startFailure } from './start-failure.ts'
 import { exitCode, exitCodeOfSignal } from '../exit-codes.ts'
 import type { GuardLink } from './guard-link.ts'
@@ -158,7 +159,10 @@ export class CommandRun {
         this.#failed(message.code, message.message)
         break
       case 'killed':
-        this.#killed()
+        this.#killed(message.survivor)
+        break
+      case 'unkillable':
+        log.event({ event: 'guard', level: 'warn', reason: 'rights', msg: unkillableWarning(message.pid) })
         break
       case 'exited':
         this.#exited(message)
@@ -179,14 +183,17 @@ export class CommandRun {
     this.#end({ is: 'cannot-run', ...startFailure(this.#options.command.file, code, message) })
   }
 
-  #killed(): void {
+  #killed(survivor: number | undefined): void {
     const { graceEnd } = this.#kill
     const isGraceOver = graceEnd !== undefined && remainingUntil(graceEnd) <= 0
     const reason = isGraceOver ? 'grace' : 'deadline'
     const afterGrace = this.#hasGrace ? 'it did not stop within its grace' : 'there was no time for a grace'
     const why = isGraceOver ? afterGrace : 'no new deadline came in time'
     const { log, leadership } = this.#options
-    const msg = `the guard killed the command: ${why}`
+    const msg =
+      survivor === undefined
+        ? `the guard killed the command: ${why}`
+        : `the guard could not kill the command, and waits for its end. ${unkillableWarning(survivor)}`
     log.event({ event: 'guard', level: 'warn', token: leadership.token, reason, msg })
     if (!isGraceOver) this.giveUp(NOT_RENEWED, undefined, 0)
   }

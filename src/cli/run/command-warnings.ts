@@ -5,6 +5,10 @@ const LOGIN_WARNING =
   'a login by su or runuser leaves the process group and clears the environment, so the command cannot be killed ' +
   'and may run twice: change the user with setpriv, or with runuser -u USER --'
 
+export const unkillableWarning = (pid: number): string =>
+  `\`run\` may not signal process ${pid} of the command, so it may run beside the next leader: ` +
+  'start `run` as the same user, or give it the capability KILL'
+
 export function commandWarnings(command: CommandLine): readonly string[] {
   return [...changedTexts(command), ...(logsIn(command) ? [LOGIN_WARNING] : [])]
 }

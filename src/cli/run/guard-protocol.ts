@@ -44,8 +44,10 @@ export type FromGuard =
   | { readonly type: 'failed'; readonly code: string; readonly message: string }
   /** Answers each deadline. */
   | { readonly type: 'alive' }
-  /** The deadline has passed, and the group was sent SIGKILL. */
-  | { readonly type: 'killed' }
+  /** The deadline has passed, and the group was sent SIGKILL. `survivor`: a member that may not be signalled. */
+  | { readonly type: 'killed'; readonly survivor?: number | undefined }
+  /** A member of the running group may not be signalled. */
+  | { readonly type: 'unkillable'; readonly pid: number }
   /** The command has ended. `leftover`: processes that it has started still run. */
   | {
       readonly type: 'exited'

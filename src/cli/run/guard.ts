@@ -18,6 +18,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { replaceProcessStreams } from '../streams.ts'
 import { remainingUntil } from './guard-protocol.ts'
 import type { CommandLine, Deadline, FromGuard, ReleasePlan, ToGuard } from './guard-protocol.ts'
+import { unkillableMember } from './process-group.ts'
 import { ProcessTree } from './process-tree.ts'
 import { Watchdog } from './watchdog.ts'
 
@@ -25,6 +26,10 @@ import { Watchdog } from './watchdog.ts'
 const CHECK_EVERY_MS = 200
 /** The import of the backend blocks for about 50 ms, so it waits until the command has started. */
 const PRELOAD_AFTER_MS = 300
+/** A command mostly changes its user soon after its start, so the pause between two checks doubles. */
+const CHECK_RIGHTS_MS = { first: 1000, longest: 3_600_000 }
+/** That check blocks this process, so it is left out so close to a deadline. */
+const NEAR_DEADLINE_MS = 500
 
 const supervisorPid = Number(process.argv[2])
 /** Kills the command if this process is killed while the supervisor is stopped, or together with it. */
@@ -80,8 +85,9 @@ function setDeadline(next: Deadline): void {
   if (remainingMs > 0)
     deadlineTimer = setTimeout(() => setDeadline(next), Math.min(remainingMs, CHECK_EVERY_MS))
   else if (command !== undefined) {
-    if (!command.tree.isKilled) send({ type: 'killed' })
+    const { isKilled, pgid } = command.tree
     command.tree.kill()
+    if (!isKilled) send({ type: 'killed', survivor: unkillableMember(pgid) })
   }
 }
 
@@ -105,6 +111,17 @@ function start({ file, args, env }: CommandLine): void {
   watchdog.watch([pid])
   const tree = new ProcessTree(pid, env)
   command = { tree, gone: watch(child, tree), isRunning: true }
+  void checkRights(tree)
+}
+
+/** Reports the first process of the command that could not be killed. */
+async function checkRights(tree: ProcessTree): Promise<void> {
+  for (let ms = CHECK_RIGHTS_MS.first; ; ms = Math.min(2 * ms, CHECK_RIGHTS_MS.longest)) {
+    await sleep(ms, undefined, { ref: false })
+    if (command?.tree !== tree || deadline === undefined) return
+    const pid = remainingUntil(deadline) > NEAR_DEADLINE_MS ? unkillableMember(tree.pgid) : undefined
+    if (pid !== undefined) return send({ type: 'unkillable', pid })
+  }
 }
 
 function failed(error: unknown): void {

@@ -2,14 +2,20 @@
  * A process group, named by the id of its first leader. The kernel gives that id to no other process while the group
  * has a member. So it is safe to signal the group until it has ended, and must not be done after that.
  */
-import { readdirSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { statOf } from './process-search.ts'
 
+type Delivery = 'sent' | 'gone' | 'denied'
+
 /** `denied`: all members run as another user (sudo, setuid). */
-export function signalGroup(pgid: number, signal: NodeJS.Signals | 0): 'sent' | 'gone' | 'denied' {
+export function signalGroup(pgid: number, signal: NodeJS.Signals | 0): Delivery {
+  return send(-pgid, signal)
+}
+
+function send(target: number, signal: NodeJS.Signals | 0): Delivery {
   try {
-    process.kill(-pgid, signal)
+    process.kill(target, signal)
     return 'sent'
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ESRCH' ? 'gone' : 'denied'
@@ -31,13 +37,20 @@ export async function groupGone(pgid: number): Promise<void> {
   }
 }
 
-function hasOnlyZombies(pgid: number): boolean {
-  if (process.platform !== 'linux') return false
-  const pids = readdirSync('/proc').filter((entry) => /^\d+$/.test(entry))
-  return !pids.some((pid) => isLiveMember(pid, pgid))
+/** A living member that this process may not signal. Finds none outside of Linux. */
+export function unkillableMember(pgid: number): number | undefined {
+  if (!existsSync('/proc/self/stat')) return undefined
+  return allPids().find((pid) => send(pid, 0) === 'denied' && isLiveMember(pid, pgid))
 }
 
-export function isLiveMember(pid: string | number, pgid: number): boolean {
+const allPids = (): readonly number[] => readdirSync('/proc').map(Number).filter(Number.isInteger)
+
+function hasOnlyZombies(pgid: number): boolean {
+  if (process.platform !== 'linux') return false
+  return !allPids().some((pid) => isLiveMember(pid, pgid))
+}
+
+export function isLiveMember(pid: number, pgid: number): boolean {
   try {
     const [state, , group] = statOf(pid)
     return Number(group) === pgid && state !== 'Z' && state !== 'X'
