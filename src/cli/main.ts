@@ -3,12 +3,20 @@
  * that they also end in order while they start.
  */
 import { printable } from '../system/control-characters.ts'
-import { becomeInit } from './run/init-script.ts'
+import { exitCodeOfSignal } from './exit-codes.ts'
+import { becomeInit, isFirstProcess } from './run/init-script.ts'
 import { readable } from './readable.ts'
 import { hideSecrets } from './secrets.ts'
 import { SignalInbox } from './run/signals.ts'
 import { replaceProcessStreams } from './streams.ts'
 import { untilStopped } from './until-stopped.ts'
+
+// The first process of a container gets only the signals that it catches.
+for (const signal of isFirstProcess() ? (['SIGTERM', 'SIGINT'] as const) : []) {
+  process.on(signal, () => {
+    if (process.listenerCount(signal) === 1) process.exit(exitCodeOfSignal(signal))
+  })
+}
 
 const args = process.argv.slice(2)
 if (args[0] === 'run') {

@@ -81,6 +81,14 @@ describe.runIf(mayUnshare)('as the first process', { concurrent: true }, () => {
     expect('execve' in process || mandate.stderr.includes('docker run --init')).toBe(true)
   })
 
+  test('a command without a handler of its own ends at SIGTERM', async ({ stage }) => {
+    const env = { MANDATE_BACKEND: (await Cluster.plan(stage)).url, MANDATE_LAESE: '1s' }
+    const mandate = stage.start(['status', '--wait', '10m'], env, newPidNamespace)
+    await until(() => mandate.stderr.includes('MANDATE_LAESE'), 'the first output')
+    process.kill(childrenOf(mandate.pid)[0]!, 'SIGTERM')
+    expect(await mandate.ended).toBe(143)
+  })
+
   test('zombies of the group do not count as left behind', async ({ stage }) => {
     const mandate = stage.start([...memory, ...json, '--', 'sh', '-c', orphans], {}, newPidNamespace)
     expect(await mandate.ended).toBe(0)
