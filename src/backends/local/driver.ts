@@ -97,7 +97,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
     }
     const session = new LocalSession(this, { id, candidateId, scope, leaseMs, end })
     try {
-      this.folder.put(this.folder.at('sessions', id, 'lease'), String(leaseMs))
+      this.folder.writeLease(id, leaseMs)
       await this.#takeId(candidateId, id, signal)
       if (signal?.aborted === true) throw cancelled(signal)
     } catch (error) {

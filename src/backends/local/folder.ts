@@ -102,6 +102,13 @@ export class Folder {
     return unless(['ENOTEMPTY', 'EEXIST'], () => fs.renameSync(draft, this.at(place)))
   }
 
+  /** This file keeps its owner, because only the owner may set its date. */
+  writeLease(session: string, leaseMs: number): void {
+    const file = this.at('sessions', session, 'lease')
+    this.#needsRoom(() => fs.writeFileSync(file, String(leaseMs)))
+    fs.chmodSync(file, 0o644)
+  }
+
   /** Works on a full disk. Does nothing if the session is marked already, or was removed. */
   markGuarded(session: string): void {
     const own = this.at('sessions', session)
@@ -219,6 +226,8 @@ export class Folder {
   /** Every user of the folder must be able to remove the files of the others, including those of root. */
   #share(path: string, mask: number): void {
     const { mode, uid, gid } = this.#rights
+    // The mode comes first, because root without the capability FOWNER may change only its own files.
+    fs.chmodSync(path, mode & mask)
     // In a container, root may be unable to change the owner. That does no harm if the mode lets the others in.
     const isOpen = (mode & 0o002) !== 0 || (mode & 0o2020) === 0o2020
     const isRoot = process.geteuid?.() === 0
@@ -226,7 +235,6 @@ export class Folder {
       const message = `root may not change the owner of files in ${this.path}: run as the owner of the folder, or give it a common group and the mode 2770`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'folder', value: this.path })
     }
-    fs.chmodSync(path, mode & mask)
   }
 }
 

@@ -84,9 +84,12 @@ async function lockFile(folder: string): Promise<FolderLock> {
     try {
       server = await withShortPath(join(draft, id), bind)
       // After root's process was killed, the owner of the folder must be able to use the socket.
-      // In a container, root may lack the right to change owners. The mode of the folder lets the owner in then.
+      // In a container, root may lack the right to change owners, or to ignore modes. The folder's mode lets both in then.
       const { uid, gid, mode } = statSync(folder)
-      if (process.getuid?.() === 0) await chown(draft, uid, gid).catch(() => chmod(draft, mode & 0o1777))
+      if (process.getuid?.() === 0) {
+        await chmod(draft, (mode & 0o1777) | 0o700).catch(() => undefined)
+        await chown(draft, uid, gid).catch(() => undefined)
+      }
       renameSync(draft, place)
     } catch (error) {
       await close(server)
