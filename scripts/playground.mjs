@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { gzipSync } from 'node:zlib'
+import { brotliCompressSync } from 'node:zlib'
 import { rolldown } from 'rolldown'
 
 const root = resolve(fileURLToPath(import.meta.url), '../..')
@@ -12,7 +12,7 @@ const [from, to] = [join(root, 'playground'), join(root, 'lib/playground')]
 export async function buildPlayground() {
   rmSync(to, { recursive: true, force: true })
   mkdirSync(to, { recursive: true })
-  const write = (name, content) => writeFileSync(join(to, `${name}.gz`), gzipSync(content, { level: 9 }))
+  const write = (name, content) => writeFileSync(join(to, `${name}.br`), brotliCompressSync(content))
   // One after the other, so that the small script has no part in common with the large one.
   for (const name of ['main', 'dashboard']) {
     const build = await rolldown({

@@ -1,16 +1,16 @@
 /** The files of the playground and of the dashboard. The package has them compressed. */
 import { readdirSync, readFileSync } from 'node:fs'
-import { gunzipSync } from 'node:zlib'
+import { brotliDecompressSync } from 'node:zlib'
 
 /** Relative to this file, which is bundled into lib/cli/ or lib/chunks/. */
 const folder = new URL('../playground/', import.meta.url)
 
 /** By name. @throws if the package has no pages */
 export function readPageFiles(): ReadonlyMap<string, string> {
-  const names = readdirSync(folder).map((name) => name.replace(/\.gz$/, ''))
+  const names = readdirSync(folder).map((name) => name.replace(/\.br$/, ''))
   return new Map(names.map((name) => [name, readPageFile(name)]))
 }
 
 export function readPageFile(name: string): string {
-  return gunzipSync(readFileSync(new URL(`${name}.gz`, folder))).toString()
+  return brotliDecompressSync(readFileSync(new URL(`${name}.br`, folder))).toString()
 }
