@@ -35,7 +35,8 @@ const LOCAL_DISKS = [
 ]
 const SHOWN_LENGTH = 40
 /** These errors say nothing about a file. With the first two, no descriptor is free. */
-const FAILED_READS = ['EMFILE', 'ENFILE', 'ENOMEM', 'EIO']
+export const isFailedRead = (error: unknown): boolean =>
+  ['EMFILE', 'ENFILE', 'ENOMEM', 'EIO'].includes((error as NodeJS.ErrnoException).code ?? '')
 
 export class Folder {
   readonly path: string
@@ -170,7 +171,7 @@ export class Folder {
       if (token > this.#highest) this.#highest = token
       return record
     } catch (error) {
-      if (FAILED_READS.includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+      if (isFailedRead(error)) throw error
       // The file is missing, or a power failure cut it off.
       return undefined
     }

@@ -8,7 +8,7 @@ import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import type { Clock } from '../../seams/clock.ts'
 import { pause } from '../settled.ts'
-import type { Folder } from './folder.ts'
+import { isFailedRead, type Folder } from './folder.ts'
 
 /** `ending`: the process is dead, and its guard may still have to stop what it started. */
 type Life = 'alive' | 'ending' | 'gone'
@@ -94,8 +94,10 @@ export class Lives {
       socket.once('close', () => {
         this.#sockets.delete(socket)
         const guardMs = isDead ? this.#guardMsOf(session) : 0
+        // A guard may still be at work, so the session is asked again.
+        if (guardMs === undefined) isDead = false
         if (isDead) this.#answered.delete(session)
-        const life = guardMs > 0 ? 'ending' : isDead ? 'gone' : 'alive'
+        const life = (guardMs ?? 0) > 0 ? 'ending' : isDead ? 'gone' : 'alive'
         resolve(life)
         this.#known.set(session, Promise.resolve(life))
         if (life === 'gone') this.#changed()
@@ -103,24 +105,27 @@ export class Lives {
         // process without free descriptors closes each connection.
         pause(this.#clock, guardMs || RETRY_MS, this.#closed.signal)
           .then(() => {
-            if (life === 'ending') this.#folder.remove(session)
             this.#known.delete(session)
-            this.#changed()
+            try {
+              if (life === 'ending') this.#folder.remove(session)
+            } finally {
+              this.#changed()
+            }
           })
           .catch(() => undefined)
       })
     })
   }
 
-  /** How long the guard of a dead process may take, in ms; 0: it has no guard, or its lease is over. */
-  #guardMsOf(session: string): number {
+  /** How long the guard of a dead process may take, in ms; 0: it has no guard, or its lease is over; undefined: unknown. */
+  #guardMsOf(session: string): number | undefined {
     try {
       const leaseMs = Number(readFileSync(this.#folder.at('sessions', session, 'guard'), 'utf8'))
       if (this.#answered.has(session)) return leaseMs
       // Without this, a process that waits less than a lease would never win.
       return this.#clock.wallMs() - this.#folder.renewedAtMs(session) > leaseMs ? 0 : leaseMs
-    } catch {
-      return 0
+    } catch (error) {
+      return isFailedRead(error) ? undefined : 0
     }
   }
 }
