@@ -17,7 +17,7 @@ export interface GuardEvents {
 
 /** A Node.js process starts in some 40 ms. */
 const START_MAX_MS = 10_000
-const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left`
+const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left, or its limit on processes is reached`
 
 const guardFailure = (reason: string): MandateError =>
   new MandateError('INTERNAL', `The guard process ${reason}.`, { reason: 'guard' })

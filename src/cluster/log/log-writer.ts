@@ -120,7 +120,9 @@ function threadError(dataDir: string, cause: unknown): MandateError<'INTERNAL'> 
   const fix =
     (cause as NodeJS.ErrnoException).code === 'ERR_ACCESS_DENIED'
       ? 'Start Node.js with --allow-worker'
-      : 'If this program is a bundle, leave mandate out of it: mark it as external'
+      : message.includes('EAGAIN')
+        ? 'Raise the limit on processes, which counts threads, too'
+        : 'If this program is a bundle, leave mandate out of it: mark it as external'
   const reason = `the worker thread that writes the log in ${dataDir} failed (${message}); the disk is not the cause. ${fix}`
   return new MandateError('INTERNAL', reason, { reason }, { cause })
 }
