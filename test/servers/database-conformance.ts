@@ -2,7 +2,7 @@
  * The conformance suite with a real database. The cases share a server, each with data of its own, except those that
  * restart it.
  */
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, it } from 'vitest'
 import type { Backend, BackendCapabilities } from '../../src/backends/backend.ts'
 import type { DatabaseOptions } from '../../src/backends/database/define-database.ts'
 import { backendConformance } from '../../src/testing/conformance.ts'
@@ -10,6 +10,7 @@ import { createElection } from '../../src/election/election.ts'
 import { Pulse } from '../integration/pulse.ts'
 import { unlessStalled } from '../integration/stalls.ts'
 import { playOnServers, serverWorld, type ServerSuite } from './conformance-world.ts'
+import { playOddRows, type RowEdits } from './odd-rows.ts'
 import type { Matcher } from './proxy.ts'
 
 interface DatabaseServer {
@@ -30,8 +31,8 @@ export interface DatabaseSuite<Server extends DatabaseServer> {
   readonly prepare?: (server: Server, prefix: string) => Promise<unknown>
   /** Ends the connections of this candidate at the server. Absent if that frees no election. */
   readonly evidence?: (server: Server, prefix: string, id: string) => Promise<void>
-  /** Gives the election `billing` to the leader of `reports`, and keeps its token. Absent without sessions. */
-  readonly reassign?: (server: Server, prefix: string) => Promise<unknown>
+  /** Absent if the database has no sessions. */
+  readonly edits?: (server: Server, prefix: string) => RowEdits
   readonly ownsSockets?: boolean
   readonly skip?: NonNullable<ServerSuite['skip']>
   /** @default 2000 */
@@ -49,7 +50,7 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
     backend,
     isRequest,
     evidence,
-    reassign,
+    edits,
     ownsSockets,
     skip = [],
     leaseMs = 2000,
@@ -109,22 +110,13 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
   const leftOut = Object.entries(suite.absent ?? {}).map(([hook, reason]) => `no ${hook} here: ${reason}`)
   playOnServers(suite, [...leftOut, ...new Set(skip.map(({ reason }) => reason))])
 
-  if (reassign !== undefined)
-    it('a release leaves a rival alone that got the same token from a promoted standby', async () => {
-      const prefix = 'same_token'
+  if (edits !== undefined)
+    playOddRows(async (prefix) => {
       await suiteOf.prepare?.(shared, prefix)
-      const candidate = (election: string, id: string) => {
-        const own = backend(shared.address, { prefix, leaseMs: 60_000 })
-        const made = createElection({ name: election, candidate: { id }, backend: own })
-        onTestFinished(() => made.close())
-        return made
+      return {
+        ...edits(shared, prefix),
+        backend: (options) => backend(shared.address, { prefix, ...options }),
       }
-      const leadership = await candidate('billing', 'former').campaign()
-      await candidate('reports', 'rival').campaign()
-      await reassign(shared, prefix)
-      await leadership.resign()
-      const leader = { id: 'rival', token: leadership.token }
-      expect(await candidate('billing', 'observer').current()).toMatchObject({ leader })
     })
 
   const left = backendConformance(suite).filter(

@@ -14,10 +14,10 @@ import type { SessionDriver, SessionEvents, StoreDriver } from '../session/store
 import { pause, settledOrAborted } from '../settled.ts'
 import type { LivingSession, SeenElection } from './election-table.ts'
 import { followLeader } from './follow-leader.ts'
-import { DatabaseHost } from './host.ts'
+import { DatabaseHost, STANDBY_LEASES } from './host.ts'
 import type { Database } from './host.ts'
 import { askWithin } from './request-queue.ts'
-import { DatabaseSession, endingSession, STANDBY_LEASES } from './session.ts'
+import { DatabaseSession, endingSession } from './session.ts'
 import type { OpenSession } from './session.ts'
 
 /** A start has many round trips. It may take half of the lease, within these bounds. */
@@ -26,7 +26,7 @@ const START_MS = [5000, 30_000] as const
 export interface DatabaseDriverOptions extends Database {
   readonly capabilities: BackendCapabilities
   /**
-   * Sessions by candidate id that may be open although the answer was lost. The next session of the candidate takes the
+   * Sessions by lease and candidate id that may be open although the answer was lost. The next session of the candidate takes the
    * same id. Otherwise it would have to wait until the first one expires. All drivers of a backend share one map.
    */
   readonly unanswered: Map<string, string>
@@ -71,13 +71,14 @@ export class DatabaseDriver implements StoreDriver {
   async open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
     const { env, timing } = this.#host
     const { candidateId, leaseMs = timing.leaseMs } = request
-    const id = this.#unanswered.get(candidateId) ?? env.random.id()
-    this.#unanswered.delete(candidateId)
+    const key = `${leaseMs} ${candidateId}`
+    const id = this.#unanswered.get(key) ?? env.random.id()
+    this.#unanswered.delete(key)
     try {
       const open = await this.#join({ id, candidateId, forMs: leaseMs * STANDBY_LEASES }, leaseMs, o)
       return new DatabaseSession(this.#host, open, on)
     } catch (error) {
-      this.#unanswered.set(candidateId, id)
+      this.#unanswered.set(key, id)
       throw error
     }
   }

@@ -48,6 +48,10 @@ export interface SeenElection {
    * The rest of the leader's lease. After a fail-over, the rest of the time in which nobody may win. In ms, rounded up.
    */
   readonly freeInMs: number
+  /** How long the leader's session still lives, as a multiple of its lease. */
+  readonly leasesLeft?: number
+  /** What `renew` would answer. Only from a server that cannot always tell by itself that it was promoted. */
+  readonly history?: string | undefined
   /** True if the request has also renewed the session that it named. */
   readonly isRenewed: boolean
   /** How often the answer was used again, because the leader's session was alive. @default 0 */

@@ -14,6 +14,8 @@ export interface Database {
   readonly history: ServerHistory
 }
 
+/** A session without an election lives for so many leases, and is renewed once per lease. */
+export const STANDBY_LEASES = 3
 /**
  * The share of the lease that a request may take. If a renewal gets no answer, another one still fits into the lease.
  */
@@ -58,6 +60,8 @@ export class DatabaseHost {
   readonly #unsent = new Map<string, Promise<SeenElection>>()
   /** The end of the quiet time that was reported last, in `clock.monotonicMs()`. */
   #quietUntil = -Infinity
+  /** The same for a lease that is too long. */
+  #overlongUntil = -Infinity
 
   constructor({ table, notices, env, timing, history }: Database) {
     this.table = table
@@ -99,11 +103,31 @@ export class DatabaseHost {
   }
 
   async #read(election: string, call: ReadCall): Promise<SeenElection> {
-    const seen = await this.table.read(election, call)
-    if (seen.leader === null && seen.freeInMs > 0) this.history.wasQuiet(this.env.clock.monotonicMs())
+    const seen = this.#withQuietTime(await this.table.read(election, call), call)
     if (seen.token > this.highest) this.highest = seen.token
     this.#leases.set(seen.session ?? '', this.env.clock.monotonicMs() + seen.freeInMs)
     return seen
+  }
+
+  /** A former primary that is promoted again may know nothing of the time between. So a candidate waits by itself. */
+  #withQuietTime(seen: SeenElection, { leaseMs }: ReadCall): SeenElection {
+    const now = this.env.clock.monotonicMs()
+    if (leaseMs === undefined || seen.history === undefined) {
+      if (seen.leader === null && seen.freeInMs > 0) this.history.wasQuiet(now)
+      return seen
+    }
+    this.history.seen(seen.history, now)
+    const quietMs = this.history.changedAtMs + Math.max(leaseMs, this.timing.leaseMs) - now
+    return quietMs > seen.freeInMs ? { ...seen, freeInMs: quietMs } : seen
+  }
+
+  /** Reports a lease with more time left than any renewal gives. A living leader corrects that with its next renewal. */
+  reportOverlongLease({ freeInMs, leasesLeft = 0 }: SeenElection): void {
+    const now = this.env.clock.monotonicMs()
+    if (leasesLeft <= STANDBY_LEASES + 1 || now < this.#overlongUntil) return
+    this.#overlongUntil = now + freeInMs
+    const message = `the server's clock is behind, or was set back: if the leader is dead, nobody wins for ${Math.ceil(freeInMs / 1000)} s. Synchronise the clocks of the database's machines`
+    this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
   }
 
   /** For a candidate that waits although nobody leads. Reports it once for all elections. */
@@ -111,7 +135,11 @@ export class DatabaseHost {
     const now = this.env.clock.monotonicMs()
     if (leftMs < QUIET_UNREPORTED_MS || now < this.#quietUntil) return
     this.#quietUntil = now + leftMs
-    const message = `the server was just started or replaced, and may have lost a leader: nobody wins for ${Math.ceil(leftMs / 1000)} s`
+    const isOverlong = leftMs > STANDBY_LEASES * Math.max(this.timing.leaseMs, ...this.ownLeases.values())
+    const hint = isOverlong
+      ? ". If no process has such a long lease, the server's clock is behind or was set back"
+      : ''
+    const message = `the server was just started or replaced, and may have lost a leader: nobody wins for ${Math.ceil(leftMs / 1000)} s${hint}`
     this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
   }
 

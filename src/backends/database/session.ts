@@ -12,7 +12,7 @@ import type {
   SeenElection,
   SessionIdentity,
 } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
+import { STANDBY_LEASES, type DatabaseHost } from './host.ts'
 import { Releases } from './releases.ts'
 
 export interface OpenSession extends LivingSession {
@@ -24,8 +24,6 @@ export interface OpenSession extends LivingSession {
   readonly history: string | undefined
 }
 
-/** A session without an election lives for so many leases, and is renewed once per lease. */
-export const STANDBY_LEASES = 3
 /** How long a leader waits before it reads its election again, if notices arrive. */
 const WITH_NOTICES_MS = 3_600_000
 const YIELD_MS = 100
@@ -103,6 +101,7 @@ export class DatabaseSession implements SessionDriver {
             refusals.clear()
             claim.waiting()
             if (leader === null) this.#host.reportQuietTime(seen.freeInMs)
+            else this.#host.reportOverlongLease(seen)
             const notice = await reader.next(this.#host.againInMs(seen))
             if (notice === undefined) last = seen
             free = notice?.freed

@@ -164,12 +164,13 @@ export abstract class SqlTable<
     const { session, holder, metadata } = row
     const token = BigInt(row.token ?? 0)
     const free = {
-      ...{ token, session, leader: null },
+      ...{ token, session, leader: null, history: row.history?.toString() },
       ...{ freeInMs: Math.max(Number(row.free_in_ms), quietMs), isRenewed: isTrue(row.is_renewed) },
     }
     if (!isTrue(row.is_held) || session === null || holder === null || metadata === null) return free
+    const leasesLeft = Number(row.leases_left)
     const leader = { id: holder, token, metadata: JSON.parse(metadata) as Metadata }
-    return { ...free, leader, ...this.watch({ election, session, seen: token }, row) }
+    return { ...free, leader, leasesLeft, ...this.watch({ election, session, seen: token }, row) }
   }
 
   /** Waits a lease for a restore to fill the tables. After that the candidate ends, because only a start fills them. */
@@ -273,6 +274,8 @@ interface ElectionRow extends Row {
   readonly is_moved: unknown
   readonly is_held: unknown
   readonly free_in_ms: unknown
+  readonly leases_left: unknown
+  readonly history?: string | null
   /** The session that the statement named was renewed. */
   readonly is_renewed?: unknown
 }

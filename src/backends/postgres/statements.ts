@@ -83,6 +83,7 @@ SELECT ${notify('token', 'gone.id', 'name')} FROM ${election}, gone WHERE sessio
 ) SELECT e.token::text, e.session, e.holder, e.metadata, o.timeline <> ${TIMELINE} AS is_moved,
   EXISTS (SELECT FROM renewed) AS is_renewed, s.expires_at > clock_timestamp() AS is_held,
   ${leftMs('greatest(s.expires_at, o.quiet_until)')} AS free_in_ms, e.seen < 0 AS is_by_token,
+  ${leftMs('s.expires_at')} / 1000 / extract(epoch FROM s.lease) AS leases_left,
   CASE WHEN e.seen < 0 THEN (SELECT bool_and(granted AND pid <> pg_backend_pid()) ${locksOf('e.session')}) END AS is_unwatched
 FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON s.id = e.session`,
     take: `WITH dead AS (

@@ -97,10 +97,11 @@ for i = 4, #ARGV do redis.call('PUBLISH', ARGV[3], '- ' .. ARGV[2] .. ' ' .. ARG
   read: `${common}${quiet}
 local renewed = ARGV[3] ~= '' and renew(ARGV[3], ARGV[4], ARGV[5]) or 0
 local election = redis.call('HMGET', KEYS[3], 'token', 'session', 'holder', 'metadata')
-local id, ends = session(election[3] or '')
+local id, ends, lease = session(election[3] or '')
 if id ~= election[2] then ends = 0 end
 local free = math.max(ends, quietUntil(), now)
-return {election[1], election[2], election[3], election[4], ends > now and 1 or 0, math.ceil((free - now) / 1000), renewed}`,
+return {election[1], election[2], election[3], election[4], ends > now and 1 or 0, math.ceil((free - now) / 1000), renewed,
+  math.ceil((ends - now) / (lease or 1))}`,
 
   /** ARGV: lease, scope, candidate, session, the token that was read, metadata, a lower bound, the channel, the election. */
   take: `${common}${quiet}

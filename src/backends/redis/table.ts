@@ -77,11 +77,11 @@ export class RedisTable implements ElectionTable {
     const { id = '', candidateId = '', forMs = 0 } = o.standby ?? {}
     const standby = [candidateId, id, forMs]
     const answer = await this.#run('read', election, [this.#leaseOf(election), this.#scope, ...standby], o)
-    const [token, session, holder, metadata, isHeld, freeInMs, isRenewed] = answer as Reading
+    const [token, session, holder, metadata, isHeld, freeInMs, isRenewed, leasesLeft] = answer as Reading
     const isLed = isHeld === 1 && holder !== null && metadata !== null
     const newest = BigInt(token ?? 0)
     return {
-      ...{ token: newest, session, freeInMs, isRenewed: isRenewed === 1 },
+      ...{ token: newest, session, freeInMs, leasesLeft, isRenewed: isRenewed === 1 },
       leader: isLed ? { id: holder, token: newest, metadata: JSON.parse(metadata) as Metadata } : null,
     }
   }
@@ -139,4 +139,4 @@ export class RedisTable implements ElectionTable {
   }
 }
 
-type Reading = [string | null, string | null, string | null, string | null, number, number, number]
+type Reading = [string | null, string | null, string | null, string | null, number, number, number, number]

@@ -7,10 +7,13 @@ playOnDatabase({
   capabilities: mysqlCapabilities,
   start: () => MysqlServer.start(),
   backend: (address, options) => mysql({ database: urlOf(address), ...options }),
-  reassign: async (server, prefix) => {
-    const client = await server.client()
-    await client.query(`UPDATE ${prefix}_election e JOIN ${prefix}_election r ON r.name = 'reports'
-      SET e.session = r.session, e.holder = r.holder`)
+  edits: (server, prefix) => {
+    const run = (statement: string) => async () => (await server.client()).query(statement)
+    return {
+      reassign: run(`UPDATE ${prefix}_election e JOIN ${prefix}_election r ON r.name = 'reports'
+        SET e.session = r.session, e.holder = r.holder`),
+      prolong: run(`UPDATE ${prefix}_session SET expires_at = expires_at + INTERVAL 1 DAY`),
+    }
   },
   isRequest: (piece) => /(UPDATE|DELETE|INSERT)/.test(piece.toString('latin1')),
 })

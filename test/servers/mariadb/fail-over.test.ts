@@ -5,6 +5,7 @@ import type { Connection } from 'mysql2/promise'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { mysql } from '../../../src/backends/mysql.ts'
 import { sourceOf } from '../../../src/backends/mysql/clients.ts'
+import { SERVER } from '../../../src/backends/mysql/statements.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { MysqlServer, urlOf } from '../mysql.ts'
 import { FaultProxy } from '../proxy.ts'
@@ -28,12 +29,12 @@ const candidate = (name: string, ownLeaseMs?: number) =>
   createElection({ name, leaseMs: ownLeaseMs, backend: backend() })
 
 /**
- * Copies the tables to the replica, except for `change`, and redirects all connections to it. Returns the time of that.
+ * Copies the tables to the replica, except for `changes`, and redirects all connections to it. Returns the time of that.
  */
-async function promote(change?: string): Promise<number> {
+async function promote(...changes: readonly string[]): Promise<number> {
   const [from, to] = [await primary.client(), await replica.client()]
   for (const table of ['mandate_store', 'mandate_session', 'mandate_election']) await copy(from, to, table)
-  if (change !== undefined) await to.query(change)
+  for (const change of changes) await to.query(change)
   address.redirect(replica.address)
   ;[primary, replica] = [replica, primary]
   return performance.now()
@@ -93,6 +94,26 @@ it.each(['the candidate', 'an observer'])(
     await Promise.all([second.close(), observer.close()])
   },
 )
+
+it.each([
+  ['has lost', 'DELETE FROM mandate_session'],
+  ['still has', 'UPDATE mandate_session SET expires_at = expires_at + INTERVAL 1 HOUR'],
+])('waits a lease at a former primary that missed its replacement, and %s the session', async (_, change) => {
+  const name = `back-${change.length}`
+  const [first, second] = [candidate(name), candidate(name)]
+  const lost = await first.campaign()
+  const next = new Promise((resolve) => void second.lead(async () => resolve(1)).catch(() => undefined))
+  await primary.waiting()
+  const promotedAt = await promote(
+    `UPDATE mandate_store SET server = ${SERVER}`,
+    `UPDATE mandate_election SET session = NULL WHERE name = '${name}'`,
+    change,
+  )
+  await next
+  expect(performance.now() - promotedAt).toBeGreaterThan(leaseMs * 0.9)
+  expect(lost.isValid()).toBe(false)
+  await Promise.all([first.close(), second.close()])
+})
 
 it('a long lease from before the fail-over delays nobody after it', async () => {
   const shared = backend()

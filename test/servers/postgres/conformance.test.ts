@@ -7,9 +7,12 @@ playOnDatabase({
   capabilities: postgresCapabilities,
   start: () => PostgresServer.start(),
   backend: (address, options) => postgres({ database: `postgres://mandate@${address}/postgres`, ...options }),
-  reassign: (server, prefix) =>
-    server.run(`UPDATE ${prefix}_election SET (session, holder) =
-      (SELECT session, holder FROM ${prefix}_election WHERE name = 'reports')`),
+  edits: (server, prefix) => ({
+    reassign: () =>
+      server.run(`UPDATE ${prefix}_election SET (session, holder) =
+        (SELECT session, holder FROM ${prefix}_election WHERE name = 'reports')`),
+    prolong: () => server.run(`UPDATE ${prefix}_session SET expires_at = expires_at + '1 day'`),
+  }),
   isRequest: (piece) => /(UPDATE|DELETE|INSERT)/.test(piece.toString('latin1')),
   evidence: async (server, prefix, id) => {
     const locks = `FROM pg_locks, ${prefix}_session WHERE candidate = '${id}' AND locktype = 'advisory' AND classid = hashtext(id)::oid`

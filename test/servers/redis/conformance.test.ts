@@ -12,9 +12,15 @@ playOnDatabase({
     const [, server = ''] = /master_replid:(\w+)/.exec(await operator.info('replication')) ?? []
     await operator.hset(`{${prefix}}:store`, { scope: `redis:${prefix}`, server, quiet: 0, since: 0 })
   },
-  reassign: async ({ operator }, prefix) => {
-    const { session, holder } = await operator.hgetall(`{${prefix}}:election:reports`)
-    await operator.hset(`{${prefix}}:election:billing`, { session, holder })
-  },
+  edits: ({ operator }, prefix) => ({
+    reassign: async () => {
+      const { session, holder } = await operator.hgetall(`{${prefix}}:election:reports`)
+      await operator.hset(`{${prefix}}:election:billing`, { session, holder })
+    },
+    prolong: async () => {
+      const [id, ends, lease] = String(await operator.hget(`{${prefix}}:sessions`, 'former')).split(' ')
+      await operator.hset(`{${prefix}}:sessions`, 'former', `${id} ${Number(ends) + 86_400e6} ${lease}`)
+    },
+  }),
   isRequest: (piece) => /(PUBLISH|renew)/.test(piece.toString('latin1')),
 })
