@@ -1,6 +1,6 @@
 /** `run` as root in a container that drops most capabilities. */
 import { spawnSync } from 'node:child_process'
-import { chmodSync, chownSync, mkdirSync } from 'node:fs'
+import { chmodSync, chownSync, mkdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { freePorts } from '../../src/cli/free-ports.ts'
@@ -25,7 +25,7 @@ describe.runIf(mayDrop)('root', { concurrent: true }, () => {
     const mandate = stage.start([...args, '--', 'sh', '-c', script], {}, onlyWith('+setuid,+setgid'))
     await until(() => mandate.stdout !== '', 'the command')
     const pid = stage.track(Number(mandate.stdout))
-    await until(() => mandate.stderr.includes(`may not signal process ${pid}`), 'the warning')
+    await until(() => mandate.stderr.includes(`no right to signal process ${pid}`), 'the warning')
     mandate.kill('SIGTERM')
     await until(() => mandate.stderr.includes('could not kill'), 'the failed kill')
     expect(mandate.stderr).not.toMatch(/guard killed|resigned/)
@@ -35,24 +35,30 @@ describe.runIf(mayDrop)('root', { concurrent: true }, () => {
 
   test.for([
     ['raft', '+chown', 0o777],
+    ['raft', '+chown', 0o1777],
     ['local', '+chown', 0o777],
+    ['local', '+chown,+dac_override', 0o2770],
     ['local', '+chown,+dac_override', 0o700],
-  ] as const)("uses another user's folder twice on %s with %s", async ([type, kept, mode], { stage }) => {
-    const folder = join(stage.folder, 'data')
-    mkdirSync(folder)
-    chownSync(folder, NOBODY, NOBODY)
-    chmodSync(folder, mode)
-    const [port] = await freePorts(1)
-    const backend =
-      type === 'local'
-        ? [`local://${folder}`]
-        : [`raft://a@127.0.0.1:${port}`, '--self', 'a', '--data', folder]
-    // The longer run includes a renewal.
-    for (const seconds of ['0', '3']) {
-      const args = ['run', 'job', '--lease', '6s', '--backend', ...backend, '--', 'sleep', seconds]
-      const mandate = stage.start(args, {}, onlyWith(kept))
-      expect(await mandate.ended, mandate.stderr).toBe(0)
-      expect(mandate.stderr).not.toMatch(/EPERM|EACCES/)
-    }
-  })
+  ] as const)(
+    "uses another user's folder twice on %s with %s (%$)",
+    async ([type, kept, mode], { stage }) => {
+      const folder = join(stage.folder, 'data')
+      mkdirSync(folder)
+      chownSync(folder, NOBODY, NOBODY)
+      chmodSync(folder, mode)
+      const [port] = await freePorts(1)
+      const backend =
+        type === 'local'
+          ? [`local://${folder}`]
+          : [`raft://a@127.0.0.1:${port}`, '--self', 'a', '--data', folder]
+      // The longer run includes a renewal.
+      for (const seconds of ['0', '3']) {
+        const args = ['run', 'job', '--lease', '6s', '--backend', ...backend, '--', 'sleep', seconds]
+        const mandate = stage.start(args, {}, onlyWith(kept))
+        expect(await mandate.ended, mandate.stderr).toBe(0)
+        expect(mandate.stderr).not.toMatch(/EPERM|EACCES/)
+      }
+      if (type === 'local') expect(statSync(join(folder, 'sessions')).mode & 0o7777).toBe(mode)
+    },
+  )
 })

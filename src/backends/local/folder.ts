@@ -227,12 +227,15 @@ export class Folder {
   /** Every user of the folder must be able to remove the files of the others, including those of root. */
   #share(path: string, mask: number): void {
     const { mode, uid, gid } = this.#rights
-    // The mode comes first, because root without the capability FOWNER may change only its own files.
+    const isRoot = process.geteuid?.() === 0
+    const giveTo = (user: number, group: number): boolean =>
+      unless(['EPERM', 'EINVAL'], () => fs.chownSync(path, user, group))
+    // Without the capabilities FOWNER and FSETID, root can set the whole mode only for its own user and group.
+    if (isRoot && uid !== 0 && giveTo(uid, gid)) giveTo(0, process.getegid?.() ?? 0)
     fs.chmodSync(path, mode & mask)
     // In a container, root may be unable to change the owner. That does no harm if the mode lets the others in.
     const isOpen = (mode & 0o002) !== 0 || (mode & 0o2020) === 0o2020
-    const isRoot = process.geteuid?.() === 0
-    if (isRoot && !unless(['EPERM', 'EINVAL'], () => fs.chownSync(path, uid, gid)) && !isOpen) {
+    if (isRoot && !giveTo(uid, gid) && !isOpen) {
       const message = `root may not change the owner of files in ${this.path}: run as the owner of the folder, or give it a common group and the mode 2770`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'folder', value: this.path })
     }

@@ -215,6 +215,7 @@ it.runIf(isLinux).each([
 ])('takes a lock that other containers see, or none, with %s', async (_, fault, code, outcome) => {
   const long = join(folder, 'x'.repeat(150))
   mkdirSync(long)
+  if (isRoot) chownSync(long, NOBODY, NOBODY)
   const child = start(`
     import fs from 'node:fs'
     import { syncBuiltinESMExports } from 'node:module'

@@ -83,13 +83,7 @@ async function lockFile(folder: string): Promise<FolderLock> {
     let server: Server | undefined
     try {
       server = await withShortPath(join(draft, id), bind)
-      // After root's process was killed, the owner of the folder must be able to use the socket.
-      // In a container, root may lack the right to change owners, or to ignore modes. The folder's mode lets both in then.
-      const { uid, gid, mode } = statSync(folder)
-      if (process.getuid?.() === 0) {
-        await chmod(draft, (mode & 0o1777) | 0o700).catch(() => undefined)
-        await chown(draft, uid, gid).catch(() => undefined)
-      }
+      if (process.getuid?.() === 0) await shareWithOwner(draft, folder)
       renameSync(draft, place)
     } catch (error) {
       await close(server)
@@ -105,6 +99,22 @@ async function lockFile(folder: string): Promise<FolderLock> {
         await close(server)
       },
     }
+  }
+}
+
+/** After root's process was killed, the owner of the folder must be able to use the socket. */
+async function shareWithOwner(draft: string, folder: string): Promise<void> {
+  const { uid, gid, mode } = statSync(folder)
+  if (uid === 0) return
+  // In a container, root may lack the right to change owners, or to ignore modes. The folder's mode lets both in then.
+  const setMode = (): Promise<void> => chmod(draft, (mode & 0o1777) | 0o700)
+  await setMode().catch(() => undefined)
+  try {
+    await chown(draft, uid, gid)
+    // In a sticky folder, renaming another user's draft needs the same capability as changing its mode.
+    if ((mode & 0o1000) !== 0) await setMode().catch(() => chown(draft, 0, gid))
+  } catch {
+    // The draft stays with root.
   }
 }
 
