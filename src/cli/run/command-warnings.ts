@@ -6,7 +6,7 @@ const LOGIN_WARNING =
   'and may run twice: change the user with setpriv, or with runuser -u USER --'
 
 export const unkillableWarning = (pid: number): string =>
-  `\`run\` may not signal process ${pid} of the command, so it may run beside the next leader: ` +
+  `\`run\` has no right to signal process ${pid}, which could keep running beside the next leader: ` +
   'start `run` as the same user, or give it the capability KILL'
 
 export function commandWarnings(command: CommandLine): readonly string[] {

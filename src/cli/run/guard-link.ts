@@ -17,10 +17,13 @@ export interface GuardEvents {
 
 /** A Node.js process starts in some 40 ms. */
 const START_MAX_MS = 10_000
-const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left, or its limit on processes is reached`
+const AT_LIMIT = 'the limit on processes and threads may be reached'
+const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left, or ${AT_LIMIT}`
 
-const guardFailure = (reason: string): MandateError =>
-  new MandateError('INTERNAL', `The guard process ${reason}.`, { reason: 'guard' })
+function guardFailure(reason: string): MandateError {
+  const hint = /EAGAIN|SIGABRT/.test(reason) ? `; ${AT_LIMIT}` : ''
+  return new MandateError('INTERNAL', `The guard process ${reason}${hint}.`, { reason: 'guard' })
+}
 
 export class GuardLink {
   readonly #process: ChildProcess

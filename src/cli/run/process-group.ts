@@ -2,7 +2,7 @@
  * A process group, named by the id of its first leader. The kernel gives that id to no other process while the group
  * has a member. So it is safe to signal the group until it has ended, and must not be done after that.
  */
-import { existsSync, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { statOf } from './process-search.ts'
 
@@ -37,10 +37,13 @@ export async function groupGone(pgid: number): Promise<void> {
   }
 }
 
-/** A living member that this process may not signal. Finds none outside of Linux. */
+/** A living member that this process may not signal. Finds none if /proc cannot be read. */
 export function unkillableMember(pgid: number): number | undefined {
-  if (!existsSync('/proc/self/stat')) return undefined
-  return allPids().find((pid) => send(pid, 0) === 'denied' && isLiveMember(pid, pgid))
+  try {
+    return allPids().find((pid) => send(pid, 0) === 'denied' && isLiveMember(pid, pgid))
+  } catch {
+    return undefined
+  }
 }
 
 const allPids = (): readonly number[] => readdirSync('/proc').map(Number).filter(Number.isInteger)
