@@ -66,14 +66,16 @@ export function mysql(options: MysqlOptions): Backend {
   const statements = statementsFor(prefix)
   const source = sourceOf(database)
   const open = withTlsBackOff(source.connect)
-  return defineDatabase(options, (o) => {
+  return defineDatabase(options, (o, history) => {
     const link = new Link({ clock: o.env.clock, open, hint: source.hint, ...o })
     const wait = async ({ query }: Connection, { election, seen }: Claimed): Promise<readonly string[]> => {
       await query(statements.hear, [election, seen, LOCK_WAIT_S])
       return []
     }
     const lockWait = source.isPool ? new LockWait({ ...o, database, open, wait, leaders: 1 }) : undefined
-    return new MysqlTable({ link, lockWait, statements, leaseMs: o.leaseMs, env: o.env })
+    // Another server may grant leases meanwhile, and this one may never hear of them.
+    const onReadOnly = (): void => history.seen('read-only', o.env.clock.monotonicMs())
+    return new MysqlTable({ link, lockWait, statements, onReadOnly, leaseMs: o.leaseMs, env: o.env })
   })
 }
 

@@ -89,7 +89,7 @@ export interface TableEnv {
 
 export function defineDatabase(
   options: DatabaseOptions & { readonly database?: unknown; readonly prefix?: string | undefined },
-  create: (o: TableEnv) => ElectionTable,
+  create: (o: TableEnv, history: ServerHistory) => ElectionTable,
   capabilities = databaseCapabilities,
 ): Backend {
   const { leaseMs = LEASE_DEFAULT_MS, onClockStep = 'lose', clock, random, onBackgroundFailure } = options
@@ -104,7 +104,7 @@ export function defineDatabase(
       if (poolSizeOf(options.database) === 1)
         env.report({ during: 'borrowing a connection', error: poolOfOne() })
       const notices = new Notices(env.clock)
-      const table = create({ env, notices, leaseMs, connectMs })
+      const table = create({ env, notices, leaseMs, connectMs }, history)
       return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered, history })
     },
     { timing, clock: clock ?? systemClock({ onClockStep }), random, onBackgroundFailure },

@@ -14,7 +14,7 @@ import type { SessionDriver, SessionEvents, StoreDriver } from '../session/store
 import { pause, settledOrAborted } from '../settled.ts'
 import type { LivingSession, SeenElection } from './election-table.ts'
 import { followLeader } from './follow-leader.ts'
-import { DatabaseHost, STANDBY_LEASES } from './host.ts'
+import { clockHint, DatabaseHost, STANDBY_LEASES } from './host.ts'
 import type { Database } from './host.ts'
 import { askWithin } from './request-queue.ts'
 import { DatabaseSession, endingSession } from './session.ts'
@@ -107,7 +107,7 @@ export class DatabaseDriver implements StoreDriver {
           error: twoLeases(session.candidateId, leaseMs, ownMs),
         })
       else if (leftMs === Infinity && takenMs > leaseMs) {
-        const message = `another process has, or had, the id '${session.candidateId}': waiting up to ${Math.ceil(takenMs / 1000)} s for its session to end`
+        const message = `another process has, or had, the id '${session.candidateId}': waiting up to ${Math.ceil(takenMs / 1000)} s for its session to end${clockHint(takenMs, leaseMs)}`
         env.report({ during: 'opening a session', error: new Error(message) })
       }
       const pauseMs = Math.min(takenMs, leaseMs / 2, ownMs / 2)

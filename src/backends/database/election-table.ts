@@ -50,8 +50,8 @@ export interface SeenElection {
   readonly freeInMs: number
   /** How long the leader's session still lives, as a multiple of its lease. */
   readonly leasesLeft?: number
-  /** What `renew` would answer. Only from a server that cannot always tell by itself that it was promoted. */
-  readonly history?: string | undefined
+  /** What `renew` would answer, or null from a replica. Absent if the server can always tell that it was promoted. */
+  readonly history?: string | null | undefined
   /** True if the request has also renewed the session that it named. */
   readonly isRenewed: boolean
   /** How often the answer was used again, because the leader's session was alive. @default 0 */

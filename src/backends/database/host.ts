@@ -60,8 +60,8 @@ export class DatabaseHost {
   readonly #unsent = new Map<string, Promise<SeenElection>>()
   /** The end of the quiet time that was reported last, in `clock.monotonicMs()`. */
   #quietUntil = -Infinity
-  /** The same for a lease that is too long. */
-  #overlongUntil = -Infinity
+  /** The end of the wait that was last blamed on the server's clock. */
+  #slowClockUntil = -Infinity
 
   constructor({ table, notices, env, timing, history }: Database) {
     this.table = table
@@ -112,20 +112,18 @@ export class DatabaseHost {
   /** A former primary that is promoted again may know nothing of the time between. So a candidate waits by itself. */
   #withQuietTime(seen: SeenElection, { leaseMs }: ReadCall): SeenElection {
     const now = this.env.clock.monotonicMs()
-    if (leaseMs === undefined || seen.history === undefined) {
-      if (seen.leader === null && seen.freeInMs > 0) this.history.wasQuiet(now)
-      return seen
-    }
+    if (seen.history === undefined && seen.leader === null && seen.freeInMs > 0) this.history.wasQuiet(now)
+    if (leaseMs === undefined || typeof seen.history !== 'string') return seen
     this.history.seen(seen.history, now)
     const quietMs = this.history.changedAtMs + Math.max(leaseMs, this.timing.leaseMs) - now
     return quietMs > seen.freeInMs ? { ...seen, freeInMs: quietMs } : seen
   }
 
   /** Reports a lease with more time left than any renewal gives. A living leader corrects that with its next renewal. */
-  reportOverlongLease({ freeInMs, leasesLeft = 0 }: SeenElection): void {
+  reportSlowClock({ freeInMs, leasesLeft = 0 }: SeenElection): void {
     const now = this.env.clock.monotonicMs()
-    if (leasesLeft <= STANDBY_LEASES + 1 || now < this.#overlongUntil) return
-    this.#overlongUntil = now + freeInMs
+    if (leasesLeft <= STANDBY_LEASES + 1 || now < this.#slowClockUntil) return
+    this.#slowClockUntil = now + freeInMs
     const message = `the server's clock is behind, or was set back: if the leader is dead, nobody wins for ${Math.ceil(freeInMs / 1000)} s. Synchronise the clocks of the database's machines`
     this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
   }
@@ -135,10 +133,7 @@ export class DatabaseHost {
     const now = this.env.clock.monotonicMs()
     if (leftMs < QUIET_UNREPORTED_MS || now < this.#quietUntil) return
     this.#quietUntil = now + leftMs
-    const isOverlong = leftMs > STANDBY_LEASES * Math.max(this.timing.leaseMs, ...this.ownLeases.values())
-    const hint = isOverlong
-      ? ". If no process has such a long lease, the server's clock is behind or was set back"
-      : ''
+    const hint = clockHint(leftMs, Math.max(this.timing.leaseMs, ...this.ownLeases.values()))
     const message = `the server was just started or replaced, and may have lost a leader: nobody wins for ${Math.ceil(leftMs / 1000)} s${hint}`
     this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
   }
@@ -155,7 +150,7 @@ export class DatabaseHost {
       if (seen !== token) [token, reportAtMs] = [seen, now + leaseMs]
       if (now < reportAtMs) return
       reportAtMs = Infinity
-      const message = `nobody leads '${election}', but an open transaction holds its row, probably one of the last leader: if that process hangs, end it or its connection to the database`
+      const message = `nobody leads '${election}', but an open transaction holds its row, probably one of the last leader: if that process hangs, end it or its connection to the database. A full disk of the server can also block a commit`
       this.env.report({ during: 'waiting for a transaction to end', error: new Error(message) })
     }
     return { add, clear: () => (token = undefined) }
@@ -182,4 +177,10 @@ export class DatabaseHost {
     const maxMs = isNoticed ? leaseMs : Math.min(POLL_MAX_MS, Math.max(POLL_MIN_MS, leaseMs * POLL_SHARE))
     return seen !== undefined && seen.freeInMs > 0 ? Math.min(seen.freeInMs + MARGIN_MS, maxMs) : maxMs
   }
+}
+
+/** Ends the report of a wait that no session with this lease can cause. */
+export function clockHint(waitMs: number, leaseMs: number): string {
+  if (waitMs <= (STANDBY_LEASES + 1) * leaseMs) return ''
+  return ". If no process has such a long lease, the server's clock is behind or was set back"
 }

@@ -101,7 +101,7 @@ export class DatabaseSession implements SessionDriver {
             refusals.clear()
             claim.waiting()
             if (leader === null) this.#host.reportQuietTime(seen.freeInMs)
-            else this.#host.reportOverlongLease(seen)
+            else this.#host.reportSlowClock(seen)
             const notice = await reader.next(this.#host.againInMs(seen))
             if (notice === undefined) last = seen
             free = notice?.freed

@@ -74,6 +74,8 @@ export interface SqlTableOptions<Open extends SqlConnection, Statements extends 
   readonly statements: Statements
   readonly leaseMs: number
   readonly env: BackendEnv
+  /** Called when the server refuses a write, as a replica does. */
+  readonly onReadOnly?: () => void
 }
 
 const EMPTIED = 'the table that ends in _store is empty'
@@ -164,7 +166,7 @@ export abstract class SqlTable<
     const { session, holder, metadata } = row
     const token = BigInt(row.token ?? 0)
     const free = {
-      ...{ token, session, leader: null, history: row.history?.toString() },
+      ...{ token, session, leader: null, history: row.history },
       ...{ freeInMs: Math.max(Number(row.free_in_ms), quietMs), isRenewed: isTrue(row.is_renewed) },
     }
     if (!isTrue(row.is_held) || session === null || holder === null || metadata === null) return free
@@ -232,6 +234,7 @@ export abstract class SqlTable<
             return rows
           },
           (error: unknown) => {
+            if (codes.readOnly.test(codeOf(error))) this.options.onReadOnly?.()
             const isSpoilt = [codes.readOnly, spoilt].some((each) => each?.test(codeOf(error)))
             if (this.#hasFailedForALease(text) || isSpoilt) abandon()
             throw error

@@ -69,7 +69,7 @@ WHERE id = $1 AND expires_at > ${NOW} AND ${IS_WRITABLE}`,
     leave: `DELETE FROM ${session} WHERE id = $1 AND ${IS_WRITABLE}`,
     read: `SELECT e.token, e.session, e.holder, e.metadata, o.server <> ${SERVER} AS is_moved, s.expires_at > ${NOW} AS is_held,
   ${leftMs('greatest(coalesce(s.expires_at, o.quiet_until), o.quiet_until)')} AS free_in_ms,
-  ${leftMs('s.expires_at')} * 1000 / s.lease_us AS leases_left, if(${IS_WRITABLE}, crc32(${SERVER}), NULL) AS history,
+  ${leftMs('s.expires_at')} * 1000 / s.lease_us AS leases_left, if(${IS_WRITABLE}, concat(crc32(${SERVER})), NULL) AS history,
   is_used_lock(coalesce(e.session, '-')) <> connection_id() AS can_hear, @@global.read_only AS read_only
 FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON s.id = e.session`,
     make: `INSERT IGNORE INTO ${election} (name, token) SELECT $1, 0 FROM dual WHERE ${IS_WRITABLE}`,

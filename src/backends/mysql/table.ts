@@ -106,6 +106,7 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
     const rows = await super.ask(text, values, o)
     if (rows.length > 0 || !text.includes(IS_WRITABLE)) return rows
     if ((await super.ask(this.options.statements.isReadOnly, [], o)).length === 0) return rows
+    this.options.onReadOnly?.()
     await this.#abandon(o)
     const message = 'this server only reads, as a replica does: read_only is set'
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})

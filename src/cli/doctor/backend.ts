@@ -129,8 +129,7 @@ export async function storeChecks(description: BackendDescription): Promise<read
   if (Number.isNaN(wallMs)) return checks
   const aheadS = Math.round((Date.now() - wallMs) / 1000)
   const found = `the clock of this machine is ${Math.abs(aheadS)} s ${aheadS < 0 ? 'behind' : 'ahead of'} that of ${description.type}`
-  const fix =
-    'synchronise both clocks: certificates depend on them, and so do leases after the fail-over of a database'
+  const fix = 'synchronise both clocks: certificates depend on them, and so do the leases of some stores'
   const isOff = Math.abs(aheadS) * 1000 > CLOCK_OFF_MS
   return [
     ...checks,

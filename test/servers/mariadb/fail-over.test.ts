@@ -115,6 +115,24 @@ it.each([
   await Promise.all([first.close(), second.close()])
 })
 
+it('waits a lease at a server that was read-only, because another one may have elected a leader', async () => {
+  const told: string[] = []
+  const onBackgroundFailure = ({ error }: { error: unknown }): void => void told.push(String(error))
+  const own = mysql({ database: urlOf(address.address), leaseMs, onBackgroundFailure })
+  const [first, second] = [candidate('demoted'), createElection({ name: 'demoted', backend: own })]
+  await first.campaign()
+  await first.close()
+  const operator = await primary.client()
+  await operator.query('SET GLOBAL read_only = 1')
+  const next = new Promise((resolve) => void second.lead(async () => resolve(1)).catch(() => undefined))
+  await expect.poll(() => told.join()).toContain('only reads')
+  const promotedAt = performance.now()
+  await operator.query('SET GLOBAL read_only = 0')
+  await next
+  expect(performance.now() - promotedAt).toBeGreaterThan(leaseMs)
+  await second.close()
+})
+
 it('a long lease from before the fail-over delays nobody after it', async () => {
   const shared = backend()
   const once = () => createElection({ name: 'once', backend: shared, leaseMs: 600_000 })
