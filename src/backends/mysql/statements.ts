@@ -35,6 +35,12 @@ export const SERVER = `/*!80000 @@server_uuid */ /*M! concat(@@server_id, '@', @
  */
 export const IS_WRITABLE = `concat(@@global.read_only) IN ('0', 'OFF')`
 
+/**
+ * The same in each assignment of `join`, whether or not `sql_mode` lets it see the earlier ones. For that it uses a clock
+ * that stands still.
+ */
+const MAY_JOIN = 'id = $2 OR expires_at <= utc_timestamp(6)'
+
 export type Statements = ReturnType<typeof statementsFor>
 
 /** `prefix` begins the names of the tables, perhaps with their database. */
@@ -57,11 +63,10 @@ export function statementsFor(prefix: string) {
   ${NOW} + INTERVAL (SELECT coalesce(max(lease_us), 0) FROM ${session}
     WHERE expires_at + INTERVAL lease_us MICROSECOND > ${NOW}) MICROSECOND)
 WHERE one = 1 AND server <> ${SERVER} AND ${IS_WRITABLE}`,
-    // Each assignment sees the earlier ones.
     join: `INSERT INTO ${session} SELECT $1, $2, ${inMs('$3')}, ceil($4 * 1000) FROM dual WHERE ${IS_WRITABLE}
 ON DUPLICATE KEY UPDATE
-  id = if(expires_at <= ${NOW}, $2, id), lease_us = if(id = $2, ceil($4 * 1000), lease_us),
-  expires_at = if(id = $2, ${inMs('$3')}, expires_at + INTERVAL 0 * last_insert_id(ceil(${leftMs('expires_at')})) SECOND)`,
+  id = if(${MAY_JOIN}, $2, id), lease_us = if(${MAY_JOIN}, ceil($4 * 1000), lease_us),
+  expires_at = if(${MAY_JOIN}, ${inMs('$3')}, expires_at + INTERVAL 0 * last_insert_id(greatest(1, ceil(${leftMs('expires_at')}))) SECOND)`,
     renew: `UPDATE ${session} SET expires_at = ${inMs('$2')} + INTERVAL 0 * last_insert_id(crc32(${SERVER})) SECOND
 WHERE id = $1 AND expires_at > ${NOW} AND ${IS_WRITABLE}`,
     /** No row: the server takes writes. */
