@@ -111,7 +111,8 @@ describe('mysql()', () => {
   it('leads again when an expired password is mended', async () => {
     await operator.query("CREATE USER aged IDENTIFIED BY 'secret'")
     await operator.query('GRANT ALL ON app.* TO aged')
-    const election = candidate(url.replace('mandate@', 'aged:secret@'), 'aged', 1000)
+    const overTls = `${url.replace('mandate@', 'aged:secret@')}?ssl={"rejectUnauthorized":false}`
+    const election = candidate(overTls, 'aged', 1000)
     const lost = (await election.campaign()).lost
     await operator.query('ALTER USER aged PASSWORD EXPIRE')
     const [rows] = await operator.query("SELECT id FROM information_schema.processlist WHERE user = 'aged'")
