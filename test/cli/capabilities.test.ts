@@ -34,17 +34,18 @@ describe.runIf(mayDrop)('root', { concurrent: true }, () => {
   })
 
   test.for([
-    ['raft', '+chown', 0o777],
-    ['raft', '+chown', 0o1777],
-    ['local', '+chown', 0o777],
-    ['local', '+chown,+dac_override', 0o2770],
-    ['local', '+chown,+dac_override', 0o700],
+    ['raft', '+chown', 0o777, NOBODY],
+    ['raft', '+chown', 0o1777, NOBODY],
+    ['local', '+chown', 0o777, NOBODY],
+    ['local', '+chown,+dac_override', 0o2770, NOBODY],
+    ['local', '+chown,+dac_override', 0o2770, 0],
+    ['local', '+chown,+dac_override', 0o700, NOBODY],
   ] as const)(
-    "uses another user's folder twice on %s with %s (%$)",
-    async ([type, kept, mode], { stage }) => {
+    'uses a shared folder twice on %s with %s (%$)',
+    async ([type, kept, mode, owner], { stage }) => {
       const folder = join(stage.folder, 'data')
       mkdirSync(folder)
-      chownSync(folder, NOBODY, NOBODY)
+      chownSync(folder, owner, NOBODY)
       chmodSync(folder, mode)
       const [port] = await freePorts(1)
       const backend =

@@ -231,7 +231,7 @@ export class Folder {
     const giveTo = (user: number, group: number): boolean =>
       unless(['EPERM', 'EINVAL'], () => fs.chownSync(path, user, group))
     // Without the capabilities FOWNER and FSETID, root can set the whole mode only for its own user and group.
-    if (isRoot && uid !== 0 && giveTo(uid, gid)) giveTo(0, process.getegid?.() ?? 0)
+    if (isRoot && giveTo(uid, gid)) giveTo(0, process.getegid?.() ?? 0)
     fs.chmodSync(path, mode & mask)
     // In a container, root may be unable to change the owner. That does no harm if the mode lets the others in.
     const isOpen = (mode & 0o002) !== 0 || (mode & 0o2020) === 0o2020

@@ -215,7 +215,6 @@ it.runIf(isLinux).each([
 ])('takes a lock that other containers see, or none, with %s', async (_, fault, code, outcome) => {
   const long = join(folder, 'x'.repeat(150))
   mkdirSync(long)
-  if (isRoot) chownSync(long, NOBODY, NOBODY)
   const child = start(`
     import fs from 'node:fs'
     import { syncBuiltinESMExports } from 'node:module'
@@ -237,4 +236,14 @@ it.runIf(isLinux && isRoot)('refuses a lock that this user may not read', async 
     process.setuid(${NOBODY})
     console.log(await lockFolder(${JSON.stringify(folder)}).then(() => 'held', (error) => error.code))`)
   expect(await line(child)).toBe('EACCES')
+})
+
+it.runIf(isRoot).each([
+  ['770', '770'],
+  ['1777', '700'],
+])("in root's folder with the mode %s, the lock has the mode %s", async (mode, ofLock) => {
+  chmodSync(folder, mode)
+  const held = await lockFolder(folder)
+  expect((statSync(join(folder, 'in-use.sock')).mode & 0o7777).toString(8)).toBe(ofLock)
+  await held.release()
 })

@@ -105,14 +105,16 @@ async function lockFile(folder: string): Promise<FolderLock> {
 /** After root's process was killed, the owner of the folder must be able to use the socket. */
 async function shareWithOwner(draft: string, folder: string): Promise<void> {
   const { uid, gid, mode } = statSync(folder)
-  if (uid === 0) return
+  const isSticky = (mode & 0o1000) !== 0
+  // In a folder such as /tmp, nobody else may replace root's lock.
+  if (uid === 0 && isSticky) return
   // In a container, root may lack the right to change owners, or to ignore modes. The folder's mode lets both in then.
   const setMode = (): Promise<void> => chmod(draft, (mode & 0o1777) | 0o700)
   await setMode().catch(() => undefined)
   try {
     await chown(draft, uid, gid)
     // In a sticky folder, renaming another user's draft needs the same capability as changing its mode.
-    if ((mode & 0o1000) !== 0) await setMode().catch(() => chown(draft, 0, gid))
+    if (isSticky) await setMode().catch(() => chown(draft, 0, gid))
   } catch {
     // The draft stays with root.
   }
