@@ -109,6 +109,8 @@ export interface ElectionTable {
   free(claimed: Claimed, o: Call): Promise<boolean>
   /** Resolves with false if the session does not hold the election. */
   publish(claimed: Claimed, metadata: Metadata, o: Call): Promise<boolean>
+  /** True if a request failed because it did not wait for a locked row. It had no effect. */
+  isLocked?(error: unknown): boolean
   /** The metadata in a row that no election has. */
   readMemo(row: string, o: Call): Promise<string | null>
   /** Replaces it if it is still `from`. */

@@ -29,6 +29,8 @@ const WITH_NOTICES_MS = 3_600_000
 const YIELD_MS = 100
 /** The pause between two attempts if another candidate was faster, or a transaction holds the row. */
 const RETRY_MS = [10, 50] as const
+/** The losers of an election lock its row for a moment, just when the winner publishes its address. */
+const PUBLISH_PAUSE_MS = { first: 5, last: 320 }
 
 export class DatabaseSession implements SessionDriver {
   readonly scope: string
@@ -136,9 +138,17 @@ export class DatabaseSession implements SessionDriver {
   }
 
   async updateMetadata(claim: Claim, metadata: Metadata, o: Cancellable): Promise<boolean> {
-    const held = this.#held.get(claim)
-    if (held === undefined) return false
-    return this.#host.ask((call) => this.#host.table.publish(held, metadata, call), o)
+    const { table, env } = this.#host
+    for (let pauseMs = PUBLISH_PAUSE_MS.first; ; pauseMs *= 2) {
+      const held = this.#held.get(claim)
+      if (held === undefined) return false
+      try {
+        return await this.#host.ask((call) => table.publish(held, metadata, call), o)
+      } catch (error) {
+        if (pauseMs > PUBLISH_PAUSE_MS.last || table.isLocked?.(error) !== true) throw error
+      }
+      await pause(env.clock, pauseMs, claim.signal)
+    }
   }
 
   async renew(o: Cancellable): Promise<number | undefined> {

@@ -74,10 +74,13 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
       return await super.free(claimed, o)
     } catch (error) {
       const { election, session, seen } = claimed
-      if (SERVER.codes.locked.test(codeOf((error as Error).cause)))
-        await this.ask(this.options.statements.resigned, [election, session, seen], o)
+      if (this.isLocked(error)) await this.ask(this.options.statements.resigned, [election, session, seen], o)
       throw error
     }
+  }
+
+  isLocked(error: unknown): boolean {
+    return SERVER.codes.locked.test(codeOf((error as Error).cause))
   }
 
   async prove(session: string, o: Call): Promise<void> {
