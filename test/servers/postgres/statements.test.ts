@@ -36,7 +36,7 @@ it('proclaim outlasts a short lock of the row, and gives up at a lasting one', a
   const spy = vi.spyOn(PostgresTable.prototype, 'publish')
   onTestFinished(() => spy.mockRestore())
   spy.mockImplementationOnce(function (this: PostgresTable, ...given) {
-    return publish.apply(this, given).finally(() => rival.query('COMMIT'))
+    return publish.apply(this, given).finally(() => void rival.query('COMMIT'))
   })
   expect(await leadership.proclaim({ address: 'new' })).toBe('done')
   expect(await election.current()).toMatchObject({ leader: { metadata: { address: 'new' } } })

@@ -3,7 +3,7 @@ import { voteResult } from '../../quorum/majority.ts'
 import type { PeerId } from '../../quorum/types.ts'
 import type { Instance, Reply } from '../types.ts'
 import { giveUp, lose } from './leaving.ts'
-import { askAgain, beginRound, refuse, repeatRound, stepOf } from './rounds.ts'
+import { askAgain, beginRound, hasNewest, refuse, repeatRound, stepOf } from './rounds.ts'
 import { send, type Proposer } from './state.ts'
 
 export function onRejected(proposer: Proposer, from: PeerId, reply: Reply<'rejected'>): void {
@@ -12,7 +12,7 @@ export function onRejected(proposer: Proposer, from: PeerId, reply: Reply<'rejec
   proposer.top = Math.max(proposer.top, reply.promised)
   if (campaign.round !== null) refuse(proposer, campaign, from, { ...reply, is: 'rejected' })
   // The session owns the instance, but this acceptor promised a higher ballot or restarted. Only a higher one gets in.
-  else if (campaign.phase === 'held' && reply.ballot === campaign.ballot && !campaign.accepted.has(from))
+  else if (campaign.phase === 'held' && reply.ballot === campaign.ballot && !hasNewest(campaign, from))
     beginRound(proposer, campaign)
 }
 

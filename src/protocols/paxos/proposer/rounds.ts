@@ -8,7 +8,16 @@ import { send, type Campaign, type Proposer, type Refusal, type Round } from './
 /** A round with a refusal ends after so many heartbeats. */
 const ROUND_HEARTBEATS = 3
 
+/** Each cancelled campaign of a rival raises the promises. So the next ballot may be too low again when it arrives. */
+const SKIP = { afterTries: 3, ballots: 256 }
+
+/** Whether the acceptor has accepted the session with its newest metadata. */
+export function hasNewest({ accepted, revision }: Campaign, peer: PeerId): boolean {
+  return (accepted.get(peer) ?? -1) >= revision
+}
+
 export function beginRound(proposer: Proposer, campaign: Campaign): void {
+  if (campaign.tries >= SKIP.afterTries) proposer.top += SKIP.ballots
   const ballot = ++proposer.top
   campaign.highest = ballot
   campaign.round = {
@@ -95,10 +104,10 @@ export function refuse(
   from: PeerId,
   refusal: { readonly ballot: number; readonly is: Refusal; readonly waitMs?: number },
 ): void {
-  const { round, accepted, instance } = campaign
+  const { round, instance } = campaign
   if (round === null || round.ballot !== refusal.ballot) return
   // A refusal that follows an agreement answers a duplicate.
-  if (round.stage === 'prepare' ? round.promised.has(from) : accepted.has(from)) return
+  if (round.stage === 'prepare' ? round.promised.has(from) : hasNewest(campaign, from)) return
   round.refused.set(from, refusal.is)
   if (round.stage === 'prepare') round.answeredAt = proposer.now
   round.waitMs = Math.max(round.waitMs, refusal.waitMs ?? 0)
@@ -139,13 +148,13 @@ function fail(proposer: Proposer, campaign: Campaign, round: Round): void {
   const { effects, options } = proposer
   const { stepMs, heartbeatMs } = options
   campaign.round = null
+  const reasons = [...round.refused.values()]
+  campaign.tries = reasons.includes('rejected') ? campaign.tries + 1 : 0
   // `repair` proposes again what the session owns.
   if (campaign.phase === 'held') return
   if (round.stage === 'propose') withdraw(proposer, campaign, round)
   campaign.phase = 'waiting'
-  const reasons = [...round.refused.values()]
   campaign.roundTripMs = Math.min(round.answeredAt - round.begunAt, heartbeatMs * ROUND_HEARTBEATS)
-  campaign.tries = reasons.includes('rejected') ? campaign.tries + 1 : 0
   // Reported only now, when so many acceptors have queued the session that any majority includes one of them.
   if (reasons.includes('held')) effects.push({ type: 'waiting', instance })
   if (campaign.tries > 0) {

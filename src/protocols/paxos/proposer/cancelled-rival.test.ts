@@ -1,0 +1,48 @@
+/** A rival that cancels its campaign sends a release, which raises the promises of the acceptors. */
+import { expect, test } from 'vitest'
+import { acceptorNames, heartbeatMs, instance } from '../testing/acceptors.ts'
+import { PaxosCluster } from '../testing/paxos-cluster.ts'
+import { proclaim } from './proposer.ts'
+
+const isProclaimed = ({ sessions }: PaxosCluster): boolean =>
+  sessions.get('leader')!.effects.some((effect) => effect.type === 'proclaimed' && effect.revision === 1)
+
+function led(seed = 1) {
+  const cluster = new PaxosCluster(seed)
+  cluster.join('leader', 'heir', 'rival')
+  cluster.campaign('leader')
+  cluster.campaign('heir')
+  for (const name of acceptorNames) cluster.roundTripMs.set(name, 2)
+  const cancel = (): void => {
+    cluster.campaign('rival')
+    cluster.advance(3)
+    cluster.leave('rival')
+  }
+  for (let times = 0; times < 5; times++) cancel()
+  const publish = (): void =>
+    cluster.run('leader', proclaim(cluster.proposer('leader'), instance, { at: 'here' })!.effects)
+  return { cluster, cancel, publish }
+}
+
+test('the leader can still proclaim, and keeps its token', () => {
+  const { cluster, publish } = led()
+  const owner = () => cluster.acceptor('a').entries.get(instance)?.accepted
+  const token = owner()?.token
+  publish()
+  cluster.until(() => isProclaimed(cluster), 'the new metadata', heartbeatMs)
+  expect(owner()).toMatchObject({ token, metadata: { at: 'here' } })
+})
+
+test('the leader can proclaim while the rival keeps cancelling', () => {
+  const { cluster, cancel, publish } = led()
+  publish()
+  while (cluster.now < 5 * heartbeatMs) cancel()
+  expect(isProclaimed(cluster)).toBe(true)
+})
+
+test.each([1, 2, 3])('the target of a transfer wins while the rival keeps cancelling (seed %i)', (seed) => {
+  const { cluster, cancel } = led(seed)
+  cluster.leave('leader', 'heir')
+  for (let times = 0; times < 100; times++) cancel()
+  expect(cluster.isHeld('heir')).toBe(true)
+})
