@@ -18,7 +18,7 @@ import {
 } from './state.ts'
 import { reply, tellChanged, tellFree } from './telling.ts'
 
-/** A session raises ballots by one, and a restart by a block. A larger one is a fault. */
+/** A session raises ballots in small steps, and a restart by a block. A larger one is a fault. */
 const BALLOT_MAX = 2 ** 52
 const QUEUE_MAX = 10_000
 

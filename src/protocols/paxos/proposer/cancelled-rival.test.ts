@@ -33,10 +33,14 @@ test('the leader can still proclaim, and keeps its token', () => {
   expect(owner()).toMatchObject({ token, metadata: { at: 'here' } })
 })
 
-test('the leader can proclaim while the rival keeps cancelling', () => {
+test.each([
+  [2, 2],
+  [20, 60],
+])('the leader can proclaim while the rival keeps cancelling, at %i and %i ms', (nearMs, farMs) => {
   const { cluster, cancel, publish } = led()
+  cluster.roundTripMs.set('a', nearMs).set('b', farMs).set('c', farMs)
   publish()
-  while (cluster.now < 5 * heartbeatMs) cancel()
+  while (cluster.now < 500) cancel()
   expect(isProclaimed(cluster)).toBe(true)
 })
 

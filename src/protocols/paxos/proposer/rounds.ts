@@ -17,7 +17,8 @@ export function hasNewest({ accepted, revision }: Campaign, peer: PeerId): boole
 }
 
 export function beginRound(proposer: Proposer, campaign: Campaign): void {
-  if (campaign.tries >= SKIP.afterTries) proposer.top += SKIP.ballots
+  if (campaign.tries >= SKIP.afterTries)
+    proposer.top = Math.max(proposer.top, campaign.highest + SKIP.ballots)
   const ballot = ++proposer.top
   campaign.highest = ballot
   campaign.round = {
@@ -130,8 +131,8 @@ export function endRejected(proposer: Proposer, campaign: Campaign): void {
     if (campaign.tries > 0) return fail(proposer, campaign, round)
     if (round.stage === 'propose') withdraw(proposer, campaign, round)
     campaign.phase = 'waiting'
-    campaign.tries = 1
   }
+  campaign.tries += 1
   beginRound(proposer, campaign)
 }
 
