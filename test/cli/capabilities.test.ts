@@ -52,7 +52,7 @@ describe.runIf(mayDrop)('root', { concurrent: true }, () => {
         type === 'local'
           ? [`local://${folder}`]
           : [`raft://a@127.0.0.1:${port}`, '--self', 'a', '--data', folder]
-      // The longer run includes a renewal.
+      // The second command runs long enough for a renewal of the lease.
       for (const seconds of ['0', '3']) {
         const args = ['run', 'job', '--lease', '6s', '--backend', ...backend, '--', 'sleep', seconds]
         const mandate = stage.start(args, {}, onlyWith(kept))

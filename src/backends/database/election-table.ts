@@ -104,7 +104,7 @@ export interface ElectionTable {
    * Releases the election, and makes an earlier `take` fail that is still under way. Resolves with false if the session
    * did not hold it. After a fail-over, the database may have an older token than the session.
    *
-   * Changes nothing if it finds another living session, because a promoted standby may give the same token again.
+   * Does nothing if another living session holds the election. After a fail-over, that session may have the same token.
    */
   free(claimed: Claimed, o: Call): Promise<boolean>
   /** Resolves with false if the session does not hold the election. */

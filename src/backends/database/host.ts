@@ -109,7 +109,7 @@ export class DatabaseHost {
     return seen
   }
 
-  /** A former primary that is promoted again may know nothing of the time between. So a candidate waits by itself. */
+  /** Makes a candidate wait one lease after a change of servers. A former primary may not know that it was replaced. */
   #withQuietTime(seen: SeenElection, { leaseMs }: ReadCall): SeenElection {
     const now = this.env.clock.monotonicMs()
     if (seen.history === undefined && seen.leader === null && seen.freeInMs > 0) this.history.wasQuiet(now)

@@ -53,7 +53,7 @@ export class Releases {
     if (this.#byElection.size > RELEASES_MAX) this.#byElection.delete(this.#byElection.keys().next().value!)
   }
 
-  /** Checks the releases that are due or went to another server, the newest first. Never rejects. */
+  /** Checks each release that this server has not confirmed, the newest first. Never rejects. */
   async repeat(history: string): Promise<void> {
     if (this.#isSending) return
     this.#isSending = true

@@ -94,7 +94,7 @@ export class Lives {
       socket.once('close', () => {
         this.#sockets.delete(socket)
         const guardMs = isDead ? this.#guardMsOf(session) : 0
-        // A guard may still be at work, so the session is asked again.
+        // The guard's file could not be read. The session counts as alive until the next check.
         if (guardMs === undefined) isDead = false
         if (isDead) this.#answered.delete(session)
         const life = (guardMs ?? 0) > 0 ? 'ending' : isDead ? 'gone' : 'alive'

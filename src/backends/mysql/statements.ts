@@ -36,8 +36,8 @@ export const SERVER = `/*!80000 @@server_uuid */ /*M! concat(@@server_id, '@', @
 export const IS_WRITABLE = `concat(@@global.read_only) IN ('0', 'OFF')`
 
 /**
- * The same in each assignment of `join`, whether or not `sql_mode` lets it see the earlier ones. For that it uses a clock
- * that stands still.
+ * True if `join` may take the row. All its assignments must get the same result, in every `sql_mode`.
+ * So this uses `utc_timestamp`, which is constant during a statement.
  */
 const MAY_JOIN = 'id = $2 OR expires_at <= utc_timestamp(6)'
 

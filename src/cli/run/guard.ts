@@ -26,9 +26,9 @@ import { Watchdog } from './watchdog.ts'
 const CHECK_EVERY_MS = 200
 /** The import of the backend blocks for about 50 ms, so it waits until the command has started. */
 const PRELOAD_AFTER_MS = 300
-/** A command mostly changes its user soon after its start, so the pause between two checks doubles. */
+/** The pause of `checkRights`. It doubles, because commands rarely change their user late. */
 const CHECK_RIGHTS_MS = { first: 1000, longest: 3_600_000 }
-/** That check blocks this process, so it is left out so close to a deadline. */
+/** `checkRights` blocks the guard, so it is skipped if the deadline is nearer than this. */
 const NEAR_DEADLINE_MS = 500
 
 const supervisorPid = Number(process.argv[2])

@@ -113,7 +113,7 @@ async function shareWithOwner(draft: string, folder: string): Promise<void> {
   await setMode().catch(() => undefined)
   try {
     await chown(draft, uid, gid)
-    // In a sticky folder, renaming another user's draft needs the same capability as changing its mode.
+    // In a sticky folder, root needs FOWNER to rename the draft. If `setMode` fails, root lacks it and takes the draft back.
     if (isSticky) await setMode().catch(() => chown(draft, 0, gid))
   } catch {
     // The draft stays with root.

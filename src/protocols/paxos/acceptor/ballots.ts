@@ -18,7 +18,7 @@ import {
 } from './state.ts'
 import { reply, tellChanged, tellFree } from './telling.ts'
 
-/** A session raises ballots in small steps, and a restart by a block. A larger one is a fault. */
+/** Ballots grow too slowly to reach this limit, so a larger ballot is a fault. */
 const BALLOT_MAX = 2 ** 52
 const QUEUE_MAX = 10_000
 
