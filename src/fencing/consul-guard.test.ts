@@ -7,7 +7,7 @@ import { encodeLockValue } from '../clients/consul/lock-value.ts'
 const value = encodeLockValue({ id: 'a', metadata: {}, session: 's1', index: 9_007_199_254_740_993n })
 const entry = { Session: 's1', ModifyIndex: 12, Value: Buffer.from(value).toString('base64') }
 
-function guardWith(options: { readonly datacenter?: string; readonly namespace?: string } = {}) {
+function guardWith(options: Parameters<typeof consulGuard>[0] = {}) {
   const sent: string[] = []
   const operations: { readonly KV: { readonly Namespace?: string } }[] = []
   const answer = (url: string | URL | Request, { body }: RequestInit = {}): Promise<Response> => {
@@ -33,6 +33,12 @@ it('sends its requests to the datacentre and the namespace of the election', asy
   expect(sent).toEqual([`/v1/kv/.mandate?${place}`, `/v1/kv/billing/.lock?${place}`, '/v1/txn?dc=eu&ns=team'])
   // Consul ignores the query parameter for a transaction.
   expect(operations.every(({ KV }) => KV.Namespace === 'team')).toBe(true)
+})
+
+it.each(['http://agent:8500/', ' http://agent:8500\r'])('accepts the URL %j', async (url) => {
+  const { sent, write } = guardWith({ url })
+  expect(await write(9_007_199_254_740_993n, 'consul:dc1')).toEqual({ is: 'written' })
+  expect(sent).toContain('/v1/txn')
 })
 
 it('has at most 16 requests under way, and a write that waits ends with its signal', async () => {

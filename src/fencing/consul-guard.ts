@@ -22,7 +22,7 @@ import {
   foreignScope,
   invalidOption,
   isBytes,
-  isServerUrl,
+  serverUrl,
   staleToken,
   unknownToken,
 } from './guard.ts'
@@ -159,8 +159,9 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
 }
 
 function transportOf(options: ConsulGuardOptions): ConsulTransport {
-  const { url = 'http://127.0.0.1:8500', datacenter, namespace, fetch: send = fetch } = options
-  if (!isServerUrl(url))
+  const { url: given = 'http://127.0.0.1:8500', datacenter, namespace, fetch: send = fetch } = options
+  const url = serverUrl(given)
+  if (url === undefined)
     throw invalidOption('url', 'one such as http://127.0.0.1:8500, without a path or a password')
   const token = consulToken(options.token)
   if (token !== undefined && !isConsulToken(token))

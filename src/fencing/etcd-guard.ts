@@ -18,7 +18,7 @@ import {
   foreignScope,
   invalidOption,
   isBytes,
-  isServerUrl,
+  serverUrl,
   staleToken,
   unknownToken,
 } from './guard.ts'
@@ -173,8 +173,8 @@ class Gateway {
   #next = 0
 
   constructor({ endpoints, user, password = '', fetch: fetchWith = fetch }: EtcdGuardOptions) {
-    this.#endpoints = Array.isArray(endpoints) ? endpoints.map((each) => String(each).replace(/\/$/, '')) : []
-    if (this.#endpoints.length === 0 || !this.#endpoints.every(isServerUrl))
+    this.#endpoints = Array.isArray(endpoints) ? endpoints.flatMap((each) => serverUrl(each) ?? []) : []
+    if (this.#endpoints.length === 0 || this.#endpoints.length < endpoints.length)
       throw invalidOption('endpoints', "a list such as ['http://127.0.0.1:2379'], without passwords")
     if (user !== undefined && typeof password !== 'string') throw invalidOption('password', 'a text')
     for (const endpoint of user === undefined ? [] : this.#endpoints)

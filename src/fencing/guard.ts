@@ -150,9 +150,10 @@ function refuseAdvisory(given: object): void {
   throw new MandateError('INVALID_OPTIONS', message, { option: 'token', value: undefined, expected })
 }
 
-/** True for the address of a server alone: without a path, and without a password that errors would show. */
-export function isServerUrl(text: unknown): boolean {
-  return typeof text === 'string' && /^https?:\/\/[^/?#@\s]+$/.test(text) && URL.canParse(text)
+/** The URL of a server without its last slash. Undefined if it has a path, or a password that errors would show. */
+export function serverUrl(given: unknown): string | undefined {
+  const url = String(given).trim().replace(/\/$/, '')
+  return /^https?:\/\/[^/?#@\s]+$/.test(url) && URL.canParse(url) ? url : undefined
 }
 
 /** The error for an old token. Nothing was written. `newest`: the newest token of the resource, if it is known. */
