@@ -27,6 +27,45 @@ it('repeats the opening of a session under the same id, because the first reques
   await share.leave({})
 })
 
+it('opens a session with another lease under another id, although the first answer was lost', async () => {
+  const ids = new Set<string>()
+  const table: Partial<ElectionTable> = {
+    prepare: () => Promise.resolve('scope'),
+    join: ({ id }) => {
+      ids.add(id)
+      return Promise.reject(new Error('connection lost'))
+    },
+    close: () => Promise.resolve(),
+  }
+  const backend = defineDatabase({}, () => table as ElectionTable)
+  for (const leaseMs of [5000, 9000, 5000])
+    await expect(backend.share({ candidateId: 'a', leaseMs }, {})).rejects.toThrow('connection lost')
+  expect(ids.size).toBe(2)
+})
+
+it.each([
+  [30_000, false],
+  [3_600_000, true],
+])("a wait of %i ms for an earlier session names the server's clock: %s", async (takenMs, isNamed) => {
+  const clock = manualClock()
+  const table: Partial<ElectionTable> = {
+    prepare: () => Promise.resolve('scope'),
+    join: () => Promise.resolve(takenMs),
+    close: () => Promise.resolve(),
+  }
+  const reports: string[] = []
+  const onBackgroundFailure = ({ error }: { error: unknown }): void => void reports.push(String(error))
+  const backend = defineDatabase(
+    { clock, leaseMs: 10_000, onBackgroundFailure },
+    () => table as ElectionTable,
+  )
+  const opening = Promise.allSettled([backend.share({ candidateId: 'a' }, {})])
+  await clock.advanceAsync(1000)
+  expect(reports.map((report) => report.includes("the server's clock"))).toEqual([isNamed])
+  await backend.close()
+  await opening
+})
+
 it('campaigns again if the database is silent while a session opens', async () => {
   const clock = manualClock()
   const silent = new Promise<never>(() => undefined)
