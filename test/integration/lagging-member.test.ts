@@ -1,5 +1,6 @@
 /** Members and clients that do not know the present Raft leader, because it was added later. */
 import { afterEach, expect, it, onTestFinished } from 'vitest'
+import { missingQuorum } from '../../src/backends/embedded/missing-quorum.ts'
 import { createElection } from '../../src/index.ts'
 import { eventually, Loopback, peerTable } from './loopback.ts'
 
@@ -55,4 +56,26 @@ it('a client that is connected while the cluster grows outlives the only peer of
   await a.close()
   await election.leadership?.resign()
   expect((await election.campaign()).isValid()).toBe(true)
+})
+
+it('a client does not count a removed peer while no peer answers', async () => {
+  stage = new Loopback()
+  const peers = await peerTable('a', 'b', 'c', 'd')
+  const running = await Promise.all(Object.keys(peers).map((id) => stage.peer(peers, id)))
+  const client = stage.backend({ peers })
+  await eventually('a quorum', async () => missingQuorum(await client.status()) === undefined || undefined)
+  await client.changeMembers({ remove: ['d'] })
+  await running[3]?.close()
+  await eventually('three voters', async () => {
+    const { answers } = await client.status()
+    const sure = answers.filter(({ members }) => members?.isCommitted === true && members.voters.length === 3)
+    return sure.length === 3 || undefined
+  })
+  const election = createElection({ name: 'job', backend: client, logger: false })
+  const { token } = await election.campaign()
+  expect(JSON.stringify(await client.status())).toContain(`"token":"${token}"`)
+  await election.close()
+
+  await Promise.all(running.map((peer) => peer.close()))
+  expect(missingQuorum(await client.status())).toContain('0 of 3 voters answer, 2 must')
 })

@@ -138,7 +138,9 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
       return answer.status
     }
     const view = await askPeers(peers, ask)
-    return !isOver && Object.keys(peers).length > length ? askPeers(peers, ask) : view
+    if (!isOver && Object.keys(peers).length > length) return askPeers(peers, ask)
+    const lastVoters = this.#added.voters
+    return view.answers.length > 0 || lastVoters === undefined ? view : { ...view, lastVoters }
   }
 
   /** Addresses in the list of this process stay, because it may see others. */

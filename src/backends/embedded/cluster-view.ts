@@ -1,5 +1,5 @@
 import { messageOf } from '../../errors.ts'
-import type { PeerStatus } from '../../cluster/messages.ts'
+import type { ElectionStatus, PeerStatus } from '../../cluster/messages.ts'
 import type { Backend, Cancellable, Guarantee } from '../backend.ts'
 
 /** A backend whose arbiter is made of processes of the user's own. */
@@ -11,10 +11,12 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
   status(o?: StatusRequest): Promise<ClusterView>
 }
 
-/** The own report of each peer. Nothing is merged. */
+/** The own report of each peer. Nothing is merged. `JSON.stringify` writes its tokens as text. */
 export interface ClusterView {
   readonly answers: readonly PeerStatus[]
   readonly silent: readonly { readonly peer: string; readonly address: string; readonly reason: string }[]
+  /** The voters that this client last heard of. Absent if a peer answers. */
+  readonly lastVoters?: readonly string[] | undefined
   /** Why replicas that look for each other have founded no cluster yet. Absent: there is one. */
   readonly noCluster?: string | undefined
   /** This process is a replica that `discover` does not name yet, so it can take over no vote. Only in its first minute. */
@@ -54,6 +56,22 @@ export async function askPeers(
   const byPeer = (a: { readonly peer: string }, b: { readonly peer: string }): number =>
     a.peer < b.peer ? -1 : 1
   return { answers: answers.toSorted(byPeer), silent: silent.toSorted(byPeer) }
+}
+
+/** `JSON.stringify` refuses a bigint, so each leader in the view gets a `toJSON`. */
+export function serialisable(view: ClusterView): ClusterView {
+  const answers = view.answers.map((answer) => ({
+    ...answer,
+    elections: answer.elections.map(withLeaderJson),
+  }))
+  return { ...view, answers }
+}
+
+function withLeaderJson(election: ElectionStatus): ElectionStatus {
+  const { leader } = election
+  if (leader === null) return election
+  const toJSON = (): object => ({ ...leader, token: leader.token.toString() })
+  return { ...election, leader: Object.defineProperty({ ...leader }, 'toJSON', { value: toJSON }) }
 }
 
 export function stoppedByItself(failure: unknown): string {

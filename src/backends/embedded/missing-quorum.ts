@@ -20,14 +20,15 @@ export const TWO_VOTERS =
 
 /** One line for people, or undefined when there is a quorum. `showsRoles`: of the peers, which only Raft's have. */
 export function missingQuorum(
-  { answers, silent, noCluster }: ClusterView,
+  { answers, silent, noCluster, lastVoters }: ClusterView,
   showsRoles = false,
 ): string | undefined {
   if (noCluster !== undefined) return `no cluster yet: ${noCluster}`
   if (answers.some((answer) => answer.quorum)) return undefined
   const all = [...answers, ...silent].map(({ peer }) => peer)
   const newestFirst = answers.toSorted((a, b) => b.appliedIndex - a.appliedIndex)
-  const voters = newestFirst.find(({ members }) => members?.voters.length)?.members?.voters ?? all
+  const voters =
+    newestFirst.find(({ members }) => members?.voters.length)?.members?.voters ?? lastVoters ?? all
   // Two addresses of a wrong list may lead to one peer.
   const votes = new Set(answers.map(({ peer }) => peer).filter((peer) => voters.includes(peer))).size
   const count = `${votes} of ${voters.length} ${voters.length < all.length ? 'voters' : 'peers'}`
