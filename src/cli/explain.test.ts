@@ -81,6 +81,14 @@ test.each([
     expect(explain(error)).toContain(`fix: ${fix}`)
 })
 
+test.each([
+  ['exceeded quota: small', 'change the quota or policy'],
+  ['admission webhook "names" denied the request', 'change the quota or policy'],
+  ['User "app" cannot get resource "leases"', 'give these credentials the rights'],
+])('the fix fits the refusal: %s', (reason, fix) => {
+  expect(explain(new MandateError('FORBIDDEN', reason, { reason }))).toContain(`fix: ${fix}`)
+})
+
 test('the failure of a module is not blamed on --backend', () => {
   const error = unavailable("createBackend of './mongo.mjs' has failed", new Error('Authentication failed.'))
   expect(explain(error)).toContain('fix: check this module, and the address and credentials that it uses')

@@ -40,12 +40,17 @@ const FIXES_BY_CAUSE: readonly (readonly [RegExp, string])[] = [
   [/^createBackend of .* has failed/, 'check this module, and the address and credentials that it uses'],
 ]
 
+/** Refusals of Kubernetes that no right prevents. */
+const BY_POLICY = /exceeded quota|is being terminated|denied (the )?request/
+
 /** The fix for every error of this kind. */
 export function fixOf(error: unknown): string | undefined {
   if (isMandateError(error, 'BACKEND_UNAVAILABLE')) {
     const text = [error.message, ...causesOf(error)].join('\n')
     for (const [cause, fix] of FIXES_BY_CAUSE) if (cause.test(text)) return fix
   }
+  if (isMandateError(error, 'FORBIDDEN') && BY_POLICY.test(error.message))
+    return 'change the quota or policy that refuses it, or use another namespace'
   return isMandateError(error) && !error.message.endsWith(TABLE_DROPPED) ? fixes[error.code] : undefined
 }
 

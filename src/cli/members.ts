@@ -90,7 +90,9 @@ function addressesOf(peers: readonly string[]): Readonly<Record<string, string>>
     const [, id, address] = /^([^=]+)=(.+)$/.exec(peer) ?? []
     if (id === undefined || address === undefined)
       throw new UsageError(
-        `'${peer}' has no address: write id=host:port, such as ${peer.split('@')[0]}=10.0.0.4:7401`,
+        peer.includes('@')
+          ? `'${peer}' is written as in a URL: write id=host:port, with = in place of @`
+          : `'${peer}' has no address: write id=host:port, such as ${peer}=10.0.0.4:7401`,
       )
     if ((addresses.get(id) ?? address) !== address)
       throw new UsageError(`'${id}' has two addresses: give each peer an id of its own`)
