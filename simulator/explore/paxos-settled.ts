@@ -52,6 +52,7 @@ export function settledProposer(proposer: Proposer<number>): Proposer<number> {
   proposer.quietUntil = -Infinity
   for (const [instance, campaign] of proposer.campaigns) {
     campaign.tries = 0
+    campaign.outbidBy = 0
     const settled: Campaign = { ...campaign, askedAt: 0 }
     if (campaign.round !== null) settled.round = { ...campaign.round, begunAt: 0, waitMs: 0 }
     proposer.campaigns.set(instance, settled)

@@ -13,9 +13,9 @@ function led(seed = 1) {
   cluster.campaign('leader')
   cluster.campaign('heir')
   for (const name of acceptorNames) cluster.roundTripMs.set(name, 2)
-  const cancel = (): void => {
+  const cancel = (afterMs = 3): void => {
     cluster.campaign('rival')
-    cluster.advance(3)
+    cluster.advance(afterMs)
     cluster.leave('rival')
   }
   for (let times = 0; times < 5; times++) cancel()
@@ -48,5 +48,14 @@ test.each([1, 2, 3])('the target of a transfer wins while the rival keeps cancel
   const { cluster, cancel } = led(seed)
   cluster.leave('leader', 'heir')
   for (let times = 0; times < 100; times++) cancel()
+  expect(cluster.isHeld('heir')).toBe(true)
+})
+
+test.each([1, 2, 3])('that target also wins with acceptors that are 60 ms away (seed %i)', (seed) => {
+  const { cluster, cancel } = led(seed)
+  for (const name of acceptorNames) cluster.roundTripMs.set(name, 60)
+  while (cluster.now < 200) cancel(1)
+  cluster.leave('leader', 'heir')
+  while (!cluster.isHeld('heir') && cluster.now < 8000) cancel(1)
   expect(cluster.isHeld('heir')).toBe(true)
 })

@@ -51,6 +51,7 @@ export function campaign(proposer: Proposer, request: CampaignRequest, now: numb
     token: 0,
     ballot: 0,
     highest: 0,
+    outbidBy: 0,
     round: null,
     accepted: new Map(),
     blockedBy: new Set(),

@@ -10,6 +10,7 @@ export function onRejected(proposer: Proposer, from: PeerId, reply: Reply<'rejec
   const campaign = proposer.campaigns.get(reply.instance)
   if (campaign === undefined) return
   proposer.top = Math.max(proposer.top, reply.promised)
+  campaign.outbidBy = Math.max(campaign.outbidBy, reply.promised)
   if (campaign.round !== null) refuse(proposer, campaign, from, { ...reply, is: 'rejected' })
   // The session owns the instance, but this acceptor promised a higher ballot or restarted. Only a higher one gets in.
   else if (campaign.phase === 'held' && reply.ballot === campaign.ballot && !hasNewest(campaign, from))

@@ -18,7 +18,7 @@ export function hasNewest({ accepted, revision }: Campaign, peer: PeerId): boole
 
 export function beginRound(proposer: Proposer, campaign: Campaign): void {
   if (campaign.tries >= SKIP.afterTries)
-    proposer.top = Math.max(proposer.top, campaign.highest + SKIP.ballots)
+    proposer.top = Math.max(proposer.top, campaign.outbidBy + SKIP.ballots)
   const ballot = ++proposer.top
   campaign.highest = ballot
   campaign.round = {

@@ -57,6 +57,8 @@ export interface Campaign {
   ballot: Ballot
   /** The last ballot of a round. A release covers everything up to it. */
   highest: Ballot
+  /** The highest promise for which an acceptor rejected this campaign. */
+  outbidBy: Ballot
   round: Round | null
   /** By acceptor, the revision that it accepted in its present support epoch. */
   readonly accepted: Map<PeerId, number>
