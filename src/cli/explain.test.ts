@@ -82,8 +82,9 @@ test.each([
 })
 
 test.each([
-  ['exceeded quota: small', 'change the quota or policy'],
-  ['admission webhook "names" denied the request', 'change the quota or policy'],
+  ['namespace jobs because it is being terminated', 'more rights do not help'],
+  ['exceeded quota: small', 'more rights do not help'],
+  ['admission webhook "names" denied the request', 'more rights do not help'],
   ['User "app" cannot get resource "leases"', 'give these credentials the rights'],
 ])('the fix fits the refusal: %s', (reason, fix) => {
   expect(explain(new MandateError('FORBIDDEN', reason, { reason }))).toContain(`fix: ${fix}`)

@@ -50,7 +50,7 @@ export function fixOf(error: unknown): string | undefined {
     for (const [cause, fix] of FIXES_BY_CAUSE) if (cause.test(text)) return fix
   }
   if (isMandateError(error, 'FORBIDDEN') && BY_POLICY.test(error.message))
-    return 'change the quota or policy that refuses it, or use another namespace'
+    return 'more rights do not help: remove the cause that the server names, or use another namespace'
   return isMandateError(error) && !error.message.endsWith(TABLE_DROPPED) ? fixes[error.code] : undefined
 }
 
