@@ -62,7 +62,7 @@ it('a client does not count a removed peer while no peer answers', async () => {
   stage = new Loopback()
   const peers = await peerTable('a', 'b', 'c', 'd')
   const running = await Promise.all(Object.keys(peers).map((id) => stage.peer(peers, id)))
-  const client = stage.backend({ peers })
+  const [client, candidate] = [stage.backend({ peers }), stage.backend({ peers })]
   await eventually('a quorum', async () => missingQuorum(await client.status()) === undefined || undefined)
   await client.changeMembers({ remove: ['d'] })
   await running[3]?.close()
@@ -71,11 +71,12 @@ it('a client does not count a removed peer while no peer answers', async () => {
     const sure = answers.filter(({ members }) => members?.isCommitted === true && members.voters.length === 3)
     return sure.length === 3 || undefined
   })
-  const election = createElection({ name: 'job', backend: client, logger: false })
+  const election = createElection({ name: 'job', backend: candidate, logger: false })
   const { token } = await election.campaign()
   expect(JSON.stringify(await client.status())).toContain(`"token":"${token}"`)
   await election.close()
 
   await Promise.all(running.map((peer) => peer.close()))
-  expect(missingQuorum(await client.status())).toContain('0 of 3 voters answer, 2 must')
+  for (const backend of [client, candidate])
+    expect(missingQuorum(await backend.status())).toContain('0 of 3 voters answer, 2 must')
 })

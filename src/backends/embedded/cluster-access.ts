@@ -15,7 +15,13 @@ import type { Role } from '../../seams/connector.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
 import type { BackendEnv } from '../backend.ts'
 import { AddedPeers } from './added-peers.ts'
-import { askPeers, stoppedByItself, type ClusterView, type StatusRequest } from './cluster-view.ts'
+import {
+  askPeers,
+  newestVoters,
+  stoppedByItself,
+  type ClusterView,
+  type StatusRequest,
+} from './cluster-view.ts'
 import { PeerQuestions } from './peer-questions.ts'
 import { reportingSlowLink } from './slow-link.ts'
 import { unreachableMessage } from './refusals.ts'
@@ -139,6 +145,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     }
     const view = await askPeers(peers, ask)
     if (!isOver && Object.keys(peers).length > length) return askPeers(peers, ask)
+    if (this.#peer === null) this.#added.voters = newestVoters(view) ?? this.#added.voters
     const lastVoters = this.#added.voters
     return view.answers.length > 0 || lastVoters === undefined ? view : { ...view, lastVoters }
   }

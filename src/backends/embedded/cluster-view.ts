@@ -58,6 +58,12 @@ export async function askPeers(
   return { answers: answers.toSorted(byPeer), silent: silent.toSorted(byPeer) }
 }
 
+/** The voters that the peer with the newest log names. Only peers of Raft name any. */
+export function newestVoters({ answers }: Pick<ClusterView, 'answers'>): readonly string[] | undefined {
+  const newestFirst = answers.toSorted((a, b) => b.appliedIndex - a.appliedIndex)
+  return newestFirst.find(({ members }) => members?.voters.length)?.members?.voters
+}
+
 /** `JSON.stringify` refuses a bigint, so each leader in the view gets a `toJSON`. */
 export function serialisable(view: ClusterView): ClusterView {
   const answers = view.answers.map((answer) => ({

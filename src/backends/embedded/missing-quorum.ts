@@ -2,7 +2,7 @@ import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Timer } from '../../seams/clock.ts'
 import type { BackendEnv, BackgroundFailure } from '../backend.ts'
 import type { SessionEvents } from '../session/store-driver.ts'
-import type { ClusterView } from './cluster-view.ts'
+import { newestVoters, type ClusterView } from './cluster-view.ts'
 import { connectionProblems } from './connection-problems.ts'
 
 const LOOKING = 'looking for a quorum'
@@ -26,9 +26,7 @@ export function missingQuorum(
   if (noCluster !== undefined) return `no cluster yet: ${noCluster}`
   if (answers.some((answer) => answer.quorum)) return undefined
   const all = [...answers, ...silent].map(({ peer }) => peer)
-  const newestFirst = answers.toSorted((a, b) => b.appliedIndex - a.appliedIndex)
-  const voters =
-    newestFirst.find(({ members }) => members?.voters.length)?.members?.voters ?? lastVoters ?? all
+  const voters = newestVoters({ answers }) ?? lastVoters ?? all
   // Two addresses of a wrong list may lead to one peer.
   const votes = new Set(answers.map(({ peer }) => peer).filter((peer) => voters.includes(peer))).size
   const count = `${votes} of ${voters.length} ${voters.length < all.length ? 'voters' : 'peers'}`
