@@ -237,6 +237,15 @@ describe.runIf(process.platform === 'linux').each(['time', 'token'])(
       expect(mandate.stdout).toContain('flushed')
     })
 
+    test('is asked to stop under `timeout`, although its script waits for it', async ({ stage }) => {
+      const flags = ['--backend', 'memory://', '--exclusivity', mode, '--lease', '60s', '--grace', '16s']
+      const script = `trap 'exit 3' TERM; timeout 600 sh -c 'echo ready; exec sleep 600'`
+      const mandate = stage.start(['run', 'job', ...flags, '--', 'sh', '-c', script])
+      await until(() => mandate.stdout.includes('ready'), 'the job')
+      mandate.kill('SIGTERM')
+      expect(await mandate.ended).toBe(3)
+    })
+
     test('lives on, unseen, without MANDATE_TOKEN in its environment', async ({ stage }) => {
       const { mandate, family } = await startFamily(stage, mode, [], 'escapes', 'leaves')
       const escaped = mandate.told('start').find((line) => line['MANDATE_TOKEN'] === undefined)

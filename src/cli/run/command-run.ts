@@ -214,6 +214,7 @@ export class CommandRun {
   /** Waits, because the command may have signalled them already. Many programs end at once at a second signal. */
   #askStraysLate(signal: NodeJS.Signals): void {
     const ask = (): void => this.#options.guard.send({ type: 'signal-strays', signal })
+    clearTimeout(this.#strays)
     this.#strays = setTimeout(ask, Math.max(0, remainingUntil(this.#kill.at(readClocks())) / 2))
   }
 
@@ -242,7 +243,8 @@ export class CommandRun {
   /** Only the first reason counts. A later call can shorten the grace. */
   #askToStop(reason: 'shutdown' | 'loss' | 'leftover', signal: NodeJS.Signals, graceMs: number): void {
     if (this.#state === 'over') return
-    if (this.#stopping === undefined) {
+    const isFirst = this.#stopping === undefined
+    if (isFirst) {
       // The successor waits for the end of the command, so everything else comes later.
       this.forward(signal)
       this.#stopping = { for: reason, signal }
@@ -251,6 +253,7 @@ export class CommandRun {
       log.event({ event: 'stopping', token: leadership.token, reason, msg })
     }
     this.#grantGrace(graceMs)
+    if (isFirst && reason !== 'leftover') this.#askStraysLate(signal)
   }
 
   #grantGrace(graceMs: number): void {

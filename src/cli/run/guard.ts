@@ -63,7 +63,8 @@ function receive(message: ToGuard): void {
       else command?.tree.signalAll(message.signal)
       break
     case 'signal-strays':
-      command?.tree.signalStrays(message.signal)
+      if (command?.isRunning === true) command.tree.signalTimeouts(message.signal)
+      else command?.tree.signalStrays(message.signal)
       break
     case 'plan':
       release = preparedRelease(message.plan)

@@ -17,8 +17,8 @@ afterEach(() => {
 })
 
 /** Starts a process with a group of its own. */
-async function start(env: Record<string, string>) {
-  const child = spawn('sleep', ['60'], {
+async function start(env: Record<string, string>, file = 'sleep', args = ['60']) {
+  const child = spawn(file, args, {
     env: { PATH: process.env['PATH'], ...env },
     detached: true,
     stdio: 'ignore',
@@ -83,6 +83,22 @@ onLinux('signalAll() reaches a process that has left the group', async () => {
   expect(await command.ended).toBe('SIGTERM')
   expect(await stray.ended).toBe('SIGTERM')
   await tree.gone()
+})
+
+onLinux('signalTimeouts() spares other programs, and a `timeout` that began after the stop', async () => {
+  const tree = new ProcessTree((await start(mine)).pid, mine)
+  const daemon = await start(mine)
+  const job = await start(mine, 'timeout', ['600', 'sleep', '600'])
+  tree.signalGroup('SIGTERM')
+  await start(mine, 'timeout', ['600', 'sleep', '600'])
+  const kill = vi.spyOn(process, 'kill')
+  onTestFinished(() => kill.mockRestore())
+  tree.signalTimeouts('SIGTERM')
+  const signalled = kill.mock.calls.filter(([, signal]) => signal === 'SIGTERM').map(([pid]) => pid)
+  tree.kill()
+  await tree.gone()
+  expect(signalled).toEqual([job.pid])
+  expect(await daemon.ended).toBe('SIGKILL')
 })
 
 onLinux.each([

@@ -25,6 +25,8 @@ export class ProcessTree {
   readonly pgid: number
   readonly #marks: readonly string[]
   readonly #startedBefore = processesStarted()
+  /** By signal: the newest process id when the group got it. */
+  readonly #lastPidAt = new Map<NodeJS.Signals, number>()
   #isKilled = false
   #killStrays: NodeJS.Timeout | undefined
 
@@ -39,6 +41,7 @@ export class ProcessTree {
   }
 
   signalGroup(signal: NodeJS.Signals): void {
+    this.#lastPidAt.set(signal, lastPid())
     signalGroup(this.pgid, signal)
   }
 
@@ -51,6 +54,19 @@ export class ProcessTree {
   signalStrays(signal: NodeJS.Signals): void {
     const strays = this.#all().filter((pid) => !isLiveMember(pid, this.pgid))
     signalEach(strays, signal)
+  }
+
+  /**
+   * Signals each `timeout` that missed the group's signal, because a shell runs its trap only when that program has
+   * ended. `timeout` passes on only the first signal of a kind. One that was started later may belong to the trap.
+   */
+  signalTimeouts(signal: NodeJS.Signals): void {
+    const [before, now] = [this.#lastPidAt.get(signal) ?? Number.NaN, lastPid()]
+    const isLater = (pid: number): boolean =>
+      before <= now ? pid > before && pid <= now : pid > before || pid <= now
+    const timeouts = this.#all().filter((pid) => textIn(`/proc/${pid}/comm`) === 'timeout\n')
+    const missed = timeouts.filter((pid) => !isLater(pid) && pid !== this.pgid && isLiveMember(pid, pid))
+    signalEach(missed, signal)
   }
 
   /** Kills the group at once, and the others when the group has ended, or a moment later if that takes long. */
@@ -91,7 +107,7 @@ export class ProcessTree {
     const started = processesStarted() - this.#startedBefore
     const areFew = started < (numberIn('/proc/sys/kernel/pid_max', /\d+/) - this.pgid) / 2
     // Linux skips ids that are in use, so the ids may wrap around after only a few new processes.
-    const isInOrder = areFew && numberIn('/proc/sys/kernel/ns_last_pid', /\d+/) >= this.pgid
+    const isInOrder = areFew && lastPid() >= this.pgid
     return marked(this.#marks, isInOrder ? this.pgid : 0, this.pgid)
   }
 }
@@ -101,12 +117,20 @@ function processesStarted(): number {
   return numberIn('/proc/stat', /(?<=^processes )[1-9]\d*/m)
 }
 
+/** The id of the newest process. Ids wrap around at a limit. */
+const lastPid = (): number => numberIn('/proc/sys/kernel/ns_last_pid', /\d+/)
+
 /** NaN if the file cannot be read, or has no such number. */
 function numberIn(file: string, digits: RegExp): number {
+  return Number(digits.exec(textIn(file))?.[0])
+}
+
+/** Empty if the file cannot be read. */
+function textIn(file: string): string {
   try {
-    return Number(digits.exec(readFileSync(file, 'latin1'))?.[0])
+    return readFileSync(file, 'latin1')
   } catch {
-    return Number.NaN
+    return ''
   }
 }
 
