@@ -33,6 +33,8 @@ interface Waiting {
   readonly decision: Deferred<Leadership | undefined>
   /** This process has begun to write the tick down. */
   isBeingWritten?: true
+  /** The token in its last write. */
+  token?: string
   /** The newest tick that came since. If it replaced this one, a slow store would run no tick. */
   next?: Waiting
 }
@@ -207,6 +209,14 @@ export class Decisions {
     }
   }
 
+  /** Reports a tick that counts as over although no replica ran it. */
+  #noticeSkip(job: string, { tick, token }: Waiting, ticks: Ticks): void {
+    if (neverLeavesGap(ticks, job, tick)) this.#reportUnit(job, tick)
+    if (ticks[job]?.tick !== tick || ticks[job].token !== token) return
+    const message = `the tick ${tick} of job '${job}' ran nowhere, because the leadership ended while the tick was written down: run the job by hand, or use onInterrupted: 'repeat'`
+    this.#report(new Error(message))
+  }
+
   /** Settles the ticks whose fate is known. A leader writes down the others; then this gives true, because they may have begun. */
   async #look(): Promise<boolean> {
     const { env, repeats } = this.#options
@@ -224,7 +234,7 @@ export class Decisions {
       const ranHere = tick === newest.tick || isCovered(tick, newest.tick, now.wallMs)
       const state = ranHere ? 'over' : tickState(ticks, job, tick, now)
       this.#noticeLoss(job, tick, state === 'due' ? ticks[job]?.tick : Infinity)
-      if (state === 'over' && !ranHere && neverLeavesGap(ticks, job, tick)) this.#reportUnit(job, tick)
+      if (state === 'over' && !ranHere) this.#noticeSkip(job, waiting, ticks)
       if (state === 'own') this.#newest.set(job, { tick, dueMs: nowMs - Math.max(0, now.wallMs - tick) })
       if (state === 'own' || state === 'over') this.#settle(job, state === 'own' ? leadership : undefined)
       else if (next !== undefined || (state === 'due' && nowMs >= untilMs)) this.#settle(job, undefined)
@@ -233,6 +243,7 @@ export class Decisions {
         const elapsedMs = ticks[job]?.tick === newest.tick ? nowMs - newest.dueMs : 0
         begun[job] = begin(ticks[job], { tick, token, elapsedMs })
         waiting.isBeingWritten = true
+        waiting.token = token
       }
     }
     // A damaged record is replaced at once. Otherwise each new process would skip its first tick.

@@ -631,7 +631,7 @@ describe('a tick that no replica begins', () => {
 describe('a store that takes 600 ms for each request', () => {
   async function slowLeader(options: Partial<ScheduleOptions> = {}) {
     const cluster = testCluster()
-    const { backend, clock } = cluster.process('a')
+    const { backend, clock, failures } = cluster.process('a')
     const { memo } = backend
     const slow =
       (call: 'read' | 'write') =>
@@ -642,7 +642,7 @@ describe('a store that takes 600 ms for each request', () => {
     const slowBackend = changed(backend, { memo: { read: slow('read'), write: slow('write') } })
     const schedule = createSchedule({ name: 'jobs', backend: slowBackend, ...options })
     await cluster.until(() => schedule.leadership !== undefined)
-    return { cluster, clock, schedule, recorded: () => memo!.read('jobs', new AbortController()) }
+    return { cluster, clock, schedule, failures, recorded: () => memo!.read('jobs', new AbortController()) }
   }
 
   it.each(['skip', 'repeat'] as const)('runs most ticks of each second, with %s', async (onInterrupted) => {
@@ -671,6 +671,22 @@ describe('a store that takes 600 ms for each request', () => {
     expect((await cluster.run(recorded()))?.match(/"isDone":true/g)).toHaveLength(100)
     await cluster.run(schedule.close())
   })
+
+  it.each([
+    ['skip', undefined, 1],
+    ['repeat', 'ran', 0],
+  ] as const)(
+    'a resignation during the write of a tick, with %s',
+    async (onInterrupted, outcome, reports) => {
+      const { cluster, clock, schedule, failures } = await slowLeader({ onInterrupted })
+      const run = schedule.run('report', clock.wallMs(), () => 'ran')
+      await cluster.advance(900)
+      await cluster.run(schedule.leadership!.resign())
+      expect(await cluster.run(run)).toBe(outcome)
+      expect(failures.filter(({ error }) => String(error).includes('ran nowhere'))).toHaveLength(reports)
+      await cluster.run(schedule.close())
+    },
+  )
 
   it.each([
     [300, undefined],
