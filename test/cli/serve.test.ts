@@ -241,6 +241,11 @@ describe('mandate serve', () => {
       permits.filter((b) => a.of < b.of && a.fromMs < b.toMs && b.fromMs < a.toMs),
     )
     expect(overlaps).toEqual([])
+
+    const metrics = async (): Promise<string> => (await get(urls[second] ?? '', '/metrics')).text
+    await expect.poll(metrics).toContain('mandate_peer_quorum 1\n')
+    for (const other of serves) if (other !== serves[second]) other.kill('SIGKILL')
+    await expect.poll(metrics).toContain('mandate_peer_quorum 0\n')
   })
 })
 

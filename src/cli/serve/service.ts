@@ -54,8 +54,8 @@ export class Service {
   /** Says why the leader is unknown. It asks every peer, so it runs only then. */
   readonly #quorum: QuorumWatch
   readonly #peers: PeerWatch
-  /** Asks the peers from the first answer of the backend until the own peer is ready. */
-  readonly #readiness: QuorumWatch
+  /** Asks the peers from the first answer of the backend on, for the readiness and the metrics of the own peer. */
+  readonly #ownPeer: QuorumWatch
   /** Without its peer this process has no vote, so it ends, and its supervisor can start it again. */
   readonly #peerFailure = deferred<BackgroundFailure>()
   #isLeaderUnknown = false
@@ -73,19 +73,17 @@ export class Service {
     const warn = (text: string): void => log.warn('no-quorum', text)
     this.#quorum = watchQuorum(backend, warn, plan.hint, (view) => this.#peers.update(view))
     const silently = (): void => undefined
-    this.#readiness = watchQuorum(backend, silently, undefined, (view) => {
-      peer?.update(view)
-      if (peer?.notReadyYet() === undefined) this.#readiness.stop()
-    })
+    this.#ownPeer = watchQuorum(backend, silently, undefined, (view) => peer?.update(view))
     this.#answers = new ElectionAnswers({
       ...{ ...plan, command, backend, log, stop: this.#stop.signal },
       candidate: observe ? null : this.#candidate,
       report: () => this.#peers.look(),
       peerProblem: () => peer?.notReadyYet(),
+      metrics: () => peer?.peerMetrics() ?? [],
       changed: (state) => {
         const isRunning = !this.#stop.signal.aborted
         this.#watchQuorum(state === 'unknown' && isRunning)
-        if (state !== 'unknown' && isRunning && peer?.notReadyYet() !== undefined) this.#readiness.start(0)
+        if (state !== 'unknown' && isRunning && peer?.notReadyYet() !== undefined) this.#ownPeer.start(0)
       },
     })
   }
@@ -190,7 +188,7 @@ export class Service {
   async #close(election: Election): Promise<void> {
     this.#stopAnswering()
     this.#watchQuorum(false)
-    this.#readiness.stop()
+    this.#ownPeer.stop()
     this.#plan.peer?.stop()
     await this.#within(CLOSE_MAX_MS, election.close())
     await this.#within(this.#plan.closingMs, this.#backend.close())
