@@ -77,7 +77,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     const timer = clock.setTimer(connectMs, () =>
       attempt.abort(
         new Error(
-          `no connection within ${connectMs} ms${hint === undefined ? '' : `: ${hint}`}; a distant server needs a longer lease`,
+          `no connection within ${connectMs} ms${hint === undefined ? '' : `: ${hint}`}; check the address, the firewall and TLS. A distant server needs a longer lease`,
         ),
       ),
     )
