@@ -21,6 +21,26 @@ describe.concurrent('the requests of a leader', () => {
     expect(leadership.isValid()).toBe(true)
   })
 
+  it('come before the writes of its own schedule after a conflict', async ({ expect, onTestFinished }) => {
+    const { api, process } = await steadyStage(onTestFinished)
+    const leader = process(quick)
+    const { token, signal } = await leader.election('a').campaign()
+    const renewedAt = () => api.object('billing')?.spec?.['renewTime']
+    const before = renewedAt()
+    // After the second conflict the leader pauses.
+    await new Promise<void>((resolve) => {
+      let conflicts = 0
+      api.fault = ({ method }) => {
+        if (method !== 'PUT' || conflicts === 3) return undefined
+        if (++conflicts === 3) resolve()
+        return { is: 'refused', status: 409 }
+      }
+    })
+    await leader.memo.write('billing', { from: null, to: 'ticks', token }, { signal })
+    expect(renewedAt()).not.toBe(before)
+    expect(await leader.memo.read('billing', { signal })).toBe('ticks')
+  })
+
   it('survive many conflicts within the deadline, without flooding the server', async ({
     expect,
     onTestFinished,

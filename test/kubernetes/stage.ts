@@ -4,7 +4,7 @@ import { createElection, type Election } from '../../src/election/election.ts'
 import { mortalClock, type MortalClock } from '../integration/mortal-clock.ts'
 import { watchSockets } from '../integration/open-sockets.ts'
 import { defineStore } from '../../src/backends/session/define-store.ts'
-import type { BackgroundFailure } from '../../src/backends/backend.ts'
+import type { BackgroundFailure, Memo } from '../../src/backends/backend.ts'
 import type { ClusterAccess } from '../../src/backends/kubernetes/access/access.ts'
 import { KubernetesDriver } from '../../src/backends/kubernetes/driver.ts'
 import { resolvePace, type PaceOptions } from '../../src/backends/kubernetes/pace-options.ts'
@@ -19,6 +19,7 @@ vi.setConfig({ maxConcurrency: 8 })
 interface Process {
   readonly clock: MortalClock
   readonly failures: BackgroundFailure[]
+  readonly memo: Memo
   election(id: string, name?: string): Election
   close(): Promise<void>
 }
@@ -91,6 +92,7 @@ function processOn(api: FakeApiServer, options: PaceOptions, clock: MortalClock)
   return {
     clock,
     failures,
+    memo: backend.memo!,
     election: (id, name = 'billing') => createElection({ name, backend, candidate: { id } }),
     close: () => backend.close(),
   }

@@ -89,7 +89,7 @@ export class KubernetesDriver implements StoreDriver {
   readonly capabilities = kubernetesCapabilities
   readonly memo = memoIn((election, signal) => {
     const lease = checkedLeaseName(this.#leaseOf(election))
-    return annotationOn(lease, this.#connected().requests, signal)
+    return annotationOn(lease, this.#connected(), signal)
   })
   readonly #options: KubernetesDriverOptions
   readonly #env: BackendEnv
@@ -251,22 +251,25 @@ export class KubernetesDriver implements StoreDriver {
   }
 }
 
+const memoOn = ({ metadata }: KubernetesObject): string | undefined =>
+  metadata?.annotations?.[MEMO_ANNOTATION]
+
 /** In the Lease itself, so that it takes no further right. */
 function annotationOn(
   lease: string,
-  requests: LeaseRequests,
+  { requests, store }: Connection,
   signal: AbortSignal,
 ): VersionedValue<KubernetesObject> {
   return {
     read: async () => {
       const object = await requests.get(lease, signal)
-      return object === null
-        ? undefined
-        : { value: object.metadata?.annotations?.[MEMO_ANNOTATION], version: object }
+      return object === null ? undefined : { value: memoOn(object), version: object }
     },
-    replace: async (object, text) => {
+    replace: async (found, text) => {
       // The first leader makes the Lease.
-      if (object === undefined) return
+      if (found === undefined) return
+      const object = (await store.afterRenewal(lease, { signal })) ?? found
+      if (memoOn(object) !== memoOn(found)) return
       const { metadata } = object
       const annotations = { ...metadata?.annotations, [MEMO_ANNOTATION]: text }
       const written = { ...object, metadata: { ...metadata, annotations } }

@@ -5,6 +5,7 @@
  */
 import type { BackendEnv } from '../backend.ts'
 import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../record-store/lease-store.ts'
+import { answerWithin, deferred, type Deferred } from '../settled.ts'
 import { MandateError } from '../../errors.ts'
 import { isOwn, type Identity } from '../../lease/record.ts'
 import { ApiFailure } from './api-failure.ts'
@@ -13,7 +14,7 @@ import { leaseReport, readLease, SCOPE_ANNOTATION, unborn, writeLease } from './
 import type { KubernetesLease } from './lease-object.ts'
 import type { LeaseRequests } from './lease-requests.ts'
 import { watchLease } from './lease-watching.ts'
-import type { LeaseVersion, LockFormat } from './lock-format.ts'
+import type { KubernetesObject, LeaseVersion, LockFormat } from './lock-format.ts'
 
 export interface LeaseStoreOptions {
   readonly requests: LeaseRequests
@@ -45,6 +46,8 @@ interface Followed {
   readonly watchers: Set<Changed>
   /** The holder that this process last tried to replace. Empty if the Lease was free. */
   predecessor?: string
+  /** Set from a renewal that met a conflict until a write meets none. */
+  contested?: Deferred<void> | undefined
 }
 
 export class KubernetesLeases implements LeaseStore<LeaseVersion> {
@@ -70,6 +73,35 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   }
 
   async write(
+    election: string,
+    next: LeaseRecord,
+    expect: LeaseVersion,
+    call: Call,
+  ): Promise<LeaseWrite<LeaseVersion>> {
+    const followed = this.#lease(this.#options.leaseOf(election))
+    const renews = isRenewal(followed.known.seen().record, next)
+    const written = await this.#write(election, next, expect, call)
+    if (renews && written.is === 'conflict') followed.contested ??= deferred()
+    else {
+      followed.contested?.resolve()
+      followed.contested = undefined
+    }
+    return written
+  }
+
+  /**
+   * For other writes of this process to a Lease, which could defeat every renewal. If one has met a conflict, this waits
+   * for the next one, and resolves with the newest object. Otherwise it resolves with null.
+   */
+  async afterRenewal(lease: string, { signal }: Call): Promise<KubernetesObject | null> {
+    const { contested, known } = this.#lease(lease)
+    if (contested === undefined) return null
+    const { env, leaseMs } = this.#options
+    await answerWithin(contested.promise, undefined, { clock: env.clock, ms: leaseMs / 3, signal })
+    return known.object
+  }
+
+  async #write(
     election: string,
     next: LeaseRecord,
     expect: LeaseVersion,
