@@ -51,19 +51,29 @@ export interface ConfigInput {
 }
 
 /**
- * Reads flags, variables and the file.
+ * Reads flags, variables and the file. `read`: the file, if the caller has read it. A pipe can be read only once.
  * @throws INVALID_OPTIONS with every problem of all three
  */
-export async function resolveConfig(input: ConfigInput): Promise<Resolved> {
-  const problems: string[] = []
-  const path = textOf(input, '--config')
-  const file = path === undefined ? undefined : await readConfigFile(path.value, input.cwd, problems)
+export async function resolveConfig(input: ConfigInput, read?: ReadFile): Promise<Resolved> {
+  const { file, problems } = read ?? (await fileOf(input))
   const values = Object.fromEntries(
     settingKeys.map((key) => [key, resolveSetting(key, input, file, problems)]),
   )
   const backend = resolveBackend(input, file, problems)
   if (problems.length > 0) throw invalidConfiguration(problems)
   return { ...(values as { [Key in SettingKey]: Sourced<SettingValues[Key]> }), backend }
+}
+
+interface ReadFile {
+  readonly file: ConfigFile | undefined
+  readonly problems: string[]
+}
+
+/** Reads the file that `--config` names. */
+export async function fileOf(input: ConfigInput): Promise<ReadFile> {
+  const problems: string[] = []
+  const path = textOf(input, '--config')
+  return { file: path && (await readConfigFile(path.value, input.cwd, problems)), problems }
 }
 
 export function invalidConfiguration(problems: readonly string[]): MandateError<'INVALID_OPTIONS'> {

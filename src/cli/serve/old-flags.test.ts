@@ -26,6 +26,13 @@ describe('the old command line', () => {
     expect(flags).toMatchObject({ backend: 'k8s://jobs', lease: '90000ms', id: hostname() })
   })
 
+  it('takes the mode and the id from the configuration file', () => {
+    const given = context({ flags: { config: 'mandate.yaml', election: 'example' } })
+    const compat = 'leader-elector'
+    expect(translateOldFlags(given, { compat }).flags['id']).toBe(hostname())
+    expect(translateOldFlags(given, { compat, id: 'web-1' }).flags).not.toHaveProperty('id')
+  })
+
   it('has the defaults of that sidecar, and gives way to what is said in our words', () => {
     const flags = { compat: 'leader-elector', election: 'example' }
     expect(translateOldFlags(context({ flags })).flags).toMatchObject({

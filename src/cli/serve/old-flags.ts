@@ -1,6 +1,7 @@
 /** The flags of the retired leader-elector sidecar, for `--compat leader-elector`. */
 import { hostname } from 'node:os'
 import type { CommandContext, Flag } from '../command.ts'
+import type { ConfigFile } from '../config/config-file.ts'
 import { flagKey, variableOf } from '../config/variables.ts'
 import { UsageError } from '../exit-codes.ts'
 
@@ -15,14 +16,17 @@ export const oldFlags: readonly Flag[] = [
 ]
 
 /** Translates them into flags of `serve`. @throws UsageError */
-export function translateOldFlags(context: CommandContext): CommandContext {
+export function translateOldFlags(
+  context: CommandContext,
+  inFile: ConfigFile['values'] = {},
+): CommandContext {
   const { flags, env, operands } = context
   const isSet = (flag: string, variable = variableOf(flag)): boolean =>
     flags[flagKey(flag)] !== undefined || (env[variable] ?? '') !== ''
   const [first] = ['--election', '--election-namespace', '--ttl'].filter(
     (flag) => flags[flagKey(flag)] !== undefined,
   )
-  if ((flags['compat'] ?? env['MANDATE_COMPAT']) !== 'leader-elector') {
+  if ((flags['compat'] ?? (env['MANDATE_COMPAT'] || inFile.compat)) !== 'leader-elector') {
     if (first === undefined) return withElection(context)
     throw new UsageError(
       `${first} is a flag of the old sidecar: add --compat leader-elector, or write NAME and --backend`,
@@ -45,7 +49,7 @@ export function translateOldFlags(context: CommandContext): CommandContext {
       compat: 'leader-elector',
       ...(!hasBackend && { backend: `k8s://${encodeURIComponent(String(electionNamespace ?? 'default'))}` }),
       // Programs compare the answered name with the name of their own host.
-      ...(!isSet('--id', 'MANDATE_CANDIDATE_ID') && { id: hostname() }),
+      ...(!isSet('--id', 'MANDATE_CANDIDATE_ID') && inFile.id === undefined && { id: hostname() }),
       ...((ttl !== undefined || !(hasBackend || isSet('--lease'))) && { lease }),
     },
   })

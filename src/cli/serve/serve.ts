@@ -3,7 +3,7 @@ import { MandateError } from '../../errors.ts'
 import { closingMs, isEmbedded } from '../backends/description.ts'
 import { backendFrom } from '../backends/index.ts'
 import type { CommandContext } from '../command.ts'
-import { requireBackend, resolveConfig, valuesOf, wantsJson } from '../config/config.ts'
+import { fileOf, requireBackend, resolveConfig, valuesOf, wantsJson } from '../config/config.ts'
 import type { Resolved } from '../config/config.ts'
 import { checkElectionName } from '../election-name.ts'
 import { exitCode, exitCodeOf } from '../exit-codes.ts'
@@ -21,10 +21,11 @@ import { Service } from './service.ts'
 
 export async function serve(given: CommandContext): Promise<number> {
   const stopped = untilStopped()
-  const context = translateOldFlags(given)
+  const read = await fileOf(given)
+  const context = translateOldFlags(given, read.file?.values)
   const [election = ''] = context.operands
   checkElectionName(election)
-  const resolved = await resolveConfig(context)
+  const resolved = await resolveConfig(context, read)
   const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
   const log = new RunLog({ election, id, format, level, env: process.env })
   log.takeWarnings()
