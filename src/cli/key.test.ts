@@ -24,3 +24,9 @@ it.each([
 ])('refuses %s with %j', async (role, flags, reason) => {
   await expect(run(role, flags)).rejects.toThrow(reason)
 })
+
+it('reads the variables of its flags', async () => {
+  const env = { MANDATE_SECRET_FILE: 'secret', MANDATE_NAME: 'two words' }
+  const making = key({ operands: ['observer'], flags: {}, cwd, wrapped: [], env, inbox: undefined })
+  await expect(making).rejects.toThrow('leave out blanks')
+})

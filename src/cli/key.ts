@@ -8,14 +8,14 @@ import { isContent, NOT_A_PATH } from './config/file-content.ts'
 import { exitCode } from './exit-codes.ts'
 import { print } from './streams.ts'
 
-export async function key({ operands, flags, cwd }: CommandContext): Promise<number> {
+export async function key({ operands, flags, env, cwd }: CommandContext): Promise<number> {
   const [given = ''] = operands
   const role = roles.find((each) => each === given)
   if (role === undefined || role === 'peer') {
     const message = `'${given}' is not a role of a client: write observer, candidate or operator. Peers need the secret itself.`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'role', value: given })
   }
-  const { name = '', secretFile } = flags
+  const { name = env['MANDATE_NAME'] ?? '', secretFile = env['MANDATE_SECRET_FILE'] || undefined } = flags
   if (typeof secretFile !== 'string') {
     throw new MandateError(
       'INVALID_OPTIONS',

@@ -40,8 +40,9 @@ test('warns of --mandate-image without a sidecar', async () => {
 
 test('writes the same objects as files, with a kustomization that lists them', async () => {
   const printed = await stage.finish(['manifests', 'billing', '--sidecar'])
-  const written = await stage.finish(['manifests', 'billing', '--json', '--out', 'deploy'], {
+  const written = await stage.finish(['manifests', 'billing', '--json'], {
     MANDATE_SIDECAR: 'true',
+    MANDATE_OUT: 'deploy',
   })
   expect(written.code).toBe(0)
   const { folder, files } = JSON.parse(written.stdout) as { folder: string; files: readonly string[] }

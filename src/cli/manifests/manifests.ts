@@ -34,7 +34,7 @@ export async function manifests(context: CommandContext): Promise<number> {
   if (plan.shape !== 'sidecar' && context.flags['mandateImage'] !== undefined)
     printError('mandate: --mandate-image has no effect without --sidecar')
   const objects = objectsFor(plan)
-  const out = context.flags['out']
+  const out = context.flags['out'] ?? (context.env['MANDATE_OUT'] || undefined)
   if (out !== undefined) {
     const files = [...objects, kustomizationFor(plan)]
     const folder = resolve(context.cwd, String(out))
