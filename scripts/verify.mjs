@@ -1,5 +1,6 @@
 // `npm run verify`: every rule that a machine can check. Changes no file of the repository; writes only build output
 // (dist/, lib/) and .cache/. Runs all steps, then fails if one of them failed.
+// `-- source` or `-- package` runs only those steps, on the last build. Tests can run beside the steps of the source.
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -40,8 +41,9 @@ const attw = binary('attw', '@arethetypeswrong/cli')
 let packed
 const consumer = () => (packed ??= packConsumer(root, join(cache, 'package')))
 
-const steps = [
-  { name: 'build', check: () => [...tool(tsc, '-p', 'tsconfig.build.json'), ...tool('scripts/bundle.mjs')] },
+const build = () => [...tool(tsc, '-p', 'tsconfig.build.json'), ...tool('scripts/bundle.mjs')]
+
+const sourceSteps = [
   { name: 'types', check: () => tool(tsc, '-p', 'tsconfig.json') },
   { name: 'types of the playground', check: () => tool(tsc, '-p', 'playground') },
   {
@@ -55,6 +57,8 @@ const steps = [
   { name: 'dead code (knip)', check: () => tool(binary('knip'), '--no-progress', '--no-config-hints') },
   { name: 'lock file', check: () => checkLockFile(root) },
   { name: 'snippets compile', check: compileSnippets },
+]
+const packageSteps = [
   { name: 'exports against the build', check: () => checkExports(root) },
   { name: 'packed files', check: () => checkPackedFiles(consumer()) },
   { name: 'publint', check: () => tool(binary('publint'), 'run', consumer().tarball, '--strict') },
@@ -66,6 +70,9 @@ const steps = [
   { name: 'types from CommonJS (nodenext)', check: () => checkCommonJsTypes(root, consumer(), tsc) },
   { name: 'import loads no third-party code', check: () => checkNoThirdParty(root, consumer()) },
 ]
+
+const allSteps = [{ name: 'build', check: build }, ...sourceSteps, ...packageSteps]
+const steps = { source: sourceSteps, package: packageSteps }[process.argv[2]] ?? allSteps
 
 function compileSnippets() {
   const folder = join(cache, 'snippets')
