@@ -1,5 +1,5 @@
 /** Finds processes by their environment or session in /proc, while they fork and exec: proc(5). */
-import { readFileSync, readdirSync } from 'node:fs'
+import { readFileSync, readdirSync, readlinkSync } from 'node:fs'
 
 /** A busy machine has new processes in every list. */
 const MOST_LISTS = 5
@@ -31,6 +31,17 @@ export function processesWith(
     }
   }
   return found
+}
+
+/** True for the program `timeout`, if a shell started it and it leads a group of its own. */
+export function isTimeoutOfShell(pid: number): boolean {
+  try {
+    const [, parent, group] = statOf(pid)
+    if (Number(group) !== pid || readFileSync(`/proc/${pid}/comm`, 'latin1') !== 'timeout\n') return false
+    return /\/((a|ba|da|m?k|z)?sh|busybox)\d*( \(deleted\))?$/.test(readlinkSync(`/proc/${parent}/exe`))
+  } catch {
+    return false
+  }
 }
 
 /** False for a process that is dead or may not be signalled. */

@@ -85,21 +85,37 @@ onLinux('signalAll() reaches a process that has left the group', async () => {
   await tree.gone()
 })
 
-onLinux('signalTimeouts() spares other programs, and a `timeout` that began after the stop', async () => {
-  const tree = new ProcessTree((await start(mine)).pid, mine)
-  const daemon = await start(mine)
-  const job = await start(mine, 'timeout', ['600', 'sleep', '600'])
-  tree.signalGroup('SIGTERM')
-  await start(mine, 'timeout', ['600', 'sleep', '600'])
-  const kill = vi.spyOn(process, 'kill')
-  onTestFinished(() => kill.mockRestore())
-  tree.signalTimeouts('SIGTERM')
-  const signalled = kill.mock.calls.filter(([, signal]) => signal === 'SIGTERM').map(([pid]) => pid)
-  tree.kill()
-  await tree.gone()
-  expect(signalled).toEqual([job.pid])
-  expect(await daemon.ended).toBe('SIGKILL')
-})
+/** Starts a script whose job ignores SIGTERM, and resolves with the pids of its `timeout` and of that job. */
+async function startScript(): Promise<readonly number[]> {
+  const script = `timeout 600 sh -c 'trap "" TERM; echo $PPID $$; exec sleep 600'; exit`
+  const { stdout } = spawn('sh', ['-c', script], { env: { ...process.env, ...mine }, detached: true })
+  return String(await once(stdout, 'data'))
+    .split(' ')
+    .map(Number)
+}
+
+onLinux(
+  'signalTimeouts() reaches only the `timeout` that a shell ran at the stop, and only once',
+  async () => {
+    const tree = new ProcessTree((await start(mine)).pid, mine)
+    const ofNode = await start(mine, 'timeout', ['600', 'sleep', '600'])
+    const [timeout, job] = await startScript()
+    tree.signalGroup('SIGTERM')
+    await startScript()
+    const kill = vi.spyOn(process, 'kill')
+    onTestFinished(async () => {
+      kill.mockRestore()
+      tree.kill()
+      await tree.gone()
+    })
+    const signalled = () => kill.mock.calls.filter(([, signal]) => signal === 'SIGTERM').map(([pid]) => pid)
+    tree.signalTimeouts('SIGTERM')
+    expect(signalled()).toEqual([timeout])
+    tree.signalStrays('SIGTERM')
+    expect(signalled()).toContain(ofNode.pid)
+    expect(signalled()).not.toContain(job)
+  },
+)
 
 onLinux.each([
   ['does not count processes', '/proc/stat', 'processes 0\n'],

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { leadershipVariables } from '../config/variables.ts'
 import { groupGone, groupRuns, isLiveMember, signalGroup } from './process-group.ts'
-import { processesWith } from './process-search.ts'
+import { isTimeoutOfShell, processesWith } from './process-search.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -27,6 +27,8 @@ export class ProcessTree {
   readonly #startedBefore = processesStarted()
   /** By signal: the newest process id when the group got it. */
   readonly #lastPidAt = new Map<NodeJS.Signals, number>()
+  /** Each leads a group, to which it has passed the signal on. */
+  #stoppedTimeouts: readonly number[] = []
   #isKilled = false
   #killStrays: NodeJS.Timeout | undefined
 
@@ -50,9 +52,10 @@ export class ProcessTree {
     this.signalStrays(signal)
   }
 
-  /** Leaves out the group, because many programs take a second signal for an order to end at once. */
+  /** Leaves out groups that have had it, because many programs take a second signal for an order to end at once. */
   signalStrays(signal: NodeJS.Signals): void {
-    const strays = this.#all().filter((pid) => !isLiveMember(pid, this.pgid))
+    const groups = [this.pgid, ...this.#stoppedTimeouts]
+    const strays = this.#all().filter((pid) => !groups.some((pgid) => isLiveMember(pid, pgid)))
     signalEach(strays, signal)
   }
 
@@ -64,9 +67,8 @@ export class ProcessTree {
     const [before, now] = [this.#lastPidAt.get(signal) ?? Number.NaN, lastPid()]
     const isLater = (pid: number): boolean =>
       before <= now ? pid > before && pid <= now : pid > before || pid <= now
-    const timeouts = this.#all().filter((pid) => textIn(`/proc/${pid}/comm`) === 'timeout\n')
-    const missed = timeouts.filter((pid) => !isLater(pid) && pid !== this.pgid && isLiveMember(pid, pid))
-    signalEach(missed, signal)
+    this.#stoppedTimeouts = this.#all().filter((pid) => !isLater(pid) && isTimeoutOfShell(pid))
+    signalEach(this.#stoppedTimeouts, signal)
   }
 
   /** Kills the group at once, and the others when the group has ended, or a moment later if that takes long. */
@@ -122,15 +124,10 @@ const lastPid = (): number => numberIn('/proc/sys/kernel/ns_last_pid', /\d+/)
 
 /** NaN if the file cannot be read, or has no such number. */
 function numberIn(file: string, digits: RegExp): number {
-  return Number(digits.exec(textIn(file))?.[0])
-}
-
-/** Empty if the file cannot be read. */
-function textIn(file: string): string {
   try {
-    return readFileSync(file, 'latin1')
+    return Number(digits.exec(readFileSync(file, 'latin1'))?.[0])
   } catch {
-    return ''
+    return Number.NaN
   }
 }
 
