@@ -22,6 +22,8 @@ import { Service } from './service.ts'
 export async function serve(given: CommandContext): Promise<number> {
   const stopped = untilStopped()
   const read = await fileOf(given)
+  // A faulty file may be the one that allows the old flags.
+  if (read.problems.length > 0) await resolveConfig(given, read)
   const context = translateOldFlags(given, read.file?.values)
   const [election = ''] = context.operands
   checkElectionName(election)

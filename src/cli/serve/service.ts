@@ -54,7 +54,7 @@ export class Service {
   /** Says why the leader is unknown. It asks every peer, so it runs only then. */
   readonly #quorum: QuorumWatch
   readonly #peers: PeerWatch
-  /** Asks the peers from the first answer of the backend on, for the readiness and the metrics of the own peer. */
+  /** Asks the peers each second, for the readiness and the metrics of the own peer. */
   readonly #ownPeer: QuorumWatch
   /** Without its peer this process has no vote, so it ends, and its supervisor can start it again. */
   readonly #peerFailure = deferred<BackgroundFailure>()
@@ -107,6 +107,7 @@ export class Service {
     try {
       this.#announce(await this.#answers.listen())
       this.#watchQuorum(true)
+      if (this.#plan.peer !== undefined) this.#ownPeer.start()
       const observing = this.#answers.observe(election)
       const drainMs = validFor + DRAIN_SLACK_MS
       const leading = observe
