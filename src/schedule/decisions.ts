@@ -212,9 +212,12 @@ export class Decisions {
   /** Reports a tick that counts as over although no replica ran it. */
   #noticeSkip(job: string, { tick, token }: Waiting, ticks: Ticks): void {
     if (neverLeavesGap(ticks, job, tick)) this.#reportUnit(job, tick)
-    if (ticks[job]?.tick !== tick || ticks[job].token !== token) return
-    const message = `the tick ${tick} of job '${job}' ran nowhere, because the leadership ended while the tick was written down: run the job by hand, or use onInterrupted: 'repeat'`
-    this.#report(new Error(message))
+    if (token === undefined || ticks[job]?.tick !== tick || ticks[job].token !== token) return
+    const message = `the tick ${tick} of job '${job}' ran nowhere, because the leadership ended while the tick was being written down: run the job by hand, or use onInterrupted: 'repeat'`
+    const { election } = this.#options
+    this.#report(
+      new MandateError('LEADERSHIP_LOST', message, { election, token, reason: 'ended before the job' }),
+    )
   }
 
   /** Settles the ticks whose fate is known. A leader writes down the others; then this gives true, because they may have begun. */
