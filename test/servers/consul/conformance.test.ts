@@ -8,6 +8,7 @@ import { consul } from '../../../src/backends/consul.ts'
 import { consulCapabilities } from '../../../src/backends/consul/driver.ts'
 import { consulSettings } from '../../../src/backends/consul/options.ts'
 import { backendConformance } from '../../../src/testing/conformance.ts'
+import { Pulse } from '../../integration/pulse.ts'
 import { unlessStalled } from '../../integration/stalls.ts'
 import { playOnServers, serverWorld, type ServerSuite } from '../conformance-world.ts'
 import { ConsulServers } from '../consul.ts'
@@ -18,12 +19,18 @@ const toleratedStallMs = leaseMs / 4
 const evidence = 'Consul frees an election by release or expiry alone'
 const sharing = 'the cases share a server'
 let shared: ConsulServers
+let pulse: Pulse
 let worlds = 0
 
 beforeAll(async () => {
   shared = await ConsulServers.start()
+  const url = `http://${shared.first.address}/v1/kv/pulse`
+  pulse = new Pulse(() => fetch(url, { method: 'PUT' }).then((answer) => answer.text()))
 })
-afterAll(() => shared.close())
+afterAll(async () => {
+  pulse.close()
+  await shared.close()
+})
 
 const suite: ServerSuite = {
   name: 'consul with a linked check',
@@ -35,6 +42,7 @@ const suite: ServerSuite = {
   expiryMs: 10 * leaseMs,
   concurrency: 12,
   toleratedStallMs,
+  server: { slowestMs: (since) => pulse.slowestMs(since) },
   absent: { evidence, restartArbiter: sharing },
   create: () => Promise.resolve(worldOn(shared, () => Promise.resolve())),
 }
