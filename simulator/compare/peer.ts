@@ -7,7 +7,9 @@ import type { BackendDriver, BackendEnv, Guarantee } from '../../src/backends/ba
 import { peerEdges } from '../../src/backends/embedded/peer-edges.ts'
 import { contenders, type Engine } from './contenders.ts'
 import { Meter } from './meter.ts'
-import { createElection, isMandateError } from '../../src/index.ts'
+// Unlike the public function, it ignores `mandate drain`.
+import { createElection } from '../../src/election/election.ts'
+import { isMandateError } from '../../src/index.ts'
 import type { LeadershipOf } from '../../src/index.ts'
 import { monotonicMs } from '../../src/cli/leadership-spans.ts'
 import { printError } from '../../src/cli/streams.ts'

@@ -48,8 +48,9 @@ const demo = (...flags: string[]) => stage.start(['demo', ...flags], { TMPDIR: t
 const finish = (...flags: string[]) => stage.finish(['demo', ...flags], { TMPDIR: temporary })
 
 describe('the scenario', () => {
-  it('runs in both modes, and prints its measurements as one object', async () => {
-    const { code, stdout, stderr } = await finish('--json', '--raw', rawFile())
+  it('runs in both modes, also on a drained machine, and prints its measurements as one object', async () => {
+    const env = { TMPDIR: temporary, MANDATE_DRAIN_FOLDER: stage.folder }
+    const { code, stdout, stderr } = await stage.finish(['demo', '--json', '--raw', rawFile()], env)
     expect({ code, stderr, failed: stepsOf(stdout).filter(({ ok }) => !ok) }).toEqual({
       code: 0,
       stderr: '',

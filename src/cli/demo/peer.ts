@@ -1,12 +1,13 @@
 /** A peer of the demo, in a process of its own: it votes, campaigns, and writes lines to a ledger while it leads. */
 import { subscribe } from 'node:diagnostics_channel'
-import { mkdirSync } from 'node:fs'
 import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { raft } from '../../backends/raft.ts'
 import type { RaftBackend } from '../../backends/raft.ts'
+// Unlike the public function, it ignores `mandate drain`.
+import { createElection } from '../../election/election.ts'
 import { segmentedFile } from '../../fencing/segmented-file.ts'
-import { createElection, isMandateError } from '../../index.ts'
+import { isMandateError } from '../../index.ts'
 import type { Election, Leadership } from '../../index.ts'
 import { printError } from '../streams.ts'
 import type { PeerCommand, PeerConfig, PeerEvent, Validity } from './events.ts'
@@ -86,7 +87,6 @@ async function lead(won: Leadership, ledger: string): Promise<void> {
     return true
   }
   isValid()
-  mkdirSync(ledger, { recursive: true })
   // The demo kills processes, not the machine, so lines need not reach the disk.
   const opened = await segmentedFile(ledger, { sync: 'never' }).open(won.token)
   if (opened.is === 'refused') send({ event: 'refused', token, by: opened.by.toString() })

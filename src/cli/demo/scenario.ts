@@ -1,4 +1,5 @@
 /** The demo without a user: the same faults in both modes, each with its expected result. */
+import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Exclusivity } from '../../backends/backend.ts'
@@ -60,6 +61,7 @@ export class Scenario {
     this.#ids = Object.keys(cluster.peers)
     this.#election = `demo-${exclusivity}`
     this.#ledger = join(cluster.folder, `ledger-${exclusivity}`)
+    mkdirSync(this.#ledger, { recursive: true })
     this.#firstEvent = cluster.log.all.length
   }
 

@@ -1,4 +1,5 @@
 /** The demo on a terminal: a real cluster, a table of its peers, and a key for each fault. */
+import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Exclusivity } from '../../../backends/backend.ts'
@@ -47,6 +48,7 @@ export class LiveDemo {
     this.#options = options
     this.#cluster = cluster
     this.#ledger = join(cluster.folder, 'ledger')
+    mkdirSync(this.#ledger, { recursive: true })
     this.#startedAtMs = cluster.log.all[0]?.at ?? monotonicMs()
     this.#model = new DemoModel(Object.keys(cluster.peers), timing.leaseMs)
     for (const event of cluster.log.all) this.#model.apply(event)
