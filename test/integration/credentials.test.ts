@@ -130,6 +130,13 @@ describe('with certificates', () => {
     await told(peer, "not those of peer 'b'")
   })
 
+  it('names the wrong certificate of a peer that has no data yet', async () => {
+    const peers = await peerTable('a', 'b', 'c')
+    await stage.peer(peers, 'c', { tls: authority.issue('a') })
+    const { silent } = await stage.backend({ peers, tls: authority.issue('web') }).status({ timeoutMs: 5000 })
+    expect(silent.at(-1)?.reason).toContain("not those of peer 'c'")
+  })
+
   it('accepts a renewed certificate without the loss of a leadership', async () => {
     const peers = await peerTable('a', 'b', 'c')
     const files = { a: authority.issue('a'), b: authority.issue('b'), c: authority.issue('c') }

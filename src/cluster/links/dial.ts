@@ -80,7 +80,10 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
         fail(`${reason} at ${address}`, garbage ? 'unreachable' : 'broken'),
       frame: (frame: Frame) => {
         const answer = readAnswer(frame)
-        if (answer.is === 'reject') return fail(answer.error.message, 'rejected', answer.error)
+        if (answer.is === 'reject') {
+          const message = neverLetIn(connection, answer.error, address) ?? answer.error.message
+          return fail(message, 'rejected', { ...answer.error, message })
+        }
         const problem = strangerProblem(connection.identity, answer.welcome.peer, address)
         if (problem !== undefined) return fail(problem, 'rejected')
         settled = true
@@ -114,4 +117,10 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
       cleanUp()
     },
   }
+}
+
+/** A peer without data says that it waits for the others. With the credentials of another peer, it waits in vain. */
+function neverLetIn({ identity }: Connection, { message }: ErrorReply, address: string): string | undefined {
+  const [, id] = /^peer '([^']+)' has no data yet/.exec(message) ?? []
+  return id === undefined ? undefined : strangerProblem(identity, id, address)
 }
