@@ -17,6 +17,8 @@ export interface ClusterView {
   readonly silent: readonly { readonly peer: string; readonly address: string; readonly reason: string }[]
   /** The voters that this client last heard of. Absent if a peer answers. */
   readonly lastVoters?: readonly string[] | undefined
+  /** The peers are replicas that have found each other, so they have no list. */
+  readonly isDiscovered?: boolean | undefined
   /** Why replicas that look for each other have founded no cluster yet. Absent: there is one. */
   readonly noCluster?: string | undefined
   /** This process is a replica that `discover` does not name yet, so it can take over no vote. Only in its first minute. */

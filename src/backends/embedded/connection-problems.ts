@@ -12,13 +12,20 @@ export function connectionProblems(view: ClusterView): readonly string[] {
 }
 
 /** Why `peer` cannot reach another one: its list has an address at which nobody else finds that peer. */
-export function wrongAddress(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
+export function wrongAddress(
+  peer: string,
+  { answers, isDiscovered }: Pick<ClusterView, 'answers' | 'isDiscovered'>,
+): string | undefined {
+  const fix =
+    isDiscovered === true
+      ? 'a vote is moving to another replica. If that lasts, open the firewall between all replicas, or stop the new voter'
+      : 'give all processes the same list of peers'
   const lost = answers.find((answer) => answer.peer === peer)?.peers.filter(({ reachable }) => !reachable)
   for (const { id, address } of lost ?? []) {
     for (const other of answers) {
       const known = other.peers.find((each) => each.id === id && each.reachable)
       if (known !== undefined && known.address !== address)
-        return `no connection to ${id} at ${address}; ${other.peer} has ${known.address} for it: give all processes the same list of peers`
+        return `no connection to ${id} at ${address}; ${other.peer} has ${known.address} for it: ${fix}`
     }
   }
   return undefined

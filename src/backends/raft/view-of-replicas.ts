@@ -29,7 +29,13 @@ export function viewOfReplicas(view: ClusterView, replicas: ReadonlyMap<string, 
       reason: isKnown ? reason : `${reason}; another replica may have taken over its vote`,
     }
   })
-  return { ...view, answers, silent, ...(view.lastVoters && { lastVoters: view.lastVoters.map(nameOf) }) }
+  return {
+    ...view,
+    answers,
+    silent,
+    isDiscovered: true,
+    ...(view.lastVoters && { lastVoters: view.lastVoters.map(nameOf) }),
+  }
 }
 
 /** Removes the answer of a replaced voter, and lists its successor at `address` as silent. */
