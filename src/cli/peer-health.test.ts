@@ -59,6 +59,13 @@ it('a new replica is not ready while a vote is left, for a minute at most', () =
   expect(health.notReady()).toBeUndefined()
 })
 
+it('a program is not ready because its replica saw no other one at first', () => {
+  health = new PeerHealth('a', 3)
+  health.update({ answers: [answer('a', false, 0)], silent: [], noCluster: '1 of 3 replicas run' })
+  health.update({ answers: [answer('b', true, 1)], silent: [], isUnnamed: true })
+  expect(health.notReadyYet()).toContain('does not name it yet')
+})
+
 it('a program stays ready when its peer loses the quorum', () => {
   health = new PeerHealth('a')
   const readiness = [false, true, false].map((quorum) => {

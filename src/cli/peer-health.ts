@@ -47,7 +47,7 @@ export class PeerHealth {
   /** Call it for each answer of the peers. */
   update(view: ClusterView): void {
     this.#view = view
-    this.#wasReady ||= this.notReady() === undefined
+    this.#wasReady = this.notReadyYet() === undefined
   }
 
   backendFailed(): void {
@@ -64,7 +64,8 @@ export class PeerHealth {
    * not take the program out of its service.
    */
   notReadyYet(): string | undefined {
-    return this.#wasReady ? undefined : this.notReady()
+    // A replica that seems to be the first may only see the others late.
+    return this.#wasReady ? undefined : (this.notReady() ?? this.#view?.noCluster)
   }
 
   /** A peer is ready if it follows a quorum. In Raft it has then applied what the others have committed. */
