@@ -5,7 +5,7 @@ import { majoritySize } from '../protocols/quorum/majority.ts'
 import type { PeerStatus } from '../cluster/messages.ts'
 import { ownProblem } from '../cluster/own-problem.ts'
 import { electionReports, electionsOf, type ElectionReport } from './election-reports.ts'
-import { wrongAddress } from '../backends/embedded/connection-problems.ts'
+import { unreachedWithoutData, wrongAddress } from '../backends/embedded/connection-problems.ts'
 
 export interface PeerReport {
   readonly id: string
@@ -204,6 +204,7 @@ function peerReport(
     appliedIndex: answer === undefined ? null : String(answer.appliedIndex),
     version: answer?.version ?? null,
     problem:
+      unreachedWithoutData(id, view) ??
       view.silent.find(({ peer }) => peer === id)?.reason ??
       ownProblem(answer) ??
       heard?.problem ??

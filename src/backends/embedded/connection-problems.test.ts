@@ -35,3 +35,12 @@ it('reports a peer that reaches a majority but cannot reach the Raft leader', ()
     expect.stringContaining('c has no connection with a, which leads the peers (no answer)'),
   ])
 })
+
+it.each([
+  ['no answer from h:3 in 1000 ms', [expect.stringContaining('a cannot reach it to let it in')]],
+  ["peer 'c' has no data yet, and waits", []],
+])('names the link to a peer without data only if it is blocked: %s', (problem, expected) => {
+  const a = { peer: 'a', quorum: true, peers: [{ id: 'c', reachable: false, problem }] }
+  const silent = [{ peer: 'c', address: 'h:3', reason: "peer 'c' has no data yet, and waits" }]
+  expect(connectionProblems({ answers: [a] as never, silent })).toEqual(expected)
+})

@@ -8,7 +8,20 @@ export function connectionProblems(view: ClusterView): readonly string[] {
       return problem === undefined ? [] : `${peer} has ${problem}`
     })
   const wrong = found(wrongAddress)
-  return wrong.length > 0 ? wrong : found((peer) => closedPort(peer, view) ?? lostLeader(peer, view))
+  if (wrong.length > 0) return wrong
+  const blank = view.silent.flatMap(({ peer }) => unreachedWithoutData(peer, view) ?? [])
+  return [...found((peer) => closedPort(peer, view) ?? lostLeader(peer, view)), ...blank]
+}
+
+/** A peer without data only says that it waits. The others know whether their connections to it arrive. */
+export function unreachedWithoutData(peer: string, { answers, silent }: ClusterView): string | undefined {
+  if (!silent.some((each) => each.peer === peer && each.reason.includes('has no data yet'))) return undefined
+  for (const other of answers) {
+    const problem = other.peers.find(({ id }) => id === peer)?.problem ?? ''
+    if (other.quorum && problem.startsWith('no answer from'))
+      return `${peer} has no data yet, and ${other.peer} cannot reach it to let it in (${problem}): check the firewall between them`
+  }
+  return undefined
 }
 
 /** Why `peer` cannot reach another one: its list has an address at which nobody else finds that peer. */

@@ -48,7 +48,7 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
   const isStuck = silent.length > 0 && answers.length > 0 && late.length === answers.length
   const lastResort = isStuck ? '; if peers of Raft never return, see `mandate recover`' : ''
   const fix = allRun
-    ? 'see "A lost disk" in docs/raft.md'
+    ? 'check that all peers can reach each other, and see "A lost disk" in docs/raft.md'
     : `start them and read what they print, or check the network between them${lastResort}`
   return bad('peers', missing.join('; '), fix)
 }
