@@ -7,7 +7,7 @@ import type { BackendDriver, BackendEnv, Guarantee } from '../../src/backends/ba
 import { peerEdges } from '../../src/backends/embedded/peer-edges.ts'
 import { contenders, type Engine } from './contenders.ts'
 import { Meter } from './meter.ts'
-// Unlike the public function, it ignores `mandate drain`.
+// The public `createElection` would elect nobody on a drained machine.
 import { createElection } from '../../src/election/election.ts'
 import { isMandateError } from '../../src/index.ts'
 import type { LeadershipOf } from '../../src/index.ts'

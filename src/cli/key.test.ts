@@ -25,7 +25,7 @@ it.each([
   await expect(run(role, flags)).rejects.toThrow(reason)
 })
 
-it('reads the variables of its flags', async () => {
+it('reads MANDATE_SECRET_FILE and MANDATE_NAME', async () => {
   const env = { MANDATE_SECRET_FILE: 'secret', MANDATE_NAME: 'two words' }
   const making = key({ operands: ['observer'], flags: {}, cwd, wrapped: [], env, inbox: undefined })
   await expect(making).rejects.toThrow('leave out blanks')

@@ -204,7 +204,7 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
     print(
       `\nto start a process with another list of peers, add ?cluster=${clusterId} to its URL (with & after other keys)`,
     )
-  // A replica has the name of its vote before the Raft leader has let it in.
+  // The table lists a spare as a voter before the Raft leader has admitted it.
   const joining = quorum && view.isDiscovered === true ? view.answers.filter((answer) => !answer.quorum) : []
   for (const { peer } of joining)
     tell(`${peer} answers, but cannot vote yet: stop no other voter, and see \`mandate doctor\``)

@@ -11,13 +11,13 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
   status(o?: StatusRequest): Promise<ClusterView>
 }
 
-/** The own report of each peer. Nothing is merged. `JSON.stringify` writes its tokens as text. */
+/** One report from each peer, not merged. `JSON.stringify` writes the tokens as text. */
 export interface ClusterView {
   readonly answers: readonly PeerStatus[]
   readonly silent: readonly { readonly peer: string; readonly address: string; readonly reason: string }[]
   /** The voters that this client last heard of. Absent if a peer answers. */
   readonly lastVoters?: readonly string[] | undefined
-  /** The peers are replicas that have found each other, so they have no list. */
+  /** True if the cluster uses `discover` instead of a list of peers. */
   readonly isDiscovered?: boolean | undefined
   /** Why replicas that look for each other have founded no cluster yet. Absent: there is one. */
   readonly noCluster?: string | undefined
@@ -60,7 +60,7 @@ export async function askPeers(
   return { answers: answers.toSorted(byPeer), silent: silent.toSorted(byPeer) }
 }
 
-/** The voters that the peer with the newest log names. Only peers of Raft name any. */
+/** Returns the voters according to the most up-to-date peer. Only Raft peers report voters. */
 export function newestVoters({ answers }: Pick<ClusterView, 'answers'>): readonly string[] | undefined {
   const newestFirst = answers.toSorted((a, b) => b.appliedIndex - a.appliedIndex)
   return newestFirst.find(({ members }) => members?.voters.length)?.members?.voters

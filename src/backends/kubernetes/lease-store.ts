@@ -90,8 +90,8 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   }
 
   /**
-   * For other writes of this process to a Lease, which could defeat every renewal. If one has met a conflict, this waits
-   * for the next one, and resolves with the newest object. Otherwise it resolves with null.
+   * Gives renewals priority over the other writes of this process. After a renewal has met a conflict, this waits
+   * for the next renewal, and resolves with the newest Lease. Without a conflict it resolves with null at once.
    */
   async afterRenewal(lease: string, { signal }: Call): Promise<KubernetesObject | null> {
     const { contested, known } = this.#lease(lease)

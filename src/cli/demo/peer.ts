@@ -4,7 +4,7 @@ import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { raft } from '../../backends/raft.ts'
 import type { RaftBackend } from '../../backends/raft.ts'
-// Unlike the public function, it ignores `mandate drain`.
+// The public `createElection` would elect nobody on a drained machine.
 import { createElection } from '../../election/election.ts'
 import { segmentedFile } from '../../fencing/segmented-file.ts'
 import { isMandateError } from '../../index.ts'

@@ -27,7 +27,7 @@ export class ProcessTree {
   readonly #startedBefore = processesStarted()
   /** By signal: the newest process id when the group got it. */
   readonly #lastPidAt = new Map<NodeJS.Signals, number>()
-  /** Each leads a group, to which it has passed the signal on. */
+  /** The pids of the `timeout` processes that were signalled. Each has signalled its own group. */
   #stoppedTimeouts: readonly number[] = []
   #isKilled = false
   #killStrays: NodeJS.Timeout | undefined
@@ -52,7 +52,7 @@ export class ProcessTree {
     this.signalStrays(signal)
   }
 
-  /** Leaves out groups that have had it, because many programs take a second signal for an order to end at once. */
+  /** Skips groups that were signalled already, because many programs exit at once on a second signal. */
   signalStrays(signal: NodeJS.Signals): void {
     const groups = [this.pgid, ...this.#stoppedTimeouts]
     const strays = this.#all().filter((pid) => !groups.some((pgid) => isLiveMember(pid, pgid)))

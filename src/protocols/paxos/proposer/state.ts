@@ -57,7 +57,7 @@ export interface Campaign {
   ballot: Ballot
   /** The last ballot of a round. A release covers everything up to it. */
   highest: Ballot
-  /** The highest promise for which an acceptor rejected this campaign. */
+  /** The highest promised ballot in any rejection of this campaign. */
   outbidBy: Ballot
   round: Round | null
   /** By acceptor, the revision that it accepted in its present support epoch. */
