@@ -68,7 +68,7 @@ export class DatabaseDriver implements StoreDriver {
     return settledOrAborted(this.#scope, signal)
   }
 
-  async open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
+  async open(request: SessionRequest, _on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
     const { env, timing } = this.#host
     const { candidateId, leaseMs = timing.leaseMs } = request
     const key = `${leaseMs} ${candidateId}`
@@ -76,7 +76,7 @@ export class DatabaseDriver implements StoreDriver {
     this.#unanswered.delete(key)
     try {
       const open = await this.#join({ id, candidateId, forMs: leaseMs * STANDBY_LEASES }, leaseMs, o)
-      return new DatabaseSession(this.#host, open, on)
+      return new DatabaseSession(this.#host, open)
     } catch (error) {
       this.#unanswered.set(key, id)
       throw error

@@ -2,7 +2,7 @@
 import { between } from '../../seams/random.ts'
 import type { Cancellable, Metadata, SessionTicket } from '../backend.ts'
 import { otherExclusivity } from '../embedded/refusals.ts'
-import type { Claim, SessionDriver, SessionEvents } from '../session/store-driver.ts'
+import type { Claim, SessionDriver } from '../session/store-driver.ts'
 import { pause } from '../settled.ts'
 import type {
   Call,
@@ -36,7 +36,6 @@ export class DatabaseSession implements SessionDriver {
   readonly scope: string
   readonly grantedMs: number
   readonly #host: DatabaseHost
-  readonly #on: SessionEvents
   readonly #identity: SessionIdentity
   /**
    * A new server that lacks the sessions may wait only for the lease of the backend. The leader that it has lost most
@@ -53,12 +52,11 @@ export class DatabaseSession implements SessionDriver {
   #checking: { readonly history: string; readonly done: Promise<unknown> } | undefined
   #renewal: { readonly sentAt: number; readonly forMs: number }
 
-  constructor(host: DatabaseHost, open: OpenSession, on: SessionEvents) {
+  constructor(host: DatabaseHost, open: OpenSession) {
     const { scope, leaseMs, id, candidateId, sentAt, forMs, history } = open
     this.scope = scope
     this.grantedMs = leaseMs
     this.#host = host
-    this.#on = on
     this.#identity = { id, candidateId }
     this.#releases = new Releases(host, id)
     this.#renewal = { sentAt, forMs }
@@ -165,10 +163,7 @@ export class DatabaseSession implements SessionDriver {
     }
     this.#isRenewed = false
     const history = await this.#host.ask(renew, { ...o, isRenewal: true })
-    if (history === undefined) {
-      this.#on.ended()
-      return undefined
-    }
+    if (history === undefined) return undefined
     this.#isRenewed = true
     this.#host.history.seen(history, this.#host.env.clock.monotonicMs())
     // Until this check ends, the lease of each leader counts from the earlier renewal.

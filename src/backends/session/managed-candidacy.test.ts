@@ -153,7 +153,7 @@ describe('a managed candidacy', () => {
     await store.pass(0)
     expect(await candidacy.leave({})).toBe('was-not-holder')
     await store.session.close({})
-    expect(store.story.filter((event) => event.startsWith('ended'))).toEqual(['ended e session-lost'])
+    expect(store.story.filter((event) => event.startsWith('ended'))).toEqual(['ended e revoked'])
   })
 
   it('ends once if its session closes before the store is asked', async () => {

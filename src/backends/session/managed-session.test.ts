@@ -325,7 +325,7 @@ describe('a driver that answers in its own way', () => {
     const { lead, clock } = stage(() => sessionWith({ renew: () => Promise.resolve(answer as never) }))
     const leadership = await lead('job')
     await clock.advanceAsync(350)
-    expect(await leadership.lost).toBe('session-lost')
+    expect(await leadership.lost).toBe('revoked')
   })
 
   it.each([true, {}])('is told about %j from renew, which is not called in a loop', async (answer) => {
