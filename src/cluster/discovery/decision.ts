@@ -95,8 +95,8 @@ export function hasRunningCluster(view: View): boolean {
 const wait = (reason: string): Decision => ({ is: 'wait', reason })
 
 /**
- * Only voters that all members miss are taken over, so that a replica behind a partition takes none that is alive. The replicas that
- * run longest come first, each to another voter.
+ * Only voters that all members miss are taken over, so that a replica behind a partition takes none that is alive.
+ * Each spare takes another voter.
  */
 function vacancyFor(self: ShownReplica, replicas: readonly Located[], plan: ClusterPlan): Voter | undefined {
   const members = votersIn(replicas, plan)
@@ -109,7 +109,7 @@ function vacancyFor(self: ShownReplica, replicas: readonly Located[], plan: Clus
     return turns.length < members.length || taken.includes(id) ? [] : { id, turn: Math.max(...turns) + 1 }
   })
   const ready = replicas.filter(isReady)
-  const rank = ready.toSorted(byAge).findIndex(({ replica }) => replica.storageId === self.storageId)
+  const rank = ready.toSorted(byFailedClaims).findIndex(({ replica }) => replica.storageId === self.storageId)
   const isTwin = replicas.some(
     ({ replica }) => replica.id === self.id && replica.storageId !== self.storageId,
   )
@@ -133,6 +133,11 @@ function isStranger(self: ShownReplica, { cluster, expect, isMember }: ShownRepl
 function strangeness(self: ShownReplica, { address, replica }: Located): string {
   const shown = ({ cluster, expect }: ShownReplica): string => `cluster=${cluster} and expect=${expect}`
   return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options. A cluster without a name is named after \`discover\`, letter by letter`
+}
+
+/** A spare that cannot reach the Raft leader would otherwise claim the same vote again and again. */
+function byFailedClaims(a: Located, b: Located): number {
+  return (a.replica.failedClaims ?? 0) - (b.replica.failedClaims ?? 0) || byAge(a, b)
 }
 
 /** By the wall clocks of the replicas, so that all see the same order. */

@@ -31,6 +31,8 @@ class World {
   readonly silent = new Set<string>()
   /** The replicas whose disks are full. */
   readonly full = new Set<string>()
+  /** The replicas that the Raft leader cannot let in. */
+  readonly blocked = new Set<string>()
   /** Each of them ends a look of the driver early. */
   thrownErrors = 0
 
@@ -96,7 +98,8 @@ class World {
 
   /** As Raft does: with a majority of the voters. */
   #letIn(): void {
-    for (const { replica } of this.processes.values()) {
+    for (const [id, { replica }] of this.processes) {
+      if (this.blocked.has(id)) continue
       const { cluster, voter, isMember } = replica
       const members = [...this.processes.values()].filter(
         (each) => each.replica.isMember && each.replica.cluster?.id === cluster?.id,
@@ -194,6 +197,30 @@ describe('Replica', () => {
     world.stop('b')
     world.run(1000)
     expect(world.voters()).toMatchObject({ d: 'b', e: 'c' })
+  })
+
+  it('spares that are not let in take turns, until one of them is', () => {
+    const world = new World()
+    for (const id of 'abc') world.start(id)
+    world.run(3000)
+    for (const id of 'def') {
+      world.start(id)
+      world.blocked.add(id)
+      world.clock.advance(10)
+    }
+    world.stop('c')
+    const claims: string[] = []
+    while (claims.length < 4) {
+      world.run(1000)
+      const claiming = [...world.processes].filter(([, { replica }]) => replica.voter === 'c')
+      claims.push(claiming.map(([id]) => id).join())
+      // As Raft does after ten seconds without a leader.
+      for (const [, { replica }] of claiming) replica.wasReplaced()
+    }
+    expect(claims).toEqual(['d', 'e', 'f', 'd'])
+    world.blocked.delete('e')
+    world.run(1000)
+    expect(world.processes.get('e')?.replica.isMember).toBe(true)
   })
 
   it.each(['a', 'c'])('the others found a cluster without %s, which cannot write', (full) => {

@@ -54,6 +54,7 @@ export class Replica {
   /** Undefined: this replica has not looked at the others since it is a voter. */
   #watch: VoterWatch | undefined
   #isLeaving = false
+  #failedClaims = 0
   /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
   #cannotWrite = false
   /** A write in the background has failed. */
@@ -94,6 +95,7 @@ export class Replica {
       voters: voters ?? (this.#seesCluster ? undefined : this.#foundVoters),
       ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
       ...(this.#isUnavailable && { isStopping: true }),
+      ...(this.#failedClaims > 0 && { failedClaims: this.#failedClaims }),
       // The clock stays ahead of the tokens, because no cluster gives one each microsecond.
       highestToken: Math.max(highestToken, Math.floor(clock.wallMs()) * MICROS - 1, this.#highestFoundToken),
       longestLeaseMs: Math.max(longestLeaseMs, leaseMaxMs),
@@ -289,6 +291,7 @@ export class Replica {
 
   #begin(): void {
     this.#keep({ ...this.#saved, isMember: true })
+    this.#failedClaims = 0
     this.#foundVoters = undefined
     this.#watch = undefined
     this.#waits = null
@@ -299,7 +302,8 @@ export class Replica {
     const { random } = this.#options
     this.#isLeaving = false
     this.#watch = undefined
-    const { highestToken, longestLeaseMs } = this.#saved
+    const { highestToken, longestLeaseMs, voter, isMember } = this.#saved
+    if (voter !== undefined && !isMember) this.#failedClaims += 1
     this.#keep({
       ...{ storageId: random.id(), plan: null, isMember: false },
       highestToken: Math.max(highestToken, known.highestToken),
