@@ -13,6 +13,7 @@ import { longestClientLeaseMs } from '../lease/timing-rules.ts'
 import { majoritySize } from '../protocols/quorum/majority.ts'
 import type { PeerId } from '../protocols/quorum/types.ts'
 import { credible, type Founding, type Leaderships, type ShownMembership } from './founding.ts'
+import { blankReason } from './links/refusals.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
 import type { Seen, SeenPeers, Shown } from './seen-peers.ts'
 
@@ -203,8 +204,7 @@ export class BlankMembership {
 
   /** The reason why this peer does not answer. */
   get reason(): string {
-    const { self } = this.#options
-    const blank = `peer '${self}' has no data yet, and waits`
+    const blank = blankReason(this.#options.self)
     const hasMoved = this.#isRecent(this.#movedAt)
     if (this.#seen.hasOldVersion)
       return `${blank} until the others let it in. A peer of version 0.1.0 can prevent that: upgrade it`

@@ -1,4 +1,5 @@
 /** Why peers that run cannot reach each other. */
+import { blankReason } from '../../cluster/links/refusals.ts'
 import type { ClusterView } from './cluster-view.ts'
 
 export function connectionProblems(view: ClusterView): readonly string[] {
@@ -15,7 +16,7 @@ export function connectionProblems(view: ClusterView): readonly string[] {
 
 /** A peer without data only says that it waits. The others know whether their connections to it arrive. */
 export function unreachedWithoutData(peer: string, { answers, silent }: ClusterView): string | undefined {
-  if (!silent.some((each) => each.peer === peer && each.reason.includes('has no data yet'))) return undefined
+  if (!silent.some((each) => each.peer === peer && each.reason.includes(blankReason(peer)))) return undefined
   for (const other of answers) {
     const problem = other.peers.find(({ id }) => id === peer)?.problem ?? ''
     if (other.quorum && problem.startsWith('no answer from'))

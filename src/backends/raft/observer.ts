@@ -1,5 +1,6 @@
 /** Observes elections of a Raft cluster through a gateway that may change. */
 import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
+import { blankReason } from '../../cluster/links/refusals.ts'
 import type { GatewayMessage, HolderMessage, ObservedState } from '../../cluster/messages.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ObserveEvents } from '../backend.ts'
@@ -102,7 +103,7 @@ export class RaftObserver implements ClusterObserver {
   #leaveBlank(peer: string): void {
     this.#isSkipping = !this.#blankPeers.has(peer)
     this.#blankPeers.add(peer)
-    this.#leave(`peer '${peer}' has no data yet, and waits for the other peers`)
+    this.#leave(`${blankReason(peer)} for the other peers`)
     this.#isSkipping = false
   }
 

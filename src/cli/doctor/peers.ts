@@ -1,5 +1,6 @@
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { waitIn } from '../../backends/embedded/missing-quorum.ts'
+import { BLANK_REASON } from '../../cluster/links/refusals.ts'
 import { ownProblems } from '../../cluster/own-problem.ts'
 import { isOtherCluster } from '../pitfalls.ts'
 import { bad, good } from './check.ts'
@@ -44,7 +45,7 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
     return bad('peers', `no quorum yet${waitIn(answers)}`, 'wait, because a restart begins that time anew')
   if (silent.some(({ reason }) => reason.includes('was removed from the cluster')))
     return bad('peers', missing.join('; '), "stop the removed peers, and give this command today's list")
-  const allRun = allSay(/has no data yet/)
+  const allRun = allSay(BLANK_REASON)
   const isStuck = silent.length > 0 && answers.length > 0 && late.length === answers.length
   const lastResort = isStuck ? '; if peers of Raft never return, see `mandate recover`' : ''
   const fix = allRun

@@ -6,6 +6,7 @@ import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { strangerProblem } from './identity.ts'
 import { readAnswer, type Welcome } from './handshake.ts'
 import { setPatientTimer } from './patience.ts'
+import { BLANK_REASON } from './refusals.ts'
 
 const CONNECT_MS = 1000
 const HANDSHAKE_MS = 2000
@@ -121,6 +122,6 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
 
 /** A peer without data says that it waits for the others. With the credentials of another peer, it waits in vain. */
 function neverLetIn({ identity }: Connection, { message }: ErrorReply, address: string): string | undefined {
-  const [, id] = /^peer '([^']+)' has no data yet/.exec(message) ?? []
+  const [, id] = BLANK_REASON.exec(message) ?? []
   return id === undefined ? undefined : strangerProblem(identity, id, address)
 }

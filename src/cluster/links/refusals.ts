@@ -22,6 +22,11 @@ export interface Listener {
   readonly waits?: () => string
 }
 
+/** The beginning of each refusal by a peer without data. Released peers send these words, so they must not change. */
+export const blankReason = (peer: string): string => `peer '${peer}' has no data yet, and waits`
+/** Finds `blankReason` in a text. The group is the id of the peer. */
+export const BLANK_REASON = /peer '([^']+)' has no data yet, and waits/
+
 export function wrongProtocol(theirs: number): ErrorReply | null {
   if (theirs === PROTOCOL) return null
   const reason = `protocol ${theirs} is spoken there, protocol ${PROTOCOL} here; run the same version on both sides`
