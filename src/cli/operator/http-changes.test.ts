@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { memory } from '../../backends/memory.ts'
+import { MandateError } from '../../errors.ts'
 import { createElection } from '../../index.ts'
 import { startHttp } from '../http/start-http.ts'
 
@@ -47,7 +48,7 @@ async function setUp({ hasToken = true } = {}) {
     const answer = await fetch(`${server.url}${path}`, { method, headers, ...(body && { body }) })
     return { status: answer.status, body: (await answer.json()) as Record<string, unknown> }
   }
-  return { leadership, next, post }
+  return { backend, leadership, next, post }
 }
 
 test('a leader that is asked to resign gives up, and the next candidate leads', async () => {
@@ -83,6 +84,13 @@ test('a process without a token for operators changes nothing, and says how to s
   expect(status).toBe(403)
   expect(body['error']).toContain('--http-operator-token-file')
   expect(leadership.isValid()).toBe(true)
+})
+
+test('a backend that forbids the request is not reported as an outage', async () => {
+  const { backend, post } = await setUp()
+  const reason = 'this certificate is not that of an operator'
+  backend.requestHandover = () => Promise.reject(new MandateError('FORBIDDEN', reason, { reason }))
+  expect(await post('/v1/resign?election=billing')).toMatchObject({ status: 403, body: { error: reason } })
 })
 
 test.each([

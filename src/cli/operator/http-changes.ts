@@ -75,9 +75,15 @@ async function change(
     return json(name, status, { ...factsOf(command, result), message: sentence(command, result) })
   } catch (error) {
     if (!isMandateError(error)) throw error
-    const isWrong = error.code.startsWith('INVALID_')
-    return problem(name, isWrong ? 400 : error.code === 'UNSUPPORTED' ? 501 : 503, readable(error))
+    return problem(name, statusOf(error.code), readable(error))
   }
+}
+
+function statusOf(code: string): number {
+  if (code.startsWith('INVALID_')) return 400
+  // A client repeats a request after 503, which cannot help here.
+  if (code === 'FORBIDDEN' || code === 'UNAUTHORIZED') return 403
+  return code === 'UNSUPPORTED' ? 501 : 503
 }
 
 function askOwn(leadership: OwnLeadership, token: bigint, to: string | null): OperatorAnswer {
