@@ -116,6 +116,13 @@ test('a job that does not stop in time is named, with exit code 75', async ({ st
   expect(lastLine).toMatch(/^mandate: after 4s this machine still leads job \(process \d+ on .+\)$/)
 })
 
+test('the last line of a run that gives up names the drain', async ({ stage }) => {
+  mkdirSync(join(stage.folder, 'one', 'drained'), { recursive: true })
+  const { code, lastLine } = await machine(stage, 'one').ask('run', 'job', '--wait', '2s', '--', 'true')
+  expect(code).toBe(75)
+  expect(lastLine).toContain('not elected within 2s: this machine is drained')
+})
+
 test('a folder that cannot be made is refused with what to do', async ({ stage }) => {
   const { code, stderr } = await stage.finish(['drain', '--drain-folder', '/proc/drained'])
   expect(code).toBe(78)

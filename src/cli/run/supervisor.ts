@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee, HandoverRequest, LossReason } from '../../backends/backend.ts'
 import type { HealthWatch } from '../../election/health.ts'
 import type { Election } from '../../index.ts'
+import { machineDrain } from '../../system/drain-folder.ts'
 import { formatDuration } from '../config/duration.ts'
 import { exitCode, exitCodeOfSignal } from '../exit-codes.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
@@ -117,6 +118,11 @@ export class Supervisor {
     return signal.aborted ? (signal.reason as HandoverRequest) : undefined
   }
 
+  #whyNotCampaigning(): string | undefined {
+    if (machineDrain().isDrained) return 'this machine is drained until `mandate undrain`'
+    return this.#parts.health?.isHealthy === false ? 'the health check has not passed' : undefined
+  }
+
   /** Undefined: campaign again. */
   async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
     const { backend, log, health } = this.#parts
@@ -130,9 +136,8 @@ export class Supervisor {
     if (leadership === 'stopped') return this.#stoppedEnding()
     if (leadership === 'not-elected') {
       const reason =
-        this.#parts.health?.isHealthy === false
-          ? 'the health check has not passed'
-          : await whyNotElected({ backend, election }, this.#stop.signal, lastFailure)
+        this.#whyNotCampaigning() ??
+        (await whyNotElected({ backend, election }, this.#stop.signal, lastFailure))
       const why = `not elected within ${formatDuration(waitMs)}${reason === '' ? '' : `: ${reason}`}`
       return { code: exitCode.notElected, whose: 'mandate', why }
     }
