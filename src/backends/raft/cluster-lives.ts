@@ -20,6 +20,9 @@ import type { ReplicaSearch } from './replica-search.ts'
 import { viewOfReplicas, withoutFormerVoter } from './view-of-replicas.ts'
 import { reasonIn } from './view-without-cluster.ts'
 
+/** The texts name addresses, which may change for ever. */
+const REPORTS_KEPT = 50
+
 export interface ClusterLivesOptions {
   readonly cluster: string
   /** Filled with the address of each peer, by id. */
@@ -75,7 +78,7 @@ export class ClusterLives {
   readonly #parts: ClusterLivesParts
   readonly #observed = new Set<Observed>()
   #begins = deferred<Life>()
-  #reported: string | undefined
+  readonly #reported = new Set<string>()
   #following = Promise.resolve()
 
   constructor(options: ClusterLivesOptions, parts: ClusterLivesParts) {
@@ -134,12 +137,14 @@ export class ClusterLives {
     return viewOfReplicas(isReplaced ? withoutFormerVoter(view, voter, peers[voter] ?? '') : view, replicas)
   }
 
-  /** Once, while the reason is the same. */
+  /** Reports each text once until the next cluster begins. The causes of one outage often alternate. */
   report(during: string, error: unknown): void {
     if (this.#parts.signal.aborted) return
     const text = String(error)
-    if (this.#reported !== text) this.#parts.env.report({ during, error })
-    this.#reported = text
+    if (this.#reported.has(text)) return
+    if (this.#reported.size >= REPORTS_KEPT) this.#reported.clear()
+    this.#reported.add(text)
+    this.#parts.env.report({ during, error })
   }
 
   /** Takes part in the cluster that was found or founded, in place of the one before. */
@@ -176,7 +181,7 @@ export class ClusterLives {
     const life: Life = { plan, isMember, driver, peers, observer, voters, replicas: new Map() }
     driver.named = (view) => this.named(view, life)
     this.current = life
-    this.#reported = undefined
+    this.#reported.clear()
     this.#reportUnusedOptions(plan)
     // The plan has the addresses of the founding.
     this.noteVoters()

@@ -81,3 +81,22 @@ it('reports a token base that was added later, and applies it to the next cluste
   replica.leave()
   expect(replica.shown.highestToken).toBe(3e15)
 })
+
+it('reports each cause once, although the causes alternate', async () => {
+  const clock = manualClock()
+  const causes = ['no answer', 'no route']
+  const reports: string[] = []
+  let looks = 0
+  const options: Partial<DiscoveringOptions> = {
+    ...{ cluster: 'billing', timing: resolveTiming(), leaseMaxMs: 1000, peers: {}, startReplica: null },
+    lookUp: () => Promise.reject(new Error(causes[looks++ % causes.length])),
+  }
+  const driver = new DiscoveringDriver(options as DiscoveringOptions, {
+    ...{ clock, random: seededRandom(1), report: ({ error }) => void reports.push((error as Error).message) },
+  })
+  await driver.start()
+  await clock.advanceAsync(3000)
+  await driver.close()
+  expect(looks).toBeGreaterThan(4)
+  expect(reports).toEqual(causes)
+})
