@@ -27,7 +27,7 @@ function leader(listed: string, members?: Members) {
     },
   )
   raft.commitIndex = 1
-  const progress = new Map(['b', 'c'].map((peer) => [peer, newProgress('replicate', 2)]))
+  const progress = new Map(['b', 'c'].map((peer) => [peer, { ...newProgress('replicate', 2), round: 1 }]))
   raft.role = { name: 'leader', progress, firstIndex: 0, round: 1, successors: [], reads: [] }
   const asked: RaftInput<Command>[] = []
   const runner = { raft, feed: (input) => void asked.push(input) } as RaftRunner
@@ -40,7 +40,7 @@ function leader(listed: string, members?: Members) {
     const [change] = asked
     return change?.type === 'change-members' ? Object.keys(change.members.wanted ?? {}).join('') : undefined
   }
-  return { changes, wanted, raft }
+  return { changes, wanted, raft, progress, asked }
 }
 
 it('a new list counts once most voters were started with it', () => {
@@ -150,4 +150,17 @@ it.each([
     return wanted() !== undefined
   })
   expect(changedAt).toBe(expected)
+})
+
+it.each([
+  ['removes no voter', 'ac', 'change-members'],
+  ['does not hand over for its own removal', 'bc', 'transfer'],
+])('a new leader %s before a majority of the next voters has answered it', (_, next, input) => {
+  const { changes, progress, asked } = leader('abc', { voters: ['a', 'b', 'c'], wanted: recordOf(next) })
+  progress.set('c', newProgress('replicate', 2))
+  changes.replaceVoters([], 0)
+  expect(asked).toEqual([])
+  progress.get('c')!.round = 1
+  changes.replaceVoters([], 100)
+  expect(asked).toMatchObject([{ type: input }])
 })

@@ -5,7 +5,7 @@
 import { isMandateError, MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
-import { changeObstacle, hasCaughtUp } from '../../protocols/raft/members.ts'
+import { changeObstacle, hasCaughtUp, isAnswering } from '../../protocols/raft/members.ts'
 import { heartbeatIntervalMs, membersOf } from '../../protocols/raft/state.ts'
 import type { Members } from '../../protocols/raft/types.ts'
 import type { ClusterMembers } from '../messages.ts'
@@ -193,16 +193,18 @@ export class MemberChanges {
     const healthOf = (peer: PeerId): MemberHealth => {
       const progress = role.progress.get(peer)
       const silentMs = (progress?.unheardBeats ?? 0) * heartbeatIntervalMs(raft)
-      const hasWholeLog = hasCaughtUp(raft, progress)
-      return { name: peer, heardAt: now - silentMs, isLeaving: false, hasCaughtUp: hasWholeLog }
+      return {
+        name: peer,
+        heardAt: now - silentMs,
+        isAnswering: progress !== undefined && isAnswering(progress),
+        isLeaving: false,
+        hasCaughtUp: hasCaughtUp(raft, progress),
+      }
     }
     const due = nextChange(
       { voters, ...(outgoing && { outgoing }) },
       aim,
-      {
-        ...{ self: raft.self, heartbeatMs: heartbeatIntervalMs(raft) },
-        members: new Map(present.map((peer) => [peer, healthOf(peer)])),
-      },
+      { self: raft.self, members: new Map(present.map((peer) => [peer, healthOf(peer)])) },
       now,
     )
     this.#due = due && (this.#due?.term === raft.term ? this.#due : { term: raft.term, since: now })

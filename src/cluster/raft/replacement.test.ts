@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { nextChange, type MemberHealth } from './replacement.ts'
 
 const now = 1_000_000
-const heartbeatMs = 100
 
 interface Scene {
   /** The leader is `a`. */
@@ -25,6 +24,7 @@ function changeOf(scene: Scene): string | null {
   const healthOf = (name: string): MemberHealth => ({
     name,
     heardAt: now - (dead.includes(name) ? 11_000 : silent.includes(name) ? 1_000 : 50),
+    isAnswering: !`${dead}${silent}`.includes(name),
     isLeaving: leaving.includes(name),
     hasCaughtUp: !lagging.includes(name),
   })
@@ -32,7 +32,7 @@ function changeOf(scene: Scene): string | null {
     { voters: voters.split(''), ...(outgoing === undefined ? {} : { outgoing: outgoing.split('') }) },
     typeof wanted === 'number' ? { count: wanted } : { count: wanted.length, names: wanted.split('') },
     {
-      ...{ self: 'a', heartbeatMs },
+      self: 'a',
       members: new Map(`${voters}${spares}`.split('').map((name) => [name, healthOf(name)])),
     },
     now,

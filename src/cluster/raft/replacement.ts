@@ -4,8 +4,6 @@ import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 
 /** A voter is replaced after so long a silence, or at once if it has left for good. */
 const DEAD_AFTER_MS = 10_000
-/** The leader changes voters only if a majority has answered within so many heartbeats. */
-const FRESH_HEARTBEATS = 2
 
 export interface WantedVoters {
   readonly count: number
@@ -18,6 +16,8 @@ export interface MemberHealth {
   readonly name: string
   /** When the leader received its last message, by `clock.monotonicMs()`. */
   readonly heardAt: number
+  /** The peer has answered this leader within the last heartbeats. */
+  readonly isAnswering: boolean
   /** The peer has announced that it stops, or its disk is lost. */
   readonly isLeaving: boolean
   /** The log of the peer is as long as the leader's. */
@@ -27,7 +27,6 @@ export interface MemberHealth {
 export interface ClusterHealth {
   /** The leader. */
   readonly self: PeerId
-  readonly heartbeatMs: number
   /** All voters and learners, the leader included. */
   readonly members: ReadonlyMap<PeerId, MemberHealth>
 }
@@ -48,11 +47,11 @@ export function nextChange(
   const next = bestVoters(voters, wanted, health, now)
   const isChanged = next.length !== voters.length || next.some((peer) => !voters.includes(peer))
   // Without both majorities, the change could neither be completed nor undone.
-  if (!isChanged || !isReachable({ voters: next, outgoing: voters }, health, now)) return null
+  if (!isChanged || !isReachable({ voters: next, outgoing: voters }, health)) return null
   if (next.includes(health.self)) return { type: 'change-voters', voters: next }
   return {
     type: 'hand-over',
-    to: next.find((peer) => voters.includes(peer) && isFresh(peer, health, now)) ?? null,
+    to: next.find((peer) => voters.includes(peer) && isFresh(peer, health)) ?? null,
   }
 }
 
@@ -80,11 +79,11 @@ function bestVoters(
   return [...healthy, ...spares, ...others].slice(0, count)
 }
 
-function isReachable(configuration: Configuration, health: ClusterHealth, now: number): boolean {
-  const fresh = [...health.members.keys()].filter((peer) => isFresh(peer, health, now))
+function isReachable(configuration: Configuration, health: ClusterHealth): boolean {
+  const fresh = [...health.members.keys()].filter((peer) => isFresh(peer, health))
   return voteResult(configuration, new Map(fresh.map((peer) => [peer, true]))) === 'won'
 }
 
-function isFresh(peer: PeerId, { self, heartbeatMs, members }: ClusterHealth, now: number): boolean {
-  return peer === self || now - (members.get(peer)?.heardAt ?? -Infinity) <= FRESH_HEARTBEATS * heartbeatMs
+function isFresh(peer: PeerId, { self, members }: ClusterHealth): boolean {
+  return peer === self || members.get(peer)?.isAnswering === true
 }

@@ -84,7 +84,7 @@ it.each([
   ['beside a session that never expires', 6000, ['change-members']],
 ])('a new folder is let in %s', (_, silentMs, expected) => {
   const { raft, returning, fed } = peerC()
-  const progress = new Map(['a', 'b'].map((peer) => [peer, newProgress('replicate', 2)]))
+  const progress = new Map(['a', 'b'].map((peer) => [peer, { ...newProgress('replicate', 2), round: 1 }]))
   raft.role = { name: 'leader', progress, firstIndex: 0, round: 1, successors: [], reads: [] }
   raft.commitIndex = 1
   returning.asked('b', 'new', 0)

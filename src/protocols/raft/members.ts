@@ -41,7 +41,7 @@ export function changeObstacle(raft: Raft<unknown>, change: Members): ChangeObst
   const present = membersOf(raft)
   const fresh = change.voters.filter((peer) => !present.voters.includes(peer))
   if (!fresh.every((peer) => hasCaughtUp(raft, progress.get(peer)))) return 'not-caught-up'
-  const answers = new Map([...progress].map(([peer, one]) => [peer, one.unheardBeats <= SILENT_BEATS]))
+  const answers = new Map([...progress].map(([peer, one]) => [peer, isAnswering(one)]))
   answers.set(raft.self, true)
   const joint = { voters: change.voters, outgoing: present.voters }
   return voteResult(joint, answers) === 'won' ? null : 'no-majority'
@@ -67,9 +67,14 @@ function safetyObstacle(raft: Raft<unknown>, change: Members): ChangeObstacle | 
   return change.voters.some((peer) => !isVoter(peer) && isSilent(peer)) ? 'not-caught-up' : null
 }
 
+/** A new leader has counted no silence yet, so a peer must also have answered in this term. */
+export function isAnswering({ round, match, unheardBeats }: Progress): boolean {
+  return (round > 0 || match > 0) && unheardBeats <= SILENT_BEATS
+}
+
 /** One message would bring it up to date. */
 export function hasCaughtUp({ log, options }: Raft<unknown>, progress: Progress | undefined): boolean {
-  if (progress === undefined || progress.unheardBeats > SILENT_BEATS) return false
+  if (progress === undefined || !isAnswering(progress)) return false
   return progress.match + options.maxEntriesPerAppend >= lastIndex(log)
 }
 
