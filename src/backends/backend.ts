@@ -74,7 +74,7 @@ export type LossReason =
    * leader of higher rank exists.
    */
   | 'superseded'
-  /** An operator or a foreign tool ended the grant at the store. */
+  /** The store ended the grant before the lease was over: an operator or a foreign tool did that, or data was lost. */
   | 'revoked'
   /** A health check at the store ended the grant. */
   | 'health-check'

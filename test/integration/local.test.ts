@@ -1,6 +1,6 @@
 /** Elections on one machine between real processes, which are killed and stopped. */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -136,6 +136,19 @@ describe('a leader', () => {
       type: 'vacant',
     })
   })
+})
+
+it.each([
+  ['its socket', 'session-lost'],
+  ['its socket and its election', 'revoked'],
+])('a leader that loses %s is told %s', async (_, reason) => {
+  const folder = mkdtempSync(join(tmpdir(), 'mandate-local-'))
+  const backend = local({ folder, leaseMs: 6000, onBackgroundFailure: () => undefined })
+  onTestFinished(() => backend.close().then(() => rmSync(folder, { recursive: true })))
+  const leadership = await createElection({ name: 'billing', backend }).campaign()
+  for (const id of readdirSync(join(folder, 'sessions'))) rmSync(join(folder, 'sessions', id, 'socket'))
+  if (reason === 'revoked') rmSync(join(folder, 'elections'), { recursive: true })
+  expect(await leadership.lost).toBe(reason)
 })
 
 it('a leader without a free descriptor fails to renew, and is not revoked', async () => {

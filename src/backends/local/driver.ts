@@ -13,7 +13,7 @@ import type {
 } from '../backend.ts'
 import { followLeader } from '../database/follow-leader.ts'
 import { Notices } from '../database/notices.ts'
-import type { StoreDriver } from '../session/store-driver.ts'
+import type { SessionEvents, StoreDriver } from '../session/store-driver.ts'
 import { cancelled, pause } from '../settled.ts'
 import { Folder, folderFailure, placeOf } from './folder.ts'
 import { listen, Lives } from './lives.ts'
@@ -76,9 +76,9 @@ export class LocalDriver implements StoreDriver, LocalHost {
     return scope
   }
 
-  async open(request: SessionRequest, _on: unknown, o: Cancellable): Promise<LocalSession> {
+  async open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<LocalSession> {
     try {
-      return await this.#open(request, o)
+      return await this.#open(request, on, o)
     } catch (error) {
       throw folderFailure(error, this.folder.path)
     }
@@ -86,6 +86,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
 
   async #open(
     { candidateId, leaseMs = this.#leaseMs }: SessionRequest,
+    on: SessionEvents,
     { signal }: Cancellable,
   ): Promise<LocalSession> {
     const scope = this.#prepare()
@@ -95,7 +96,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
       this.#sessions.delete(session)
       return listener.close()
     }
-    const session = new LocalSession(this, { id, candidateId, scope, leaseMs, end })
+    const session = new LocalSession(this, { id, candidateId, scope, leaseMs, end }, on)
     try {
       this.folder.writeLease(id, leaseMs)
       await this.#takeId(candidateId, id, signal)

@@ -1,7 +1,8 @@
 import type { Timer } from '../../seams/clock.ts'
 import type { BackendEnv, Metadata, SessionTicket } from '../backend.ts'
 import type { Notices } from '../database/notices.ts'
-import type { Claim, SessionDriver } from '../session/store-driver.ts'
+import { sessionGone } from '../session/failures.ts'
+import type { Claim, SessionDriver, SessionEvents } from '../session/store-driver.ts'
 import { placeOf } from './folder.ts'
 import type { Folder } from './folder.ts'
 
@@ -35,15 +36,17 @@ export class LocalSession implements SessionDriver {
   readonly grantedMs: number
   readonly #host: LocalHost
   readonly #open: OpenSession
+  readonly #on: SessionEvents
   /** The claims of this session, by place. */
   readonly #held = new Map<string, Claim>()
   #closeTimer: Timer | undefined
 
-  constructor(host: LocalHost, open: OpenSession) {
+  constructor(host: LocalHost, open: OpenSession, on: SessionEvents) {
     this.scope = open.scope
     this.grantedMs = open.leaseMs
     this.#host = host
     this.#open = open
+    this.#on = on
   }
 
   async acquire(claim: Claim): Promise<bigint> {
@@ -97,6 +100,8 @@ export class LocalSession implements SessionDriver {
     const close = (): void =>
       void this.close().catch((error: unknown) => env.report({ during: 'close of a session', error }))
     this.#closeTimer ??= env.clock.setTimer(this.grantedMs, close)
+    this.check()
+    this.#on.ended('session-lost', sessionGone())
     return undefined
   }
 
