@@ -109,7 +109,7 @@ function vacancyFor(self: ShownReplica, replicas: readonly Located[], plan: Clus
     return turns.length < members.length || taken.includes(id) ? [] : { id, turn: Math.max(...turns) + 1 }
   })
   const ready = replicas.filter(isReady)
-  const rank = ready.toSorted(byFailedClaims).findIndex(({ replica }) => replica.storageId === self.storageId)
+  const rank = ready.toSorted(byFailedClaim).findIndex(({ replica }) => replica.storageId === self.storageId)
   const isTwin = replicas.some(
     ({ replica }) => replica.id === self.id && replica.storageId !== self.storageId,
   )
@@ -136,8 +136,8 @@ function strangeness(self: ShownReplica, { address, replica }: Located): string 
 }
 
 /** A spare that cannot reach the Raft leader would otherwise claim the same vote again and again. */
-function byFailedClaims(a: Located, b: Located): number {
-  return (a.replica.failedClaims ?? 0) - (b.replica.failedClaims ?? 0) || byAge(a, b)
+function byFailedClaim(a: Located, b: Located): number {
+  return (a.replica.claimFailedAt ?? 0) - (b.replica.claimFailedAt ?? 0) || byAge(a, b)
 }
 
 /** By the wall clocks of the replicas, so that all see the same order. */

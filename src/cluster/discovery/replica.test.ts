@@ -223,6 +223,24 @@ describe('Replica', () => {
     expect(world.processes.get('e')?.replica.isMember).toBe(true)
   })
 
+  it('a spare claims again two minutes after a failed claim, also if the next spare waits for it', () => {
+    const world = new World()
+    for (const id of 'abc') world.start(id)
+    world.run(3000)
+    const spare = world.start('d')
+    world.blocked.add('d')
+    world.stop('c')
+    world.run(1000)
+    spare.leave()
+    world.blocked.clear()
+    // Like a spare of an older version, which ranks by age alone.
+    world.start('e').saw = () => undefined
+    world.run(119_000)
+    expect(spare.voter).toBeNull()
+    world.run(2000)
+    expect(spare.voter).toBe('c')
+  })
+
   it.each(['a', 'c'])('the others found a cluster without %s, which cannot write', (full) => {
     const world = new World()
     for (const id of 'abc') {

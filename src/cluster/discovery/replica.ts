@@ -28,6 +28,8 @@ const NEXT_FOUNDER_MS = 10_000
  * decided at the last moment.
  */
 const ACCEPT_MS = 5000
+/** A spare shows a failed claim for this time. Older versions ignore it, and may wait for this spare meanwhile. */
+const FAILED_CLAIM_MS = 120_000
 const MICROS = 1000
 
 export class Replica {
@@ -54,7 +56,7 @@ export class Replica {
   /** Undefined: this replica has not looked at the others since it is a voter. */
   #watch: VoterWatch | undefined
   #isLeaving = false
-  #failedClaims = 0
+  #failedClaim: { readonly wallMs: number; readonly untilMs: number } | undefined
   /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
   #cannotWrite = false
   /** A write in the background has failed. */
@@ -80,6 +82,7 @@ export class Replica {
   get shown(): ShownReplica {
     const { id, cluster, expect, hasDisk, clock, leaseMaxMs } = this.#options
     const { storageId, plan, voter, voters, highestToken, longestLeaseMs } = this.#saved
+    const failed = this.#failedClaim
     return credible({
       id,
       storageId,
@@ -95,7 +98,7 @@ export class Replica {
       voters: voters ?? (this.#seesCluster ? undefined : this.#foundVoters),
       ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
       ...(this.#isUnavailable && { isStopping: true }),
-      ...(this.#failedClaims > 0 && { failedClaims: this.#failedClaims }),
+      ...(failed !== undefined && clock.monotonicMs() < failed.untilMs && { claimFailedAt: failed.wallMs }),
       // The clock stays ahead of the tokens, because no cluster gives one each microsecond.
       highestToken: Math.max(highestToken, Math.floor(clock.wallMs()) * MICROS - 1, this.#highestFoundToken),
       longestLeaseMs: Math.max(longestLeaseMs, leaseMaxMs),
@@ -291,7 +294,6 @@ export class Replica {
 
   #begin(): void {
     this.#keep({ ...this.#saved, isMember: true })
-    this.#failedClaims = 0
     this.#foundVoters = undefined
     this.#watch = undefined
     this.#waits = null
@@ -299,11 +301,15 @@ export class Replica {
 
   /** Becomes another replica without data. `known`: the leaderships in the cluster that it leaves. */
   leave(known: Leaderships = this.#saved): void {
-    const { random } = this.#options
+    const { random, clock } = this.#options
     this.#isLeaving = false
     this.#watch = undefined
     const { highestToken, longestLeaseMs, voter, isMember } = this.#saved
-    if (voter !== undefined && !isMember) this.#failedClaims += 1
+    if (voter !== undefined && !isMember)
+      this.#failedClaim = {
+        wallMs: Math.max(0, clock.wallMs()),
+        untilMs: clock.monotonicMs() + FAILED_CLAIM_MS,
+      }
     this.#keep({
       ...{ storageId: random.id(), plan: null, isMember: false },
       highestToken: Math.max(highestToken, known.highestToken),

@@ -62,8 +62,8 @@ export interface ShownReplica extends Leaderships {
   readonly vacant?: readonly Voter[] | undefined
   /** It stops soon, or cannot write. So it takes no vote. */
   readonly isStopping?: boolean | undefined
-  /** How often it has claimed a vote and was not let in, since it last voted. */
-  readonly failedClaims?: number | undefined
+  /** When it gave up a vote that it could not use, by its wall clock. Absent: it has not done so lately. */
+  readonly claimFailedAt?: number | undefined
   /** The reason why the replica is in no cluster yet. */
   readonly waits: string | null
 }
@@ -96,7 +96,7 @@ export const shownReplica = object<ShownReplica>({
   voters: optional(voterReplicas),
   vacant: optional(list(voter, 63)),
   isStopping: optional(flag),
-  failedClaims: optional(count),
+  claimFailedAt: optional(duration),
   highestToken: count,
   longestLeaseMs: duration,
 })
