@@ -20,8 +20,8 @@ import type { ReplicaSearch } from './replica-search.ts'
 import { viewOfReplicas, withoutFormerVoter } from './view-of-replicas.ts'
 import { reasonIn } from './view-without-cluster.ts'
 
-/** The texts name addresses, which may change for ever. */
-const REPORTS_KEPT = 50
+/** A failure that comes back after this time belongs to a new outage. */
+const OUTAGE_GAP_MS = 600_000
 
 export interface ClusterLivesOptions {
   readonly cluster: string
@@ -78,7 +78,8 @@ export class ClusterLives {
   readonly #parts: ClusterLivesParts
   readonly #observed = new Set<Observed>()
   #begins = deferred<Life>()
-  readonly #reported = new Set<string>()
+  /** By text: when the failure last happened. */
+  readonly #reported = new Map<string, number>()
   #following = Promise.resolve()
 
   constructor(options: ClusterLivesOptions, parts: ClusterLivesParts) {
@@ -137,14 +138,14 @@ export class ClusterLives {
     return viewOfReplicas(isReplaced ? withoutFormerVoter(view, voter, peers[voter] ?? '') : view, replicas)
   }
 
-  /** Reports each text once until the next cluster begins. The causes of one outage often alternate. */
+  /** Reports each text once in an outage, whose causes often alternate. */
   report(during: string, error: unknown): void {
     if (this.#parts.signal.aborted) return
     const text = String(error)
-    if (this.#reported.has(text)) return
-    if (this.#reported.size >= REPORTS_KEPT) this.#reported.clear()
-    this.#reported.add(text)
-    this.#parts.env.report({ during, error })
+    const now = this.#parts.env.clock.monotonicMs()
+    for (const [old, at] of this.#reported) if (now - at > OUTAGE_GAP_MS) this.#reported.delete(old)
+    if (!this.#reported.has(text)) this.#parts.env.report({ during, error })
+    this.#reported.set(text, now)
   }
 
   /** Takes part in the cluster that was found or founded, in place of the one before. */

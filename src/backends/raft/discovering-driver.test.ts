@@ -82,9 +82,9 @@ it('reports a token base that was added later, and applies it to the next cluste
   expect(replica.shown.highestToken).toBe(3e15)
 })
 
-it('reports each cause once, although the causes alternate', async () => {
+it('reports each cause once in an outage, although the causes alternate', async () => {
   const clock = manualClock()
-  const causes = ['no answer', 'no route']
+  let causes = ['no answer', 'no route']
   const reports: string[] = []
   let looks = 0
   const options: Partial<DiscoveringOptions> = {
@@ -96,7 +96,11 @@ it('reports each cause once, although the causes alternate', async () => {
   })
   await driver.start()
   await clock.advanceAsync(3000)
-  await driver.close()
   expect(looks).toBeGreaterThan(4)
-  expect(reports).toEqual(causes)
+  causes = ['no name']
+  await clock.advanceAsync(601_000)
+  causes = ['no route']
+  await clock.advanceAsync(1000)
+  await driver.close()
+  expect(reports).toEqual(['no answer', 'no route', 'no name', 'no route'])
 })
