@@ -9,7 +9,7 @@ import {
 } from '../../protocols/paxos/proposer/proposer.ts'
 import { electionInstance } from '../../protocols/paxos/proposer/state.ts'
 import type { Instance } from '../../protocols/paxos/types.ts'
-import type { Clock, Instant } from '../../seams/clock.ts'
+import type { Clock, Instant, Timer } from '../../seams/clock.ts'
 import type { CandidacyRequest } from '../backend.ts'
 import type { CandidacyProtocol } from '../logless/candidacy.ts'
 import type { SessionLife } from '../logless/engine.ts'
@@ -45,6 +45,9 @@ export class PaxosCandidacies {
   readonly #asking = new Set<Instance>()
   /** Campaigns that have not begun yet. */
   readonly #toAsk = new Map<Instance, () => void>()
+  /** Campaigns that have begun since the last pause. */
+  #begun = 0
+  #pause: Timer | undefined
 
   constructor(options: CandidaciesOptions) {
     this.#options = options
@@ -99,10 +102,21 @@ export class PaxosCandidacies {
   campaignNext(): void {
     for (const [instance, ask] of this.#toAsk) {
       if (this.#asking.size >= ASKING_MAX) return
+      if (this.#begun >= ASKING_MAX) return this.#letTimersRun()
+      this.#begun += 1
       this.#toAsk.delete(instance)
       this.#asking.add(instance)
       ask()
     }
+  }
+
+  /** A single peer answers its own sessions in microtasks, so campaigns alone could keep every keepalive back. */
+  #letTimersRun(): void {
+    this.#pause ??= this.#options.clock.setTimer(0, () => {
+      this.#pause = undefined
+      this.#begun = 0
+      this.campaignNext()
+    })
   }
 
   /** Campaigns without an answer make room for others. */
@@ -148,6 +162,7 @@ export class PaxosCandidacies {
 
   /** The session is over, and releases everything with it. */
   stop(): void {
+    this.#pause?.cancel()
     this.#leavings.endAll(true)
   }
 }

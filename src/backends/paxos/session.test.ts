@@ -6,7 +6,7 @@ import { seededRandom } from '../../testing/seeded-random.ts'
 import type { SessionLife } from '../logless/engine.ts'
 import { PaxosSession } from './session.ts'
 
-it('campaigns in two hundred elections at a time', () => {
+it('campaigns in two hundred elections at a time, and lets timers run in between', () => {
   const asked: PaxosRequest[] = []
   const soon: (() => void)[] = []
   const nothing = (): void => undefined
@@ -41,6 +41,8 @@ it('campaigns in two hundred elections at a time', () => {
     }
     for (const peer of ['a', 'b']) session.heard(peer, [held])
   }
+  expect(prepares()).toHaveLength(200)
+  env.clock.advance(1)
   expect(prepares()).toHaveLength(250)
   session.stop()
 })
