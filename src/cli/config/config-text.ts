@@ -22,6 +22,8 @@ export async function readStructured(path: string, problems: string[]): Promise<
   }
   try {
     const text = decodeLines(readFileSync(path))
+    // First, because the checks for YAML would give wrong advice for broken JSON.
+    const json = extension === '.json' ? fromJson(text) : undefined
     const { isScalar, parseDocument, visit } = await import('yaml')
     const document: Document = parseDocument(oneDocument(text))
     // A key may be an id that looks like a number.
@@ -45,7 +47,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
     const twice = document.errors.find(({ code }) => code === 'DUPLICATE_KEY')
     if (twice !== undefined) throw new Error(yamlProblem(twice))
     // JSON is YAML as well, so this document knows how the values of both are spelled.
-    const content: unknown = extension === '.json' ? fromJson(text) : fromYaml(document, text)
+    const content: unknown = extension === '.json' ? json : fromYaml(document, text)
     // A file may hold nothing but comments.
     if (content === null || content === undefined) return nothing
     if (!isRecord(content)) {

@@ -258,6 +258,11 @@ test.each([
   expect(await messageOf(resolve({ config: file(name, text) }))).toContain(problem)
 })
 
+test('a comment in JSON is refused as JSON, and not with advice for YAML', async () => {
+  const config = file('comment.json', '{ "id": "a", // of this replica\n"lease": "3s", // at least\n}')
+  expect(await messageOf(resolve({ config }))).toMatch(/it is not valid JSON: .* line 1/)
+})
+
 test.each([
   'curl -fsS -u admin:hunter2 http://db',
   'mysqladmin -phunter2 ping',
