@@ -137,12 +137,16 @@ describe('deploy/Dockerfile', () => {
   })
 })
 
+it('takes a command in the form of a Dockerfile', () => {
+  expect(asked({ command: '["node","my job.js", "-v"]' }).command).toEqual(['node', 'my job.js', '-v'])
+})
+
 it.each([
   ['node migrate.js && node main.js', true],
   ['node migrate.js; node main.js', true],
   ['node main.js --port=$PORT', true],
   ['node main.js --port=$(PORT)', false],
-  ['["node", "main.js"]', true],
+  ["['node', 'main.js']", true],
   ['node main.js --port $PORT', true],
   ['DEBUG=1 node main.js', true],
   ['node main.js 2>log', true],

@@ -7,6 +7,7 @@ import { MandateError } from '../../errors.ts'
 import type { CommandContext } from '../command.ts'
 import { wantsJson } from '../config/config.ts'
 import { holdsControl } from '../../system/control-characters.ts'
+import { jsonIn } from '../../clients/foreign-data.ts'
 import { makeFolders } from '../../system/make-folders.ts'
 import { exitCode } from '../exit-codes.ts'
 import { parseBoolean } from '../config/setting.ts'
@@ -80,8 +81,11 @@ export function planOf({ flags, operands, env }: CommandContext): ManifestPlan {
   }
 }
 
-/** Quotes keep blanks together, as in a shell. Other characters have no special meaning. */
+/** Quotes keep blanks together, as in a shell. A list in JSON is taken word by word, as in a Dockerfile. */
 function commandOf(text: string): readonly string[] {
+  const list = jsonIn(text)
+  const isWord = (word: unknown): word is string => typeof word === 'string' && !holdsControl(word)
+  if (Array.isArray(list) && list.length > 0 && list.every(isWord)) return list
   const quotes = /"([^"]*)"|'([^']*)'/g
   const words = text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
   // A shell would take this backslash for an escape.
@@ -96,7 +100,7 @@ function commandOf(text: string): readonly string[] {
   )
 }
 
-/** Also true for a list in JSON, as a Dockerfile has it. A word with blanks was quoted, and may be a script. */
+/** Also true for a list that is not valid JSON. A word with blanks was quoted, and may be a script. */
 export function isForShell(words: readonly string[]): boolean {
   const unquoted = words.filter((word, index) => !word.includes(' ') && words[index - 1] !== '-c')
   return (
