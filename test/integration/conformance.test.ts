@@ -58,10 +58,12 @@ const setup: ConformanceSetup = {
 
 const cases = backendConformance(setup)
 
-describe.concurrent(setup.name, () => {
+describe(setup.name, () => {
   for (const { theme, name, skipped, run } of cases) {
+    // These must keep a short lease for seconds, and the peers of other cases would share their thread.
+    const concurrent = !name.includes('costs nobody the leadership')
     if (themes.includes(theme) && skipped === undefined)
-      it(`${theme}: ${name}`, () => unlessStalled(run, timing.heartbeatMs))
+      it(`${theme}: ${name}`, { concurrent }, () => unlessStalled(run, timing.heartbeatMs))
   }
 })
 
