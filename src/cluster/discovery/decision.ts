@@ -30,10 +30,11 @@ export type Decision =
 /** `isForced`: the user has seen the replicas, and founds a cluster of them whatever else may run. */
 export function decide(self: ShownReplica, view: View, isForced = false): Decision {
   const replicas = replicasIn(view)
+  const own = replicas.filter(({ replica }) => replica.cluster === self.cluster)
+  const [running] = plansIn(own)
+  if (running !== undefined) return { is: 'join', plan: running, voter: vacancyFor(self, own, running) }
   const stranger = replicas.find(({ replica }) => isStranger(self, replica))
   if (stranger !== undefined) return wait(strangeness(self, stranger))
-  const [running] = plansIn(replicas)
-  if (running !== undefined) return { is: 'join', plan: running, voter: vacancyFor(self, replicas, running) }
   const obstacle = isForced ? undefined : vetoIn(view, replicas)
   if (obstacle !== undefined) return wait(obstacle)
   const blank = replicas.filter(({ replica }) => replica.plan === null).toSorted(byAge)
@@ -125,9 +126,8 @@ function vetoIn(view: View, replicas: readonly Located[]): string | undefined {
   return busy && `${busy.replica.id} at ${busy.address} takes part in a founding`
 }
 
-/** Members of a cluster that runs may have been started with another number. */
-function isStranger(self: ShownReplica, { cluster, expect, isMember }: ShownReplica): boolean {
-  return cluster !== self.cluster || (expect !== self.expect && !isMember)
+function isStranger(self: ShownReplica, { cluster, expect }: ShownReplica): boolean {
+  return cluster !== self.cluster || expect !== self.expect
 }
 
 function strangeness(self: ShownReplica, { address, replica }: Located): string {

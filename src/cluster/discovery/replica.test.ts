@@ -199,6 +199,21 @@ describe('Replica', () => {
     expect(world.voters()).toMatchObject({ d: 'b', e: 'c' })
   })
 
+  it.each([{ expect: 5 }, { cluster: 'biling' }])(
+    'a replica with %j keeps no spare from a vote',
+    (options) => {
+      const world = new World()
+      for (const id of 'abc') world.start(id)
+      world.run(3000)
+      world.start('d')
+      world.clock.advance(10)
+      world.start('stray', options)
+      world.stop('c')
+      world.run(1000)
+      expect(world.voters()).toMatchObject({ d: 'c', stray: null })
+    },
+  )
+
   it('spares that are not let in take turns, until one of them is', () => {
     const world = new World()
     for (const id of 'abc') world.start(id)
