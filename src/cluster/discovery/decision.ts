@@ -20,9 +20,14 @@ import {
   type VoterReplica,
 } from './shown-replica.ts'
 
+/** A voter that this replica may take over. `rank`: the number of spares that claim it before this one. */
+export interface Vacancy {
+  readonly voter: Voter
+  readonly rank: number
+}
+
 export type Decision =
-  /** `voter`: to be taken over by this replica. */
-  | { readonly is: 'join'; readonly plan: ClusterPlan; readonly voter: Voter | undefined }
+  | { readonly is: 'join'; readonly plan: ClusterPlan; readonly vacancy: Vacancy | undefined }
   | { readonly is: 'wait'; readonly reason: string }
   /** `rank`: the number of replicas that propose a founding before this one. */
   | { readonly is: 'found'; readonly members: readonly Located[]; readonly rank: number }
@@ -32,7 +37,7 @@ export function decide(self: ShownReplica, view: View, isForced = false): Decisi
   const replicas = replicasIn(view)
   const own = replicas.filter(({ replica }) => replica.cluster === self.cluster)
   const [running] = plansIn(own)
-  if (running !== undefined) return { is: 'join', plan: running, voter: vacancyFor(self, own, running) }
+  if (running !== undefined) return { is: 'join', plan: running, vacancy: vacancyFor(self, own, running) }
   const stranger = replicas.find(({ replica }) => isStranger(self, replica))
   if (stranger !== undefined) return wait(strangeness(self, stranger))
   const obstacle = isForced ? undefined : vetoIn(view, replicas)
@@ -97,9 +102,13 @@ const wait = (reason: string): Decision => ({ is: 'wait', reason })
 
 /**
  * Only voters that all members miss are taken over, so that a replica behind a partition takes none that is alive.
- * Each spare takes another voter.
+ * The spares are dealt to the vacant voters in turn.
  */
-function vacancyFor(self: ShownReplica, replicas: readonly Located[], plan: ClusterPlan): Voter | undefined {
+function vacancyFor(
+  self: ShownReplica,
+  replicas: readonly Located[],
+  plan: ClusterPlan,
+): Vacancy | undefined {
   const members = votersIn(replicas, plan)
   const taken = replicas.flatMap(({ replica }) =>
     replica.plan?.id === plan.id && !replica.isMember ? voterOf(replica).id : [],
@@ -110,11 +119,12 @@ function vacancyFor(self: ShownReplica, replicas: readonly Located[], plan: Clus
     return turns.length < members.length || taken.includes(id) ? [] : { id, turn: Math.max(...turns) + 1 }
   })
   const ready = replicas.filter(isReady)
-  const rank = ready.toSorted(byFailedClaim).findIndex(({ replica }) => replica.storageId === self.storageId)
+  const place = ready.toSorted(byFailedClaim).findIndex(({ replica }) => replica.storageId === self.storageId)
   const isTwin = replicas.some(
     ({ replica }) => replica.id === self.id && replica.storageId !== self.storageId,
   )
-  return isTwin ? undefined : vacant[rank]
+  const voter = isTwin || place === -1 ? undefined : vacant[place % vacant.length]
+  return voter && { voter, rank: Math.floor(place / vacant.length) }
 }
 
 function vetoIn(view: View, replicas: readonly Located[]): string | undefined {

@@ -238,22 +238,25 @@ describe('Replica', () => {
     expect(world.processes.get('e')?.replica.isMember).toBe(true)
   })
 
-  it('a spare claims again two minutes after a failed claim, also if the next spare waits for it', () => {
+  it('spares that claim no vote delay the next spare by three seconds each', () => {
     const world = new World()
     for (const id of 'abc') world.start(id)
     world.run(3000)
-    const spare = world.start('d')
-    world.blocked.add('d')
+    // Its look-up fails, or it is cut off from the voters.
+    world.start('d').saw = () => undefined
+    world.clock.advance(10)
+    world.start('twin', { id: 'a' })
+    for (const id of 'ef') {
+      world.clock.advance(10)
+      world.start(id)
+    }
     world.stop('c')
+    world.run(5500)
+    expect(world.voters()).toMatchObject({ e: null, f: null })
     world.run(1000)
-    spare.leave()
-    world.blocked.clear()
-    // Like a spare of an older version, which ranks by age alone.
-    world.start('e').saw = () => undefined
-    world.run(119_000)
-    expect(spare.voter).toBeNull()
-    world.run(2000)
-    expect(spare.voter).toBe('c')
+    expect(world.voters()).toMatchObject({ e: 'c', f: null })
+    world.run(10_000)
+    expect(world.voters()).toMatchObject({ d: null, twin: null, e: 'c', f: null })
   })
 
   it.each(['a', 'c'])('the others found a cluster without %s, which cannot write', (full) => {

@@ -8,7 +8,7 @@
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { credible, type Leaderships } from '../founding.ts'
-import { awayWithFolders, decide, hasRunningCluster } from './decision.ts'
+import { awayWithFolders, decide, hasRunningCluster, type Vacancy } from './decision.ts'
 import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 import {
   replicasIn,
@@ -16,6 +16,7 @@ import {
   type Located,
   type ShownReplica,
   type View,
+  type Voter,
   type VoterReplica,
 } from './shown-replica.ts'
 import { foundersOf, learnVoters } from './voter-replicas.ts'
@@ -23,13 +24,13 @@ import { VoterWatch } from './voter-watch.ts'
 
 /** The next oldest replica proposes a plan if the one before it does not. */
 const NEXT_FOUNDER_MS = 10_000
+/** The next spare claims a vote if the one before it does not, which may be cut off. Spares look every 2 s. */
+const NEXT_SPARE_MS = 3000
 /**
  * The time limit for the founder until all members have accepted. Members wait longer, because the founder may have
  * decided at the last moment.
  */
 const ACCEPT_MS = 5000
-/** A spare shows a failed claim for this time. Older versions ignore it, and may wait for this spare meanwhile. */
-const FAILED_CLAIM_MS = 120_000
 const MICROS = 1000
 
 export class Replica {
@@ -48,6 +49,8 @@ export class Replica {
   #isForced = false
   /** Since when this replica could found a cluster. */
   #enoughSince: number | undefined
+  /** Since when this replica has seen a vote that no spare claims. */
+  #vacantSince: number | undefined
   /** When this replica accepted its plan. */
   #acceptedAt: number
   /** For a founder: the members that have accepted its plan, by storage id. */
@@ -56,7 +59,7 @@ export class Replica {
   /** Undefined: this replica has not looked at the others since it is a voter. */
   #watch: VoterWatch | undefined
   #isLeaving = false
-  #failedClaim: { readonly wallMs: number; readonly untilMs: number } | undefined
+  #claimFailedAt: number | undefined
   /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
   #cannotWrite = false
   /** A write in the background has failed. */
@@ -82,7 +85,6 @@ export class Replica {
   get shown(): ShownReplica {
     const { id, cluster, expect, hasDisk, clock, leaseMaxMs } = this.#options
     const { storageId, plan, voter, voters, highestToken, longestLeaseMs } = this.#saved
-    const failed = this.#failedClaim
     return credible({
       id,
       storageId,
@@ -98,7 +100,7 @@ export class Replica {
       voters: voters ?? (this.#seesCluster ? undefined : this.#foundVoters),
       ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
       ...(this.#isUnavailable && { isStopping: true }),
-      ...(failed !== undefined && clock.monotonicMs() < failed.untilMs && { claimFailedAt: failed.wallMs }),
+      claimFailedAt: this.#claimFailedAt,
       // The clock stays ahead of the tokens, because no cluster gives one each microsecond.
       highestToken: Math.max(highestToken, Math.floor(clock.wallMs()) * MICROS - 1, this.#highestFoundToken),
       longestLeaseMs: Math.max(longestLeaseMs, leaseMaxMs),
@@ -198,8 +200,9 @@ export class Replica {
     const decision = decide(this.shown, view, this.#isForced)
     this.#seesCluster = decision.is === 'join'
     this.#waits = decision.is === 'wait' ? decision.reason : null
+    const voter = this.#voterToClaim(decision.is === 'join' ? decision.vacancy : undefined, now)
     if (decision.is === 'join') {
-      const { plan, voter } = decision
+      const { plan } = decision
       this.#foundVoters = learnVoters(plan, view, this.#found?.id === plan.id ? this.#foundVoters : undefined)
       this.#found = plan
       if (plan.tokenFloor > this.#highestFoundToken)
@@ -217,6 +220,13 @@ export class Replica {
     else if (isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
     else if (isForced || now - this.#enoughSince >= rank * NEXT_FOUNDER_MS) this.#propose(members)
     else this.#waits = `${members[0]?.replica.id} founds the cluster`
+  }
+
+  #voterToClaim(vacancy: Vacancy | undefined, now: number): Voter | undefined {
+    const since = this.#vacantSince ?? now
+    const isDue = vacancy !== undefined && now - since >= vacancy.rank * NEXT_SPARE_MS
+    this.#vacantSince = vacancy === undefined || isDue ? undefined : since
+    return isDue ? vacancy.voter : undefined
   }
 
   #tryDisk(): void {
@@ -305,11 +315,7 @@ export class Replica {
     this.#isLeaving = false
     this.#watch = undefined
     const { highestToken, longestLeaseMs, voter, isMember } = this.#saved
-    if (voter !== undefined && !isMember)
-      this.#failedClaim = {
-        wallMs: Math.max(0, clock.wallMs()),
-        untilMs: clock.monotonicMs() + FAILED_CLAIM_MS,
-      }
+    if (voter !== undefined && !isMember) this.#claimFailedAt = Math.max(0, clock.wallMs())
     this.#keep({
       ...{ storageId: random.id(), plan: null, isMember: false },
       highestToken: Math.max(highestToken, known.highestToken),
