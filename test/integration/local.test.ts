@@ -1,6 +1,6 @@
 /** Elections on one machine between real processes, which are killed and stopped. */
-import { execFile } from 'node:child_process'
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { execFile, execSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -139,15 +139,18 @@ describe('a leader', () => {
 })
 
 it.each([
-  ['its socket', 'session-lost'],
-  ['its socket and its election', 'revoked'],
-])('a leader that loses %s is told %s', async (_, reason) => {
+  ['sessions/*/socket', 'session-lost'],
+  ['sessions/*', 'revoked'],
+  ['sessions/*/socket elections/*', 'revoked'],
+])('a leader with a guard that loses %s is told %s', async (files, reason) => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-local-'))
   const backend = local({ folder, leaseMs: 6000, onBackgroundFailure: () => undefined })
   onTestFinished(() => backend.close().then(() => rmSync(folder, { recursive: true })))
-  const leadership = await createElection({ name: 'billing', backend }).campaign()
-  for (const id of readdirSync(join(folder, 'sessions'))) rmSync(join(folder, 'sessions', id, 'socket'))
-  if (reason === 'revoked') rmSync(join(folder, 'elections'), { recursive: true })
+  const leadership = await createElection({ name: 'billing', backend, candidate: { id: 'a' } }).campaign()
+  const { session } = await backend.share({ candidateId: 'a' }, {})
+  session.ticket?.()
+  // Blocks, so that no renewal sees a part of it.
+  execSync(`rm -r ${files}`, { cwd: folder })
   expect(await leadership.lost).toBe(reason)
 })
 

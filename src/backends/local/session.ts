@@ -101,7 +101,8 @@ export class LocalSession implements SessionDriver {
       void this.close().catch((error: unknown) => env.report({ during: 'close of a session', error }))
     this.#closeTimer ??= env.clock.setTimer(this.grantedMs, close)
     this.check()
-    this.#on.ended('session-lost', sessionGone())
+    // A process that starts now waits only for a guard. Without one it may lead at once, which is a revocation.
+    if (this.#isKept(`sessions/${this.#open.id}/guard`)) this.#on.ended('session-lost', sessionGone())
     return undefined
   }
 
