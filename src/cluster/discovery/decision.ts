@@ -124,7 +124,10 @@ function vacancyFor(
     ({ replica }) => replica.id === self.id && replica.storageId !== self.storageId,
   )
   const voter = isTwin || place === -1 ? undefined : vacant[place % vacant.length]
-  return voter && { voter, rank: Math.floor(place / vacant.length) }
+  const rank = Math.floor(place / vacant.length)
+  // The spares before this one may have a good reason not to claim: they see a member that reaches the voter.
+  const seesEnough = rank === 0 || members.length >= majoritySize(plan.members.length)
+  return voter !== undefined && seesEnough ? { voter, rank } : undefined
 }
 
 function vetoIn(view: View, replicas: readonly Located[]): string | undefined {

@@ -436,6 +436,33 @@ describe('Replica', () => {
     expect(d.voter).toBe('c')
   })
 
+  /** The view of the younger of two spares, in which the members `missing` name `voter` as vacant. */
+  function viewWithVacancy(world: World, missing: string, voter: string): View {
+    const answerOf = (id: string): Answer => {
+      const answer = world.answerOf(`${id}:1`)
+      if (answer.is !== 'replica' || !missing.includes(id)) return answer
+      return { is: 'replica', replica: { ...answer.replica, vacant: [{ id: voter, turn: 0 }] } }
+    }
+    return new Map(`${missing}de`.split('').map((id) => [`${id}:1`, answerOf(id)]))
+  }
+
+  it.each([
+    ['claims a vote that a majority of the members has missed for 3 s', 'ab', 'ab', 'c', 'c'],
+    ['claims no vote on the word of a minority', 'a', 'a', 'c', null],
+    ['waits anew for another vote', 'ab', 'ac', 'b', null],
+  ])('the second spare %s', (_, first, second, voter, claimed) => {
+    const world = new World()
+    for (const id of 'abc') world.start(id)
+    world.run(3000)
+    world.start('d')
+    world.clock.advance(10)
+    const spare = world.start('e')
+    spare.saw(viewWithVacancy(world, first, 'c'), new Set())
+    world.clock.advance(3000)
+    spare.saw(viewWithVacancy(world, second, voter), new Set())
+    expect(spare.voter).toBe(claimed)
+  })
+
   it('leaves a cluster that cannot have a majority again, and founds the next one', () => {
     const world = new World()
     for (const id of ['a', 'b', 'c']) world.start(id)

@@ -49,8 +49,8 @@ export class Replica {
   #isForced = false
   /** Since when this replica could found a cluster. */
   #enoughSince: number | undefined
-  /** Since when this replica has seen a vote that no spare claims. */
-  #vacantSince: number | undefined
+  /** The vote that no spare claims, and since when this replica has seen that. */
+  #unclaimed: (Voter & { readonly since: number }) | undefined
   /** When this replica accepted its plan. */
   #acceptedAt: number
   /** For a founder: the members that have accepted its plan, by storage id. */
@@ -223,10 +223,14 @@ export class Replica {
   }
 
   #voterToClaim(vacancy: Vacancy | undefined, now: number): Voter | undefined {
-    const since = this.#vacantSince ?? now
-    const isDue = vacancy !== undefined && now - since >= vacancy.rank * NEXT_SPARE_MS
-    this.#vacantSince = vacancy === undefined || isDue ? undefined : since
-    return isDue ? vacancy.voter : undefined
+    const before = this.#unclaimed
+    this.#unclaimed = undefined
+    if (vacancy === undefined) return undefined
+    const { voter, rank } = vacancy
+    const since = before?.id === voter.id && before.turn === voter.turn ? before.since : now
+    if (now - since >= rank * NEXT_SPARE_MS) return voter
+    this.#unclaimed = { ...voter, since }
+    return undefined
   }
 
   #tryDisk(): void {
@@ -304,7 +308,7 @@ export class Replica {
 
   #begin(): void {
     this.#keep({ ...this.#saved, isMember: true })
-    this.#foundVoters = undefined
+    this.#foundVoters = this.#claimFailedAt = undefined
     this.#watch = undefined
     this.#waits = null
   }
