@@ -91,3 +91,16 @@ it.each([
   returning.letIn({ silentSessions: () => [{ silentMs, leaseMs: 2000 }] }, 0)
   expect(fed).toEqual(expected)
 })
+
+it.each([
+  ['loses its vote', peers, ['change-members']],
+  ['is not let in again', ['a', 'c'], []],
+])('a peer that is being replaced, and comes back without its folder, %s', (_, voters, expected) => {
+  const { raft, returning, fed } = peerC({ voters, wanted: { a: 'a', c: 'c', d: 'd' } })
+  const progress = new Map([['a', { ...newProgress('replicate', 2), round: 1 }]])
+  raft.role = { name: 'leader', progress, firstIndex: 0, round: 1, successors: [], reads: [] }
+  raft.commitIndex = 1
+  returning.asked('b', 'new', 0)
+  returning.letIn({ silentSessions: () => [] }, 0)
+  expect(fed).toEqual(expected)
+})

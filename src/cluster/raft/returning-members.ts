@@ -109,8 +109,9 @@ export class ReturningMembers {
     const { raft } = this.#parts
     for (const [peer, { storageId, since }] of this.#waiting) {
       const members = admission(raft.raft, peer, storageId)
-      const { wanted = { [peer]: '' } } = membersOf(raft.raft)
-      if (members === undefined || wanted[peer] === undefined) {
+      const { wanted = { [peer]: '' }, voters } = membersOf(raft.raft)
+      // A peer that is being replaced is not let in again, but its lost folder must not count as a voter.
+      if (members === undefined || (wanted[peer] === undefined && !voters.includes(peer))) {
         this.#waiting.delete(peer)
         continue
       }
