@@ -10,7 +10,7 @@ import { embeddedBackend } from './embedded-backend.ts'
 import { checkEmbeddedOptions } from './embedded/options.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import { discoveringBackend, type DiscoveryOptions } from './discovering-backend.ts'
-import { checkAdded } from './raft/change-members.ts'
+import { checkChange } from './raft/change-members.ts'
 import { RaftDriver } from './raft/driver.ts'
 import type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
 
@@ -37,7 +37,7 @@ export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
   })
   return Object.assign(backend, {
     changeMembers: async (change: MembersChange, o: Cancellable = {}) => {
-      checkAdded(change)
+      checkChange(change)
       await driver.changeMembers(change, o)
     },
   })

@@ -93,6 +93,22 @@ it('an added peer needs an address, and another id than the one that it replaces
   await expect(replaced).rejects.toThrow("'a' cannot replace itself")
 })
 
+it.each<[unknown, string]>([
+  [{ remove: 'c' }, "remove is 'c': expected a list of ids"],
+  [{ remove: [3] }, 'expected a list of ids'],
+  [{ remove: new Set('c') }, 'expected a list of ids'],
+  [{ add: ['h:1'] }, 'expected an object such as'],
+  [{ add: new Map([['d', 'h:1']]) }, 'expected an object such as'],
+  [{ removes: ['c'] }, 'the options are add, remove'],
+  [undefined, 'an object with add, remove'],
+])('a change of the shape %j is refused before it is sent', async (change, problem) => {
+  const backend = raft({ peers: { a: '127.0.0.1:1' } })
+  await expect(backend.changeMembers(change as never)).rejects.toMatchObject({
+    code: 'INVALID_OPTIONS',
+    message: expect.stringContaining(problem),
+  })
+})
+
 it('a change that leaves no voter, or names no member, is refused with what to write', async () => {
   const driver = await operator(['a', 'b', 'c'])
   const refusal = async (change: Parameters<RaftDriver['changeMembers']>[0]): Promise<string> => {

@@ -6,6 +6,7 @@ import type { Clock } from '../../seams/clock.ts'
 import type { Cancellable } from '../backend.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 import { isAddress, isPeerId } from '../embedded/options.ts'
+import { checkOptions, isText, type OptionRules } from '../option-problems.ts'
 import { requestWithin } from '../request-within.ts'
 import { pause } from '../settled.ts'
 import type { MembersChange } from './raft-backend.ts'
@@ -20,6 +21,15 @@ export interface MembersAccess {
 
 /** Another peer may lead by then. */
 const ASK_MS = 2000
+
+/** A request in the process of the Raft leader passes no check of the wire. */
+const CHANGE_RULES: OptionRules<MembersChange> = {
+  add: [
+    (value: unknown) => Object.prototype.toString.call(value) === '[object Object]',
+    "an object such as { d: 'host:7401' }",
+  ],
+  remove: [(value: unknown) => Array.isArray(value) && value.every(isText), "a list of ids such as ['c']"],
+}
 
 /** @throws INVALID_OPTIONS, UNSUPPORTED, FORBIDDEN, CANCELLED */
 export async function changeMembers(
@@ -49,7 +59,11 @@ export async function changeMembers(
 }
 
 /** @throws INVALID_OPTIONS */
-export function checkAdded({ add = {}, remove = [] }: MembersChange): void {
+export function checkChange(change: MembersChange): void {
+  const given = { add: change?.add, remove: change?.remove }
+  // Other keys are ignored, unless the change has neither `add` nor `remove`.
+  checkOptions((given.add ?? given.remove) === undefined ? change : given, CHANGE_RULES)
+  const { add = {}, remove = [] } = change
   for (const [id, address] of Object.entries(add)) {
     if (!isPeerId(id)) throw invalid(id, 'an id of 1-64 letters, digits, dots, dashes or underscores')
     if (!isAddress(address)) throw invalid(`${id}=${address}`, 'id=host:port')
