@@ -68,7 +68,7 @@ export async function found(
   const expect = founder?.replica.expect ?? 1
   if (founder === undefined || replicas.length < expect)
     return not(
-      `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number`,
+      `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number. Then run \`mandate bootstrap\` if they wait for it`,
     )
   await orderReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
   // A new cluster begins only when the leases of an earlier one are over.
