@@ -110,7 +110,7 @@ export class PaxosCandidacies {
     }
   }
 
-  /** A single peer answers its own sessions in microtasks, so campaigns alone could keep every keepalive back. */
+  /** A single peer answers its own sessions in microtasks, so campaigns could block the timer of the keepalives. */
   #letTimersRun(): void {
     this.#pause ??= this.#options.clock.setTimer(0, () => {
       this.#pause = undefined

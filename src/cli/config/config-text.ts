@@ -22,7 +22,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
   }
   try {
     const text = decodeLines(readFileSync(path))
-    // First, because the checks for YAML would give wrong advice for broken JSON.
+    // JSON is parsed first, because the checks for YAML would give wrong advice for it.
     const json = extension === '.json' ? fromJson(text) : undefined
     const { isScalar, parseDocument, visit } = await import('yaml')
     const document: Document = parseDocument(oneDocument(text))
