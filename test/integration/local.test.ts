@@ -149,7 +149,7 @@ it.each([
   const leadership = await createElection({ name: 'billing', backend, candidate: { id: 'a' } }).campaign()
   const { session } = await backend.share({ candidateId: 'a' }, {})
   session.ticket?.()
-  // Blocks, so that no renewal sees a part of it.
+  // Synchronous, so that no renewal runs before all files are removed.
   execSync(`rm -r ${files}`, { cwd: folder })
   expect(await leadership.lost).toBe(reason)
 })

@@ -22,7 +22,7 @@ export interface MembersAccess {
 /** Another peer may lead by then. */
 const ASK_MS = 2000
 
-/** A request in the process of the Raft leader passes no check of the wire. */
+/** Checked here, because the Raft leader validates only requests that arrive over the network. */
 const CHANGE_RULES: OptionRules<MembersChange> = {
   add: [
     (value: unknown) => Object.prototype.toString.call(value) === '[object Object]',

@@ -436,7 +436,7 @@ describe('Replica', () => {
     expect(d.voter).toBe('c')
   })
 
-  /** The view of the younger of two spares, in which the members `missing` name `voter` as vacant. */
+  /** A view of the spares d and e, and of the members in `missing`. These members report `voter` as vacant. */
   function viewWithVacancy(world: World, missing: string, voter: string): View {
     const answerOf = (id: string): Answer => {
       const answer = world.answerOf(`${id}:1`)

@@ -16,7 +16,7 @@ export interface MemberHealth {
   readonly name: string
   /** When the leader received its last message, by `clock.monotonicMs()`. */
   readonly heardAt: number
-  /** The peer has answered this leader within the last heartbeats. */
+  /** The peer has answered this leader within the last two heartbeats. */
   readonly isAnswering: boolean
   /** The peer has announced that it stops, or its disk is lost. */
   readonly isLeaving: boolean
