@@ -113,6 +113,7 @@ await share('consul-election', plainModulesIn('backends/consul', 'backends/consu
 await share('zookeeper-client', plainModulesIn('clients/zookeeper', 'backends/zookeeper'))
 await share('schedule-rules', plainModulesIn('schedule', 'testing/index'))
 await share('memory-election', plainModulesIn('backends/memory', 'testing/index'))
+await share('test-kit', plainModulesIn('testing', 'testing/index'))
 await share('database', plainModulesIn('backends/database', 'backends/redis'))
 await share('redis-election', plainModulesIn('backends/redis', 'backends/redis'))
 await share('mysql-election', plainModulesIn('backends/mysql', 'backends/mysql'))

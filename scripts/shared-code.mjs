@@ -4,6 +4,12 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix, resolve } from 'node:path'
 import { parseSync } from 'rolldown/utils'
 
+/**
+ * Shared code cannot `require` a module of Node.js, because that fails in a user's bundle of ES modules. The cases of the
+ * conformance suite need only this one, so they get it from `process`.
+ */
+const ASSERT = 'node:assert/strict'
+
 export class SharedCode {
   #folder
   /** By the path of a module: the file of the package that has its code, and its exports with their names there. */
@@ -48,6 +54,11 @@ export class SharedCode {
         const names = exports.map(({ name, here }) => `${here} as ${name}`)
         return names.length === 0 ? 'export {}' : `export { ${names.join(', ')} } from 'package:${file}'`
       },
+      transform: (code) =>
+        code.replace(
+          `import assert from '${ASSERT}'`,
+          `const assert = process.getBuiltinModule('${ASSERT}')`,
+        ),
       renderChunk: (code, { fileName }) =>
         code.replaceAll(/(?<=["'])package:([^"']+)/g, (_, file) => {
           const path = posix.relative(posix.dirname(fileName), file)
@@ -74,7 +85,8 @@ export function plainModules(entry) {
       ({ moduleRequest }) => moduleRequest?.value ?? [],
     )
     const imports = requests.map(
-      (request) => request.startsWith('.') && isPlain(resolve(dirname(path), request)),
+      (request) =>
+        request === ASSERT || (request.startsWith('.') && isPlain(resolve(dirname(path), request))),
     )
     const result = dynamicImports.length === 0 && imports.every(Boolean)
     found.set(path, result)
