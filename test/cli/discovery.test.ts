@@ -83,6 +83,22 @@ it('voters with data folders that never return are given up by hand', async () =
   expect((await ask('status')).code).toBe(0)
 })
 
+it('after recover with too few replicas, a spare founds the next cluster with a later replica', async () => {
+  const { ports, run, ask } = await plan(5, { hasDisks: true })
+  const voters = ports.slice(0, 3).map(run)
+  const survivor = await leading(voters)
+  const spare = run(ports[3]!)
+  await expect.poll(async () => JSON.stringify((await ask('status')).answer)).toContain(`-${ports[3]}"`)
+  for (const each of voters) if (each !== survivor) each.kill('SIGKILL')
+  await until(() => survivor.events('lost').length > 0, 'the leader to stop')
+  const { answer, stderr } = await ask('recover', '--yes')
+  expect(answer).toMatchObject({ recovered: true })
+  expect(stderr).toContain('2 of 3 replicas run: start the others')
+  const replicas = [survivor, spare, run(ports[4]!)]
+  expect((await ask('status', '--wait', '60s')).code).toBe(0)
+  await leading(replicas)
+})
+
 it('status names two clusters of one name, and exits with 1', async () => {
   const addresses = (await freePorts(2)).map((port) => `127.0.0.1:${port}`)
   const replicas = addresses.map((discover, index) =>

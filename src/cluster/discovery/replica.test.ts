@@ -180,6 +180,14 @@ describe('Replica', () => {
     expect(world.clusters()).not.toContain(undefined)
   })
 
+  it('spares found a cluster after the user has given up the voters', () => {
+    const { world } = withoutVoters(true)
+    world.run(1000)
+    for (const { replica } of world.processes.values()) replica.recover()
+    world.run(3000)
+    expect(world.clusters()).not.toContain(undefined)
+  })
+
   it('a spare that cannot write leaves a vote to the next one', () => {
     const world = new World()
     for (const id of 'abc') world.start(id)
@@ -214,29 +222,35 @@ describe('Replica', () => {
     },
   )
 
-  it('spares that are not let in take turns, until one of them is', () => {
-    const world = new World()
-    for (const id of 'abc') world.start(id)
-    world.run(3000)
-    for (const id of 'def') {
-      world.start(id)
-      world.blocked.add(id)
-      world.clock.advance(10)
-    }
-    world.stop('c')
-    const claims: string[] = []
-    while (claims.length < 4) {
+  it.each([0, 120_000, -120_000])(
+    'spares that are not let in take turns, with a clock that is %i ms off',
+    (offMs) => {
+      const world = new World()
+      for (const id of 'abc') world.start(id)
+      world.run(3000)
+      let stepMs = 0
+      const clock = { ...world.clock, wallMs: () => world.clock.wallMs() + stepMs }
+      for (const id of 'def') {
+        world.start(id, id === 'e' ? { clock } : {})
+        world.blocked.add(id)
+        world.clock.advance(10)
+      }
+      stepMs = offMs
+      world.stop('c')
+      const claims: string[] = []
+      while (claims.length < 4) {
+        world.run(1000)
+        const claiming = [...world.processes].filter(([, { replica }]) => replica.voter === 'c')
+        claims.push(claiming.map(([id]) => id).join())
+        // As Raft does after ten seconds without a leader.
+        for (const [, { replica }] of claiming) replica.wasReplaced()
+      }
+      expect(claims).toEqual(['d', 'e', 'f', 'd'])
+      world.blocked.delete('e')
       world.run(1000)
-      const claiming = [...world.processes].filter(([, { replica }]) => replica.voter === 'c')
-      claims.push(claiming.map(([id]) => id).join())
-      // As Raft does after ten seconds without a leader.
-      for (const [, { replica }] of claiming) replica.wasReplaced()
-    }
-    expect(claims).toEqual(['d', 'e', 'f', 'd'])
-    world.blocked.delete('e')
-    world.run(1000)
-    expect(world.processes.get('e')?.replica.isMember).toBe(true)
-  })
+      expect(world.processes.get('e')?.replica.isMember).toBe(true)
+    },
+  )
 
   it('spares that claim no vote delay the next spare by three seconds each', () => {
     const world = new World()

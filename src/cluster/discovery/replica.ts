@@ -60,6 +60,8 @@ export class Replica {
   #watch: VoterWatch | undefined
   #isLeaving = false
   #claimFailedAt: number | undefined
+  /** The highest `claimFailedAt` at the last look. The clock of that replica may be ahead of this one. */
+  #lastFailureAt = 0
   /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
   #cannotWrite = false
   /** A write in the background has failed. */
@@ -159,6 +161,7 @@ export class Replica {
   saw(view: View, named: ReadonlySet<string>): void {
     const { plan, isMember, voter } = this.#saved
     if (this.#isLeaving) return
+    this.#lastFailureAt = Math.max(0, ...replicasIn(view).map(({ replica }) => replica.claimFailedAt ?? 0))
     if (plan === null) this.#look(view)
     else if (!isMember && voter === undefined) this.#await(plan, view)
     else {
@@ -180,8 +183,12 @@ export class Replica {
     this.#isLeaving = this.voter !== null
   }
 
-  /** The user says that the missing voters never return. True: too few are left, so this one leaves the cluster. */
+  /**
+   * The user says that the missing voters never return. A spare whose cluster is gone stops waiting for them.
+   * True: too few voters are left, so this one leaves the cluster.
+   */
   recover(): boolean {
+    if (!this.#seesCluster) this.#foundVoters = undefined
     if (this.isMember && this.#watch?.isStuck === true) this.#isLeaving = true
     return this.#isLeaving
   }
@@ -319,7 +326,8 @@ export class Replica {
     this.#isLeaving = false
     this.#watch = undefined
     const { highestToken, longestLeaseMs, voter, isMember } = this.#saved
-    if (voter !== undefined && !isMember) this.#claimFailedAt = Math.max(0, clock.wallMs())
+    if (voter !== undefined && !isMember)
+      this.#claimFailedAt = Math.max(this.#lastFailureAt + 1, clock.wallMs())
     this.#keep({
       ...{ storageId: random.id(), plan: null, isMember: false },
       highestToken: Math.max(highestToken, known.highestToken),

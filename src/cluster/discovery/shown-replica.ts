@@ -62,7 +62,7 @@ export interface ShownReplica extends Leaderships {
   readonly vacant?: readonly Voter[] | undefined
   /** It stops soon, or cannot write. So it takes no vote. */
   readonly isStopping?: boolean | undefined
-  /** When this replica last gave up a vote that it could not use, by its wall clock. */
+  /** When this replica last gave up a vote that it could not use, by its wall clock. Later than all such times that it saw. */
   readonly claimFailedAt?: number | undefined
   /** The reason why the replica is in no cluster yet. */
   readonly waits: string | null
