@@ -27,6 +27,7 @@ export type {
   Metadata,
 } from './capabilities.ts'
 export { rankOf, type AdvisoryRank } from './advisory-rank.ts'
+export { isSignal, signalIn } from './call-signal.ts'
 export { allowManyListeners } from './many-listeners.ts'
 export {
   checkCandidacy,

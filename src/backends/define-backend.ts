@@ -1,6 +1,6 @@
 import { hostname } from 'node:os'
 import { askHolder } from './ask-holder.ts'
-import { checkCandidateId, checkElectionName, checkLease } from './backend.ts'
+import { checkCandidateId, checkElectionName, checkLease, signalIn } from './backend.ts'
 import type {
   Backend,
   BackendDriver,
@@ -101,9 +101,10 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     this.capabilities = capabilitiesOf(next)
     this.facts = this.capabilities
     if (next.releaseSession !== undefined)
-      this.releaseSession = (ticket, o) => this.#releaseSession(ticket, o)
+      this.releaseSession = async (ticket, o) => this.#releaseSession(ticket, { signal: signalIn(o) })
     if (this.capabilities.operatorRequests === true && handoverOf(next) !== undefined)
-      this.ask = this.requestHandover = (request, o) => this.#requestHandover(request, o)
+      this.ask = this.requestHandover = async (request, o) =>
+        this.#requestHandover(request, { signal: signalIn(o) })
     this.#mayHavePeer = next.expectSession !== undefined
     if (next.memo !== undefined)
       this.memo = {
@@ -130,7 +131,8 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   }
 
   async start(o: Cancellable = {}): Promise<void> {
-    const reference = await this.#whileOpen(() => this.#driver.acquire(o))
+    const signal = signalIn(o)
+    const reference = await this.#whileOpen(() => this.#driver.acquire({ signal }))
     if (this.#startedByHand === undefined) this.#startedByHand = reference
     else await reference.release()
   }
@@ -253,6 +255,10 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   }
 
   async #releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'> {
+    if (typeof ticket?.session !== 'string') {
+      const message = 'the ticket names no session: give the object that `session.ticket()` returned'
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'ticket' })
+    }
     const driver = await this.#whileOpen(() => this.#driver.acquire(o))
     try {
       return (await driver.value.releaseSession?.(ticket, o)) ?? 'gone'
@@ -275,7 +281,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   }
 
   async #requestHandover(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer> {
-    checkElectionName(request.election, this.capabilities)
+    checkElectionName(request?.election, this.capabilities)
     if (request.to !== null) checkCandidateId(request.to, 'to')
     const token: unknown = request.token
     // JSON has tokens as text, and text never equals a leader's token.

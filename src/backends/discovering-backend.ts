@@ -10,8 +10,7 @@ import { systemClock } from '../system/clock.ts'
 import type { BackendEnv } from './backend.ts'
 import { defineBackend } from './define-backend.ts'
 import { absolutePaths } from './embedded/absolute-paths.ts'
-import { serialisable } from './embedded/cluster-view.ts'
-import type { ClusterView, StatusRequest } from './embedded/cluster-view.ts'
+import { publicStatus } from './embedded/public-status.ts'
 import { TWO_VOTERS } from './embedded/missing-quorum.ts'
 import { isPeerId } from './embedded/options.ts'
 import { anything, checkOptions, oneOf } from './option-problems.ts'
@@ -143,7 +142,7 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
     random: options.random,
     onBackgroundFailure: options.onBackgroundFailure,
   })
-  const status = (o: StatusRequest = {}): Promise<ClusterView> => driver.status(o).then(serialisable)
+  const status = publicStatus(backend, (request) => driver.status(request))
   const changeMembers = (): Promise<never> => {
     const message = 'replicas that find each other choose their voters: start or stop replicas'
     return Promise.reject(new MandateError('UNSUPPORTED', message, { feature: 'members' }))

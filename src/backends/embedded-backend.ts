@@ -11,8 +11,8 @@ import { defineBackend } from './define-backend.ts'
 import type { EngineOptions } from './logless/engine.ts'
 import { clusterIdOf } from './cluster-id.ts'
 import { absolutePaths } from './embedded/absolute-paths.ts'
-import { serialisable } from './embedded/cluster-view.ts'
-import type { ClusterView, EmbeddedBackend, StatusRequest } from './embedded/cluster-view.ts'
+import { publicStatus } from './embedded/public-status.ts'
+import type { EmbeddedBackend } from './embedded/cluster-view.ts'
 import type { EmbeddedDriver } from './embedded/embedded-driver.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
 import { peerEdges, type PeerEdges } from './embedded/peer-edges.ts'
@@ -76,7 +76,7 @@ export function embeddedBackend<
       onBackgroundFailure: options.onBackgroundFailure,
     },
   )
-  const status = (o: StatusRequest = {}): Promise<ClusterView> => driver.status(o).then(serialisable)
+  const status = publicStatus(backend, (request) => driver.status(request))
   return Object.assign(backend, { engine: name, peers, cluster, clusterId: id.option, status })
 }
 

@@ -5,12 +5,12 @@
  * @module
  */
 import { raftWire } from '../cluster/wire.ts'
-import type { Cancellable } from './backend.ts'
+import { signalIn, type Cancellable } from './backend.ts'
 import { embeddedBackend } from './embedded-backend.ts'
 import { checkEmbeddedOptions } from './embedded/options.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import { discoveringBackend, type DiscoveryOptions } from './discovering-backend.ts'
-import { checkChange } from './raft/change-members.ts'
+import { checkChange, ignoredKey } from './raft/change-members.ts'
 import { RaftDriver } from './raft/driver.ts'
 import type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
 
@@ -38,7 +38,9 @@ export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
   return Object.assign(backend, {
     changeMembers: async (change: MembersChange, o: Cancellable = {}) => {
       checkChange(change)
-      await driver.changeMembers(change, o)
+      const error = ignoredKey(change)
+      if (error !== undefined) backend.env.report({ during: 'changing the members', error })
+      await driver.changeMembers(change, { signal: signalIn(o) })
     },
   })
 }

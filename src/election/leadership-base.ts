@@ -1,4 +1,4 @@
-import { checkCandidateId, checkMetadata } from '../backends/backend.ts'
+import { checkCandidateId, signalIn } from '../backends/backend.ts'
 import type {
   Cancellable,
   Candidacy,
@@ -10,7 +10,7 @@ import type {
 import { MandateError } from '../errors.ts'
 import { publish } from '../observability/channels.ts'
 import { LateSignal } from '../seams/late-signal.ts'
-import { copyOf } from './options.ts'
+import { metadataOf } from './options.ts'
 import type { ElectionSettings } from './options.ts'
 import type { Dependent, LiveDeadline } from './session-deadline.ts'
 
@@ -148,6 +148,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   readonly transfer = async (to: string, o: Cancellable = {}): Promise<HandOverResult> => {
     checkCandidateId(to, 'to')
+    const signal = signalIn(o)
     this.#checkSupported('transfer', this.#capabilities.transfer !== 'none')
     if (to === this.candidateId) {
       const message = `'${to}' leads already; name another candidate`
@@ -159,7 +160,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
       return 'refused'
     }
     return new Promise((answer) => {
-      this.#successor = { to, o, answer }
+      this.#successor = { to, o: { signal }, answer }
       this.end('transferred')
     })
   }
@@ -168,9 +169,10 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     metadata: Metadata,
     o: Cancellable = {},
   ): Promise<'done' | 'was-not-holder' | 'unknown'> => {
-    checkMetadata(metadata, this.#capabilities, 'metadata')
+    const copy = metadataOf(metadata, this.#capabilities, 'metadata')
     this.#checkSupported('proclaim', this.#capabilities.proclaim)
-    return this.isValid() ? this.#win.candidacy.proclaim(copyOf(metadata), o) : 'was-not-holder'
+    const signal = signalIn(o)
+    return this.isValid() ? this.#win.candidacy.proclaim(copy, { signal }) : 'was-not-holder'
   };
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,13 +1,14 @@
 import {
-  allowManyListeners,
   checkCandidateId,
   checkElectionName,
   checkExclusivity,
   checkLease,
   checkMetadata,
   checkPriority,
+  isSignal,
+  signalIn,
 } from '../backends/backend.ts'
-import type { Backend, Exclusivity, Guarantee, Metadata } from '../backends/backend.ts'
+import type { Backend, BackendCapabilities, Exclusivity, Guarantee, Metadata } from '../backends/backend.ts'
 import { MandateError } from '../errors.ts'
 import { healthSettings } from './health.ts'
 import type { HealthCheck, HealthOptions, HealthSettings } from './health.ts'
@@ -75,14 +76,14 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
   const { capabilities, timing } = backend
   const leaseMs = options.leaseMs ?? timing.leaseMs
   const candidateId = candidate.id ?? backend.defaultCandidateId ?? `candidate-${backend.env.random.id()}`
-  const { priority = 0, metadata = {} } = candidate
+  const { priority = 0, metadata: given = {} } = candidate
   checkElectionName(name, capabilities)
   if (capabilities.guarantee !== 'advisory' || options.exclusivity !== undefined)
     checkExclusivity(exclusivity, capabilities)
   checkLease(leaseMs, capabilities, timing)
   checkCandidateId(candidateId, 'candidate.id')
   checkPriority(priority, 'candidate.priority')
-  checkMetadata(metadata, capabilities, 'candidate.metadata')
+  const metadata = metadataOf(given, capabilities, 'candidate.metadata')
   const health = candidate.health === undefined ? null : healthSettings(candidate.health, 'candidate.health')
   const logger = loggerOf(options.logger)
   return {
@@ -92,14 +93,20 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
     leaseMs,
     candidateId,
     priority,
-    metadata: copyOf(metadata),
+    metadata,
     health,
     logger,
   }
 }
 
-/** A copy, so that later changes to the caller's object have no effect. */
-export function copyOf(metadata: Metadata): Metadata {
+/** A checked copy, so that later changes to the caller's object have no effect. */
+export function metadataOf(
+  given: unknown,
+  capabilities: BackendCapabilities<Guarantee>,
+  option: string,
+): Metadata {
+  const metadata: unknown = given instanceof Map ? Object.fromEntries(given) : given
+  checkMetadata(metadata, capabilities, option)
   return Object.freeze(Object.fromEntries(Object.entries(metadata)))
 }
 
@@ -119,23 +126,14 @@ export function checkKeys(options: unknown, known: readonly string[], prefix: st
   }
 }
 
-/** The signal of a call. Accepts a signal in place of the options, because without it the call could wait for ever. */
+/** The signal of a call whose options may have only the `known` keys. */
 export function signalOf(options: object, known: readonly string[] = ['signal']): AbortSignal | undefined {
-  if (isSignal(options)) return allowManyListeners(options)
-  checkKeys(options, known, '')
-  const signal: unknown = Reflect.get(options, 'signal')
-  if (signal === undefined || signal === null) return undefined
-  if (isSignal(signal)) return allowManyListeners(signal)
-  throw invalid('signal', signal, 'an AbortSignal, such as the `signal` of an AbortController')
+  if (!isSignal(options)) checkKeys(options, known, '')
+  return signalIn(options)
 }
 
 export function checkCallback(option: string, value: unknown): void {
   if (value !== undefined && typeof value !== 'function') throw invalid(option, value, 'a function')
-}
-
-/** Checks the shape, because test environments and polyfills have classes of their own. */
-function isSignal(value: unknown): value is AbortSignal {
-  return typeof value === 'object' && value !== null && 'aborted' in value && 'addEventListener' in value
 }
 
 function checkBackend(backend: unknown): void {

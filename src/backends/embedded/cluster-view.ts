@@ -1,5 +1,5 @@
 import { messageOf } from '../../errors.ts'
-import type { ElectionStatus, PeerStatus } from '../../cluster/messages.ts'
+import type { PeerStatus } from '../../cluster/messages.ts'
 import type { Backend, Cancellable, Guarantee } from '../backend.ts'
 
 /** A backend whose arbiter is made of processes of the user's own. */
@@ -7,7 +7,10 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
   readonly engine: 'raft' | 'paxos' | 'bully'
   readonly peers: Readonly<Record<string, string>>
   readonly cluster: string
-  /** Asks every peer for its view; stands in no election. A peer that does not answer in time is listed as silent. */
+  /**
+   * Asks every peer for its view; stands in no election. A peer that does not answer in time is listed as silent.
+   * @throws INVALID_NAME, INVALID_OPTIONS, CANCELLED
+   */
   status(o?: StatusRequest): Promise<ClusterView>
 }
 
@@ -64,22 +67,6 @@ export async function askPeers(
 export function newestVoters({ answers }: Pick<ClusterView, 'answers'>): readonly string[] | undefined {
   const newestFirst = answers.toSorted((a, b) => b.appliedIndex - a.appliedIndex)
   return newestFirst.find(({ members }) => members?.voters.length)?.members?.voters
-}
-
-/** `JSON.stringify` refuses a bigint, so each leader in the view gets a `toJSON`. */
-export function serialisable(view: ClusterView): ClusterView {
-  const answers = view.answers.map((answer) => ({
-    ...answer,
-    elections: answer.elections.map(withLeaderJson),
-  }))
-  return { ...view, answers }
-}
-
-function withLeaderJson(election: ElectionStatus): ElectionStatus {
-  const { leader } = election
-  if (leader === null) return election
-  const toJSON = (): object => ({ ...leader, token: leader.token.toString() })
-  return { ...election, leader: Object.defineProperty({ ...leader }, 'toJSON', { value: toJSON }) }
 }
 
 export function stoppedByItself(failure: unknown): string {

@@ -58,6 +58,13 @@ export async function changeMembers(
   }
 }
 
+/** A key that is probably misspelt. It is not refused, because existing programs may pass more keys. */
+export function ignoredKey(change: MembersChange): MandateError<'INVALID_OPTIONS'> | undefined {
+  const option = Object.keys(change).find((key) => !Object.hasOwn(CHANGE_RULES, key))
+  if (option === undefined) return undefined
+  return new MandateError('INVALID_OPTIONS', `'${option}' is ignored: write add or remove`, { option })
+}
+
 /** @throws INVALID_OPTIONS */
 export function checkChange(change: MembersChange): void {
   const given = { add: change?.add, remove: change?.remove }

@@ -1,0 +1,21 @@
+/** Reads the signal from the options of a public call. In JavaScript these may be anything. */
+import { MandateError } from '../errors.ts'
+import { allowManyListeners } from './many-listeners.ts'
+
+/**
+ * Accepts a signal in place of the options, because without it the call could wait for ever.
+ * @throws INVALID_OPTIONS
+ */
+export function signalIn(options: unknown): AbortSignal | undefined {
+  const value: unknown = isSignal(options) ? options : Reflect.get(Object(options) as object, 'signal')
+  if (value === undefined || value === null) return undefined
+  if (isSignal(value)) return allowManyListeners(value)
+  const expected = 'an AbortSignal, such as the `signal` of an AbortController'
+  const message = `option signal is not valid; expected ${expected}`
+  throw new MandateError('INVALID_OPTIONS', message, { option: 'signal', value, expected })
+}
+
+/** Checks the shape, because test environments and polyfills have classes of their own. */
+export function isSignal(value: unknown): value is AbortSignal {
+  return typeof value === 'object' && value !== null && 'aborted' in value && 'addEventListener' in value
+}

@@ -1,0 +1,32 @@
+/** `status()` as users call it. */
+import type { ElectionStatus } from '../../cluster/messages.ts'
+import { checkElectionName, signalIn, type Backend, type Guarantee } from '../backend.ts'
+import type { ClusterView, EmbeddedBackend, StatusRequest } from './cluster-view.ts'
+
+export function publicStatus(
+  { capabilities }: Backend<Guarantee>,
+  ask: (request: StatusRequest) => Promise<ClusterView>,
+): EmbeddedBackend['status'] {
+  return async (request) => {
+    const { election, timeoutMs, isEnough } = request ?? {}
+    // A peer closes the connection after an invalid name, and would be listed as silent.
+    if (election !== undefined && election !== null) checkElectionName(election, capabilities)
+    return serialisable(await ask({ election, timeoutMs, isEnough, signal: signalIn(request) }))
+  }
+}
+
+/** `JSON.stringify` refuses a bigint, so each leader in the view gets a `toJSON`. */
+function serialisable(view: ClusterView): ClusterView {
+  const answers = view.answers.map((answer) => ({
+    ...answer,
+    elections: answer.elections.map(withLeaderJson),
+  }))
+  return { ...view, answers }
+}
+
+function withLeaderJson(election: ElectionStatus): ElectionStatus {
+  const { leader } = election
+  if (leader === null) return election
+  const toJSON = (): object => ({ ...leader, token: leader.token.toString() })
+  return { ...election, leader: Object.defineProperty({ ...leader }, 'toJSON', { value: toJSON }) }
+}
