@@ -4,7 +4,7 @@ import { limitedKey } from '../cluster/tcp/credentials.ts'
 import { MandateError } from '../errors.ts'
 import { roles } from '../seams/connector.ts'
 import type { CommandContext } from './command.ts'
-import { isContent, NOT_A_PATH } from './config/file-content.ts'
+import { isContent, NOT_A_PATH } from '../system/file-content.ts'
 import { exitCode } from './exit-codes.ts'
 import { print } from './streams.ts'
 

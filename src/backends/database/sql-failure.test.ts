@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { inspect } from 'node:util'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { mysqlSchema } from '../mysql.ts'
 import { MYSQL } from '../mysql/table.ts'
@@ -9,6 +10,15 @@ it('a missing certificate file is not blamed on the server', async () => {
   expect(String(sqlFailure(error, MYSQL, []))).toMatch(
     /a file that the URL names cannot be read.+missing\.pem/,
   )
+})
+
+it('does not show a private key that was given as a path', async () => {
+  const error: unknown = await readFile('-----BEGIN PRIVATE KEY-----\nMIIEvQ').catch(
+    (thrown: unknown) => thrown,
+  )
+  const shown = inspect(sqlFailure(error, MYSQL, []))
+  expect(shown).toContain('not its content')
+  expect(shown).not.toContain('MIIEvQ')
 })
 
 it('names each address of a connection that failed at several', () => {

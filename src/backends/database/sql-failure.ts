@@ -81,7 +81,12 @@ export function sqlFailure(
     )
   if (is('readOnly') && !reason.includes('accepting connections'))
     return unavailable('this server only reads, as a replica does')
-  if (Reflect.get(error, 'syscall') === 'open') return unavailable('a file that the URL names cannot be read')
+  if (Reflect.get(error, 'syscall') === 'open') {
+    const problem = 'a file that the URL names cannot be read'
+    // The path may be a private key, perhaps in base64.
+    if (!/-----BEGIN|LS0tLS1CRUdJTi/.test(reason)) return unavailable(problem)
+    return new MandateError('BACKEND_UNAVAILABLE', `${problem}: give its path, and not its content`, {})
+  }
   // Only an answer of the server has one of these members.
   return unavailable(
     'severity' in error || 'sqlState' in error ? `${name} refuses it` : `${name} does not answer`,

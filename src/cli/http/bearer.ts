@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
-import { isContent, NOT_A_PATH } from '../config/file-content.ts'
+import { isContent, NOT_A_PATH } from '../../system/file-content.ts'
 
 export const tokenVariable = 'MANDATE_HTTP_TOKEN'
 

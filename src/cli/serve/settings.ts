@@ -1,6 +1,6 @@
 /** The settings that only `serve` has. */
 import type { Parsed } from '../config/duration.ts'
-import { isContent, NOT_A_PATH } from '../config/file-content.ts'
+import { isContent, NOT_A_PATH } from '../../system/file-content.ts'
 import type { Setting } from '../config/setting.ts'
 import { boolean, duration, oneOf } from '../config/setting.ts'
 import { parseListenAddress, showListenAddress } from '../http/listen-address.ts'

@@ -45,6 +45,17 @@ describe('a kubeconfig', () => {
     expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })
   })
 
+  it.each([
+    ['client-key', btoa('-----BEGIN PRIVATE KEY-----\nabcde'), 'client-key-data'],
+    ['tokenFile', 'eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJtZSJ9.c2ln', 'token'],
+  ])('does not show a secret that stands in %s', async (key, secret, right) => {
+    const error: unknown = await read(file('config', config(`{ ${key}: ${secret} }`))).catch(
+      (thrown: unknown) => thrown,
+    )
+    expect(String(error)).toContain(`or write ${right}`)
+    expect(inspect(error)).not.toContain(secret)
+  })
+
   it('may have the empty values and merge keys of a template', async () => {
     const text = `common: &common { token: first }${config("{ <<: *common, as: '', as-groups: [] }")}`
     expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })

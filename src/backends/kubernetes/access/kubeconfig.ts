@@ -4,6 +4,7 @@ import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreign-data.ts'
 import { MandateError } from '../../../errors.ts'
+import { isContent, NOT_A_PATH } from '../../../system/file-content.ts'
 import { namedExports } from '../../../system/named-exports.ts'
 import { decodeLines, oneDocument, yamlProblem } from '../../../system/text-file.ts'
 import { ApiFailure } from '../api-failure.ts'
@@ -38,7 +39,7 @@ interface Merged {
  */
 export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<ClusterAccess | undefined> {
   // The content holds credentials, so the error must not show it.
-  if (isContent(o.env['KUBECONFIG'] ?? '')) {
+  if (isKubeconfig(o.env['KUBECONFIG'] ?? '')) {
     const message =
       '`kubeconfig` and KUBECONFIG take the path of a file, and this looks like its content: save it first'
     throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', expected: 'a path' })
@@ -94,7 +95,7 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
 }
 
 /** True if the text is a kubeconfig and not a path. It may be YAML, JSON or base64. */
-function isContent(text: string): boolean {
+function isKubeconfig(text: string): boolean {
   const hasKeys = [text, Buffer.from(text, 'base64').toString()].some((each) =>
     /\b(apiVersion|users)(:\s|":)/.test(each),
   )
@@ -276,6 +277,10 @@ function fileOf(
   const path = resolve(folder, name)
   const file = freshFile(path, nowMs)
   if (file() === undefined && !mayBeAbsent) {
+    if (isContent(name, folder)) {
+      const message = `${key} in the kubeconfig ${NOT_A_PATH}, or write ${key === 'tokenFile' ? 'token' : `${key}-data`}`
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG' })
+    }
     const message = `the kubeconfig names ${path} as ${key}, and that file cannot be read: correct its path or its rights`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', value: path })
   }

@@ -4,7 +4,10 @@ import { resolve } from 'node:path'
 
 export const NOT_A_PATH = 'takes the path of a file, and this looks like its content: save it first'
 
-/** True for PEM, for a limited key, and for a long random text. A text that begins with an existing file or folder is a path. */
+/**
+ * True for PEM, also in base64, for a JSON web token, a limited key, and a long random text.
+ * A text that begins with an existing file or folder is a path.
+ */
 export function isContent(text: string, baseDir: string): boolean {
   // Hex, a UUID, padded base64, or letters that change their case often and name no folder.
   const isRandom =
@@ -13,6 +16,7 @@ export function isContent(text: string, baseDir: string): boolean {
     )
   const [first = ''] = /^\/*[^/]*/.exec(text) ?? []
   return (
-    /-----BEGIN|^\s*mandate-key\/\w+:|\n\S/.test(text) || (isRandom && !existsSync(resolve(baseDir, first)))
+    /-----BEGIN|LS0tLS1CRUdJTi|^\s*eyJ[\w-]+\.eyJ|^\s*mandate-key\/\w+:|\n\S/.test(text) ||
+    (isRandom && !existsSync(resolve(baseDir, first)))
   )
 }
