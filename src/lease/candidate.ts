@@ -81,7 +81,7 @@ function seen<V extends VersionValue>(
   const renewed =
     isDuplicate &&
     previous?.record?.incarnation === record.incarnation &&
-    previous.version !== outcome.version
+    (previous.record.renewTime ?? previous.version) !== (record.renewTime ?? outcome.version)
   const duplicateRenewals = isDuplicate ? state.duplicateRenewals + (renewed ? 1 : 0) : 0
   // One renewal may be the late write of a dead process. A second one proves that the process is alive.
   if (duplicateRenewals >= 2) return stop(next, { type: 'failed', error: duplicateId(state.settings.id) })

@@ -17,6 +17,8 @@ export interface LeaseRecord {
    * a while.
    */
   readonly preferred?: string
+  /** Only read, from stores where other programs also change the version. It changes with renewals alone. */
+  readonly renewTime?: string | undefined
 }
 
 /** Compared with `===`. */

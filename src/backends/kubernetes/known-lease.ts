@@ -101,7 +101,8 @@ export class KnownLease {
     const { record } = readLease(object, this.#options.leaseMs, this.#options.format)
     // An operator deleted the object. That does not stop its leader, so candidates wait for the rest of its lease.
     const isGone = version === null && record.holder === ''
-    return { record: isGone ? null : record, version, token: acquisition.token }
+    const renewTime = this.#options.format.fieldsOf(object).renewTime ?? undefined
+    return { record: isGone ? null : { ...record, renewTime }, version, token: acquisition.token }
   }
 
   #adopt(found: KubernetesObject): void {
