@@ -35,6 +35,8 @@ const FIXES_BY_CAUSE: readonly (readonly [RegExp, string])[] = [
   [/ENOSPC|memory of Redis is full/, 'free some space'],
   [/the folder .* cannot be used/, 'check the folder and its disk'],
   [/a file that the URL names/, 'check the path of the file, and who may read it'],
+  [/the client certificate or its key/, 'correct the user in the kubeconfig'],
+  [/certificate is not yet valid/, 'check the clock of this machine'],
   [/an open transaction holds/, 'end that transaction, or wait for it'],
   [/ refuses it: |etcd cannot serve/, 'the server can be reached: look at its answer, and at its log'],
   [/^createBackend of .* has failed/, 'check this module, and the address and credentials that it uses'],

@@ -32,6 +32,26 @@ describe('kubernetes()', () => {
     expect(told).toEqual([expect.stringContaining('certificate 1 is damaged')])
   })
 
+  it('names a client certificate that cannot be used, and its missing key', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { api } = await stage(onTestFinished)
+    const told: unknown[] = []
+    const backend = kubernetes({
+      kubeconfig: {
+        ...configFor(api),
+        getCurrentCluster: () => ({ server: api.url.replace('http', 'https') }),
+        applyToHTTPSOptions: (options: object) =>
+          Promise.resolve(void Object.assign(options, { cert: 'DATA+OMITTED' })),
+      },
+      onBackgroundFailure: ({ error }) => told.push(String(error)),
+    })
+    onTestFinished(() => backend.close())
+    await expect(backend.start()).rejects.toThrow('the client certificate or its key cannot be used')
+    expect(told).toEqual([expect.stringContaining('a client certificate but no key')])
+  })
+
   it.for([
     [true, 'BACKEND_UNAVAILABLE'],
     [false, 'FORBIDDEN'],

@@ -8,6 +8,7 @@ import { pemOf } from '../../system/pem.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
 import type { ClusterAccess, Credentials } from './access/access.ts'
+import { unusableCertificate } from './access/client-certificate.ts'
 import { ApiFailure, failureOf } from './api-failure.ts'
 import { ConnectionPool } from './connection-pool.ts'
 import type { HttpAnswer } from './shared-connection.ts'
@@ -137,7 +138,8 @@ export class ApiClient {
   }
 
   /** One pool for each set of keys, because a connection keeps the keys with which it was opened. */
-  #poolFor({ certificate: cert, key: clientKey }: Credentials, ca: string | undefined): ConnectionPool {
+  #poolFor(credentials: Credentials, ca: string | undefined): ConnectionPool {
+    const { certificate: cert, key: clientKey } = credentials
     const key = JSON.stringify([ca, cert, clientKey])
     if (this.#current?.key === key) return this.#current.pool
     this.#distrust(this.#current?.pool)
@@ -150,6 +152,8 @@ export class ApiClient {
       rejectUnauthorized: !skipVerification,
     }
     const isSecure = this.#base.protocol === 'https:'
+    const problem = isSecure ? unusableCertificate(credentials) : undefined
+    if (problem !== undefined) throw new ApiFailure(0, problem)
     const pool = new ConnectionPool(this.#base, isSecure ? { ...tls, minVersion: 'TLSv1.2' } : undefined)
     this.#current = { key, pool }
     return pool

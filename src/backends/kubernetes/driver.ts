@@ -24,6 +24,7 @@ import type { ClusterAccess } from './access/access.ts'
 import type { AccessRequest } from './access/find-access.ts'
 import { Announcements } from './announcing.ts'
 import type { AnnouncementOptions } from './announcing.ts'
+import { incompleteCertificate } from './access/client-certificate.ts'
 import { ApiClient } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
 import { checkedLeaseName } from './lease-name.ts'
@@ -103,13 +104,9 @@ export class KubernetesDriver implements StoreDriver {
 
   async start(o: Cancellable): Promise<void> {
     const { timing, pace, tokenBase, announce, start } = this.#options
-    const onSlow = (problem: string): void => {
-      const error = new MandateError('INVALID_OPTIONS', problem, { option: 'KUBECONFIG' })
-      this.#env.report({ during: 'getting credentials', error })
-    }
     // A KubeConfig of the application may start a program or call another service for its credentials.
     const access = await settledOrAborted(
-      this.#options.access({ ended: this.#ended.signal, onSlow }),
+      this.#options.access({ ended: this.#ended.signal, onSlow: (problem) => this.#warn(problem) }),
       o.signal,
     )
     const damage = damagedAuthority({ ca: access.authorities() }, 'kubeconfig')
@@ -215,6 +212,11 @@ export class KubernetesDriver implements StoreDriver {
     return this.#connection?.store.report(election)
   }
 
+  #warn(problem: string): void {
+    const error = new MandateError('INVALID_OPTIONS', problem, { option: 'KUBECONFIG' })
+    this.#env.report({ during: 'getting credentials', error })
+  }
+
   #leaseOf(election: string): string {
     return this.#options.lease ?? election
   }
@@ -229,7 +231,9 @@ export class KubernetesDriver implements StoreDriver {
     const startMs = this.#env.clock.monotonicMs()
     try {
       // A program may need time to log in.
-      await settledOrAborted(access.credentials({ renew: false, signal: this.#ended.signal }), signal)
+      const login = access.credentials({ renew: false, signal: this.#ended.signal })
+      const problem = incompleteCertificate(await settledOrAborted(login, signal))
+      if (problem !== undefined) this.#warn(problem)
       const limits = { timeoutMs: REACHED_WITHIN_MS, signal }
       const version = await requestWithin(this.#env.clock, limits, (limit) =>
         client.call({ method: 'GET', path: '/version', signal: limit }),
