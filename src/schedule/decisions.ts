@@ -39,6 +39,11 @@ interface Waiting {
   next?: Waiting
 }
 
+interface Unbegun extends Pick<Waiting, 'tick' | 'untilMs'> {
+  /** The newest tick that had begun at the first look. */
+  begunBefore?: number
+}
+
 /** How often the memo is read while ticks wait, in ms. */
 const LOOK_MS = 1000
 /** The clock of an earlier leader may have been ahead. */
@@ -53,7 +58,7 @@ export class Decisions {
   /** By job: the newest tick that ran here. A clock that is set back makes it due again. `dueMs` is the time of the monotonic clock. */
   readonly #newest = new Map<string, { readonly tick: number; readonly dueMs: number }>()
   /** By job: the oldest tick that waited here, and that no leader is known to have begun. */
-  readonly #unbegun = new Map<string, Pick<Waiting, 'tick' | 'untilMs'>>()
+  readonly #unbegun = new Map<string, Unbegun>()
   /** The jobs of which a lost tick was reported, and none has run since. */
   readonly #lost = new Set<string>()
   /** The jobs whose ticks were reported to be in another unit than ms. */
@@ -198,8 +203,11 @@ export class Decisions {
 
   /** Waits for the next tick, because the leader's timer may fire long after that of this process. */
   #noticeLoss(job: string, tick: number, newestBegun = -Infinity): void {
-    const { tick: oldest, untilMs } = this.#unbegun.get(job) ?? { tick, untilMs: Infinity }
-    if (newestBegun >= oldest) {
+    const unbegun: Unbegun = this.#unbegun.get(job) ?? { tick, untilMs: Infinity }
+    const { tick: oldest, untilMs } = unbegun
+    unbegun.begunBefore ??= newestBegun
+    // A leader that begins older ticks has a clock that is behind this one. It reaches this tick later.
+    if (newestBegun >= oldest || newestBegun > unbegun.begunBefore) {
       this.#unbegun.delete(job)
       this.#lost.delete(job)
     } else if (tick > oldest && this.#options.env.clock.monotonicMs() >= untilMs && !this.#lost.has(job)) {

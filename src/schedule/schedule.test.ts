@@ -591,7 +591,7 @@ it.each(['', '{"report":{"tick":17', '[]'])(
 describe('a tick that no replica begins', () => {
   async function follower() {
     const { cluster, start, end } = replicasOf('store')
-    start('without-the-job')
+    const leader = start('without-the-job')
     await cluster.advance(1000)
     const process = cluster.process('b')
     const reports: string[] = []
@@ -602,8 +602,21 @@ describe('a tick that no replica begins', () => {
     const backend = changed(process.backend, { memo: process.backend.memo, env })
     const schedule = createSchedule({ name: 'jobs', backend })
     const run = (tick: number) => schedule.run('new', tick, () => 'ran')
-    return { cluster, process, reports, run, end: () => cluster.run(schedule.close()).then(end) }
+    return { cluster, leader, process, reports, run, end: () => cluster.run(schedule.close()).then(end) }
   }
+
+  it('is not reported while a leader with a slower clock runs the ticks before it', async () => {
+    const { cluster, leader, reports, run, end } = await follower()
+    for (let tick = 10_000; tick < 200_000; tick += 10_000) {
+      void leader.schedule.run('new', tick, () => 'ran')
+      void run(tick + 60_000)
+      await cluster.advance(10_000)
+    }
+    expect(reports).toEqual([])
+    for (const tick of [260_000, 270_000]) await cluster.run(run(tick))
+    expect(reports).toEqual([expect.stringContaining('ran nowhere')])
+    await end()
+  })
 
   it('is reported once, at the next tick', async () => {
     const { cluster, reports, run, end } = await follower()
