@@ -23,6 +23,7 @@ import type {
 import { capabilitiesOf } from './capabilities.ts'
 import { GuardedSession } from './session/guarded-session.ts'
 import { ManagedSession } from './session/managed-session.ts'
+import { backendClosed, OpenCalls } from './open-calls.ts'
 import { requestWithin } from './request-within.ts'
 import { twoLeases } from './session/failures.ts'
 import { SharedResource } from './shared-resource.ts'
@@ -89,6 +90,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   /** By candidate id and lease. Two leases of one id need two sessions. */
   readonly #sessions = new Map<string, SharedResource<OpenSession<G>>>()
   readonly #beforeClose = new Set<() => Promise<void>>()
+  readonly #calls = new OpenCalls()
   #startedByHand: Reference<BackendDriver<G>> | undefined
   #closing: Promise<void> | undefined
 
@@ -101,10 +103,11 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     this.capabilities = capabilitiesOf(next)
     this.facts = this.capabilities
     if (next.releaseSession !== undefined)
-      this.releaseSession = async (ticket, o) => this.#releaseSession(ticket, { signal: signalIn(o) })
+      this.releaseSession = (ticket, options) =>
+        this.#calls.run(options, (o) => this.#releaseSession(ticket, o))
     if (this.capabilities.operatorRequests === true && handoverOf(next) !== undefined)
-      this.ask = this.requestHandover = async (request, o) =>
-        this.#requestHandover(request, { signal: signalIn(o) })
+      this.ask = this.requestHandover = (request, options) =>
+        this.#calls.run(options, (o) => this.#requestHandover(request, o))
     this.#mayHavePeer = next.expectSession !== undefined
     if (next.memo !== undefined)
       this.memo = {
@@ -186,7 +189,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
 
   async standBy(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }> {
     const driver = this.#mayHavePeer ? await this.#whileOpen(() => this.#driver.acquire(o)) : undefined
-    if (driver === undefined && this.#closing !== undefined) throw closed()
+    if (driver === undefined && this.#closing !== undefined) throw backendClosed()
     driver?.value.expectSession?.(leaseMs)
     const forget = this.#callBeforeClose(o)
     return {
@@ -216,6 +219,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     await Promise.all([...this.#sessions.values(), this.#observer].map((shared) => shared.shutDown()))
     this.#sessions.clear()
     await this.#driver.shutDown()
+    this.#calls.end()
   }
 
   #session(key: string, request: SessionRequest): SharedResource<OpenSession<G>> {
@@ -316,16 +320,16 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   }
 
   async #whileOpen<T>(acquire: () => Promise<Reference<T>>): Promise<Reference<T>> {
-    if (this.#closing !== undefined) throw closed()
+    if (this.#closing !== undefined) throw backendClosed()
     let reference: Reference<T>
     try {
       reference = await acquire()
     } catch (error) {
-      throw this.#closing === undefined ? error : closed()
+      throw this.#closing === undefined ? error : backendClosed()
     }
     if (this.#closing === undefined) return reference
     await reference.release()
-    throw closed()
+    throw backendClosed()
   }
 
   #callBeforeClose(o: ShareOptions): () => void {
@@ -363,8 +367,4 @@ function environment(options: BackendOptions): BackendEnv {
       told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
     },
   }
-}
-
-function closed(): MandateError<'CLOSED'> {
-  return new MandateError('CLOSED', 'the backend was closed; make a new one', { what: 'backend' })
 }

@@ -23,16 +23,27 @@ async function lead(metadata = {}) {
   return { backend, election, leadership: await election.campaign() }
 }
 
-it.each<[string, (o: never) => Promise<unknown> | undefined]>([
-  ['start', (o) => client.start(o)],
-  ['status', (o) => client.status(o)],
+type Call = [string, (o: never) => Promise<unknown> | undefined]
+const waitingCalls: Call[] = [
   ['changeMembers', (o) => client.changeMembers({ remove: ['c'] }, o)],
   ['requestHandover', (o) => client.requestHandover?.({ election: 'job', token: 1n, to: null }, o)],
   ['releaseSession', (o) => client.releaseSession?.({ session: 's' }, o)],
-])('%s() refuses a controller, and takes a signal in place of its options', async (_, call) => {
-  await expect(call(withController)).rejects.toMatchObject(refused('signal'))
-  await expect(call(AbortSignal.abort() as never)).rejects.toMatchObject({ code: 'CANCELLED' })
+]
+
+it.each(waitingCalls)('close() ends a %s() that waits for a peer', async (_, call) => {
+  const ended = call({} as never)?.catch((error: unknown) => error)
+  await client.status()
+  await client.close()
+  expect(await ended).toMatchObject({ code: 'CLOSED' })
 })
+
+it.each<Call>([['start', (o) => client.start(o)], ['status', (o) => client.status(o)], ...waitingCalls])(
+  '%s() refuses a controller, and takes a signal in place of its options',
+  async (_, call) => {
+    await expect(call(withController)).rejects.toMatchObject(refused('signal'))
+    await expect(call(AbortSignal.abort() as never)).rejects.toMatchObject({ code: 'CANCELLED' })
+  },
+)
 
 it('a leadership goes on after a call with a controller in place of its signal', async () => {
   const { leadership } = await lead()
@@ -70,3 +81,10 @@ it('metadata in a Map is not lost', async () => {
   await leadership.proclaim(new Map([['zone', 'b']]) as never)
   expect(await election.current()).toMatchObject({ leader: { metadata: { zone: 'b' } } })
 })
+
+it.each(['c\r', 'c=h:1', 'c'.repeat(129)])(
+  'changeMembers() refuses to remove an invalid id (%#)',
+  async (id) => {
+    await expect(client.changeMembers({ remove: [id] })).rejects.toMatchObject(refused('members'))
+  },
+)

@@ -5,9 +5,10 @@
  * @module
  */
 import { raftWire } from '../cluster/wire.ts'
-import { signalIn, type Cancellable } from './backend.ts'
+import type { Cancellable } from './backend.ts'
 import { embeddedBackend } from './embedded-backend.ts'
 import { checkEmbeddedOptions } from './embedded/options.ts'
+import { OpenCalls } from './open-calls.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import { discoveringBackend, type DiscoveryOptions } from './discovering-backend.ts'
 import { checkChange, ignoredKey } from './raft/change-members.ts'
@@ -35,12 +36,18 @@ export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
     createDriver: (common, edges, env) =>
       (driver = new RaftDriver({ ...common, tuning, logBytesMax }, edges, env)),
   })
+  const changes = new OpenCalls()
+  const close = backend.close.bind(backend)
   return Object.assign(backend, {
+    close: () => {
+      changes.end()
+      return close()
+    },
     changeMembers: async (change: MembersChange, o: Cancellable = {}) => {
       checkChange(change)
       const error = ignoredKey(change)
       if (error !== undefined) backend.env.report({ during: 'changing the members', error })
-      await driver.changeMembers(change, { signal: signalIn(o) })
+      await changes.run(o, (cancellable) => driver.changeMembers(change, cancellable))
     },
   })
 }

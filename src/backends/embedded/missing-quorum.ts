@@ -8,7 +8,7 @@ import { connectionProblems } from './connection-problems.ts'
 const LOOKING = 'looking for a quorum'
 
 /** A session that no majority answers for longer waits for peers, and its user wants to know for which. */
-const SILENT_MS = 5000
+export const SILENT_MS = 5000
 
 /** Two replicas are the commonest number, and one fewer than a majority needs to survive a loss. */
 export const TWO_PEERS =

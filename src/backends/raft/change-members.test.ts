@@ -6,7 +6,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { campaign, raftWorld, type RaftWorld } from '../../testing/raft-world.ts'
 import { withBothNames } from '../clock-option.ts'
 import { raft } from '../raft.ts'
-import { changeMembers } from './change-members.ts'
+import { changeMembers, type MembersAccess } from './change-members.ts'
 import { RaftDriver } from './driver.ts'
 
 let world: RaftWorld
@@ -157,4 +157,23 @@ it('a peer that was removed already is not taken for an older one', async () => 
     ask: () => Promise.resolve(null),
   }
   await expect(changeMembers({ remove: ['a'] }, access, {})).resolves.toBeUndefined()
+})
+
+it('reports a missing quorum once, and then still refuses to replace a stranger', async () => {
+  const clock = manualClock()
+  const answers: PeerStatus[] = []
+  const reports: string[] = []
+  const access: MembersAccess = {
+    ...{ clock: withBothNames(clock), pauseMs: 100 },
+    status: () => Promise.resolve({ answers, silent: [{ peer: 'a', address: 'a:1', reason: 'refused' }] }),
+    ask: () => Promise.resolve(null),
+    report: ({ error }) => reports.push(String(error)),
+  }
+  const ended = changeMembers({ add: { d: 'd:1' }, remove: ['A'] }, access, {}).catch(String)
+  await clock.advanceAsync(20_000)
+  expect(reports).toEqual([expect.stringContaining('no answer from a at a:1')])
+  const members = { voters: ['a'], learners: [], wanted: { a: 'a:1' } }
+  answers.push({ peer: 'a', quorum: true, role: 'leader', members } as unknown as PeerStatus)
+  await clock.advanceAsync(100)
+  expect(await ended).toContain("'A' cannot be used")
 })

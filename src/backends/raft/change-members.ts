@@ -3,8 +3,9 @@ import type { ErrorReply, PeerStatus } from '../../cluster/messages.ts'
 import type { MembersRequest } from '../../cluster/raft/member-changes.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import type { Cancellable } from '../backend.ts'
+import type { BackgroundFailure, Cancellable } from '../backend.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
+import { missingQuorum, quorumFailure, SILENT_MS } from '../embedded/missing-quorum.ts'
 import { isAddress, isPeerId } from '../embedded/options.ts'
 import { checkOptions, isText, type OptionRules } from '../option-problems.ts'
 import { requestWithin } from '../request-within.ts'
@@ -15,6 +16,7 @@ export interface MembersAccess {
   readonly clock: Clock
   readonly pauseMs: number
   status(o: Cancellable): Promise<ClusterView>
+  readonly report?: (failure: BackgroundFailure) => void
   /** Null: it is decided. */
   ask(leader: string, change: MembersRequest, o: Cancellable): Promise<ErrorReply | null>
 }
@@ -34,16 +36,25 @@ const CHANGE_RULES: OptionRules<MembersChange> = {
 /** @throws INVALID_OPTIONS, UNSUPPORTED, FORBIDDEN, CANCELLED */
 export async function changeMembers(
   { add = {}, remove = [] }: MembersChange,
-  { clock, pauseMs, status, ask }: MembersAccess,
+  { clock, pauseMs, status, ask, report }: MembersAccess,
   { signal }: Cancellable,
 ): Promise<void> {
-  for (let isFirst = true; ; isFirst = false) {
-    const { answers } = await status({ signal })
+  let reportAtMs = clock.monotonicMs() + SILENT_MS
+  let hasAsked = false
+  for (;;) {
+    const view = await status({ signal })
+    const problem = missingQuorum(view)
+    if (problem !== undefined && clock.monotonicMs() >= reportAtMs) {
+      reportAtMs = Infinity
+      report?.(quorumFailure(problem))
+    }
+    const { answers } = view
     const leader = answers.find(({ quorum, role }) => quorum && role === 'leader')
     refuseOldPeers(answers, leader)
     if (leader !== undefined) {
       // Later some of them may be removed already.
-      if (isFirst) refuseStrangers(leader, add, remove)
+      if (!hasAsked) refuseStrangers(leader, add, remove)
+      hasAsked = true
       refuseTwins(leader, add, remove)
       const error = await requestWithin(clock, { timeoutMs: ASK_MS, signal }, (limited) =>
         ask(leader.peer, { add, remove }, { signal: limited }),
@@ -71,8 +82,9 @@ export function checkChange(change: MembersChange): void {
   // Other keys are ignored, unless the change has neither `add` nor `remove`.
   checkOptions((given.add ?? given.remove) === undefined ? change : given, CHANGE_RULES)
   const { add = {}, remove = [] } = change
-  for (const [id, address] of Object.entries(add)) {
+  for (const id of [...Object.keys(add), ...remove])
     if (!isPeerId(id)) throw invalid(id, 'an id of 1-64 letters, digits, dots, dashes or underscores')
+  for (const [id, address] of Object.entries(add)) {
     if (!isAddress(address)) throw invalid(`${id}=${address}`, 'id=host:port')
     if (remove.includes(id)) {
       const message = `'${id}' cannot replace itself: with an empty folder it takes its place again when it starts at its old address. At another address, give the new peer another id`

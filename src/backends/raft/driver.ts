@@ -84,6 +84,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
       clock: this.env.clock,
       pauseMs: this.#options.timing.heartbeatMs,
       status: (cancellable) => this.status(cancellable),
+      report: (failure) => this.env.report(failure),
       ask: (leader, { add, remove }, cancellable) => {
         const message = { type: 'change-members', id: 1, add, remove } as const
         const answer = (told: GatewayMessage): ErrorReply | null | undefined =>
