@@ -1,7 +1,24 @@
+import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { manualClock } from './manual-clock.ts'
 
 describe('manualClock', () => {
+  it('refuses a number in quotes, which would be appended to the time', () => {
+    expect(() => manualClock().advance('100' as never)).toThrow("the text '100'")
+    expect(() => manualClock().stepWall('100' as never)).toThrow("the text '100'")
+  })
+
+  it('advances if fake timers were installed before the import', () => {
+    const program = `
+      const { mock } = await import('node:test')
+      mock.timers.enable()
+      const { manualClock } = await import('mandate/testing')
+      await manualClock().advanceAsync(10)
+      console.log('advanced')`
+    const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', program])
+    expect(String(stdout)).toContain('advanced')
+  })
+
   it('fires timers in order of time, then of creation, at their own instant', () => {
     const clock = manualClock()
     const fired: string[] = []

@@ -1,5 +1,6 @@
 import type { Clock, Timer } from '../seams/clock.ts'
 import type { DeprecatedClock } from '../backends/clock-option.ts'
+import { shown } from '../errors.ts'
 import { anchor, elapsedSince } from '../system/elapsed.ts'
 import type { ClockReadings, ClockStepPolicy } from '../system/elapsed.ts'
 import { Heap } from '../protocols/heap.ts'
@@ -82,8 +83,8 @@ interface Due {
 
 const FIRST_WALL_MS = 1_700_000_000_000
 
-/** Read at import, because fake timers of a test framework would make `advanceAsync()` hang. */
-const immediate = setImmediate
+/** Fake timers of a test framework replace `setImmediate`, but not this. With them `advanceAsync()` would hang. */
+const { scheduler } = process.getBuiltinModule('node:timers/promises')
 
 export function manualClock(options: ManualClockOptions = {}): ManualClock {
   return clockOn({ trueMs: 0, order: 0, advancing: false, machines: [] }, options)
@@ -174,6 +175,7 @@ function clockOn(timeline: Timeline, options: ManualClockOptions): ManualClock {
     stall: (ms) => during('stalled', ms),
     stallAsync: (ms) => duringAsync('stalled', ms),
     stepWall: (ms) => {
+      if (!Number.isFinite(ms)) throw new RangeError(`cannot step by ${shown(ms)}: give a number of ms`)
       machine.wallMs += ms
     },
     pendingTimers: () => machine.pending,
@@ -207,7 +209,8 @@ async function advanceAsync(timeline: Timeline, ms: number): Promise<void> {
 }
 
 function enter(timeline: Timeline, ms: number): number {
-  if (!(ms >= 0) || ms === Number.POSITIVE_INFINITY) throw new RangeError(`cannot advance by ${ms} ms`)
+  if (!Number.isFinite(ms) || ms < 0)
+    throw new RangeError(`cannot advance by ${shown(ms)}: give a number of ms, at least 0`)
   if (timeline.advancing) throw new Error('this clock is already advancing: await advanceAsync, do not nest')
   timeline.advancing = true
   return timeline.trueMs + ms
@@ -215,7 +218,7 @@ function enter(timeline: Timeline, ms: number): number {
 
 /** Waits for one turn of the event loop, in which all microtasks run. */
 function microtasks(): Promise<void> {
-  return new Promise((resolve) => immediate(resolve))
+  return scheduler.yield()
 }
 
 function earliest(timeline: Timeline, endMs: number): Due | undefined {
