@@ -177,3 +177,18 @@ it('reports a missing quorum once, and then still refuses to replace a stranger'
   await clock.advanceAsync(100)
   expect(await ended).toContain("'A' cannot be used")
 })
+
+it('reports a member for which a removal waits', async () => {
+  const clock = manualClock()
+  const members = { voters: ['a', 'b', 'c'], learners: [], wanted: { a: 'a:1', c: 'c:1' } }
+  const answers = [{ peer: 'a', quorum: true, role: 'leader', members } as unknown as PeerStatus]
+  const reports: string[] = []
+  const access: MembersAccess = {
+    ...{ clock: withBothNames(clock), pauseMs: 100 },
+    status: () => Promise.resolve({ answers, silent: [{ peer: 'c', address: 'c:1', reason: 'refused' }] }),
+    ask: () => (clock.trueMs() < 10_000 ? Promise.reject(new Error('no answer')) : Promise.resolve(null)),
+    report: ({ error }) => reports.push(String(error)),
+  }
+  await Promise.all([changeMembers({ remove: ['b'] }, access, {}), clock.advanceAsync(20_000)])
+  expect(reports).toEqual([expect.stringContaining('the change of the members waits; no answer from c')])
+})

@@ -43,13 +43,13 @@ export async function changeMembers(
   let hasAsked = false
   for (;;) {
     const view = await status({ signal })
-    const problem = missingQuorum(view)
+    const { answers, silent } = view
+    const leader = answers.find(({ quorum, role }) => quorum && role === 'leader')
+    const problem = missingQuorum(view) ?? (hasAsked ? silentMembers(silent, leader) : undefined)
     if (problem !== undefined && clock.monotonicMs() >= reportAtMs) {
       reportAtMs = Infinity
       report?.(quorumFailure(problem))
     }
-    const { answers } = view
-    const leader = answers.find(({ quorum, role }) => quorum && role === 'leader')
     refuseOldPeers(answers, leader)
     if (leader !== undefined) {
       // Later some of them may be removed already.
@@ -67,6 +67,13 @@ export async function changeMembers(
     }
     await pause(clock, pauseMs, signal)
   }
+}
+
+function silentMembers(silent: ClusterView['silent'], leader: PeerStatus | undefined): string | undefined {
+  const names = silent.flatMap(({ peer }) => (leader?.members?.wanted[peer] === undefined ? [] : peer))
+  return names.length === 0
+    ? undefined
+    : `the change of the members waits; no answer from ${names.join(', ')}`
 }
 
 /** A key that is probably misspelt. It is not refused, because existing programs may pass more keys. */
