@@ -1,4 +1,5 @@
 import { messageOf } from '../../errors.ts'
+import { wrongAddress } from '../../cluster/links/refusals.ts'
 import type { PeerStatus } from '../../cluster/messages.ts'
 import type { Backend, Cancellable, Guarantee } from '../backend.ts'
 
@@ -51,13 +52,25 @@ export async function askPeers(
 ): Promise<ClusterView> {
   const answers: PeerStatus[] = []
   const silent: { peer: string; address: string; reason: string }[] = []
-  await Promise.all(
-    Object.entries(peers).map(async ([peer, address]) => {
-      const answer = await ask(peer, address)
-      if (typeof answer === 'string') silent.push({ peer, address, reason: answer })
-      else answers.push(answer)
-    }),
+  const results = await Promise.all(
+    Object.entries(peers).map(async ([peer, address]) => ({
+      peer,
+      address,
+      answer: await ask(peer, address),
+    })),
   )
+  const atOwnAddress = results.flatMap(({ peer, answer }) =>
+    typeof answer !== 'string' && answer.peer === peer ? peer : [],
+  )
+  for (const { peer, address, answer } of results) {
+    if (typeof answer === 'string') silent.push({ peer, address, reason: answer })
+    else {
+      // Two addresses may lead to one peer, which must count once.
+      const alias = atOwnAddress.includes(answer.peer) ? wrongAddress(peer, answer.peer) : null
+      if (alias === null) answers.push(answer)
+      else silent.push({ peer, address, reason: alias.message })
+    }
+  }
   const byPeer = (a: { readonly peer: string }, b: { readonly peer: string }): number =>
     a.peer < b.peer ? -1 : 1
   return { answers: answers.toSorted(byPeer), silent: silent.toSorted(byPeer) }

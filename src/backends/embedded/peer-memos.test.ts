@@ -5,7 +5,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { PeerMemos } from './peer-memos.ts'
 
 const { signal } = new AbortController()
-const status = { quorum: true, elections: [] } as unknown as PeerStatus
+const status = { peer: 'a', quorum: true, elections: [] } as unknown as PeerStatus
 
 /** Peers that keep memos, and clients that reach some of them. */
 function threePeers() {
@@ -15,15 +15,15 @@ function threePeers() {
       new Memos(undefined, { report: () => undefined, enqueue: (task) => task() }),
     ]),
   )
-  const client = (reachable: string, answerOf?: (question: AskStatus) => TellStatus) =>
+  const client = (reachable: string, answerOf?: (question: AskStatus, peer: string) => TellStatus) =>
     new PeerMemos(
       { a: 'a:1', b: 'b:1', c: 'c:1' },
       (peer, { memo = {} }) =>
         new Promise((resolve) => {
           const question: AskStatus = { type: 'status', id: 1, election: 'jobs', memo }
           if (!reachable.includes(peer)) resolve('no answer')
-          else if (answerOf !== undefined) resolve(answerOf(question))
-          else peers.get(peer)?.answer({ send: resolve }, question, status)
+          else if (answerOf !== undefined) resolve(answerOf(question, peer))
+          else peers.get(peer)?.answer({ send: resolve }, question, { ...status, peer })
         }),
     )
   const read = (reachable: string) => client(reachable).read('jobs', { signal })
@@ -49,6 +49,11 @@ it('a text that one peer has taken is seen by no reader, or by all who come late
   expect(await read('ab')).toBe('one')
 })
 
+it('a peer to which two addresses lead is no majority', async () => {
+  const reader = threePeers().client('ab', ({ id }) => ({ type: 'status', id, status, memo: {} }))
+  await expect(reader.read('jobs', { signal })).rejects.toThrow('1 of 3 peers answer')
+})
+
 it('a late write of an earlier leader changes nothing', async () => {
   const { client, read } = threePeers()
   const [earlier, later] = [client('abc'), client('abc')]
@@ -72,9 +77,13 @@ it('beside peers of an earlier version, the metadata of the leader tells the mem
   const { client } = threePeers()
   const leader = { id: 'a', token: 7n, metadata: { 'mandate.ticks': 'shown' } }
   const elections = [{ name: 'jobs', leader }] as unknown as PeerStatus['elections']
-  const old = client('ab', () => ({ type: 'status', id: 1, status: { ...status, elections } }))
+  const old = client('ab', (_, peer) => ({ type: 'status', id: 1, status: { ...status, peer, elections } }))
   expect(await old.read('jobs', { signal })).toBe('shown')
-  const blank = client('ab', () => ({ type: 'status', id: 1, status: { ...status, quorum: false } }))
+  const blank = client('ab', (_, peer) => ({
+    type: 'status',
+    id: 1,
+    status: { ...status, peer, quorum: false },
+  }))
   await expect(blank.read('jobs', { signal })).rejects.toThrow('0 of 3 peers answer')
 })
 
@@ -82,7 +91,12 @@ it('peers that do not vote any more need not answer', async () => {
   const members = { voters: ['c'], learners: [], wanted: { c: 'c:1' }, isCommitted: true }
   const { client } = threePeers()
   const memo = { newest: { token: 1n, number: 1, text: 'one' } }
-  const later = client('c', () => ({ type: 'status', id: 1, status: { ...status, members }, memo }))
+  const later = client('c', (_, peer) => ({
+    type: 'status',
+    id: 1,
+    status: { ...status, peer, members },
+    memo,
+  }))
   expect(await later.read('jobs', { signal })).toBe('one')
 })
 

@@ -113,7 +113,8 @@ export class PeerMemos implements Memo {
       if (typeof answer === 'string') return void silent.push(`${peer}: ${answer}`)
       if (!counts(answer)) return
       if (answer.memo === undefined) this.#reportOld(peer)
-      answers.set(peer, versionIn(answer, election))
+      // Two addresses of a wrong list may lead to one peer.
+      answers.set(answer.status.peer, versionIn(answer, election))
       const { quorum, members } = answer.status
       if (quorum && members !== undefined) voters = members.voters
       if (heard() >= majoritySize(voters.length)) resolve([...answers.values()])

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest'
+import type { PeerStatus } from '../../cluster/messages.ts'
+import { askPeers } from './cluster-view.ts'
+
+it('lists a peer as silent if its address is a second one of another peer', async () => {
+  const view = await askPeers({ a: 'localhost:1', b: '127.0.0.1:1' }, () => ({ peer: 'b' }) as PeerStatus)
+  expect(view).toMatchObject({
+    answers: [{ peer: 'b' }],
+    silent: [{ peer: 'a', reason: expect.stringContaining("peer 'b' answers there") }],
+  })
+})
