@@ -92,7 +92,7 @@ export class DiskQueue<Record> {
    * in the same turn, only the last `done` is called.
    */
   write(room: Room, sequence: number, records: readonly Record[], done?: () => void): void {
-    this.#batch.push(...records)
+    for (const record of records) this.#batch.push(record)
     this.#rooms[room].pending = { sequence, done }
   }
 
@@ -171,7 +171,7 @@ export class DiskQueue<Record> {
       state.durable = sequence
       const waiting = state.gates.splice(0)
       // The messages are not in the order of the records that they wait for.
-      state.gates.push(...waiting.filter(({ after }) => after > sequence))
+      for (const gate of waiting) if (gate.after > sequence) state.gates.push(gate)
       for (const { after, release } of waiting) if (after <= sequence) release()
       done?.()
     }

@@ -156,3 +156,10 @@ it('compares tokens that are text as numbers', () => {
   for (const token of ['10', '9']) recorded.effect({ resource: 'ledger', token: token as never })
   expect(() => recorded.assertSafe()).toThrow("'ledger' took 9 after 10")
 })
+
+it('prints a history with more lines than a call can have arguments', () => {
+  const history = leaderHistory({ now: () => 0 })
+  history.elected(new Held('a', 1n).leadership)
+  for (let line = 0; line < 200_000; line++) history.note('a fault')
+  expect(history.toString().split('\n')).toHaveLength(200_002)
+})

@@ -151,10 +151,9 @@ class RecordedHistory implements LeaderHistory {
   toString(): string {
     const candidates = [...new Set(this.#lines.flatMap(({ candidate }) => candidate ?? []))].toSorted()
     const widthOf = (candidate: string): number =>
-      Math.max(
-        candidate.length,
-        ...this.#lines.map((line) => (line.candidate === candidate ? line.text.length : 0)),
-      )
+      this.#lines
+        .filter((line) => line.candidate === candidate)
+        .reduce((width, { text }) => Math.max(width, text.length), candidate.length)
     const columns = candidates.map((candidate) => ({ candidate, width: widthOf(candidate) }))
     const head = columns.map(({ candidate, width }) => candidate.padEnd(width))
     const rows = this.#lines.map(({ atMs, candidate, text }) => {

@@ -18,7 +18,7 @@ export function auditLedger(
 ): LedgerCount {
   const numbers = new Set(lines.map(({ number }) => number))
   const present = new Set(lines.map(({ number, token }) => `${number} ${token}`))
-  const last = Math.max(0, ...numbers)
+  const last = [...numbers].reduce((max, number) => Math.max(max, number), 0)
   const lost = events.filter(
     (event) =>
       event.event === 'wrote' &&
