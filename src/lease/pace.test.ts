@@ -25,8 +25,8 @@ describe('paceFigures', () => {
     // Calculated by hand: the validity is 10000 x 0.999 - 1 = 9989. A renewal comes every 3333.3 ms, and an attempt
     // takes 3333.3 ms.
     const figures = paceFigures(clientGo, { maxClockDrift: 0.001, tickMs: 1 })
-    expect(figures.toleratedRefusalMs).toBeCloseTo(7989)
-    expect(figures.toleratedSilenceMs).toBeCloseTo(4655.67, 1)
+    expect(figures.toleratedRefusalMs).toBeCloseTo(4655.67, 1)
+    expect(figures.toleratedSilenceMs).toBeCloseTo(3333.33, 1)
     expect(figures.toleratedStallMs).toBeCloseTo(6655.67, 1)
     expect(figures.marginMs).toBeCloseTo(4995)
     expect(figures.worstTakeoverMs).toBeCloseTo(15_016)

@@ -76,10 +76,13 @@ export interface PaceFigures {
 export function paceFigures(pace: LeasePace, clocks: ClockBounds): PaceFigures {
   const { leaseMs, renewDeadlineMs, retryMs, renewMs, attemptMs } = intervalsOf(pace)
   const validityMs = holderValidityMs(renewDeadlineMs, clocks)
+  // In the worst case, an outage begins just when a renewal is due.
+  const leftMs = Math.max(0, validityMs - renewMs)
   return {
-    toleratedRefusalMs: Math.max(0, validityMs - retryMs),
-    toleratedSilenceMs: Math.max(0, validityMs - retryMs - attemptMs),
-    toleratedStallMs: Math.max(0, validityMs - renewMs),
+    toleratedRefusalMs: Math.max(0, leftMs - retryMs),
+    // The second attempt follows the first one at once, and may hang until the deadline.
+    toleratedSilenceMs: leftMs > attemptMs ? attemptMs : 0,
+    toleratedStallMs: leftMs,
     marginMs: holderValidityMs(leaseMs, clocks) - validityMs,
     worstTakeoverMs: grantorSilenceMs(leaseMs, clocks),
     renewalsPerMinute: 60_000 / renewMs,

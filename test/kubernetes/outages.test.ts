@@ -1,0 +1,31 @@
+/** The figures of `config print` hold for an outage that begins with a renewal, which is the worst case. */
+import { it } from 'vitest'
+import { resolvePace } from '../../src/backends/kubernetes/pace-options.ts'
+import { pause } from '../../src/backends/settled.ts'
+import { paceFigures } from '../../src/lease/pace.ts'
+import { quick, steadyStage } from './stage.ts'
+
+/** The figures leave out round trips. */
+const ROUND_TRIPS_MS = 300
+const pace = resolvePace(quick)
+const figures = paceFigures(pace, { maxClockDrift: 0.001, tickMs: 1 })
+
+it.concurrent.for([
+  [{ is: 'refused', status: 503 }, figures.toleratedRefusalMs],
+  [{ is: 'hangs' }, figures.toleratedSilenceMs],
+] as const)(
+  'a leadership survives the tolerated outage: %o',
+  async ([fault, ms], { expect, onTestFinished }) => {
+    const { api, process, clock } = await steadyStage(onTestFinished)
+    const leadership = await process(quick).election('a').campaign()
+    await pause(clock, 500)
+    let endMs: number | undefined
+    api.fault = () => {
+      endMs ??= clock.monotonicMs() + ms - ROUND_TRIPS_MS
+      return clock.monotonicMs() < endMs ? fault : undefined
+    }
+    await pause(clock, pace.leaseMs)
+    expect(endMs).toBeLessThan(clock.monotonicMs())
+    expect(leadership.isValid()).toBe(true)
+  },
+)
