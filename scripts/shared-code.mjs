@@ -8,7 +8,8 @@ import { parseSync } from 'rolldown/utils'
  * Shared code cannot `require` a module of Node.js, because that fails in a user's bundle of ES modules. The cases of the
  * conformance suite need only this one, so they get it from `process`.
  */
-const ASSERT = 'node:assert/strict'
+const withoutAssertImport = (code) =>
+  code.replace(/import assert from ('node:assert\/strict')/, 'const assert = process.getBuiltinModule($1)')
 
 export class SharedCode {
   #folder
@@ -54,11 +55,7 @@ export class SharedCode {
         const names = exports.map(({ name, here }) => `${here} as ${name}`)
         return names.length === 0 ? 'export {}' : `export { ${names.join(', ')} } from 'package:${file}'`
       },
-      transform: (code) =>
-        code.replace(
-          `import assert from '${ASSERT}'`,
-          `const assert = process.getBuiltinModule('${ASSERT}')`,
-        ),
+      transform: withoutAssertImport,
       renderChunk: (code, { fileName }) =>
         code.replaceAll(/(?<=["'])package:([^"']+)/g, (_, file) => {
           const path = posix.relative(posix.dirname(fileName), file)
@@ -73,7 +70,7 @@ function exportsOf(path) {
   return staticExports.flatMap(({ entries }) => entries.map(({ exportName }) => exportName.name))
 }
 
-const parse = (path) => parseSync(path, readFileSync(path, 'utf8')).module
+const parse = (path) => parseSync(path, withoutAssertImport(readFileSync(path, 'utf8'))).module
 
 /** The modules that `entry` leads to, as far as they need nothing of Node.js and of other packages. */
 export function plainModules(entry) {
@@ -85,8 +82,7 @@ export function plainModules(entry) {
       ({ moduleRequest }) => moduleRequest?.value ?? [],
     )
     const imports = requests.map(
-      (request) =>
-        request === ASSERT || (request.startsWith('.') && isPlain(resolve(dirname(path), request))),
+      (request) => request.startsWith('.') && isPlain(resolve(dirname(path), request)),
     )
     const result = dynamicImports.length === 0 && imports.every(Boolean)
     found.set(path, result)

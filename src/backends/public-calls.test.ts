@@ -56,6 +56,10 @@ it.each([5, '', 'x'.repeat(254)])('status() refuses an invalid election name (%#
   await expect(client.status({ election } as never)).rejects.toMatchObject({ code: 'INVALID_NAME' })
 })
 
+it('status() refuses a time limit that is no number', async () => {
+  await expect(client.status({ timeoutMs: '2s' } as never)).rejects.toMatchObject(refused('timeoutMs'))
+})
+
 it('releaseSession() refuses a ticket that is still JSON', async () => {
   await expect(client.releaseSession?.('{"session":"s"}' as never, {})).rejects.toMatchObject(
     refused('ticket'),
@@ -78,8 +82,8 @@ it('changeMembers() reports a misspelt key beside a valid one', async () => {
 it('metadata in a Map is not lost', async () => {
   const { election, leadership } = await lead(new Map([['zone', 'a']]))
   expect(await election.current()).toMatchObject({ leader: { metadata: { zone: 'a' } } })
-  await leadership.proclaim(new Map([['zone', 'b']]) as never)
-  expect(await election.current()).toMatchObject({ leader: { metadata: { zone: 'b' } } })
+  await leadership.proclaim(new Map([['zone', 2]]) as never)
+  expect(await election.current()).toMatchObject({ leader: { metadata: { zone: '2' } } })
 })
 
 it.each(['c\r', 'c=h:1', 'c'.repeat(129)])(

@@ -36,6 +36,7 @@ export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
     createDriver: (common, edges, env) =>
       (driver = new RaftDriver({ ...common, tuning, logBytesMax }, edges, env)),
   })
+  // A change needs no started backend, so a process can remove its own peer after `close()`.
   const changes = new OpenCalls()
   const close = backend.close.bind(backend)
   return Object.assign(backend, {

@@ -75,11 +75,11 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       if (description.discover !== undefined) {
         const result = await found(context, () => undefined)
         if (result.founded) return end(true, founded, exitCode.done)
-        if (!isLast) continue
         // Spares would wait for the lost voters, also when enough replicas run later.
         const spares = result.replicas.filter(({ replica }) => replica.plan === null)
         await Promise.all(spares.map(({ address }) => orderReplica(address, asking)))
-        return end(true, `${loss}. ${result.problem}`)
+        if (isLast) return end(true, `${loss}. ${result.problem}`)
+        continue
       }
       const view = await statusOf(backend, {})
       if (view.answers.some(({ quorum }) => quorum)) {

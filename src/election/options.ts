@@ -105,7 +105,8 @@ export function metadataOf(
   capabilities: BackendCapabilities<Guarantee>,
   option: string,
 ): Metadata {
-  const metadata: unknown = given instanceof Map ? Object.fromEntries(given) : given
+  const metadata: unknown =
+    given instanceof Map ? Object.fromEntries([...given].map(([key, value]) => [key, String(value)])) : given
   checkMetadata(metadata, capabilities, option)
   return Object.freeze(Object.fromEntries(Object.entries(metadata)))
 }

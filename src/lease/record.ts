@@ -17,7 +17,7 @@ export interface LeaseRecord {
    * a while.
    */
   readonly preferred?: string
-  /** Only read, from stores where other programs also change the version. It changes with renewals alone. */
+  /** The time of the last renewal. Set by stores whose version also changes for other reasons. */
   readonly renewTime?: string | undefined
 }
 

@@ -8,6 +8,12 @@ describe('manualClock', () => {
     expect(() => manualClock().stepWall('100' as never)).toThrow("the text '100'")
   })
 
+  it.each(['1000', new Date(1000)])('starts at a wall time that is given as %o', (wallMs) => {
+    const clock = manualClock({ wallMs: wallMs as never })
+    clock.advance(5)
+    expect(clock.wallMs()).toBe(1005)
+  })
+
   it('advances if fake timers were installed before the import', () => {
     const program = `
       const { mock } = await import('node:test')

@@ -83,7 +83,7 @@ interface Due {
 
 const FIRST_WALL_MS = 1_700_000_000_000
 
-/** Fake timers of a test framework replace `setImmediate`, but not this. With them `advanceAsync()` would hang. */
+/** Fake timers of a test framework replace `setImmediate`, but not this. */
 const { scheduler } = process.getBuiltinModule('node:timers/promises')
 
 export function manualClock(options: ManualClockOptions = {}): ManualClock {
@@ -113,7 +113,7 @@ function clockOn(timeline: Timeline, options: ManualClockOptions): ManualClock {
     rate,
     mode: 'running',
     monotonicMs: 5_000,
-    wallMs,
+    wallMs: Number(wallMs),
     bootMs: 90_000,
     later: new Heap<Task>((a, b) => (a.dueMs === b.dueMs ? runsBefore(a, b) : a.dueMs < b.dueMs)),
     now: new Heap<Task>(runsBefore),

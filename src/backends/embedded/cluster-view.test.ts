@@ -9,3 +9,11 @@ it('lists a peer as silent if its address is a second one of another peer', asyn
     silent: [{ peer: 'a', reason: expect.stringContaining("peer 'b' answers there") }],
   })
 })
+
+it('counts a peer once that answers only at the addresses of others', async () => {
+  const { answers } = await askPeers(
+    { a: 'localhost:1', c: '127.0.0.1:1' },
+    () => ({ peer: 'b' }) as PeerStatus,
+  )
+  expect(answers).toEqual([{ peer: 'b' }])
+})

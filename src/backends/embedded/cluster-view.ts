@@ -1,5 +1,5 @@
 import { messageOf } from '../../errors.ts'
-import { wrongAddress } from '../../cluster/links/refusals.ts'
+import { otherPeerAnswers } from '../../cluster/links/refusals.ts'
 import type { PeerStatus } from '../../cluster/messages.ts'
 import type { Backend, Cancellable, Guarantee } from '../backend.ts'
 
@@ -59,17 +59,14 @@ export async function askPeers(
       answer: await ask(peer, address),
     })),
   )
-  const atOwnAddress = results.flatMap(({ peer, answer }) =>
-    typeof answer !== 'string' && answer.peer === peer ? peer : [],
-  )
+  // Two addresses may lead to one peer. It counts once, at its own address if possible.
+  const askedAs = new Map<string, string>()
+  for (const { peer, answer } of results)
+    if (typeof answer !== 'string' && askedAs.get(answer.peer) !== answer.peer) askedAs.set(answer.peer, peer)
   for (const { peer, address, answer } of results) {
     if (typeof answer === 'string') silent.push({ peer, address, reason: answer })
-    else {
-      // Two addresses may lead to one peer, which must count once.
-      const alias = atOwnAddress.includes(answer.peer) ? wrongAddress(peer, answer.peer) : null
-      if (alias === null) answers.push(answer)
-      else silent.push({ peer, address, reason: alias.message })
-    }
+    else if (askedAs.get(answer.peer) === peer) answers.push(answer)
+    else silent.push({ peer, address, reason: otherPeerAnswers(peer, answer.peer) })
   }
   const byPeer = (a: { readonly peer: string }, b: { readonly peer: string }): number =>
     a.peer < b.peer ? -1 : 1

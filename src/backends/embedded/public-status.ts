@@ -1,6 +1,7 @@
 /** `status()` as users call it. */
 import type { ElectionStatus } from '../../cluster/messages.ts'
 import { checkElectionName, signalIn, type Backend, type Guarantee } from '../backend.ts'
+import { checkOptions } from '../option-problems.ts'
 import type { ClusterView, EmbeddedBackend, StatusRequest } from './cluster-view.ts'
 
 export function publicStatus(
@@ -9,6 +10,7 @@ export function publicStatus(
 ): EmbeddedBackend['status'] {
   return async (request) => {
     const { election, timeoutMs, isEnough } = request ?? {}
+    checkOptions({ timeoutMs }, { timeoutMs: [(ms) => !Number.isNaN(Number(ms)), 'a number of ms'] })
     // A peer closes the connection after an invalid name, and would be listed as silent.
     if (election !== undefined && election !== null) checkElectionName(election, capabilities)
     return serialisable(await ask({ election, timeoutMs, isEnough, signal: signalIn(request) }))

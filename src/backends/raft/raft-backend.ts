@@ -12,7 +12,7 @@ export interface RaftBackend extends EmbeddedBackend {
    * Adds voters and removes some. Resolves when the cluster has decided it, and peers that are only removed do not vote any more.
    * A peer that is added votes once it runs and has the log; until then a peer whose place it takes goes on. A peer to remove may
    * be gone already. Reports once if it waits for silent peers. The cluster may still make the change after CANCELLED or CLOSED.
-   * @throws INVALID_OPTIONS, UNSUPPORTED (an older peer, or `discover`), FORBIDDEN, CANCELLED, CLOSED
+   * @throws INVALID_OPTIONS, UNSUPPORTED (an older peer, or `discover`), FORBIDDEN, CANCELLED, CLOSED (by a `close()` meanwhile)
    */
   changeMembers(change: MembersChange, o?: Cancellable): Promise<void>
 }

@@ -60,7 +60,7 @@ export class Replica {
   #watch: VoterWatch | undefined
   #isLeaving = false
   #claimFailedAt: number | undefined
-  /** The highest `claimFailedAt` at the last look. The clock of that replica may be ahead of this one. */
+  /** The highest `claimFailedAt` of all replicas at the last look. Their clocks may be ahead of this one. */
   #lastFailureAt = 0
   /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
   #cannotWrite = false

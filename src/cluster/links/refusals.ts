@@ -78,10 +78,12 @@ function differentNames(ours: string, theirs: string): string | undefined {
 export const isOtherCluster = ({ code, details }: ErrorReply): boolean =>
   code === 'CLUSTER_MISMATCH' && details?.['runs'] === true
 
+export const otherPeerAnswers = (asked: string, other: string): string =>
+  `peer '${other}' answers there, not '${asked}'; check the address of '${asked}'`
+
 export function wrongAddress(to: string, self: string): ErrorReply | null {
   if (to === self) return null
-  const message = `peer '${self}' answers there, not '${to}'; check the address of '${to}'`
-  return { code: 'NOT_A_PEER', message, details: { id: to, peers: [self] } }
+  return { code: 'NOT_A_PEER', message: otherPeerAnswers(to, self), details: { id: to, peers: [self] } }
 }
 
 export function stranger(

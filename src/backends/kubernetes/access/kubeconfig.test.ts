@@ -47,6 +47,8 @@ describe('a kubeconfig', () => {
 
   it.each([
     ['client-key', btoa('-----BEGIN PRIVATE KEY-----\nabcde'), 'client-key-data'],
+    ['tokenFile', 'abcdef.0123456789abcdef', 'token'],
+    ['tokenFile', 'sha256~kq3vXw0pLm9sTz', 'token'],
     ['tokenFile', 'eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJtZSJ9.c2ln', 'token'],
   ])('does not show a secret that stands in %s', async (key, secret, right) => {
     const error: unknown = await read(file('config', config(`{ ${key}: ${secret} }`))).catch(

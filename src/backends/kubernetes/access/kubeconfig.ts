@@ -4,7 +4,7 @@ import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreign-data.ts'
 import { MandateError } from '../../../errors.ts'
-import { isContent, NOT_A_PATH } from '../../../system/file-content.ts'
+import { isContent } from '../../../system/file-content.ts'
 import { namedExports } from '../../../system/named-exports.ts'
 import { decodeLines, oneDocument, yamlProblem } from '../../../system/text-file.ts'
 import { ApiFailure } from '../api-failure.ts'
@@ -277,12 +277,14 @@ function fileOf(
   const path = resolve(folder, name)
   const file = freshFile(path, nowMs)
   if (file() === undefined && !mayBeAbsent) {
-    if (isContent(name, folder)) {
-      const message = `${key} in the kubeconfig ${NOT_A_PATH}, or write ${key === 'tokenFile' ? 'token' : `${key}-data`}`
-      throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG' })
-    }
-    const message = `the kubeconfig names ${path} as ${key}, and that file cannot be read: correct its path or its rights`
-    throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', value: path })
+    // Tokens have many forms, and most of them have no slash.
+    const mayBeSecret = isContent(name, folder) || (key === 'tokenFile' && /^[^/\\]{16,}$/.test(name))
+    const value = mayBeSecret ? 'a file' : path
+    const hint = mayBeSecret
+      ? `, or write ${key === 'tokenFile' ? 'token' : `${key}-data`} if this is its content`
+      : ''
+    const message = `the kubeconfig names ${value} as ${key}, and that file cannot be read: correct its path or its rights${hint}`
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', value })
   }
   return file
 }
