@@ -19,6 +19,10 @@ it('reports once why there is no cluster, in the words of the replicas', () => {
 })
 
 it('names the cluster of the replicas, if this process looks for another one', () => {
-  const { noCluster } = viewWithoutCluster(new Map([['a:1', replica('a', null)]]), 'y')
+  const { noCluster, answers, silent } = viewWithoutCluster(new Map([['a:1', replica('a', null)]]), 'y')
+  expect(answers).toEqual([])
+  expect(silent).toMatchObject([
+    { reason: 'a runs there in another cluster: to use that one, set cluster=x' },
+  ])
   expect(noCluster).toContain("looks for cluster 'y', and the replicas belong to 'x': give it cluster=x")
 })

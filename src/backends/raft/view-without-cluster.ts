@@ -1,28 +1,36 @@
 /** The `status` of replicas that have not founded a cluster yet. */
-import { replicasIn, type View } from '../../cluster/discovery/shown-replica.ts'
+import { replicasIn, type Answer, type View } from '../../cluster/discovery/shown-replica.ts'
 import { version } from '../../version.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 
+export const IN_OTHER_CLUSTER = 'runs there in another cluster'
+
 /** `cluster`: the name that this process looks for. `own`: why this process waits, if it is a replica. */
 export function viewWithoutCluster(view: View, cluster: string, own?: string | null): ClusterView {
-  const replicas = replicasIn(view)
+  const replicas = replicasIn(view).filter(({ replica }) => replica.cluster === cluster)
   const peers = replicas.map(({ address, replica: { id, waits } }) => {
     return { id, address, reachable: true, lastHeardMs: 0, problem: waits }
   })
   const nothing = { commitIndex: 0, appliedIndex: 0, logBytes: 0, logBytesMax: Number.MAX_SAFE_INTEGER }
   const silent = [...view].flatMap(([address, answer]) => {
-    if (answer.is === 'replica') return []
-    const reason = answer.is === 'silent' ? answer.reason : 'no process listens there'
-    return { peer: address, address, reason }
+    const reason = problemOf(answer, cluster)
+    return reason === undefined ? [] : { peer: address, address, reason }
   })
   return {
-    answers: replicas.map(({ replica: { id, cluster: theirs } }) => {
+    answers: replicas.map(({ replica: { id } }) => {
       const state = { role: 'follower', term: 0, leader: null, quorum: false, elections: [] } as const
-      return { peer: id, cluster: theirs, version, peers, ...state, ...nothing }
+      return { peer: id, cluster, version, peers, ...state, ...nothing }
     }),
     silent,
     noCluster: own ?? reasonIn(view, cluster),
   }
+}
+
+/** A replica of another cluster may have a quorum, so it is not shown as one without. */
+function problemOf(answer: Answer, cluster: string): string | undefined {
+  if (answer.is !== 'replica') return answer.is === 'silent' ? answer.reason : 'no process listens there'
+  const { id, cluster: theirs } = answer.replica
+  return theirs === cluster ? undefined : `${id} ${IN_OTHER_CLUSTER}: to use that one, set cluster=${theirs}`
 }
 
 /** Most replicas see the same, and give the same reason. */

@@ -60,3 +60,11 @@ it('names the one peer that refuses the credentials which the others accept', ()
   const { fix } = peersCheck(view({ a: 'c', b: 'c' }, { c: 'they have no secret in common' }))
   expect(fix).toMatch(/^compare the credentials of c /)
 })
+
+it('does not advise to start replicas that run in another cluster', () => {
+  const strangers = view({}, { a: 'a runs there in another cluster' })
+  expect(peersCheck({ ...strangers, noCluster: 'give it cluster=x' })).toMatchObject({
+    found: 'no cluster yet: give it cluster=x',
+    fix: 'see docs/discovery.md',
+  })
+})

@@ -1,5 +1,6 @@
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { waitIn } from '../../backends/embedded/missing-quorum.ts'
+import { IN_OTHER_CLUSTER } from '../../backends/raft/view-without-cluster.ts'
 import { BLANK_REASON } from '../../cluster/links/refusals.ts'
 import { ownProblems } from '../../cluster/own-problem.ts'
 import { isOtherCluster } from '../pitfalls.ts'
@@ -8,7 +9,8 @@ import type { Check } from './check.ts'
 
 /** Names each missing peer once, although every other peer reports it too. */
 export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
-  if (noCluster !== undefined && answers.length > 0)
+  const anyRuns = answers.length > 0 || silent.some(({ reason }) => reason.includes(IN_OTHER_CLUSTER))
+  if (noCluster !== undefined && anyRuns)
     return bad('peers', `no cluster yet: ${noCluster}`, 'see docs/discovery.md')
   const strangers = silent.filter(({ reason }) => isOtherCluster(reason))
   // With a wrong list, the other peers may be silent only because their addresses are wrong.

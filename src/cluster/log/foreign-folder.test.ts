@@ -28,3 +28,8 @@ for (const [what, found, wanted] of [
 test('a folder of another peer of the same cluster names the id that it needs', () => {
   expect(message(one, one, 'b')).toMatch(/a folder of its own\. If .+ set self to 'a'$/)
 })
+
+test('names the cluster to set if only its name differs', () => {
+  const owner = (name: string) => ({ cluster: `${name}~0123456789abcdef`, peer: 'a' })
+  expect(foreignFolder('data', owner('old'), owner('new')).message).toContain('set cluster=old.')
+})
