@@ -8,6 +8,7 @@ import {
   checkDatabase,
   databaseCapabilities,
   databaseRule,
+  checkSchemaPrefix,
   defineDatabase,
   SQL_PREFIX,
 } from './database/define-database.ts'
@@ -79,7 +80,8 @@ export function mysql(options: MysqlOptions): Backend {
   })
 }
 
-/** The statements that create the tables, for use in a migration. `prefix` as in the options. */
+/** The statements that create the tables, for use in a migration. `prefix` as in the options. @throws INVALID_OPTIONS */
 export function mysqlSchema(prefix = 'mandate'): readonly string[] {
+  checkSchemaPrefix(prefix)
   return statementsFor(prefix).schema
 }

@@ -9,6 +9,7 @@ import {
   checkDatabase,
   databaseCapabilities,
   databaseRule,
+  checkSchemaPrefix,
   defineDatabase,
   SQL_PREFIX,
 } from './database/define-database.ts'
@@ -77,7 +78,8 @@ export function postgres(options: PostgresOptions): Backend {
   return defineDatabase(options, create, postgresCapabilities)
 }
 
-/** The statements that create the tables, for use in a migration. `prefix` as in the options. */
+/** The statements that create the tables, for use in a migration. `prefix` as in the options. @throws INVALID_OPTIONS */
 export function postgresSchema(prefix = 'mandate'): string {
+  checkSchemaPrefix(prefix)
   return `${statementsFor(prefix).schema.join(';\n')};`
 }

@@ -3,6 +3,8 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { createElection } from '../election/election.ts'
 import type { BackgroundFailure } from './backend.ts'
 import { memory } from './memory.ts'
+import { mysqlSchema } from './mysql.ts'
+import { postgresSchema } from './postgres.ts'
 import { raft, type RaftBackend } from './raft.ts'
 
 let client: RaftBackend
@@ -92,3 +94,8 @@ it.each(['c\r', 'c=h:1', 'c'.repeat(129)])(
     await expect(client.changeMembers({ remove: [id] })).rejects.toMatchObject(refused('members'))
   },
 )
+
+it('the schema functions refuse options in place of their prefix', () => {
+  for (const schema of [mysqlSchema, postgresSchema])
+    expect(() => schema({ prefix: 'ops' } as never)).toThrow('expected a text')
+})

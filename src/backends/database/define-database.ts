@@ -131,3 +131,8 @@ function poolOfOne(): MandateError<'INVALID_OPTIONS'> {
     'the election keeps the only connection of this pool, so other queries wait for ever: allow more connections, or give a URL'
   return new MandateError('INVALID_OPTIONS', message, { option: 'database' })
 }
+
+/** Accepts any text, because a migration tool may replace a placeholder in it. @throws INVALID_OPTIONS */
+export function checkSchemaPrefix(prefix: string): void {
+  checkOptions({ prefix }, { prefix: [(value) => typeof value === 'string', "a text such as 'ops.mandate'"] })
+}
