@@ -35,7 +35,8 @@ const nameOf = ({ cluster, peer }: FolderOwner): string => `peer '${peer}' of cl
 function changeOf(found: string, wanted: string): string {
   const [name, hash] = partsOf(found)
   const [wantedName, wantedHash] = partsOf(wanted)
-  if (name !== '' && hash === wantedHash)
+  // With `discover`, 16 random digits follow the name. Listed peers have 8 there, which other clusters may share.
+  if (name !== '' && hash?.length === 16 && hash === wantedHash)
     return ` If it is the same cluster, set cluster=${name}. Without that option the name changes with \`discover\``
   if (name !== wantedName || hash === undefined || wantedHash === undefined) return ''
   const facts = name === '' ? 'peer list (an id or an address)' : 'peer ids'
