@@ -21,6 +21,16 @@ it('does not show a private key that was given as a path', async () => {
   expect(shown).not.toContain('MIIEvQ')
 })
 
+it.each([
+  ["Access denied for user 'app:hunter2'@'localhost'", "'app:***"],
+  ["Access denied for user 'app;password=hunter2'@'localhost'", "'app;***"],
+  ["Access denied for user 'app'@'::1'", "'app'@'::1'"],
+])('shows no password that became a part of the user name: %s', (message, shown) => {
+  const failure = sqlFailure(Object.assign(new Error(message), { code: 'ER_ACCESS_DENIED_ERROR' }), MYSQL, [])
+  expect(String(failure)).toContain(shown)
+  expect(inspect(failure)).not.toContain('hunter2')
+})
+
 it('names each address of a connection that failed at several', () => {
   const error = new AggregateError([new Error('refused at ::1'), new Error('refused at 127.0.0.1')])
   expect(String(sqlFailure(error, MYSQL, []))).toContain(

@@ -117,5 +117,6 @@ describe('the URL of a database', () => {
 })
 
 it('hides all of a password with an unescaped &', () => {
+  expect(hideSecretsOfUrl('postgres://u%3Ahunter2@h/a')).toBe('postgres://u%3A***@h/a')
   expect(hideSecretsOfUrl('postgres://h/a?password=x&y&user=u')).toBe('postgres://h/a?password=***&user=u')
 })
