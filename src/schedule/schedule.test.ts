@@ -415,6 +415,47 @@ describe('a schedule', () => {
     await end()
   })
 
+  it('repeats a job that stops at isValid() before its signal has aborted', async () => {
+    const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
+    const { process, schedule } = start('a')
+    let runs = 0
+    const running = schedule.run('report', 1000, ({ isValid }) => {
+      if (++runs === 1) process.clock.stepWall(MINUTE_MS)
+      return isValid() ? 'done' : 'stopped'
+    })
+    expect(await cluster.run(running)).toBe('done')
+    await end()
+  })
+
+  it.each([
+    ['returns', 2],
+    ['throws', 5],
+  ])(
+    'runs a job that %s after each leadership %i times, however often a timer asks',
+    async (ending, most) => {
+      const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
+      const { schedule } = start('a')
+      const results: unknown[] = []
+      let runs = 0
+      const work = async ({ resign }: Leadership): Promise<number> => {
+        runs += 1
+        await resign()
+        if (ending === 'throws') throw new Error(`run ${runs}`)
+        return runs
+      }
+      for (let poll = 0; poll < 200; poll++) {
+        void schedule
+          .run('report', 1000, work)
+          .catch(String)
+          .then((result) => results.push(result))
+        await cluster.advance(100)
+      }
+      expect(runs).toBe(most)
+      expect(results).toContain(ending === 'throws' ? 'Error: run 5' : 2)
+      await end()
+    },
+  )
+
   it('rejects a tick that waits when its candidate is refused', async () => {
     const { cluster, start, end, leads } = replicasOf('store')
     const a = start('a')

@@ -11,6 +11,7 @@ import { machineDrain } from '../system/drain-folder.ts'
 import { CarriedMemo } from './carried-memo.ts'
 import { Decisions } from './decisions.ts'
 import { GiveWay } from './give-way.ts'
+import { Interruptions, type Ending } from './interruptions.ts'
 
 /** Above every hour, minute, day and week of a calendar. */
 const SMALL_TICK = 400
@@ -23,7 +24,7 @@ export interface ScheduleOptions extends ElectionOptions {
    */
   readonly onInterrupted?: 'skip' | 'repeat' | undefined
   /**
-   * How late a tick may begin because there was no leader, in ms, at least 1000.
+   * How late a tick may begin because there was no leader, in ms, at least 1000. A repetition may begin later.
    * @default 30000, or three leases if that is longer
    */
   readonly catchUpMs?: number | undefined
@@ -100,6 +101,7 @@ class ElectedSchedule implements Schedule {
   readonly #patience: { readonly clock: Clock; readonly ms: number }
   /** By job and tick. */
   readonly #running = new Map<string, Run>()
+  readonly #interruptions = new Interruptions()
   /** Why no tick runs here any more. */
   #end: Error | undefined
   /** The error that ended the schedule. Ticks that wait reject with it. */
@@ -166,15 +168,13 @@ class ElectedSchedule implements Schedule {
     if (atMs < SMALL_TICK) this.#noteSmallTick(job, atMs)
     let leadership = await this.#begin(job, atMs)
     let outcome
-    let returns = 0
     while (leadership !== undefined) {
       outcome = (async (held) => work(held))(leadership)
       const hasFailed = await outcome.then(
         () => false,
         () => true,
       )
-      // A job that blocks longer than the lease loses every leadership. So a job that returns is repeated only once.
-      const mayRepeat = await this.#finish(job, atMs, hasFailed || ++returns === 1)
+      const mayRepeat = await this.#finish(job, atMs, hasFailed ? 'threw' : 'returned')
       // This replica may be the next leader.
       leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined
     }
@@ -199,7 +199,7 @@ class ElectedSchedule implements Schedule {
   readonly onComplete = async (key: string): Promise<void> => {
     const { job, tick } = parsed(key)
     // node-cron does not tell whether the job threw an error.
-    await this.#finish(job, tick, true)
+    await this.#finish(job, tick, 'threw')
   }
 
   readonly close = async (): Promise<void> => {
@@ -264,16 +264,16 @@ class ElectedSchedule implements Schedule {
   }
 
   /** Resolves with true if the job was interrupted and may run here again. */
-  async #finish(job: string, tick: number, repeatsHere: boolean): Promise<boolean> {
+  async #finish(job: string, tick: number, ending: Ending): Promise<boolean> {
     const key = `${job}:${tick}`
     const run = this.#running.get(key)
     if (run === undefined) return false
-    // A job that returns may have stopped at its signal.
-    const isInterrupted = run.leadership.signal.aborted
+    // A job that returns may have stopped at its signal, or at `isValid()`, which turns false first.
+    const isInterrupted = !run.leadership.isValid()
     if (!isInterrupted) await this.#decisions.end(job, tick, run.leadership)
     this.#running.delete(key)
     run.end()
-    return isInterrupted && repeatsHere && this.#decisions.forget(job, tick)
+    return isInterrupted && this.#interruptions.add(job, tick, ending) && this.#decisions.forget(job, tick)
   }
 }
 
