@@ -95,7 +95,7 @@ export function hideSecretsOfUrl(url: string): string {
       .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
       .replace(/^((?!local:)\w+:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
       // `encodeURIComponent('user:password')` also encodes the colon.
-      .replace(/^(\w+:\/\/[^:/?@]*?%3A)[^:/?@]*@/i, `$1${hidden}@`)
+      .replace(/^(\w+:\/\/[^:/?@]*?%3A)[^/?]*@/i, `$1${hidden}@`)
       // YAML cuts a URL at ` #`, also within the password.
       .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
       .replace(/(?<=[?&])([\w-]+)=(?:[^&]|&(?![^&]*=))+/g, (pair, name: string) =>

@@ -22,7 +22,7 @@ it('does not show a private key that was given as a path', async () => {
 })
 
 it.each([
-  ["Access denied for user 'app:hunter2'@'localhost'", "'app:***"],
+  ["Access denied for user 'app:hunter2'@'localhost'", "'app:***'@'localhost'"],
   ["Access denied for user 'app;password=hunter2'@'localhost'", "'app;***"],
   ["Access denied for user 'app'@'::1'", "'app'@'::1'"],
 ])('shows no password that became a part of the user name: %s', (message, shown) => {

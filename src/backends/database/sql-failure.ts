@@ -40,10 +40,10 @@ export function sqlFailure(
   ): MandateError<Code> => new MandateError(code, message, details, { cause: error })
   if (is('login')) {
     // After a wrong separator, the server's message has the password in the name of the user.
-    const [start] = /^.*?\b(?:user|role) ["'][^"':;]*[:;]/.exec(reason) ?? []
-    if (start !== undefined) {
-      const message = `${name} refuses the login: ${start}***. If a password follows there, write user:password@ with a plain colon`
-      return new MandateError('UNAUTHORIZED', message, { reason: start })
+    const hidden = reason.replace(/(\b(?:user|role) ["'][^"':;]*[:;]).*?(?=["'](?:[@, ]|$))/, '$1***')
+    if (hidden !== reason) {
+      const message = `${name} refuses the login: ${hidden}. If *** is the password, write user:password@ with a plain colon`
+      return new MandateError('UNAUTHORIZED', message, { reason: hidden })
     }
     // The client reads this variable itself.
     const hasBreak = codeOf(error) === '28P01' && /[\r\n]$/.test(process.env['PGPASSWORD'] ?? '')

@@ -279,7 +279,7 @@ function fileOf(
   if (file() === undefined && !mayBeAbsent) {
     // Tokens have many forms, and most of them have no slash.
     const mayBeSecret = isContent(name, folder) || (key === 'tokenFile' && /^[^/\\]{16,}$/.test(name))
-    const value = mayBeSecret ? 'a file' : path
+    const value = mayBeSecret ? join(folder, '…') : path
     const hint = mayBeSecret
       ? `, or write ${key === 'tokenFile' ? 'token' : `${key}-data`} if this is its content`
       : ''
