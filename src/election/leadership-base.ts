@@ -122,6 +122,11 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return this.#reason
   }
 
+  /** Whether a check has found the lease over. This reads no clock, and the signal may abort only later. */
+  get wasFoundExpired(): boolean {
+    return this.#win.deadline.lapse !== undefined
+  }
+
   /** Whether the event loop stood still when the lease ended. */
   get wasStalled(): boolean {
     return this.#win.deadline.wasStalled

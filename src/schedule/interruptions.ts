@@ -1,19 +1,45 @@
-/** Limits how often one replica runs a tick. A job that blocks for longer than the lease is interrupted every time. */
+/** Which runs were interrupted, and how often one replica repeats them. */
+import type { BackendEnv } from '../backends/backend.ts'
+import { HeldLeadershipBase } from '../election/leadership-base.ts'
+import type { Leadership } from '../election/leadership.ts'
+import { MandateError } from '../errors.ts'
 
 export type Ending = 'returned' | 'threw'
 
-/** A job that returned may have done all its work, so it gets fewer runs. */
+/**
+ * A job that blocks for longer than the lease is interrupted every time. One that returned may have done all its work,
+ * so it gets fewer runs.
+ */
 const RUNS_MAX = { returned: 2, threw: 5 }
 
+/**
+ * True if a job may have stopped at its signal, or at `isValid()`, which turns false first. A new call of `isValid()`
+ * would also count a synchronous job that has outlasted the lease and done all its work.
+ */
+export function mayHaveStopped(leadership: Leadership): boolean {
+  return leadership.signal.aborted || (leadership instanceof HeldLeadershipBase && leadership.wasFoundExpired)
+}
+
 export class Interruptions {
-  /** By job, for its newest interrupted tick. A timer may ask for one tick in many calls. */
+  readonly #env: BackendEnv
+  /** By job, for the tick that was interrupted last. A timer may ask for one tick in many calls. */
   readonly #counts = new Map<string, { readonly tick: number; returned: number; threw: number }>()
 
-  /** Counts an interrupted run. Returns false if the tick has had its runs. */
+  constructor(env: BackendEnv) {
+    this.#env = env
+  }
+
+  /** Counts an interrupted run. After the last run of the tick, it reports that and returns false. */
   add(job: string, tick: number, ending: Ending): boolean {
     const known = this.#counts.get(job)
     const counts = known?.tick === tick ? known : { tick, returned: 0, threw: 0 }
     this.#counts.set(job, counts)
-    return ++counts[ending] < RUNS_MAX[ending]
+    const max = RUNS_MAX[ending]
+    if (++counts[ending] < max) return true
+    const value = counts.returned + counts.threw
+    const message = `this replica gives up the tick ${tick}, because its leadership ended during ${value} runs: check whether the job is done. If it blocks the event loop, raise leaseMs`
+    const error = new MandateError('LIMIT_EXCEEDED', message, { limit: 'runs of one tick', value, max })
+    this.#env.report({ during: `job '${job}'`, error })
+    return false
   }
 }

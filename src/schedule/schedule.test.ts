@@ -427,6 +427,20 @@ describe('a schedule', () => {
     await end()
   })
 
+  it('repeats neither a synchronous job that outlasts the lease, nor one that is due with it', async () => {
+    const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
+    const { process, schedule } = start('a')
+    const runs: string[] = []
+    void schedule.run('quick', 1000, () => runs.push('quick'))
+    void schedule.run('slow', 1000, () => {
+      runs.push('slow')
+      process.clock.stepWall(MINUTE_MS)
+    })
+    await cluster.advance(20_000)
+    expect(runs).toEqual(['quick', 'slow'])
+    await end()
+  })
+
   it.each([
     ['returns', 2],
     ['throws', 5],
@@ -434,7 +448,7 @@ describe('a schedule', () => {
     'runs a job that %s after each leadership %i times, however often a timer asks',
     async (ending, most) => {
       const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
-      const { schedule } = start('a')
+      const { process, schedule } = start('a')
       const results: unknown[] = []
       let runs = 0
       const work = async ({ resign }: Leadership): Promise<number> => {
@@ -451,6 +465,9 @@ describe('a schedule', () => {
         await cluster.advance(100)
       }
       expect(runs).toBe(most)
+      expect(
+        process.failures.filter(({ error }) => String(error).includes('gives up the tick')),
+      ).toHaveLength(1)
       expect(results).toContain(ending === 'throws' ? 'Error: run 5' : 2)
       await end()
     },

@@ -11,7 +11,7 @@ import { machineDrain } from '../system/drain-folder.ts'
 import { CarriedMemo } from './carried-memo.ts'
 import { Decisions } from './decisions.ts'
 import { GiveWay } from './give-way.ts'
-import { Interruptions, type Ending } from './interruptions.ts'
+import { Interruptions, mayHaveStopped, type Ending } from './interruptions.ts'
 
 /** Above every hour, minute, day and week of a calendar. */
 const SMALL_TICK = 400
@@ -94,14 +94,14 @@ class ElectedSchedule implements Schedule {
   readonly remembers: Schedule['remembers']
   readonly #election: Election
   readonly #decisions: Decisions
-  /** Undefined if no tick is repeated. */
+  /** Both are undefined if no tick is repeated. */
   readonly #giveWay: GiveWay | undefined
+  readonly #interruptions: Interruptions | undefined
   readonly #leading: Promise<void>
   /** How long `close()` lets jobs run before it aborts their signal. */
   readonly #patience: { readonly clock: Clock; readonly ms: number }
   /** By job and tick. */
   readonly #running = new Map<string, Run>()
-  readonly #interruptions = new Interruptions()
   /** Why no tick runs here any more. */
   #end: Error | undefined
   /** The error that ended the schedule. Ticks that wait reject with it. */
@@ -150,6 +150,7 @@ class ElectedSchedule implements Schedule {
     })
     this.#giveWay =
       onInterrupted === 'repeat' ? new GiveWay(this.#decisions, backend.env, isWorking) : undefined
+    this.#interruptions = onInterrupted === 'repeat' ? new Interruptions(backend.env) : undefined
     this.#env = backend.env
     this.#patience = { clock: backend.env.clock, ms: leaseMs }
     this.#leading = this.#lead(own, carried)
@@ -268,12 +269,15 @@ class ElectedSchedule implements Schedule {
     const key = `${job}:${tick}`
     const run = this.#running.get(key)
     if (run === undefined) return false
-    // A job that returns may have stopped at its signal, or at `isValid()`, which turns false first.
-    const isInterrupted = !run.leadership.isValid()
+    const isInterrupted = mayHaveStopped(run.leadership)
     if (!isInterrupted) await this.#decisions.end(job, tick, run.leadership)
     this.#running.delete(key)
     run.end()
-    return isInterrupted && this.#interruptions.add(job, tick, ending) && this.#decisions.forget(job, tick)
+    return (
+      isInterrupted &&
+      this.#interruptions?.add(job, tick, ending) === true &&
+      this.#decisions.forget(job, tick)
+    )
   }
 }
 
