@@ -58,7 +58,7 @@ it.each([5, '', 'x'.repeat(254)])('status() refuses an invalid election name (%#
   await expect(client.status({ election } as never)).rejects.toMatchObject({ code: 'INVALID_NAME' })
 })
 
-it('status() refuses a time limit that is no number', async () => {
+it('status() refuses a time limit that is not a number', async () => {
   await expect(client.status({ timeoutMs: '2s' } as never)).rejects.toMatchObject(refused('timeoutMs'))
 })
 

@@ -83,7 +83,7 @@ interface Due {
 
 const FIRST_WALL_MS = 1_700_000_000_000
 
-/** Fake timers of a test framework replace `setImmediate`, but not this. */
+/** Fake timers of a test framework replace `setImmediate`, but not `scheduler.yield()`. */
 const { scheduler } = process.getBuiltinModule('node:timers/promises')
 
 export function manualClock(options: ManualClockOptions = {}): ManualClock {

@@ -10,7 +10,7 @@ it('lists a peer as silent if its address is a second one of another peer', asyn
   })
 })
 
-it('counts a peer once that answers only at the addresses of others', async () => {
+it('counts a peer once if it answers at two wrong addresses', async () => {
   const { answers } = await askPeers(
     { a: 'localhost:1', c: '127.0.0.1:1' },
     () => ({ peer: 'b' }) as PeerStatus,

@@ -62,7 +62,10 @@ export interface ShownReplica extends Leaderships {
   readonly vacant?: readonly Voter[] | undefined
   /** It stops soon, or cannot write. So it takes no vote. */
   readonly isStopping?: boolean | undefined
-  /** When this replica last gave up a vote that it could not use, by its wall clock. Later than all such times that it saw. */
+  /**
+   * When this replica last gave up a vote that it could not use, by its wall clock.
+   * The value is raised above those of the other replicas, so that this one goes to the end of the line.
+   */
   readonly claimFailedAt?: number | undefined
   /** The reason why the replica is in no cluster yet. */
   readonly waits: string | null
