@@ -9,6 +9,8 @@ export interface Observation<Version> {
   readonly version: Version
   /** `monotonicMs()` at the answer of the read that first showed this version. */
   readonly sinceMs: number
+  /** Set if this version is no renewal, such as one with a new label: when the last renewal was first seen. */
+  readonly renewedMs?: number
 }
 
 /** The reports that arrived during a read: none, an unknown change, or a change to this version. */
@@ -29,7 +31,19 @@ export function observe<Version extends VersionValue>(
   nowMs: number,
 ): Observation<Version> {
   if (previous !== null && previous.version === seen.version) return previous
-  return { record: seen.record, version: seen.version, sinceMs: nowMs }
+  const { record, version } = seen
+  const isEdit = record?.renewTime !== undefined && record.renewTime === previous?.record?.renewTime
+  return {
+    record,
+    version,
+    sinceMs: nowMs,
+    ...(isEdit && { renewedMs: previous.renewedMs ?? previous.sinceMs }),
+  }
+}
+
+/** True if this version first appeared more than a lease after the holder's last renewal. */
+export function isEditAfterExpiry({ record, sinceMs, renewedMs = sinceMs }: Observation<unknown>): boolean {
+  return record !== null && record.holder !== '' && sinceMs - renewedMs > record.leaseMs
 }
 
 export interface Claimant extends Identity, ClockBounds {
