@@ -88,6 +88,13 @@ export class FakeApiServer {
     for (const response of this.#watches.keys()) response.write(`${JSON.stringify({ type, object })}\n`)
   }
 
+  /** Loses all objects and counts versions anew, as a cluster that was built again. */
+  rebuild(): void {
+    this.#objects.clear()
+    this.#version = 10
+    for (const socket of this.#sockets) socket.destroy()
+  }
+
   async close(): Promise<void> {
     this.#server.closeAllConnections()
     await new Promise((resolve) => this.#server.close(resolve))

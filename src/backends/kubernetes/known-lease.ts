@@ -13,6 +13,8 @@ export interface KnownLeaseOptions {
   readonly tokenBase: bigint
   /** The lease duration of objects without one, in ms. */
   readonly leaseMs: number
+  /** Called with both resourceVersions if the cluster was restored or rebuilt. */
+  readonly onWentBack?: (from: bigint, to: bigint) => void
 }
 
 interface State {
@@ -60,6 +62,8 @@ export class KnownLease {
       if (state !== undefined && this.#news === askedAt) this.#state = { ...state, version: null }
     } else if (state === undefined || this.#news === askedAt || numberOf(object) >= state.newest) {
       this.#adopt(object)
+      if (state !== undefined && numberOf(object) < state.newest)
+        this.#options.onWentBack?.(state.newest, numberOf(object))
     }
     if (this.version !== (state?.version ?? null)) this.#news++
     return this.seen()

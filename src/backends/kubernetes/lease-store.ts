@@ -6,6 +6,7 @@
 import type { BackendEnv } from '../backend.ts'
 import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../record-store/lease-store.ts'
 import { answerWithin, deferred, type Deferred } from '../settled.ts'
+import { wentBack } from '../store-history.ts'
 import { MandateError } from '../../errors.ts'
 import { isOwn, type Identity } from '../../lease/record.ts'
 import { ApiFailure } from './api-failure.ts'
@@ -214,8 +215,11 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   #lease(lease: string): Followed {
     const existing = this.#leases.get(lease)
     if (existing !== undefined) return existing
-    const { format, tokenBase, leaseMs } = this.#options
-    const made: Followed = { known: new KnownLease({ format, tokenBase, leaseMs }), watchers: new Set() }
+    const { env, format, tokenBase, leaseMs } = this.#options
+    const onWentBack = (from: bigint, to: bigint): void =>
+      env.report({ during: `read of ${lease}`, error: wentBack('the resourceVersion', from, to, tokenBase) })
+    const known = new KnownLease({ format, tokenBase, leaseMs, onWentBack })
+    const made: Followed = { known, watchers: new Set() }
     this.#leases.set(lease, made)
     return made
   }
