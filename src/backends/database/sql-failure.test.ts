@@ -24,6 +24,11 @@ it('does not show a private key that was given as a path', async () => {
 it.each([
   ["Access denied for user 'app:hunter2'@'localhost'", "'app:***'@'localhost'"],
   ["Access denied for user 'app;password=hunter2'@'localhost'", "'app;***"],
+  ['Passwort-Authentifizierung für Benutzer »app:hunter2« fehlgeschlagen', '»app:***'],
+  ["le rôle « app:hunter2 » n'existe pas", '« app:***'],
+  ['ロール"app:hunter2"は存在しません', '"app:***'],
+  ['kein Eintrag für Host »fd00::1«, Benutzer »app:hunter2«', '»fd00::1«, Benutzer »app:***'],
+  ["Benutzer 'app'@'fd00::1' hat keine Zugriffsberechtigung (verwendetes Passwort: Ja)", 'Passwort: Ja)'],
   ["Access denied for user 'app'@'::1'", "'app'@'::1'"],
 ])('shows no password that became a part of the user name: %s', (message, shown) => {
   const failure = sqlFailure(Object.assign(new Error(message), { code: 'ER_ACCESS_DENIED_ERROR' }), MYSQL, [])

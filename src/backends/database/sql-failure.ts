@@ -39,8 +39,7 @@ export function sqlFailure(
     details: MandateErrorDetails[Code],
   ): MandateError<Code> => new MandateError(code, message, details, { cause: error })
   if (is('login')) {
-    // After a wrong separator, the server's message has the password in the name of the user.
-    const hidden = reason.replace(/(\b(?:user|role) ["'][^"':;]*[:;]).*?(?=["'](?:[@, ]|$))/, '$1***')
+    const hidden = withoutPassword(reason)
     if (hidden !== reason) {
       const message = `${name} refuses the login: ${hidden}. If *** is the password, write user:password@ with a plain colon`
       return new MandateError('UNAUTHORIZED', message, { reason: hidden })
@@ -96,5 +95,16 @@ export function sqlFailure(
   // Only an answer of the server has one of these members.
   return unavailable(
     'severity' in error || 'sqlState' in error ? `${name} refuses it` : `${name} does not answer`,
+  )
+}
+
+/** After a wrong separator, the server's message has the password in the name of the user. */
+function withoutPassword(reason: string): string {
+  if (/\b(user|role) ["']/.test(reason))
+    return reason.replace(/(\b(?:user|role) ["'][^"':;]*[:;]).*?(?=["'](?:[@, ]|$))/, '$1***')
+  // In another language, the user is the first quoted name with a separator that is no IPv6 address.
+  return reason.replace(
+    /(["'«»„“]\s?(?![\da-f]*(?::[\da-f.]*){2,}\s?["'«»“”])[\p{L}\d_.@-]+[:;]).*/su,
+    '$1***',
   )
 }
