@@ -9,20 +9,20 @@ const absent = serverNames.filter((name) => !required.includes(name) && findServ
 
 /** What `npm test` leaves to `npm run test:all`: much computing, and processes whose timing needs a quiet machine. */
 const long = [
-  'src/backends/{bully,paxos}.test.ts',
+  'src/backends/{bully,paxos,raft}.test.ts',
   'src/backends/bully/classic/classic-bully.test.ts',
   'src/backends/paxos/cost.test.ts',
   'src/backends/record-store/lease-model.test.ts',
   'src/cluster/discovery/replica.test.ts',
   'src/cluster/founding-anew.test.ts',
   'src/cluster/raft/{changing-voters,crowd-batches}.test.ts',
-  'src/protocols/bully/{pacing,records}.test.ts',
+  'src/protocols/bully/{bully,pacing,records}.test.ts',
   'src/protocols/raft/random.test.ts',
   'src/testing/{conformance,custom-backend}.test.ts',
   'simulator/bully/classic/run-classic.test.ts',
   'simulator/compare/simulated-row.test.ts',
   'simulator/core/{planted-bugs,run-core}.test.ts',
-  'simulator/{discovery,evaluations,run,world}.test.ts',
+  'simulator/{discovery,drift,evaluations,run,world}.test.ts',
   'simulator/explore/{paxos,raft,registry,support}-model.test.ts',
   'simulator/mutants/score.test.ts',
   'simulator/paxos/{run-paxos,scale}.test.ts',
