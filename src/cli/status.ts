@@ -173,9 +173,12 @@ async function answers(backend: Backend<Guarantee>, type: string, servers: strin
   } catch (error) {
     return { problem: silence(error, answerLimitOf(backend), servers) }
   }
-  if (type !== 'custom') return {}
-  // A record store accepts an observer without a request. To refuse this election is an answer, too.
-  const { problem } = await plainElection(backend, TEST_ELECTION, servers).catch((): Answer => ({}))
+  if (type !== 'custom' && type !== 'kubernetes') return {}
+  // A record store accepts an observer without a login. To refuse only this election is an answer, too.
+  const { problem } = await plainElection(backend, TEST_ELECTION, servers).catch((error: unknown): Answer => {
+    if (isMandateError(error, 'UNAUTHORIZED')) throw error
+    return {}
+  })
   return { problem }
 }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { freePorts } from '../../src/cli/free-ports.ts'
 import { eventually } from '../integration/loopback.ts'
+import { FakeApiServer } from '../kubernetes/fake-api-server.ts'
 import { test } from './staged.ts'
 
 describe('a service that is not running', { concurrent: true, timeout: 180_000 }, () => {
@@ -60,3 +61,25 @@ describe('a service that is not running', { concurrent: true, timeout: 180_000 }
     }
   })
 })
+
+test.concurrent.for([
+  [401, 77],
+  [403, 0],
+] as const)(
+  'Kubernetes answers %i: status without a name exits with %i',
+  async ([status, code], { stage, onTestFinished }) => {
+    const api = await FakeApiServer.start()
+    onTestFinished(() => api.close())
+    api.fault = ({ name }) => (name === '/version' ? undefined : { is: 'refused', status })
+    const KUBECONFIG = join(stage.folder, 'kubeconfig')
+    const config = {
+      'current-context': 'test',
+      contexts: [{ name: 'test', context: { cluster: 'test' } }],
+      clusters: [{ name: 'test', cluster: { server: api.url } }],
+    }
+    writeFileSync(KUBECONFIG, JSON.stringify(config))
+    expect(await stage.finish(['status', '--backend', 'k8s://default'], { KUBECONFIG })).toMatchObject({
+      code,
+    })
+  },
+)
