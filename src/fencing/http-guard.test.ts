@@ -307,3 +307,8 @@ it('as a middleware, calls next only for an accepted request', async () => {
     await once(server.close(), 'close')
   }
 })
+
+it('check() names node() for a request of node:http', async () => {
+  const guard = httpGuard({ store: fileFenceStore(file) })
+  await expect(guard.check({ headers: fenceHeaders(fence(1n)) } as never)).rejects.toThrow('guard.node()')
+})

@@ -114,7 +114,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
   }
   const guard: HttpGuard = {
     async around(request, handle) {
-      const entered = await enter((name) => request.headers.get(name) ?? undefined)
+      const entered = await enter(headersOf(request))
       if ('status' in entered) return responseOf(entered)
       try {
         return await handle(entered.fence)
@@ -123,7 +123,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       }
     },
     async check(request) {
-      const entered = await enter((name) => request.headers.get(name) ?? undefined)
+      const entered = await enter(headersOf(request))
       if ('status' in entered) return responseOf(entered)
       entered.leave()
       return undefined
@@ -161,6 +161,12 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       )
     },
   }
+}
+
+function headersOf({ headers }: Pick<Request, 'headers'>): (name: string) => string | undefined {
+  if (typeof headers?.get === 'function') return (name) => headers.get(name) ?? undefined
+  const message = 'this is no Request of fetch: give a request of node:http or Express to guard.node()'
+  throw new MandateError('INVALID_OPTIONS', message, { option: 'request' })
 }
 
 /** A response of HTTP/2 has no `closed`. */
