@@ -130,3 +130,14 @@ it('an old note counts while the process runs that was seen before', () => {
   expect(stillLed(folder)).toEqual([])
   expect(stillLed(folder, before)).toEqual([before[0]])
 })
+
+it('only the last release changes the note at once', () => {
+  const drain = new DrainWatch(folder)
+  const [first, last] = [drain.lead('a'), drain.lead('b')]
+  const unwatch = drain.watch(() => undefined)
+  first()
+  expect(stillLed(folder)).toMatchObject([{ elections: ['a', 'b'] }])
+  last()
+  expect(stillLed(folder)).toEqual([])
+  unwatch()
+})

@@ -112,7 +112,8 @@ export class DrainWatch implements Drain {
     this.#led.add(led)
     return () => {
       this.#led.delete(led)
-      if (this.#isDrained) this.#tell()
+      // The timer updates the note. One write for each of a thousand releases would stall the renewals.
+      if (this.#isDrained && this.#led.size === 0) this.#tell()
     }
   }
 
