@@ -20,6 +20,7 @@ import { MandateError } from '../../errors.ts'
 import { withChecksum, withoutChecksum } from '../../system/checksum.ts'
 import { makeFolders, missingFolders, syncFolder } from '../../system/make-folders.ts'
 import type { Metadata } from '../backend.ts'
+import { resetLastStat } from '../../system/last-stat.ts'
 
 /** A leadership, as it is stored. */
 export interface LocalRecord {
@@ -146,6 +147,8 @@ export class Folder {
       return newest
     } catch {
       return Infinity
+    } finally {
+      resetLastStat(this.path)
     }
   }
 
@@ -162,6 +165,7 @@ export class Folder {
     for (const part of ['elections', 'candidates'])
       for (const name of this.list(part)) this.leave(join(part, name), session)
     fs.rmSync(this.at('sessions', session), { recursive: true, force: true })
+    resetLastStat(this.path)
   }
 
   read(place: string): LocalRecord | undefined {

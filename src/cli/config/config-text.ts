@@ -1,10 +1,10 @@
 /** Reads YAML or JSON into plain values. */
-import { readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import type { Document } from 'yaml'
 import { decodeLines, oneDocument, yamlProblem } from '../../system/text-file.ts'
 import { isRecord } from './file-values.ts'
 import { readable } from '../readable.ts'
+import { readFileOrPipe } from '../../system/last-stat.ts'
 
 export interface Structured {
   readonly content: Record<string, unknown>
@@ -21,7 +21,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
     return nothing
   }
   try {
-    const text = decodeLines(readFileSync(path))
+    const text = decodeLines(readFileOrPipe(path))
     // JSON is parsed first, because the checks for YAML would give wrong advice for it.
     const json = extension === '.json' ? fromJson(text) : undefined
     const { isScalar, parseDocument, visit } = await import('yaml')

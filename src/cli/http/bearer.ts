@@ -1,10 +1,10 @@
 /** The bearer token of `serve`: reads it, and checks requests for it. */
 import { createHash, timingSafeEqual } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
 import { isContent, NOT_A_PATH } from '../../system/file-content.ts'
+import { readFileOrPipe } from '../../system/last-stat.ts'
 
 export const tokenVariable = 'MANDATE_HTTP_TOKEN'
 
@@ -73,7 +73,7 @@ function digestOf(token: string): Buffer {
 function tokenIn(path: string): string {
   let text: string
   try {
-    text = decodeText(readFileSync(path))
+    text = decodeText(readFileOrPipe(path))
   } catch (cause) {
     throw invalid(`the token file '${path}' cannot be read: ${messageOf(cause)}`, path, cause)
   }

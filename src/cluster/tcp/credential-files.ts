@@ -1,7 +1,9 @@
 /** Reads the files with a secret, a key or certificates. */
 import { existsSync, readFileSync, statSync, type Stats } from 'node:fs'
+import { dirname } from 'node:path'
 import { MandateError } from '../../errors.ts'
 import { decodeText } from '../../system/text-file.ts'
+import { resetLastStat } from '../../system/last-stat.ts'
 
 /** Reports a misspelt role, or changed files that cannot be used. Each change is reported once. */
 export type ReportUnusable = (failure: { readonly during: string; readonly error: MandateError }) => void
@@ -33,6 +35,8 @@ export function fresh<Content>(
       if (reported !== stamp) report({ during: READING_AGAIN, error: problem })
       reported = stamp
     }
+    // The last file may be a pipe.
+    resetLastStat(dirname(String(files.at(-1))))
     return read.content
   }
 }

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { encodingOf } from '../../../system/text-file.ts'
+import { readFileOrPipe } from '../../../system/last-stat.ts'
 
 /** Far below the hour after which Kubernetes replaces a token. */
 const MAX_AGE_MS = 10_000
@@ -29,7 +29,7 @@ const isUsable = (text = ''): boolean => text.trim() !== ''
 
 function textOf(path: string): string | undefined {
   try {
-    const bytes = readFileSync(path)
+    const bytes = readFileOrPipe(path)
     return new TextDecoder(encodingOf(bytes)).decode(bytes)
   } catch {
     return undefined

@@ -1,5 +1,4 @@
 /** The API server of a kubeconfig: `KUBECONFIG`, a list that is merged as kubectl does, or `~/.kube/config`. */
-import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreign-data.ts'
@@ -11,6 +10,7 @@ import { ApiFailure } from '../api-failure.ts'
 import type { ClusterAccess } from './access.ts'
 import { execCredentials, type ExecEntry, type ExecSurroundings } from './exec-credential.ts'
 import { freshFile } from './fresh-file.ts'
+import { readFileOrPipe } from '../../../system/last-stat.ts'
 
 export interface KubeconfigSurroundings extends ExecSurroundings {
   readonly env: Readonly<Record<string, string | undefined>>
@@ -160,7 +160,7 @@ async function mergedFiles(paths: readonly string[]): Promise<Merged> {
 async function parsedFile(path: string): Promise<Fields | undefined> {
   let source: string
   try {
-    source = decodeLines(readFileSync(path))
+    source = decodeLines(readFileOrPipe(path))
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
     throw unreadable(path, (error as Error).message)
