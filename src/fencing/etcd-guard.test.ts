@@ -25,20 +25,24 @@ function guardWith(transacts: () => Response | Promise<Response>) {
   return { guard, sent, write: () => guard.write(fence, [{ put: 'last', value: '1' }]) }
 }
 
-function broken(code: string): () => never {
+function broken(code: string, syscall?: string): () => never {
   return () => {
-    throw new TypeError('fetch failed', { cause: Object.assign(new Error(code), { code }) })
+    throw new TypeError('fetch failed', { cause: Object.assign(new Error(code), { code, syscall }) })
   }
 }
 
-it('sends a write to another endpoint if the first refuses the connection', async () => {
-  const { write, sent } = guardWith(broken('ECONNREFUSED'))
-  expect(await write()).toEqual({ revision: 9n })
-  expect(sent).toEqual([...looks, 'one:2379/v3/kv/txn', 'two:2379/v3/kv/txn'])
-})
+it.each(['ECONNREFUSED', 'EHOSTUNREACH'])(
+  'sends a write to another endpoint after connect %s',
+  async (code) => {
+    const { write, sent } = guardWith(broken(code, 'connect'))
+    expect(await write()).toEqual({ revision: 9n })
+    expect(sent).toEqual([...looks, 'one:2379/v3/kv/txn', 'two:2379/v3/kv/txn'])
+  },
+)
 
 it.each([
   ['the connection breaks', broken('ECONNRESET')],
+  ['the route is lost', broken('EHOSTUNREACH', 'read')],
   ['the server gives up', () => new Response('etcdserver: request timed out', { status: 503 })],
 ])('does not repeat a write that may have taken effect when %s', async (_, transacts) => {
   const { write, sent } = guardWith(transacts)

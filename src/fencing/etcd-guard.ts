@@ -25,7 +25,7 @@ import {
 import type { Fence, FenceJson } from './guard.ts'
 
 export interface EtcdGuardOptions {
-  /** `http://host:2379` or `https://…`. They are tried one after the other. */
+  /** `http://host:2379` or `https://…`. Give one for each member. They are tried one after the other. */
   readonly endpoints: readonly string[]
   /** As the backend's. @default none */
   readonly prefix?: string | undefined
@@ -219,7 +219,7 @@ class Gateway {
         if (isGivenUp || !hasFailed) throw error
         const { cause, message } = error as Error
         tried.push({ target, reason: isError(cause) ? cause.message : message })
-        if (repeat === 'unless-sent' && sentMs !== Infinity && !isRefusedConnection(cause)) break
+        if (repeat === 'unless-sent' && sentMs !== Infinity && !isUnconnected(cause)) break
       }
     }
     const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
@@ -284,8 +284,9 @@ function base64(value: string | Uint8Array): string {
   return Buffer.from(value).toString('base64')
 }
 
-/** The server refused the connection, so it received no request. */
-function isRefusedConnection(cause: unknown): boolean {
-  const { code } = fieldsOf(cause)
+/** No connection was made, so the server received no request. */
+function isUnconnected(cause: unknown): boolean {
+  const { code, syscall } = fieldsOf(cause)
+  if (syscall === 'connect') return true
   return ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'].includes(String(code))
 }

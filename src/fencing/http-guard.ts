@@ -165,7 +165,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
 
 function headersOf({ headers }: Pick<Request, 'headers'>): (name: string) => string | undefined {
   if (typeof headers?.get === 'function') return (name) => headers.get(name) ?? undefined
-  const message = 'this is no Request of fetch: give a request of node:http or Express to guard.node()'
+  const message = 'expected a fetch Request; for node:http or Express, use guard.node()'
   throw new MandateError('INVALID_OPTIONS', message, { option: 'request' })
 }
 

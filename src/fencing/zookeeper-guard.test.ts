@@ -36,3 +36,10 @@ it('names the servers that it could not reach', async () => {
 it.each([{ cert: 'cert.pem' }, { ca: ['ca.pem'] }])('refuses the path in tls: %j', (tls) => {
   expect(() => zookeeperGuard({ servers: ['127.0.0.1:1'], tls })).toThrow('PEM texts, not paths')
 })
+
+it.each([1n, 2 ** 31, Number.NaN])('refuses the version %s', async (version) => {
+  const guard = zookeeperGuard({ servers: ['127.0.0.1:1'] })
+  const fence = { token: 1n, scope: 'zookeeper', election: 'billing' }
+  await expect(guard.write(fence, [{ delete: '/a', version } as never])).rejects.toThrow('version: expected')
+  await guard.close()
+})

@@ -247,6 +247,9 @@ function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
   if ('create' in write)
     return { op: 'create', path, data: Buffer.from(write.data), acl: aclOf(policy), mode: 'persistent' }
   const { version = -1 } = write
+  // The encoder would throw in the middle of a frame, and spoil the next request.
+  if (typeof version === 'bigint' || !(Math.abs(version) < 2 ** 31))
+    throw invalidOption('version', 'a 32-bit integer, not a bigint')
   return 'set' in write
     ? { op: 'setData', path, data: Buffer.from(write.data), version }
     : { op: 'delete', path, version }
