@@ -2,7 +2,7 @@
 import { MandateError, duplicateId } from '../errors.ts'
 import { lead, validityOf } from './holder.ts'
 import type { LeaseInput, LeaseState, Now, Phase, ReadOutcome, Seen, Step } from './machine-types.ts'
-import { isEditAfterExpiry, observe, showsHint, waitBeforeTakeoverMs } from './observation.ts'
+import { observe, showsHint, waitBeforeTakeoverMs } from './observation.ts'
 import type { Hinted } from './observation.ts'
 import { acquired, isOwn } from './record.ts'
 import type { VersionValue } from './record.ts'
@@ -88,16 +88,15 @@ function seen<V extends VersionValue>(
   const known = { ...next, duplicateRenewals }
   // A candidate must not wait for a version that was replaced. To take one is safe, because the write is conditional.
   const step = showsHint(hint, observation.version) || mayTake(known, now) ? decide(known, now) : look(known)
-  // A single such edit may be older than it seems, because this candidate was cut off.
-  const isHeldUp =
-    previous !== null && previous !== observation && [previous, observation].every(isEditAfterExpiry)
+  // The first late edit may be older than it seems, because this candidate was cut off.
+  const isHeldUp = previous !== observation && observation.edits?.late === 2
   return isHeldUp ? first([{ type: 'report', during: 'takeover', error: heldUp() }], step) : step
 }
 
 function heldUp(): MandateError<'BACKEND_UNAVAILABLE'> {
   const message =
     'the leader has stopped renewing, but another program keeps changing its object, such as the labels. ' +
-    'Nobody takes over until the object is unchanged for a lease: stop those changes, or use an object of its own'
+    'Nobody takes over until the object is unchanged for a lease: stop those changes, or give the election its own object'
   return new MandateError('BACKEND_UNAVAILABLE', message, {})
 }
 

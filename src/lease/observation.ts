@@ -9,8 +9,11 @@ export interface Observation<Version> {
   readonly version: Version
   /** `monotonicMs()` at the answer of the read that first showed this version. */
   readonly sinceMs: number
-  /** Set if this version is no renewal, such as one with a new label: when the last renewal was first seen. */
-  readonly renewedMs?: number
+  /**
+   * Set if this version is no renewal, such as one with a new label. `renewedMs`: when the last renewal was first seen.
+   * `late`: how many versions appeared more than a lease after that.
+   */
+  readonly edits?: { readonly renewedMs: number; readonly late: number }
 }
 
 /** The reports that arrived during a read: none, an unknown change, or a change to this version. */
@@ -32,18 +35,11 @@ export function observe<Version extends VersionValue>(
 ): Observation<Version> {
   if (previous !== null && previous.version === seen.version) return previous
   const { record, version } = seen
-  const isEdit = record?.renewTime !== undefined && record.renewTime === previous?.record?.renewTime
-  return {
-    record,
-    version,
-    sinceMs: nowMs,
-    ...(isEdit && { renewedMs: previous.renewedMs ?? previous.sinceMs }),
-  }
-}
-
-/** True if this version first appeared more than a lease after the holder's last renewal. */
-export function isEditAfterExpiry({ record, sinceMs, renewedMs = sinceMs }: Observation<unknown>): boolean {
-  return record !== null && record.holder !== '' && sinceMs - renewedMs > record.leaseMs
+  const next = { record, version, sinceMs: nowMs }
+  if (record?.renewTime === undefined || record.renewTime !== previous?.record?.renewTime) return next
+  const { renewedMs = previous.sinceMs, late = 0 } = previous.edits ?? {}
+  const isLate = record.holder !== '' && nowMs - renewedMs > record.leaseMs
+  return { ...next, edits: { renewedMs, late: isLate ? late + 1 : 0 } }
 }
 
 export interface Claimant extends Identity, ClockBounds {

@@ -4,11 +4,11 @@ import { pause } from '../../src/backends/settled.ts'
 import { held, quick, steadyStage } from './stage.ts'
 
 it.concurrent.for([
-  ['labels', true],
-  ['renewals', false],
+  ['labels', 1],
+  ['renewals', 0],
 ] as const)(
-  'foreign %s are reported as the cause of a long wait: %s',
-  async ([change, isReported], { expect, onTestFinished }) => {
+  'foreign %s are reported as the cause of a long wait %i times',
+  async ([change, times], { expect, onTestFinished }) => {
     const { api, process, clock } = await steadyStage(onTestFinished)
     const first = held('b', 2)
     api.force('billing', first)
@@ -19,7 +19,9 @@ it.concurrent.for([
       api.force('billing', change === 'labels' ? { ...first, metadata: { labels: { step } } } : held('b', 2))
     }
     await won
-    expect(candidate.failures.some(({ error }) => String(error).includes('keeps changing'))).toBe(isReported)
+    expect(candidate.failures.filter(({ error }) => String(error).includes('keeps changing'))).toHaveLength(
+      times,
+    )
   },
 )
 
