@@ -29,6 +29,8 @@ it.each([
   ['ロール"app:hunter2"は存在しません', '"app:***'],
   ['kein Eintrag für Host »fd00::1«, Benutzer »app:hunter2«', '»fd00::1«, Benutzer »app:***'],
   ["Benutzer 'app'@'fd00::1' hat keine Zugriffsberechtigung (verwendetes Passwort: Ja)", 'Passwort: Ja)'],
+  ["Accès refusé pour l'utilisateur: 'app'@'localhost' (mot de passe: OUI)", 'passe: OUI)'],
+  ['Host »fe80::1%eth0«, Benutzer »app+ro:hunter2«', '%eth0«, Benutzer »app+ro:***'],
   ["Access denied for user 'app'@'::1'", "'app'@'::1'"],
 ])('shows no password that became a part of the user name: %s', (message, shown) => {
   const failure = sqlFailure(Object.assign(new Error(message), { code: 'ER_ACCESS_DENIED_ERROR' }), MYSQL, [])

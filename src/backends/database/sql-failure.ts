@@ -103,8 +103,6 @@ function withoutPassword(reason: string): string {
   if (/\b(user|role) ["']/.test(reason))
     return reason.replace(/(\b(?:user|role) ["'][^"':;]*[:;]).*?(?=["'](?:[@, ]|$))/, '$1***')
   // In another language, the user is the first quoted name with a separator that is no IPv6 address.
-  return reason.replace(
-    /(["'«»„“]\s?(?![\da-f]*(?::[\da-f.]*){2,}\s?["'«»“”])[\p{L}\d_.@-]+[:;]).*/su,
-    '$1***',
-  )
+  const name = /((?:["«»„“]|(?<!\p{L})')\s?(?![\da-f]*:[\da-f]*:)[^\s"'«»“”(:;]*[:;])\S.*/su
+  return reason.replace(name, '$1***')
 }
