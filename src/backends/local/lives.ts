@@ -7,6 +7,7 @@ import { connect, createServer } from 'node:net'
 import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import type { Clock } from '../../seams/clock.ts'
+import { allowManyListeners } from '../many-listeners.ts'
 import { pause } from '../settled.ts'
 import { isFailedRead, type Folder } from './folder.ts'
 
@@ -62,6 +63,7 @@ export class Lives {
     this.#folder = folder
     this.#clock = clock
     this.#changed = changed
+    allowManyListeners(this.#closed.signal)
   }
 
   of(session: string): Promise<Life> {
