@@ -18,3 +18,8 @@ it('finds the text of a thrown object, and of an error without a message', () =>
 it('names the fields of a thrown object without a message, and not their values', () => {
   expect(messageOf({ status: 500, body: 'no' })).toBe('an object with no message: { status, body }')
 })
+
+it('the message of a failed fetch has its cause', () => {
+  const error = new TypeError('fetch failed', { cause: new Error('connect ECONNREFUSED') })
+  expect(messageOf(error)).toBe('fetch failed: connect ECONNREFUSED')
+})

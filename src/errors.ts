@@ -116,7 +116,10 @@ export function lastingCause(error: unknown): string | undefined {
 
 /** The text of an error, also of a thrown object. Undefined if it has none. */
 export function textOfError(thrown: unknown): string | undefined {
-  const { message, errors, code } = Object(thrown) as Readonly<Record<string, unknown>>
+  const { message, errors, code, cause } = Object(thrown) as Readonly<Record<string, unknown>>
+  // `fetch` has one message for all failures.
+  if (message === 'fetch failed' && isError(cause) && cause.message !== message)
+    return `${message}: ${messageOf(cause)}`
   if (typeof message === 'string' && message !== '') return message
   // A connection that failed at several addresses has a list of errors, and no message.
   if (Array.isArray(errors) && errors.length > 0) return errors.map(messageOf).join('; ')

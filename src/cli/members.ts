@@ -167,7 +167,7 @@ function nextStep(view: ClusterView): string {
   const down = view.silent.flatMap(({ peer }) => (wanted[peer] === undefined ? [] : peer))
   const missing = awaited.length > 0 ? awaited : down
   if (missing.length === 0)
-    return 'see `mandate status`, and repeat the command. A removal waits for the leases of silent peers and candidates'
+    return 'see `mandate status`, and repeat the command. A removal waits for peers that are cut off, and for the leases of silent peers and candidates'
   return `the change waits for ${missing.join(' and ')}. Start what is missing, and the cluster goes on by itself`
 }
 

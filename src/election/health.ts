@@ -41,7 +41,13 @@ export function healthSettings(given: unknown, option: string): HealthSettings {
   }
   const settings = { ...defaults, ...withoutAbsent(given) } as HealthSettings
   const { check, intervalMs, timeoutMs, failures, successes } = settings
-  if (typeof check !== 'function') throw invalid(`${option}.check`, check, 'a function')
+  const isMethod = typeof Reflect.get(given, 'check') === 'function'
+  if (typeof check !== 'function')
+    throw invalid(
+      `${option}.check`,
+      check,
+      isMethod ? 'an arrow function that calls this method' : 'a function',
+    )
   for (const [name, value] of Object.entries({ intervalMs, timeoutMs })) {
     if (Number.isFinite(value) && value >= 1 && value <= DURATION_MAX_MS) continue
     throw invalid(`${option}.${name}`, value, `1 to ${DURATION_MAX_MS} ms`)

@@ -58,9 +58,12 @@ export function reasonOf(error: unknown): string {
   // If all addresses of a name fail, Node throws one error without a message.
   const inner = cause instanceof AggregateError ? cause.errors[0] : cause
   const why: unknown = isError(inner) ? inner.message : undefined
-  return typeof why === 'string' && why !== '' && !text.includes(why)
-    ? [text, why].filter((each) => each !== '').join(': ')
-    : text
+  const parts = typeof why === 'string' && !text.includes(why) ? [text, why] : [text]
+  // The texts of OpenSSL end with a line break.
+  return parts
+    .map((part) => part.trim())
+    .filter((part) => part !== '')
+    .join(': ')
 }
 
 /** The error of a call that no endpoint has served. It names the last failure of each one. */

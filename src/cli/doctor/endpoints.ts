@@ -18,7 +18,7 @@ export async function endpoints(description: BackendDescription): Promise<Check 
   if (clusters === 1 && silent.length > 0)
     return good(
       'endpoints',
-      `warning: no answer from ${silent.join(', ')}; check the address, and that the server runs and is no learner`,
+      `warning: no answer from ${silent.join(', ')}; check the address, and that the server runs${description.type === 'etcd' ? ' and is no learner' : ''}`,
     )
   if (clusters < 2) return undefined
   const found = singles.map(([endpoint], place) => `${endpoint} (${scopes[place] ?? 'no answer'})`)

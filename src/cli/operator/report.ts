@@ -61,6 +61,8 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
       if (from === null) return `not asked, for token ${ifToken} does not lead: ${present(result)}`
       return `not asked, for ${before} had ended: ${present(result)}`
     case 'no-such-candidate':
+      if (waiting?.some((id) => id === wanted) === true)
+        return `'${wanted}' was waiting in '${election}', but was not found, so ${before} leads on; check that it runs and reaches the leader`
       return `'${wanted}' does not stand in '${election}', so ${before} leads on; ${waiters(waiting)}`
     case 'another':
       if (to === null)
