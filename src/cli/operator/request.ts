@@ -33,7 +33,7 @@ export async function operatorCommand(
   // In a file, `wait` is a setting of `run`.
   const waitMs = source.startsWith('file') || value === undefined ? defaultWaitMs : value
   if (flags.problems.length > 0) throw new UsageError(flags.problems.join('\n'))
-  if (waitMs === 0) throw invalidConfiguration(['wait is 0: it would always give up. Write at least 100ms.'])
+  if (waitMs === 0) throw invalidConfiguration(['wait is 0: it would always give up. Write at least 1s.'])
   return { command, election, wanted, ifToken, waitMs }
 }
 

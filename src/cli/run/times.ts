@@ -18,7 +18,11 @@ export function checkTimes({ lease, grace, wait }: Resolved, description: Backen
   const leaseMs = lease.value ?? defaultLeaseMs(description) ?? Math.max(LEASE_MS, clientLeaseMs(description))
   const graceMs = grace.value
   const marginMs = killMarginMs(leaseMs)
-  if (wait.value === 0) throw invalid('wait', 'wait is 0: it would always give up. Write at least 100ms.')
+  if (wait.value === 0)
+    throw invalid(
+      'wait',
+      `wait is 0: it would always give up. Wait for more than a lease, such as ${formatDuration(2 * leaseMs)}.`,
+    )
   // Right before a renewal: without room there, one lost message would stop the command.
   const leftMs = leaseTimes(description, leaseMs).leastRemainingMs
   if (graceMs + marginMs <= leftMs) return { leaseMs, graceMs, marginMs }
