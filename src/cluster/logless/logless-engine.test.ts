@@ -43,7 +43,7 @@ async function peerOf(sent: Sent[]) {
     }),
     report: ({ error }) => expect.fail(String(error)),
   })
-  return { peer, events: events as unknown as NonNullable<typeof events> }
+  return { peer, clock, events: events as unknown as NonNullable<typeof events> }
 }
 
 /** So many to one peer by the urgent lane, whatever the rest does, and first. */
@@ -83,5 +83,17 @@ test('answers to thousands of requests of a session use the bulk lane, except fo
     events.peerMessage('b', { kind: 'ask', session: 's~1', host, requests })
   await expect.poll(() => sent.length).toBe(many)
   expectFewUrgent(sent, 'b', many)
+  await peer.close()
+})
+
+test('questions for the status make an idle peer probe its links, once a second', async () => {
+  const sent: Sent[] = []
+  const { peer, clock } = await peerOf(sent)
+  const line = peer.attach({ message: () => undefined })
+  for (const id of [1, 2, 3]) {
+    line.send({ type: 'status', id, election: null })
+    await clock.advanceAsync(500)
+  }
+  expect(sent).toEqual(['b', 'c', 'b', 'c'].map((to) => ({ to, kind: 'answer', lane: 'urgent' })))
   await peer.close()
 })

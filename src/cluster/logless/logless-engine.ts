@@ -21,6 +21,9 @@ import { Lanes } from './lanes.ts'
 import { MessageBatcher } from './message-batcher.ts'
 import { readRecords } from './records.ts'
 
+/** The shortest time between two probes of the links. */
+const PROBE_MS = 1000
+
 type LogRecordOfEngine = Extract<LogRecord, { type: 'engine' }>['record']
 
 type Link<Reply> = HolderLink<AnswerMessage<Reply>>
@@ -57,6 +60,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
   /** The link of each session that is attached to this peer. */
   readonly #links = new Map<SessionKey, Link<Reply>>()
   readonly #lanes = new Lanes()
+  #probedAtMs = -Infinity
 
   constructor(
     options: EnginePeerOptions<Request, Reply, Record>,
@@ -151,6 +155,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
   fromHolder(link: Link<Reply>, message: AskMessage<Request>): void {
     if (message.type === 'status') {
       this.#host.memos.answer(link, message, this.#status(message.election))
+      this.#probeLinks()
       return
     }
     if (message.type !== 'ask') {
@@ -258,6 +263,17 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
   }
 
   // ---- the rest -------------------------------------------------------------------------------------------------
+
+  /**
+   * A link notices a frozen peer only when a message gets no receipt, and peers without sessions send none.
+   * Every version accepts an empty answer.
+   */
+  #probeLinks(): void {
+    const { self, peers, clock } = this.#options
+    if (clock.monotonicMs() - this.#probedAtMs < PROBE_MS) return
+    this.#probedAtMs = clock.monotonicMs()
+    for (const peer of Object.keys(peers)) if (peer !== self) this.#answer(peer, coreSession(self), [])
+  }
 
   #status(election: string | null): PeerStatus {
     const status = this.#host.status()
