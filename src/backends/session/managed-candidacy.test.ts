@@ -265,6 +265,18 @@ describe('a request of an operator to hand over', () => {
     expect(await answer).toBe('no-such-candidate')
   })
 
+  it('gives a refusal to its copies, too, but not to a later request', async () => {
+    const store = new Store()
+    await store.win(7n)
+    const copies = [await store.requestHandover(7n, 'b'), await store.requestHandover(7n, 'b')]
+    store.waiting.resolve(false)
+    await store.pass(0)
+    const later = await store.requestHandover(7n, 'b')
+    store.waiting.resolve(true)
+    for (const { answer } of copies) expect(await answer).toBe('no-such-candidate')
+    expect(await later.answer).toBe('told')
+  })
+
   it('has no effect if the leader resigns meanwhile', async () => {
     const store = new Store()
     const candidacy = await store.win(7n)
