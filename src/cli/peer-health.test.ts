@@ -85,3 +85,20 @@ it('a new replica is not ready while a vote moves to another one', () => {
   health.update({ answers: [...staying, answer('d', true, 1)], silent: [] })
   expect(health.notReady()).toBeUndefined()
 })
+
+it('a frozen peer does not count as reachable', () => {
+  health = new PeerHealth('a')
+  const problems = { a: 'it cannot write its memos', b: null, c: 'no answer any more' }
+  const peers = Object.entries(problems).map(([id, problem]) => ({
+    id,
+    address: '',
+    reachable: true,
+    lastHeardMs: 0,
+    problem,
+  }))
+  health.update({
+    answers: [{ ...answer('a', true, 1), peers, elections: [], logBytes: 0, logBytesMax: 1 }],
+    silent: [],
+  })
+  expect(prometheusText(health.peerMetrics())).toContain('mandate_peers_reachable 2')
+})

@@ -136,7 +136,10 @@ export class PeerHealth {
 
 function metricsOf(own: PeerStatus): readonly MetricFamily[] {
   const { peers, term, role, logBytes, logBytesMax, elections } = own
-  const reachable = peers.filter((peer) => peer.reachable).length
+  // The connection to a frozen peer stays open.
+  const reachable = peers.filter(
+    (peer) => peer.reachable && (peer.id === own.peer || peer.problem === null),
+  ).length
   return [
     gauge('mandate_peers', 'Peers of the cluster.', peers.length),
     gauge('mandate_peers_reachable', 'Peers that are connected to this one, and itself.', reachable),
