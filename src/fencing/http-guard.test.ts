@@ -308,7 +308,7 @@ it('as a middleware, calls next only for an accepted request', async () => {
   }
 })
 
-it('check() names node() for a request of node:http', async () => {
+it('check() refuses a node:http request, and advises guard.node()', async () => {
   const guard = httpGuard({ store: fileFenceStore(file) })
   await expect(guard.check({ headers: fenceHeaders(fence(1n)) } as never)).rejects.toThrow('guard.node()')
 })

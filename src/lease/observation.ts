@@ -9,11 +9,13 @@ export interface Observation<Version> {
   readonly version: Version
   /** `monotonicMs()` at the answer of the read that first showed this version. */
   readonly sinceMs: number
-  /**
-   * Set if this version is no renewal, such as one with a new label. `renewedMs`: when the last renewal was first seen.
-   * `late`: how many versions appeared more than a lease after that.
-   */
-  readonly edits?: { readonly renewedMs: number; readonly late: number }
+  /** Set if the record changed without a renewal, for example by a new label. */
+  readonly edits?: {
+    /** When the last renewal was first seen. */
+    readonly renewedMs: number
+    /** The number of edits that were seen more than a lease after that renewal. */
+    readonly late: number
+  }
 }
 
 /** The reports that arrived during a read: none, an unknown change, or a change to this version. */

@@ -131,7 +131,7 @@ it('an old note counts while the process runs that was seen before', () => {
   expect(stillLed(folder, before)).toEqual([before[0]])
 })
 
-it('only the last release changes the note at once', () => {
+it('a release leaves the drain note unchanged, and the last one removes it', () => {
   const drain = new DrainWatch(folder)
   const [first, last] = [drain.lead('a'), drain.lead('b')]
   const unwatch = drain.watch(() => undefined)

@@ -2,18 +2,18 @@ import { readFileSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 
 /**
- * Call this after a `stat` of a socket or a pipe, with any folder. Otherwise Node.js 20 and 22 resolve no links for the
- * next module that they load, and a package that pnpm has installed does not find its dependencies.
+ * Works around a bug of Node.js 20 and 22. After a `stat` of a socket or a pipe, the module loader does not follow
+ * symbolic links. Packages under pnpm then miss their dependencies. A `stat` of any folder ends that state.
  */
 export function resetLastStat(folder: string): void {
   try {
     statSync(folder)
   } catch {
-    // The work of the caller does not depend on it.
+    // A failed workaround must not fail the caller.
   }
 }
 
-/** For a path that the user gives, such as `<(vault read …)`. */
+/** Reads a path that may be a pipe, such as `<(vault read …)`. */
 export function readFileOrPipe(path: string): Buffer {
   const bytes = readFileSync(path)
   resetLastStat(dirname(String(path)))

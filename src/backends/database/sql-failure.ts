@@ -102,7 +102,7 @@ export function sqlFailure(
 function withoutPassword(reason: string): string {
   if (/\b(user|role) ["']/.test(reason))
     return reason.replace(/(\b(?:user|role) ["'][^"':;]*[:;]).*?(?=["'](?:[@, ]|$))/, '$1***')
-  // In another language, the user is the first quoted name with a separator that is no IPv6 address.
+  // A translated message: hide all text after the first `:` or `;` in a quoted name. IPv6 addresses are skipped.
   const name = /((?:["«»„“]|(?<!\p{L})')\s?(?![\da-f]*:[\da-f]*:)[^\s"'«»“”(:;]*[:;])\S.*/su
   return reason.replace(name, '$1***')
 }
