@@ -277,6 +277,19 @@ describe('a request of an operator to hand over', () => {
     expect(await later.answer).toBe('told')
   })
 
+  it('gives a refusal to a copy that follows a request for another target', async () => {
+    const store = new Store()
+    await store.win(7n)
+    await store.requestHandover(7n, 'b')
+    await store.requestHandover(7n, 'c')
+    const copy = await store.requestHandover(7n, 'b')
+    for (const waits of [false, false, true]) {
+      store.waiting.resolve(waits)
+      await store.pass(0)
+    }
+    expect(await copy.answer).toBe('no-such-candidate')
+  })
+
   it('has no effect if the leader resigns meanwhile', async () => {
     const store = new Store()
     const candidacy = await store.win(7n)
