@@ -64,6 +64,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     const warnings = [
       ...misspeltVariables(process.env, variables),
       ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0]) : []),
+      ...swallowedFlags(own),
       ...markedVariables(process.env),
       ...quotedVariables(process.env, variables),
       ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
@@ -89,7 +90,10 @@ function currentFolder(): string {
   }
 }
 
-const extraFlags = commands.flatMap(({ extra }) => extra.map(([flag]) => flag))
+const allFlags = [
+  ...commands.flatMap(({ extra }) => extra.map(([flag]) => flag)),
+  ...Object.values(settings).map(({ flag }) => flag),
+]
 
 /** Commands that work on one cluster share their environment. `MANDATE_TIMING` of `simulate` is no setting for them. */
 function variablesOf(spec: CommandSpec): readonly string[] {
@@ -106,8 +110,17 @@ function variablesOf(spec: CommandSpec): readonly string[] {
 
 /** Whether the next word belongs to this flag of `run`. Otherwise the command may begin there. */
 function takesValue(name: string): boolean {
-  const flags = [...extraFlags, ...Object.values(settings).map(({ flag }) => flag)]
-  return flags.some((flag) => flagName(flag) === name && flag.includes(' <'))
+  return allFlags.some((flag) => flagName(flag) === name && flag.includes(' <'))
+}
+
+/** A shell drops an empty variable without quotes, so `--id $ID --json` has the id `--json`. */
+function swallowedFlags(args: readonly string[]): readonly string[] {
+  return args.flatMap((name, index) => {
+    const next = args[index + 1]?.split('=')[0]
+    return takesValue(name) && allFlags.some((flag) => flagName(flag) === next)
+      ? [`${next} has no effect, because ${name} takes it as its value: write a value after ${name}`]
+      : []
+  })
 }
 
 type Act = (spec: CommandSpec, flags: CommandContext['flags'], operands: readonly string[]) => Promise<void>

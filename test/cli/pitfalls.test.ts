@@ -39,6 +39,13 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     }
   })
 
+  test('a flag that became the value of the flag before it', async ({ stage }) => {
+    const run = (...flags: readonly string[]) =>
+      stage.finish(['run', 'job', '--backend', 'memory://', ...flags, '--', 'true', '--id', '--json'])
+    expect((await run('--id', '--on-loss=exit')).stderr).toContain('--on-loss has no effect, because --id')
+    expect((await run('--id', 'a', '--on-loss=exit')).stderr).not.toContain('no effect')
+  })
+
   test('the variable of `mandate key`, which protects no connection', async ({ stage }) => {
     const env = { MANDATE_BACKEND: 'memory://', MANDATE_SECRET_FILE: 'secret' }
     expect((await stage.finish(['leader', 'job'], env)).stderr).toContain('protects no connection')
