@@ -6,6 +6,7 @@ import { createElection } from './election.ts'
 
 /** A machine that the test drains. */
 class Machine implements Drain {
+  readonly folder = '/drained'
   isDrained = false
   problem: Error | undefined
   readonly led: string[] = []

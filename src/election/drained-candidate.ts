@@ -28,7 +28,8 @@ export class DrainedCandidate {
   /** Also resolves when `signal` aborts. */
   async untilUndrained(signal: AbortSignal): Promise<void> {
     if (!this.isDrained() || signal.aborted) return
-    this.#report(new Error('this machine is drained, so this candidate waits for `mandate undrain`'))
+    const waits = 'this machine is drained, so this candidate waits for `mandate undrain`'
+    this.#report(new Error(`${waits}, which removes ${this.#drain.folder}`))
     await orAborted(new Promise<void>((resolve) => (this.#undrained = resolve)), signal)
   }
 

@@ -1,5 +1,7 @@
 /** An operator may drain this machine (`mandate drain`). Then no candidate of it leads. */
 export interface Drain {
+  /** The machine is drained while this folder exists. */
+  readonly folder: string
   /** Up to date only while it is being watched. */
   readonly isDrained: boolean
   /** Calls `changed` when `isDrained` has changed, until the returned function is called. */

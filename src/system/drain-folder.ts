@@ -68,7 +68,7 @@ export interface StillLed {
 
 /** The view of a process with candidates. */
 export class DrainWatch implements Drain {
-  readonly #folder: string
+  readonly folder: string
   /** A process may have loaded this module twice. */
   readonly #file = `leads-${process.pid}-${systemRandom().id()}.json`
   readonly #watchers = new Set<() => void>()
@@ -80,7 +80,7 @@ export class DrainWatch implements Drain {
   #timer: NodeJS.Timeout | undefined
 
   constructor(folder: string) {
-    this.#folder = folder
+    this.folder = folder
   }
 
   get isDrained(): boolean {
@@ -96,7 +96,7 @@ export class DrainWatch implements Drain {
     return () => {
       this.#watchers.delete(changed)
       if (this.#watchers.size > 0) return
-      unwatchFile(this.#folder, this.#look)
+      unwatchFile(this.folder, this.#look)
       clearInterval(this.#timer)
     }
   }
@@ -127,7 +127,7 @@ export class DrainWatch implements Drain {
   #watchFolder(): void {
     try {
       // Unlike a timer of our own, it does not disturb tests that replace the timers.
-      watchFile(this.#folder, { interval: LOOK_MS, persistent: false }, this.#look)
+      watchFile(this.folder, { interval: LOOK_MS, persistent: false }, this.#look)
     } catch (error) {
       // `#folderExists` has met the same refusal, and reports it.
       if (!isDeniedByNode(error)) throw error
@@ -136,12 +136,12 @@ export class DrainWatch implements Drain {
 
   #folderExists(): boolean {
     try {
-      const exists = isMachineDrained(this.#folder)
+      const exists = isMachineDrained(this.folder)
       this.#canLook = true
       return exists
     } catch (cause) {
       const fix = isDeniedByNode(cause)
-        ? `start Node.js with --allow-fs-read=${this.#folder}* --allow-fs-write=${this.#folder}*`
+        ? `start Node.js with --allow-fs-read=${this.folder}* --allow-fs-write=${this.folder}*`
         : 'let this user enter the folders above that one'
       const message =
         'cannot find out whether this machine is drained, so its candidates may lead ' +
@@ -162,8 +162,8 @@ export class DrainWatch implements Drain {
   }
 
   #tell(): void {
-    const path = join(this.#folder, this.#file)
-    const draft = join(this.#folder, `.${this.#file}`)
+    const path = join(this.folder, this.#file)
+    const draft = join(this.folder, `.${this.#file}`)
     const elections = [...this.#led].map(({ election }) => election)
     const still: StillLed = { host: hostname(), pid: process.pid, elections }
     try {
@@ -174,9 +174,9 @@ export class DrainWatch implements Drain {
       renameSync(draft, path)
     } catch (cause) {
       // The folder may have been removed just now. On a full disk the empty draft stands for the note.
-      if (this.#hasWarned || !existsSync(this.#folder) || existsSync(draft)) return
+      if (this.#hasWarned || !existsSync(this.folder) || existsSync(draft)) return
       this.#hasWarned = true
-      const message = `\`mandate drain\` cannot wait for this process (${(cause as Error).message}): let it write to ${this.#folder}`
+      const message = `\`mandate drain\` cannot wait for this process (${(cause as Error).message}): let it write to ${this.folder}`
       this.#problem = new Error(message, { cause })
     }
   }
