@@ -56,7 +56,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.instance }} is connected to {{ $value }} peers only, itself included'
+          summary: '{{ $labels.instance }} gets answers from {{ $value }} peers only, itself included'
       - alert: MandateLogNearlyFull
         expr: mandate_log_bytes > 0.8 * mandate_log_limit_bytes
         for: 10m

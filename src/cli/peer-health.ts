@@ -142,7 +142,7 @@ function metricsOf(own: PeerStatus): readonly MetricFamily[] {
   ).length
   return [
     gauge('mandate_peers', 'Peers of the cluster.', peers.length),
-    gauge('mandate_peers_reachable', 'Peers that are connected to this one, and itself.', reachable),
+    gauge('mandate_peers_reachable', 'Peers that answer this one, and itself.', reachable),
     gauge('mandate_raft_term', 'The term of Raft; 0 with other engines.', term),
     gauge('mandate_raft_leader', 'Whether this peer leads Raft.', role === 'leader' ? 1 : 0),
     gauge('mandate_log_bytes', 'The size of the log.', logBytes),
