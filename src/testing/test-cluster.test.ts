@@ -172,3 +172,7 @@ it.each(['expired', 'session-lost', 'suspended'] as const)(
     expect(await leadership.lost).toBe(reason)
   },
 )
+
+it('run() refuses a function', async () => {
+  await expect(testCluster().run((() => 1) as never)).rejects.toThrow('run needs a promise')
+})

@@ -133,6 +133,10 @@ class MemoryCluster implements TestCluster {
   }
 
   async run<T>(promise: PromiseLike<T>, withinMs = PATIENCE_MS): Promise<T> {
+    if (typeof promise?.then !== 'function')
+      throw new MandateError('INVALID_OPTIONS', 'run needs a promise, as in run(election.campaign())', {
+        option: 'promise',
+      })
     let isSettled = false
     const settled = (): void => void (isSettled = true)
     promise.then(settled, settled)

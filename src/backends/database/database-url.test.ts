@@ -120,3 +120,8 @@ it.each(['require', 'prefer', 'false', 'disable'])(
 it.each(['ssl=true', 'ssl=0', 'ssl=no-verify', 'ssl=require&sslmode=require'])('accepts %s', (query) => {
   expect(() => postgres({ database: `postgres://h/shop?${query}` })).not.toThrow()
 })
+
+it.each([postgres, mysql, redis])('%o names the fix for a URL object and for a promise', (backend) => {
+  expect(() => backend({ database: new URL(`${backend.name}://h/0`) as never })).toThrow('give its `href`')
+  expect(() => backend({ database: Promise.resolve({}) as never })).toThrow('await it first')
+})

@@ -68,15 +68,16 @@ export function checkDatabase(
   rules: { readonly database: OptionRule; readonly prefix: OptionRule },
 ): void {
   const [isRight, expected] = rules.database
-  const text: unknown = options?.database
-  const database: OptionRule = [
-    isRight,
-    typeof text === 'string' ? `${expected}; ${mistakeIn(text)}` : expected,
-    'secret',
-  ]
+  const database: OptionRule = [isRight, `${expected}${hintFor(options?.database)}`, 'secret']
   checkOptions(options, { ...RULES, ...rules, database }, (add) => {
     if (options.database === undefined) add('database', undefined, expected)
   })
+}
+
+function hintFor(database: unknown): string {
+  if (typeof database === 'string') return `; ${mistakeIn(database)}`
+  if (database instanceof URL) return '; this is a URL object: give its `href`'
+  return database instanceof Promise ? '; this is a promise: await it first' : ''
 }
 
 export interface TableEnv {

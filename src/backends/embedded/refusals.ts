@@ -29,7 +29,8 @@ export function unreachableMessage(tried: readonly PeerProblem[]): string {
     .map(({ target, reason }) => `${target} (${reason})`)
     .toSorted()
     .join(', ')
-  return tried.every(({ code }) => code === 'BACKEND_UNAVAILABLE')
+  return tried.every(({ code }) => code === 'BACKEND_UNAVAILABLE') &&
+    !tried.some(({ reason }) => reason.includes('certificate there'))
     ? `No peer answers: ${reasons}. Start the peers, or check their addresses.`
     : `No peer serves this process: ${reasons}.`
 }

@@ -90,7 +90,14 @@ const table: readonly (readonly [status: RegExp, words: RegExp, meaning: Meaning
   [/400/, /namespace|enterprise/i, invalid('namespace', '')],
   [/400/, /(?:)/, invalid('request', '')],
   [/404/, /(?:)/, noConsul],
-  [/413/, /(?:)/, invalid('request', '')],
+  [
+    /413/,
+    /(?:)/,
+    invalid(
+      'request',
+      '; write less at once, or raise `limits.txn_max_req_len` and `limits.kv_max_value_size` of the agents',
+    ),
+  ],
   [/500/, /invalid session ttl/i, invalid('ttlMs', '; the servers set that limit by `session_ttl_min`')],
   [/500/, /cross datacenter/i, invalid('datacenter', '; give the address of an agent of that datacentre')],
   [/429/, /(?:)/, limited],
