@@ -1,7 +1,10 @@
+import { execFileSync } from 'node:child_process'
 import {
   chmodSync,
+  closeSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   readdirSync,
   rmSync,
   statSync,
@@ -9,9 +12,10 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import {
   closedParents,
   drainFolder,
@@ -140,4 +144,31 @@ it('a release leaves the drain note unchanged, and the last one removes it', () 
   last()
   expect(stillLed(folder)).toEqual([])
   unwatch()
+})
+
+it('a drain is noticed while the thread pool is busy', async () => {
+  const [pipe, drained] = [join(folder, 'pipe'), join(folder, 'drained')]
+  execFileSync('mkfifo', [pipe])
+  // Each reader holds a thread until the pipe has a writer.
+  const readers = Array.from({ length: 16 }, () => open(pipe))
+  const drain = new DrainWatch(drained)
+  const unwatch = drain.watch(() => undefined)
+  try {
+    mkdirSync(drained)
+    await expect.poll(() => drain.isDrained).toBe(true)
+  } finally {
+    unwatch()
+    const writer = openSync(pipe, 'w')
+    for (const reader of await Promise.all(readers)) await reader.close()
+    closeSync(writer)
+  }
+})
+
+it('the watch is not among the fake timers of a test', () => {
+  vi.useFakeTimers()
+  const unwatch = new DrainWatch(folder).watch(() => undefined)
+  const count = vi.getTimerCount()
+  unwatch()
+  vi.useRealTimers()
+  expect(count).toBe(0)
 })

@@ -14,12 +14,12 @@ import {
   rmdirSync,
   rmSync,
   statSync,
-  unwatchFile,
-  watchFile,
   writeFileSync,
 } from 'node:fs'
 import { hostname } from 'node:os'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+// The fake timers of a user's tests replace the globals, and would run this interval without end.
+import { clearInterval, setInterval } from 'node:timers'
 import { MandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
 import { makeFolders } from './make-folders.ts'
@@ -89,15 +89,14 @@ export class DrainWatch implements Drain {
 
   watch(changed: () => void): () => void {
     if (this.#watchers.size === 0) {
-      this.#note(this.#folderExists())
-      this.#watchFolder()
+      // `watchFile` would wait for the thread pool, and miss a folder that appears before its first look.
+      this.#timer = setInterval(() => this.#look(), LOOK_MS)
+      this.#look()
     }
     this.#watchers.add(changed)
     return () => {
       this.#watchers.delete(changed)
-      if (this.#watchers.size > 0) return
-      unwatchFile(this.folder, this.#look)
-      clearInterval(this.#timer)
+      if (this.#watchers.size === 0) clearInterval(this.#timer)
     }
   }
 
@@ -117,21 +116,16 @@ export class DrainWatch implements Drain {
     }
   }
 
-  readonly #look = (): void => {
-    const isDrained = this.#folderExists()
-    if (isDrained === this.#isDrained && this.#problem === undefined) return
-    this.#note(isDrained)
+  #look(): void {
+    const wasDrained = this.#isDrained
+    this.#isDrained = this.#folderExists()
+    if (this.#isDrained) {
+      // Keeps the process alive, because a candidate may wait without an open session.
+      this.#timer?.ref()
+      this.#tell()
+    } else this.#timer?.unref()
+    if (wasDrained === this.#isDrained && this.#problem === undefined) return
     for (const changed of [...this.#watchers]) changed()
-  }
-
-  #watchFolder(): void {
-    try {
-      // Unlike a timer of our own, it does not disturb tests that replace the timers.
-      watchFile(this.folder, { interval: LOOK_MS, persistent: false }, this.#look)
-    } catch (error) {
-      // `#folderExists` has met the same refusal, and reports it.
-      if (!isDeniedByNode(error)) throw error
-    }
   }
 
   #folderExists(): boolean {
@@ -150,15 +144,6 @@ export class DrainWatch implements Drain {
       this.#canLook = false
       return false
     }
-  }
-
-  #note(isDrained: boolean): void {
-    this.#isDrained = isDrained
-    clearInterval(this.#timer)
-    if (!isDrained) return
-    // It also keeps the process alive, because a candidate may wait without an open session.
-    this.#timer = setInterval(() => this.#tell(), LOOK_MS)
-    this.#tell()
   }
 
   #tell(): void {
