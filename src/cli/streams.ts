@@ -9,11 +9,14 @@ import { MandateError } from '../errors.ts'
 import { printable, printableJson } from '../system/control-characters.ts'
 import { hideSecrets } from './secrets.ts'
 
+/** A log that is not read must not stop a peer or a leader for good. */
+const LOG_PATIENCE_MS = 2000
+
 /**
- * Writes the whole text, unless the reader has closed the pipe.
+ * Writes the whole text, unless the reader has closed the pipe, or lets it wait for `patienceMs`.
  * @throws DISK_FULL if stdout is a file on a full disk, because the exit code must not be 0 then
  */
-export function writeFully(descriptor: number, text: string): 'written' | 'closed' {
+export function writeFully(descriptor: number, text: string, patienceMs = Infinity): 'written' | 'closed' {
   const bytes = Buffer.from(text)
   let offset = 0
   for (let stalls = 0; offset < bytes.length;) {
@@ -23,8 +26,8 @@ export function writeFully(descriptor: number, text: string): 'written' | 'close
       const code = (error as NodeJS.ErrnoException).code ?? ''
       if (descriptor === 1 && ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code)) throw noRoom(code, error)
       if (code !== 'EAGAIN') return 'closed'
-      // Another process made the pipe non-blocking, and it is full. This gives up if the reader never reads.
-      if (stalls++ > 2000) return 'closed'
+      // The pipe is non-blocking and full.
+      if (stalls++ > patienceMs) return 'closed'
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)
     }
   }
@@ -36,7 +39,7 @@ export function replaceProcessStreams(): void {
   const writerTo = (descriptor: number): Writable =>
     new Writable({
       write(chunk: Buffer, _encoding, done) {
-        writeFully(descriptor, chunk.toString())
+        writeFully(descriptor, chunk.toString(), LOG_PATIENCE_MS)
         done()
       },
     })
@@ -49,7 +52,7 @@ function noRoom(code: string, cause: unknown): MandateError<'DISK_FULL'> {
   return new MandateError('DISK_FULL', message, { dataDir: 'stdout' }, { cause })
 }
 
-export const printError = (text: string): void => void writeFully(2, `${text}\n`)
+export const printError = (text: string): void => void writeFully(2, `${text}\n`, LOG_PATIENCE_MS)
 
 /** One line, which may quote other programs. */
 export const tell = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
