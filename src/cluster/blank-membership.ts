@@ -218,9 +218,13 @@ export class BlankMembership {
       return `${blank} for all peers of its list. If some never return, run \`mandate recover\``
     if (this.#mayHaveMoved)
       return `${blank} for a minute after it met a cluster with other members. If they never return, run \`mandate recover\``
-    if (this.#untilOver(this.#awaitedLeaseMs) > NOTABLE_WAIT_MS)
+    if (this.waitsForLongLease)
       return `${blank} from its start for the longest lease (${this.#awaitedLeaseMs / 1000} s), because an earlier leader may still be valid`
     return `${blank} for a majority of ${this.#isLaterList ? `the first peers: ${this.#first.join(', ')}` : 'the peers'}`
+  }
+
+  get waitsForLongLease(): boolean {
+    return this.#untilOver(this.#awaitedLeaseMs) > NOTABLE_WAIT_MS
   }
 
   /** True if this peer only waits for a cluster that runs. */

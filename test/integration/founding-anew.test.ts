@@ -78,9 +78,9 @@ it('a peer that starts over still waits for the lease of its unhealthy candidate
   expect(performance.now() - lostAt).toBeGreaterThan(LEASE_MS)
 })
 
-it('peers that wait for a long lease say so, and do not blame the network', async () => {
+it.each(['a', 'a b c'])('peers that wait for a long lease say so: %s', async (ids) => {
   stage = new Loopback()
-  const peers = await peerTable('a', 'b', 'c')
+  const peers = await peerTable(...ids.split(' '))
   const [a] = await Promise.all(
     Object.keys(peers).map((id) => stage.peer(peers, id, { timing: { leaseMs: 300_000 } })),
   )

@@ -36,7 +36,8 @@ export function missingQuorum(
     .map(({ peer, address, reason }) => `${peer} at ${address} (${reason.replace(` at ${address}`, '')})`)
     .join(', ')
   const needed = majoritySize(voters.length)
-  const must = votes < needed ? `${needed} must` : 'but not yet each other'
+  const unready = voters.length === 1 ? 'but it is not ready' : 'but not yet each other'
+  const must = votes < needed ? `${needed} must` : unready
   const not = silence === '' ? '' : `; no answer from ${silence}`
   return `no quorum yet: ${count} answer, ${must}. Answered: ${answered}${not}${waitIn(answers)}`
 }

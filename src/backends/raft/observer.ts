@@ -103,7 +103,7 @@ export class RaftObserver implements ClusterObserver {
   #leaveBlank(peer: string): void {
     this.#isSkipping = !this.#blankPeers.has(peer)
     this.#blankPeers.add(peer)
-    this.#leave(`${blankReason(peer)} for the other peers`)
+    this.#leave(`${blankReason(peer)} until it is part of a cluster`)
     this.#isSkipping = false
   }
 
