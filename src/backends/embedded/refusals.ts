@@ -29,8 +29,10 @@ export function unreachableMessage(tried: readonly PeerProblem[]): string {
     .map(({ target, reason }) => `${target} (${reason})`)
     .toSorted()
     .join(', ')
-  return tried.every(({ code }) => code === 'BACKEND_UNAVAILABLE') &&
-    !tried.some(({ reason }) => reason.includes('certificate there'))
+  // A peer whose credentials do not fit is running.
+  const mayBeDown = ({ code, reason }: PeerProblem): boolean =>
+    code === 'BACKEND_UNAVAILABLE' && !/certificate|caFile|secret/.test(reason)
+  return tried.every(mayBeDown)
     ? `No peer answers: ${reasons}. Start the peers, or check their addresses.`
     : `No peer serves this process: ${reasons}.`
 }
