@@ -64,7 +64,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     const warnings = [
       ...misspeltVariables(process.env, variables),
       ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0]) : []),
-      ...swallowedFlags(own),
+      ...swallowedFlags(own, spec),
       ...markedVariables(process.env),
       ...quotedVariables(process.env, variables),
       ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
@@ -108,16 +108,17 @@ function variablesOf(spec: CommandSpec): readonly string[] {
   ]
 }
 
-/** Whether the next word belongs to this flag of `run`. Otherwise the command may begin there. */
-function takesValue(name: string): boolean {
-  return allFlags.some((flag) => flagName(flag) === name && flag.includes(' <'))
+/** Whether the next word belongs to this flag. */
+function takesValue(name: string, flags = allFlags): boolean {
+  return flags.some((flag) => flagName(flag) === name && flag.includes(' <'))
 }
 
 /** A shell drops an empty variable without quotes, so `--id $ID --json` has the id `--json`. */
-function swallowedFlags(args: readonly string[]): readonly string[] {
+function swallowedFlags(args: readonly string[], spec: CommandSpec): readonly string[] {
+  const flags = [...spec.extra.map(([flag]) => flag), ...spec.settings.map((key) => settings[key].flag)]
   return args.flatMap((name, index) => {
     const next = args[index + 1]?.split('=')[0]
-    return takesValue(name) && allFlags.some((flag) => flagName(flag) === next)
+    return takesValue(name, flags) && flags.some((flag) => flagName(flag) === next)
       ? [`${next} has no effect, because ${name} takes it as its value: write a value after ${name}`]
       : []
   })

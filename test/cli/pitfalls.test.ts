@@ -44,6 +44,8 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
       stage.finish(['run', 'job', '--backend', 'memory://', ...flags, '--', 'true', '--id', '--json'])
     expect((await run('--id', '--on-loss=exit')).stderr).toContain('--on-loss has no effect, because --id')
     expect((await run('--id', 'a', '--on-loss=exit')).stderr).not.toContain('no effect')
+    const status = await stage.finish(['status', '--backend', 'memory://', '--wait', '--json'])
+    expect(status.stderr).not.toContain('no effect')
   })
 
   test('the variable of `mandate key`, which protects no connection', async ({ stage }) => {
