@@ -10,7 +10,7 @@ import { printable, printableJson } from '../system/control-characters.ts'
 import { hideSecrets } from './secrets.ts'
 
 /** A log that is not read must not stop a peer or a leader for good. */
-const LOG_PATIENCE_MS = 2000
+export const LOG_PATIENCE_MS = 2000
 
 /**
  * Writes the whole text, unless the reader has closed the pipe, or lets it wait for `patienceMs`.
@@ -57,8 +57,14 @@ export const printError = (text: string): void => void writeFully(2, `${text}\n`
 /** One line, which may quote other programs. */
 export const tell = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
 
-export const print = (text: string): 'written' | 'closed' => writeFully(1, `${text}\n`)
+export const print = (text: string, patienceMs?: number): 'written' | 'closed' =>
+  writeFully(1, `${text}\n`, patienceMs)
 
-export function printJson(command: string, version: string, fields: object): 'written' | 'closed' {
-  return print(printableJson({ schemaVersion: 1, command, version, ...fields }))
+export function printJson(
+  command: string,
+  version: string,
+  fields: object,
+  patienceMs?: number,
+): 'written' | 'closed' {
+  return print(printableJson({ schemaVersion: 1, command, version, ...fields }), patienceMs)
 }
