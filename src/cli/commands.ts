@@ -131,7 +131,7 @@ export const commands: readonly CommandSpec[] = [
     extra: [
       [
         '--wait [duration]',
-        'return once every peer answers and has caught up, so that the next one can be restarted; exit 75 if that takes longer (default: 2m)',
+        'return once every peer answers and has caught up, so that the next one can be restarted; exit 75 if that takes longer (default: 2m); MANDATE_WAIT does not apply',
       ],
       backend,
       config,
