@@ -4,12 +4,13 @@
  */
 import { printable } from '../system/control-characters.ts'
 import { exitCodeOfSignal } from './exit-codes.ts'
+import { flushLogs } from './log-queue.ts'
 import { becomeInit, isFirstProcess } from './run/init-script.ts'
 import { readable } from './readable.ts'
 import { hideSecrets } from './secrets.ts'
 import { SignalInbox } from './run/signals.ts'
-import { replaceProcessStreams } from './streams.ts'
-import { untilStopped } from './until-stopped.ts'
+import { printInBackground, replaceProcessStreams } from './streams.ts'
+import { stopCatching, untilStopped } from './until-stopped.ts'
 
 // The first process of a container gets only the signals that it catches.
 for (const signal of isFirstProcess() ? (['SIGTERM', 'SIGINT'] as const) : []) {
@@ -24,7 +25,11 @@ if (args[0] === 'run') {
   replaceProcessStreams()
 }
 const inbox = args[0] === 'run' ? new SignalInbox() : undefined
-if (args[0] === 'serve' || args[0] === 'peer') void untilStopped()
+const isServer = args[0] === 'serve' || args[0] === 'peer'
+if (isServer) {
+  void untilStopped()
+  printInBackground()
+}
 
 // A defect must not look like the exit code of the wrapped command. The guard ends that command.
 process.on('uncaughtException', (error: unknown) => {
@@ -38,5 +43,9 @@ process.on('uncaughtException', (error: unknown) => {
 
 void import('./program.ts')
   .then(({ main }) => main(args, inbox))
-  // A backend that does not close must not keep this process.
-  .then((code) => process.exit(code))
+  .then(async (code) => {
+    // Node does not exit while a write waits for a full pipe.
+    if (isServer && !(await flushLogs())) stopCatching()
+    // A backend that does not close must not keep this process.
+    process.exit(code)
+  })

@@ -15,7 +15,7 @@ import { pitfallsOf } from './pitfalls.ts'
 import { hasStatus, watchQuorum } from './quorum-watch.ts'
 import { readable } from './readable.ts'
 import { reportSparingly } from './report-sparingly.ts'
-import { LOG_PATIENCE_MS, print, printJson, tell } from './streams.ts'
+import { print, printJson, tell } from './streams.ts'
 import { untilStopped } from './until-stopped.ts'
 
 export async function peer(context: CommandContext): Promise<number> {
@@ -53,9 +53,8 @@ export async function peer(context: CommandContext): Promise<number> {
   try {
     await backend.start()
     try {
-      if (wantsJson(context))
-        printJson('peer', version, { ...identity, url: server?.url ?? null }, LOG_PATIENCE_MS)
-      else print(readyLine(identity, server?.url), LOG_PATIENCE_MS)
+      if (wantsJson(context)) printJson('peer', version, { ...identity, url: server?.url ?? null })
+      else print(readyLine(identity, server?.url))
     } catch (error) {
       // A full disk for logs must not cost a vote.
       tell(readable(error))

@@ -3,14 +3,17 @@
  * `run` does not use `process.stdout` and `process.stderr`. They make a pipe non-blocking for all processes that share
  * it, such as the wrapped command.
  */
-import { writeSync } from 'node:fs'
+import { fstatSync, writeSync } from 'node:fs'
 import { Readable, Writable } from 'node:stream'
+import { isatty } from 'node:tty'
 import { MandateError } from '../errors.ts'
 import { printable, printableJson } from '../system/control-characters.ts'
+import { resetLastStat } from '../system/last-stat.ts'
+import { stderrQueue, stdoutQueue } from './log-queue.ts'
 import { hideSecrets } from './secrets.ts'
 
-/** A log that is not read must not stop a peer or a leader for good. */
-export const LOG_PATIENCE_MS = 2000
+/** A log that is not read must not stop a leader for good. */
+const LOG_PATIENCE_MS = 2000
 
 /**
  * Writes the whole text, unless the reader has closed the pipe, or lets it wait for `patienceMs`.
@@ -52,19 +55,34 @@ function noRoom(code: string, cause: unknown): MandateError<'DISK_FULL'> {
   return new MandateError('DISK_FULL', message, { dataDir: 'stdout' }, { cause })
 }
 
-export const printError = (text: string): void => void writeFully(2, `${text}\n`, LOG_PATIENCE_MS)
+let isOutputLog = false
+
+/** For commands whose output is a log. Their lines never wait for a reader, so they call `flushLogs` before they end. */
+export function printInBackground(): void {
+  isOutputLog = true
+}
+
+function printLine(descriptor: 1 | 2, text: string): 'written' | 'closed' {
+  // A file on stdout is written at once, so that a full disk is reported.
+  if (!isOutputLog || (descriptor === 1 && !hasReader(1))) return writeFully(descriptor, `${text}\n`)
+  const queue = descriptor === 1 ? stdoutQueue : stderrQueue
+  queue.add(`${text}\n`)
+  return 'written'
+}
+
+function hasReader(descriptor: number): boolean {
+  const stats = fstatSync(descriptor)
+  resetLastStat('/')
+  return stats.isFIFO() || stats.isSocket() || isatty(descriptor)
+}
+
+export const printError = (text: string): void => void printLine(2, text)
 
 /** One line, which may quote other programs. */
 export const tell = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
 
-export const print = (text: string, patienceMs?: number): 'written' | 'closed' =>
-  writeFully(1, `${text}\n`, patienceMs)
+export const print = (text: string): 'written' | 'closed' => printLine(1, text)
 
-export function printJson(
-  command: string,
-  version: string,
-  fields: object,
-  patienceMs?: number,
-): 'written' | 'closed' {
-  return print(printableJson({ schemaVersion: 1, command, version, ...fields }), patienceMs)
+export function printJson(command: string, version: string, fields: object): 'written' | 'closed' {
+  return print(printableJson({ schemaVersion: 1, command, version, ...fields }))
 }

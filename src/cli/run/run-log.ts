@@ -1,11 +1,7 @@
-/**
- * The log of `run` on stderr, as lines for people or as NDJSON.
- * It is written in the background. `run` shares stderr with the command, and must not lose its lease if the reader
- * stalls. Lines that do not fit into the queue are dropped and counted.
- */
-import { write } from 'node:fs'
+/** The log of `run` and `serve` on stderr, as lines for people or as NDJSON. It is written in the background. */
 import { paletteFor } from '../colour.ts'
 import { printable, printableJson } from '../../system/control-characters.ts'
+import { flushLogs, stderrQueue } from '../log-queue.ts'
 import { hideSecrets } from '../secrets.ts'
 import type { LogFormat, LogLevel } from '../config/settings.ts'
 
@@ -45,7 +41,6 @@ export interface RunLogOptions {
   readonly env: NodeJS.ProcessEnv
 }
 
-const queueLimit = 1000
 const order: readonly LogLevel[] = ['info', 'warn', 'error']
 
 /** Three losses within this time have another cause than a fault. */
@@ -56,21 +51,19 @@ export class RunLog {
   #hasToldFlapping = false
   #options: RunLogOptions
   #format: (event: RunEvent) => string
-  readonly #queue: string[] = []
-  #dropped = 0
   /** The token of the loss that was logged last. An advisory leadership has none. */
   #lostToken: bigint | 'none' | undefined
-  #draining: Promise<void> | undefined
 
   constructor(options: RunLogOptions) {
     this.#options = options
     this.#format = formatFor(options)
+    stderrQueue.formatWarning = (msg) => this.#format({ event: 'guard', level: 'warn', msg })
   }
 
   event(event: RunEvent): void {
     if (event.event === 'elected') this.#lostToken = undefined
     if (order.indexOf(event.level ?? 'info') < order.indexOf(this.#options.level)) return
-    this.#add(this.#format(event))
+    stderrQueue.add(this.#format(event))
   }
 
   /** The id may come from the backend. */
@@ -82,7 +75,7 @@ export class RunLog {
   /** Explanations for people, which are left out of NDJSON. */
   note(text: string): void {
     if (this.#options.format === 'pretty' && this.#options.level === 'info') {
-      this.#add(`${paletteFor(2, this.#options.env).dim(`mandate: ${printable(text)}`)}\n`)
+      stderrQueue.add(`${paletteFor(2, this.#options.env).dim(`mandate: ${printable(text)}`)}\n`)
     }
   }
 
@@ -120,56 +113,12 @@ export class RunLog {
   end({ code, whose, why, details }: Ending): void {
     const level = whose === 'command' || code === 0 ? 'info' : 'error'
     const owner = whose === 'command' ? "the command's own" : "mandate's own"
-    if (details !== undefined && this.#options.format === 'pretty') this.#add(`${details}\n`)
+    if (details !== undefined && this.#options.format === 'pretty') stderrQueue.add(`${details}\n`)
     const msg = `exit ${code} is ${owner}: ${why}`
     const full = details === undefined || this.#options.format === 'pretty' ? msg : `${msg}\n${details}`
     // Scripts read this line, so it is written at every log level.
-    this.#add(this.#format({ event: 'exited', level, exitCode: code, reason: whose, msg: full }))
+    stderrQueue.add(this.#format({ event: 'exited', level, exitCode: code, reason: whose, msg: full }))
   }
-
-  /** Resolves with true when everything is written, or with false after `limitMs`. */
-  async flush(limitMs: number): Promise<boolean> {
-    const limit = new Promise<void>((resolve) => void setTimeout(resolve, limitMs).unref())
-    await Promise.race([this.#draining, limit])
-    return this.#draining === undefined
-  }
-
-  #add(line: string): void {
-    if (this.#queue.length >= queueLimit) {
-      this.#dropped++
-      return
-    }
-    this.#queue.push(line)
-    this.#draining ??= this.#drain().finally(() => (this.#draining = undefined))
-  }
-
-  async #drain(): Promise<void> {
-    for (let line = this.#queue.shift(); line !== undefined; line = this.#queue.shift()) {
-      if (!(await writeAll(Buffer.from(line)))) return
-      if (this.#dropped > 0) {
-        const dropped = this.#dropped
-        this.#dropped = 0
-        this.#queue.push(
-          this.#format({ event: 'guard', level: 'warn', msg: `${dropped} log lines were dropped` }),
-        )
-      }
-    }
-  }
-}
-
-/** False if stderr is closed. The command goes on without a log. */
-async function writeAll(bytes: Buffer): Promise<boolean> {
-  for (let offset = 0; offset < bytes.length;) {
-    const result = await new Promise<number | 'again' | 'closed'>((resolve) => {
-      write(2, bytes, offset, (error, count) =>
-        resolve(error === null ? count : error.code === 'EAGAIN' ? 'again' : 'closed'),
-      )
-    })
-    if (result === 'closed') return false
-    if (result === 'again') await new Promise<void>((resolve) => setTimeout(resolve, 5))
-    else offset += result
-  }
-  return true
 }
 
 function formatFor(options: RunLogOptions): (event: RunEvent) => string {
@@ -218,5 +167,5 @@ export async function endBeforeStart(
   const election = args[0]?.startsWith('-') === false ? args[0] : ''
   const log = new RunLog({ election, id: '', format, level: 'info', env })
   log.end({ code, whose: 'mandate', why: 'see the error', details })
-  await log.flush(1000)
+  await flushLogs(1000)
 }

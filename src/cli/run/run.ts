@@ -22,6 +22,7 @@ import { healthWatch } from './health-watch.ts'
 import { isFirstProcess } from './init-script.ts'
 import { endBeforeBackend, moduleWarnings } from './module-backend.ts'
 import type { RunAnswers } from './run-answers.ts'
+import { flushLogs } from '../log-queue.ts'
 import { RunLog } from './run-log.ts'
 import type { Ending } from './run-log.ts'
 import type { RunPlan } from './run-plan.ts'
@@ -29,7 +30,6 @@ import { SignalInbox } from './signals.ts'
 import { Supervisor } from './supervisor.ts'
 import { checkTimes, refusalOfGrant } from './times.ts'
 
-const FLUSH_MS = 5000
 const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
@@ -56,7 +56,7 @@ export async function run(context: CommandContext): Promise<number> {
   }))
   log.end(ending)
   // Node does not exit while a write waits for a full pipe.
-  if (!(await log.flush(FLUSH_MS))) context.inbox?.stopCatching()
+  if (!(await flushLogs())) context.inbox?.stopCatching()
   return ending.code
 }
 

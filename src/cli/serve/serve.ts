@@ -46,8 +46,6 @@ export async function serve(given: CommandContext): Promise<number> {
     const code = exitCodeOf(error)
     log.end({ code, whose: 'mandate', why: 'see the error', details: explain(error) })
     return code
-  } finally {
-    await log.flush(1000)
   }
 }
 

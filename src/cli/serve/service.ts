@@ -17,7 +17,7 @@ import { hasStatus, watchQuorum } from '../quorum-watch.ts'
 import type { QuorumWatch } from '../quorum-watch.ts'
 import type { RunLog } from '../run/run-log.ts'
 import { quote } from '../run/separator.ts'
-import { LOG_PATIENCE_MS, printJson } from '../streams.ts'
+import { printJson } from '../streams.ts'
 import { ServedCandidate } from './candidate.ts'
 import type { LeadershipEvent } from './candidate.ts'
 import { ElectionAnswers } from './election-answers.ts'
@@ -162,12 +162,7 @@ export class Service {
       )
     }
     if (json)
-      printJson(
-        command,
-        version,
-        { at: Date.now(), election, id, url, address: showListenAddress(address) },
-        LOG_PATIENCE_MS,
-      )
+      printJson(command, version, { at: Date.now(), election, id, url, address: showListenAddress(address) })
   }
 
   #changed(event: LeadershipEvent): void {
