@@ -137,7 +137,7 @@ function withoutWeb(addresses: string, start = ''): string | undefined {
   const [first] = addresses.match(web) ?? []
   if (first === undefined) return undefined
   const tls = first.toLowerCase() === 'https://' ? ', and tls=true as a setting of the backend' : ''
-  return `an address has no '${first}' here: write ${start}${addresses.replace(web, '')}${tls}`
+  return `an address has no '${first}' here: write ${start}${addresses.replace(web, '').replaceAll('/,', ',')}${tls}`
 }
 
 /** `host:port`, with brackets for IPv6. */
