@@ -16,6 +16,7 @@ export function withLostDisks(plan: Plan): Plan {
   if (plan.mode !== 'safety' || !chance.chance(SHARE_OF_PLANS)) return plan
   const { processes, timing, healAtMs } = plan
   const [, ...losing] = chance.shuffled(processes.filter(({ isPeer }) => isPeer))
+  if (losing.length === 0) return plan
   const everyMs = LEASES_BETWEEN * Math.max(timing.leaseMs, timing.electionTimeoutMs[1])
   const losses: Action[] = []
   for (let at = everyMs; at < healAtMs; at += Math.round(chance.between(0.01, 2 * everyMs)))

@@ -106,7 +106,7 @@ function range(text: string): readonly [number, number] | string {
 }
 
 function faultList(text: string): readonly FaultName[] | string {
-  const names = text.split(',')
+  const names = text.split(',').map((name) => name.trim())
   const known = names.filter((name): name is (typeof faultNames)[number] =>
     (faultNames as readonly string[]).includes(name),
   )

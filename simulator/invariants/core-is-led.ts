@@ -25,7 +25,8 @@ class CoreIsLed implements Checker {
   readonly #settlesMs: number
   readonly #patienceMs: number
   readonly #health: Health
-  #leader: { readonly process: string; readonly term: number; readonly at: number } | null = null
+  readonly #hasOneVoter: boolean
+  #leader: { readonly process: string; readonly run: number; readonly term: number } | null = null
   /** When the leader last sent a message as such. */
   #beatAt = Number.NEGATIVE_INFINITY
 
@@ -34,6 +35,7 @@ class CoreIsLed implements Checker {
     this.#settlesMs = timeouts * longest
     this.#patienceMs = longest
     this.#health = healthOf(context)
+    this.#hasOneVoter = context.voters.length === 1
   }
 
   observe(event: HistoryEvent): void {
@@ -44,14 +46,14 @@ class CoreIsLed implements Checker {
       if (message.type === 'heartbeat' && message.term === this.#leader.term) this.#beatAt = event.at
     }
     if (event.type === 'led') {
-      const { process, term, at } = event
+      const { process, run, term, at } = event
       const { since } = this.#health
       ensure(since === null || at - since <= this.#settlesMs, () => {
         const change = `${process} leads term ${term} at ${at}, after ${this.#leader?.process ?? 'nobody'}`
         return `${change}; the core (${this.#core()}) was whole since ${since}`
       })
       if (term > (this.#leader?.term ?? 0)) {
-        this.#leader = { process, term, at }
+        this.#leader = { process, run, term }
         this.#beatAt = at
       }
     }
@@ -62,6 +64,9 @@ class CoreIsLed implements Checker {
     const { since } = this.#health
     if (since === null || at - since <= this.#settlesMs) return
     this.evaluations += 1
+    // A single voter sends no heartbeats, and leads for as long as it runs.
+    if (this.#hasOneVoter && this.#leader && this.#health.isRunning(this.#leader.process, this.#leader.run))
+      return
     ensure(at - this.#beatAt <= this.#patienceMs, () => {
       const last =
         this.#leader === null ? 'nobody ever led' : `${this.#leader.process} led last, at ${this.#beatAt}`

@@ -126,3 +126,8 @@ test.each(['paxos', 'bully'])(
   },
   180_000,
 )
+
+test.each(['raft', 'paxos', 'bully'])('%s with a single peer has no violation', async (protocol) => {
+  const args = `--protocol ${protocol} --peers 1 --seeds 8 --simulated 10s`.split(' ')
+  expect(await answerOf(...args)).toMatchObject({ seeds: 8, violations: [] })
+})
