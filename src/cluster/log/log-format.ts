@@ -17,7 +17,7 @@ export const HEADER_BYTES = 16
 
 export const GROUP_MAGIC = Buffer.from('MLOG')
 export const GROUP_HEADER_BYTES = 20
-const RECORD_HEADER_BYTES = 5
+export const RECORD_HEADER_BYTES = 5
 const JSON_RECORD = 1
 /** The disk writes so many bytes at once. After a crash, sectors that were not written read as zeros. */
 const SECTOR_BYTES = 512

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { isMandateError } from '../../errors.ts'
 import { encodeGroup, encodeHeader, encodeRecords, hasZeroSector, HEADER_BYTES } from './log-format.ts'
 import { missingBytes } from './durable-mark.ts'
-import { readLog, type LogContents } from './log-recovery.ts'
+import { readLog, scanLog, type LogContents } from './log-recovery.ts'
 import type { LogRecord } from '../messages.ts'
 
 const groups: readonly (readonly LogRecord[])[] = [
@@ -95,6 +95,30 @@ describe('readLog', () => {
       flipped[at] = (flipped[at] ?? 0) ^ (1 << (bit & 7))
       const group = starts.findLast((start) => start <= at)
       expect(await outcome(flipped), `bit ${bit}`).toBe(`corrupt at ${group}`)
+    }
+  })
+
+  it('tells a flipped bit from a torn write, wherever the last group lies in its sector', () => {
+    const scan = (bytes: Buffer): unknown => {
+      const read = (at: number, length: number): Buffer => bytes.subarray(at, at + length)
+      return scanLog({ size: bytes.length, turns: () => false, read }, 'log').next().value
+    }
+    const filler = (length: number): LogRecord => ({
+      type: 'withdrawal',
+      session: 'x'.repeat(1 + length),
+      epoch: 1,
+    })
+    for (let shift = 0; shift < 512; shift++) {
+      const first = encodeGroup(0, encodeRecords([filler(shift >> 1), filler((shift + 1) >> 1)]))
+      const bytes = Buffer.concat([encodeHeader(), first, encoded[1]!])
+      const start = HEADER_BYTES + first.length
+      // The magic, the type of the record, and the two ends of its text.
+      for (const at of [start, start + 24, start + 25, bytes.length - 1]) {
+        const flipped = Buffer.from(bytes).fill(bytes[at]! ^ 1, at, at + 1)
+        expect(() => scan(flipped)).toThrow(`damaged at byte ${start}`)
+      }
+      const lastSector = Math.floor((bytes.length - 1) / 512) * 512
+      expect(scan(bytes.fill(0, Math.max(start, lastSector)))).toMatchObject({ end: start })
     }
   })
 

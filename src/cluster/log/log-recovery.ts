@@ -14,6 +14,7 @@ import {
   HEADER_BYTES,
   headerProblem,
   readGroupHeader,
+  RECORD_HEADER_BYTES,
   type GroupHeader,
 } from './log-format.ts'
 import type { LogRecord } from '../messages.ts'
@@ -104,7 +105,9 @@ function groupProblem(
   if (end > file.size) return TORN
   const payload = file.read(start, header.length)
   if (crc32(payload) === header.payloadCrc) return undefined
-  return end === file.size && hasZeroSector(payload, start) ? TORN : 'the checksum of a record group differs'
+  // A record's length begins with zeros. At the end of a sector they would look like a sector that was not written.
+  const hasHole = hasZeroSector(payload.subarray(RECORD_HEADER_BYTES), start + RECORD_HEADER_BYTES)
+  return end === file.size && hasHole ? TORN : 'the checksum of a record group differs'
 }
 
 /** Whether an intact group follows. Then everything before it was acknowledged. */
