@@ -41,6 +41,18 @@ describe.concurrent('the requests of a leader', () => {
     expect(await leader.memo.read('billing', { signal })).toBe('ticks')
   })
 
+  it('keep the token readable if a schedule writes before the first renewal', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { process } = await steadyStage(onTestFinished)
+    const leader = process()
+    const { token, signal } = await leader.election('a').campaign()
+    await leader.memo.write('billing', { from: null, to: 'one', token }, { signal })
+    await leader.memo.write('billing', { from: 'one', to: 'two', token }, { signal })
+    expect(await process().election('b').current()).toMatchObject({ leader: { token } })
+  })
+
   it('survive many conflicts within the deadline, without flooding the server', async ({
     expect,
     onTestFinished,

@@ -28,6 +28,7 @@ import { incompleteCertificate } from './access/client-certificate.ts'
 import { ApiClient } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
 import { checkedLeaseName } from './lease-name.ts'
+import { withVersionAsToken } from './leadership-annotation.ts'
 import type { KubernetesLease } from './lease-object.ts'
 import { LeaseRequests } from './lease-requests.ts'
 import { KubernetesLeases } from './lease-store.ts'
@@ -274,7 +275,7 @@ function annotationOn(
       if (found === undefined) return
       const object = (await store.afterRenewal(lease, { signal })) ?? found
       if (memoOn(object) !== memoOn(found)) return
-      const { metadata } = object
+      const { metadata } = withVersionAsToken(object)
       const annotations = { ...metadata?.annotations, [MEMO_ANNOTATION]: text }
       const written = { ...object, metadata: { ...metadata, annotations } }
       try {

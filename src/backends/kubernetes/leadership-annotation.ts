@@ -13,7 +13,7 @@ export const ANNOTATION = 'mandate.dev/leadership'
 interface LeadershipAnnotation {
   readonly incarnation: string
   readonly metadata: Metadata
-  /** Null until the first renewal, because the answer to the winning write contains the token. */
+  /** Null until the leader's next write, because the answer to the winning write contains the token. */
   readonly token: bigint | null
   readonly preferred?: string
 }
@@ -48,4 +48,12 @@ export function withAnnotation(
   const token = terms.token?.toString() ?? null
   const written = { holder, acquireTime, incarnation, metadata, token, preferred, renewTime }
   return annotatedWith(object, ANNOTATION, written)
+}
+
+/** Readers take the version for the token until that is written down. So a write that is no renewal has to keep it. */
+export function withVersionAsToken(object: KubernetesObject): KubernetesObject {
+  const { annotations, resourceVersion } = object.metadata ?? {}
+  const written = fieldsOf(jsonIn(annotations?.[ANNOTATION] ?? ''))
+  if (written['token'] !== null) return object
+  return annotatedWith(object, ANNOTATION, { ...written, token: resourceVersion })
 }
