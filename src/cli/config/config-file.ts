@@ -29,7 +29,7 @@ export async function readConfigFile(path: string, cwd: string, problems: string
     const place = settings[key].path
     const value = flat.get(place) ?? undefined
     if (value === undefined) continue
-    const parsed = parseSetting(key, value, written(place.split('.')))
+    const parsed = parseSetting(key, value, written(place.split('.')) ?? written([place]))
     if (parsed.ok) values[key] = parsed.value
     else found.push(`${place}: ${parsed.problem}`)
   }

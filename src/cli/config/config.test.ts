@@ -122,6 +122,7 @@ describe('a file gives the same settings however it was saved and written', () =
   test.each([
     ['clean', yaml],
     ['ids without quotes', yaml.replace('"007"', '007')],
+    ['keys with dots', yaml.replace(/.*/, 'candidate.id: 007\ncandidate.priority: 5')],
     ['a number in quotes, as of a template', yaml.replace('5', '"5"')],
     ['a byte-order mark', `\uFEFF${yaml}`],
     ['UTF-16, as PowerShell writes it', Buffer.from(`\uFEFF${yaml}`, 'utf16le')],
