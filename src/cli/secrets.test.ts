@@ -146,3 +146,8 @@ test.each([
 test('hides the password of a URL that was cut before its @', () => {
   expect(hideSecretsOfUrl('postgres://app:hunter')).toBe('postgres://app:***')
 })
+
+test.each(['my-app', 'postgres.abcd', 'mysql//app', 'me@server', '', ' app'])(
+  'the password after %j is hidden in a URL without a scheme',
+  (start) => expect(hideSecretsOfUrl(`${start}:hunter22@db:3306/shop`)).toBe(`${start}:***@db:3306/shop`),
+)

@@ -93,7 +93,7 @@ export function hideSecretsOfUrl(url: string): string {
     url
       .replace(LOGIN_AS_QUERY, `$1${hidden}@`)
       .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
-      .replace(/^((?!local:)\w+:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
+      .replace(/^((?!\s*local:)[^:]*:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
       // `encodeURIComponent('user:password')` also encodes the colon.
       .replace(/^(\w+:\/\/[^:/?@]*?%3A)[^/?]*@/i, `$1${hidden}@`)
       // YAML cuts a URL at ` #`, also within the password.
