@@ -144,11 +144,14 @@ const kindsOf: { readonly [name in FaultClass]: readonly Draw[] } = {
     (r) => call(r, 'recreate'),
     (r) => call(r, 'observe'),
     (r) => call(r, 'unobserve'),
-    (r) => ({
-      type: 'transfer',
-      place: r.chance.below(r.places.length),
-      to: r.chance.pick(r.places).candidate,
-    }),
+    (r) =>
+      r.places.length === 0
+        ? null
+        : {
+            type: 'transfer',
+            place: r.chance.below(r.places.length),
+            to: r.chance.pick(r.places).candidate,
+          },
   ],
 }
 

@@ -105,3 +105,9 @@ test('in liveness mode there are faults only outside of the core after the heal'
     }
   }
 })
+
+test('a plan without candidates has no transfer', () => {
+  const plan = drawPlan('7311', { faults: ['storm'], peers: [1, 1] })
+  expect(plan.places).toEqual([])
+  expect(kinds(plan)).not.toContain('transfer')
+})
