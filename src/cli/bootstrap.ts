@@ -1,4 +1,5 @@
 /** `mandate bootstrap`: founds a cluster with the replicas that run, although an address may be silent. */
+import { noReplicaAnswers } from '../backends/raft/view-without-cluster.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { askReplicas, orderReplica } from '../cluster/discovery/ask-replica.ts'
 import { isReady, tooFew } from '../cluster/discovery/decision.ts'
@@ -53,12 +54,14 @@ export async function found(
   const lookUp = lookUpOf(description.discover)
   const look = async () => {
     const asking = { connector, clock, question: { proposal: null, bootstrap: false } }
-    return replicasIn(await askReplicas(await lookUp(), asking))
+    return askReplicas(await lookUp(), asking)
   }
-  const replicas = await look()
+  const view = await look()
+  const replicas = replicasIn(view)
   const not = (problem: string, members: readonly string[] | null = null) => {
     return { founded: false, members, problem, replicas }
   }
+  if (replicas.length === 0) return not(noReplicaAnswers(view))
   const [running] = plansIn(replicas)
   if (running !== undefined)
     return not(`the cluster of ${idsOf(running).join(', ')} runs already`, idsOf(running))
@@ -76,7 +79,7 @@ export async function found(
   let seen = replicas
   for (const since = clock.monotonicMs(); clock.monotonicMs() - since < LIMIT_MS + waitMs;) {
     await pause(PAUSE_MS)
-    seen = await look()
+    seen = replicasIn(await look())
     const [plan] = plansIn(seen)
     if (plan !== undefined) return { founded: true, members: idsOf(plan), problem: null, replicas }
     const planned = Math.max(0, ...seen.map(({ replica }) => replica.plan?.waitMs ?? 0))

@@ -40,7 +40,10 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       return code
     }
     if (noCluster !== undefined)
-      return end(false, `there is nothing to recover: no cluster yet: ${noCluster}`)
+      return end(
+        false,
+        answers.length === 0 ? noCluster : `there is nothing to recover: no cluster yet: ${noCluster}`,
+      )
     if (answers.some(({ quorum }) => quorum))
       return end(false, 'there is nothing to recover: the cluster has a quorum')
     if (left.length === 0)

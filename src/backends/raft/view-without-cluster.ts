@@ -43,5 +43,12 @@ export function reasonIn(view: View, cluster: string): string {
   const reasons = new Set(replicas.flatMap(({ replica }) => replica.waits ?? []))
   if (reasons.size > 0) return [...reasons].join('; ')
   if (replicas.length > 0) return 'it begins soon'
-  return `no replica answers at ${[...view.keys()].join(', ') || 'any address, because none was found'}`
+  return noReplicaAnswers(view)
+}
+
+export function noReplicaAnswers(view: View): string {
+  const places = [...view].map(([address, answer]) =>
+    answer.is === 'silent' ? `${address} (${answer.reason.replace(` at ${address}`, '')})` : address,
+  )
+  return `no replica answers at ${places.join(', ') || 'any address, because none was found'}`
 }
