@@ -16,7 +16,7 @@ import { hideSecrets } from './secrets.ts'
 const LOG_PATIENCE_MS = 2000
 
 /**
- * Writes the whole text, unless the reader has closed the pipe, or lets it wait for `patienceMs`.
+ * Writes the whole text. Gives up if the pipe is closed, or if a non-blocking pipe stays full for `patienceMs`.
  * @throws DISK_FULL if stdout is a file on a full disk, because the exit code must not be 0 then
  */
 export function writeFully(descriptor: number, text: string, patienceMs = Infinity): 'written' | 'closed' {

@@ -164,7 +164,7 @@ it('a drain is noticed while the thread pool is busy', async () => {
   }
 })
 
-it('the watch is not among the fake timers of a test', () => {
+it('the watch uses a real timer while timers are faked', () => {
   vi.useFakeTimers()
   const unwatch = new DrainWatch(folder).watch(() => undefined)
   const count = vi.getTimerCount()

@@ -27,7 +27,7 @@ it('names the cluster of the replicas, if this process looks for another one', (
   expect(noCluster).toContain("looks for cluster 'y', and the replicas belong to 'x': give it cluster=x")
 })
 
-it('says why a process that listens gives no answer', () => {
+it('names a wrong secret when no replica answers', () => {
   const reason = 'the two sides have different secrets'
   expect(reasonOf({ 'a:1': { is: 'silent', reason } })).toContain(`a:1 (${reason})`)
 })

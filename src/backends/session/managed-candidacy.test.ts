@@ -277,7 +277,7 @@ describe('a request of an operator to hand over', () => {
     expect(await later.answer).toBe('told')
   })
 
-  it('gives a refusal to a copy that follows a request for another target', async () => {
+  it('stays refused when two operators name different targets', async () => {
     const store = new Store()
     await store.win(7n)
     await store.requestHandover(7n, 'b')

@@ -151,7 +151,7 @@ export class Scenario {
       return undefined
     }
     const led = await successor
-    // Only then the ledger knows a newer token. On a busy machine, the first successor may lose before it writes.
+    // The ledger learns a token from a write. On a busy machine, the first successor may lose before it writes.
     await this.#log.next('wrote', 'a successor writes', ({ token }) => BigInt(token) >= BigInt(led.token))
     return takeover(leader, paused, led, `${leader.id} was stopped between its check and its write`)
   }
