@@ -1,4 +1,4 @@
-import type { BackendCapabilities, BackendEnv, Guarantee } from '../backends/backend.ts'
+import type { BackendCapabilities, Guarantee } from '../backends/backend.ts'
 import { answerWithin, deferred } from '../backends/settled.ts'
 import { createElection } from '../election/election.ts'
 import type { Election } from '../election/election.ts'
@@ -12,9 +12,7 @@ import { CarriedMemo } from './carried-memo.ts'
 import { Decisions } from './decisions.ts'
 import { GiveWay } from './give-way.ts'
 import { Interruptions, mayHaveStopped, type Ending } from './interruptions.ts'
-
-/** Above every hour, minute, day and week of a calendar. */
-const SMALL_TICK = 400
+import { OddTicks } from './odd-ticks.ts'
 
 export interface ScheduleOptions extends ElectionOptions {
   /**
@@ -106,9 +104,7 @@ class ElectedSchedule implements Schedule {
   #end: Error | undefined
   /** The error that ended the schedule. Ticks that wait reject with it. */
   #failure: Error | undefined
-  readonly #env: BackendEnv
-  /** For each job, its latest tick below `SMALL_TICK`. */
-  readonly #smallTicks = new Map<string, number>()
+  readonly #oddTicks: OddTicks
 
   constructor(options: ScheduleOptions) {
     checkKeys(options, [...ELECTION_OPTIONS, 'onInterrupted', 'catchUpMs'], '')
@@ -151,7 +147,7 @@ class ElectedSchedule implements Schedule {
     this.#giveWay =
       onInterrupted === 'repeat' ? new GiveWay(this.#decisions, backend.env, isWorking) : undefined
     this.#interruptions = onInterrupted === 'repeat' ? new Interruptions(backend.env) : undefined
-    this.#env = backend.env
+    this.#oddTicks = new OddTicks(backend.env)
     this.#patience = { clock: backend.env.clock, ms: leaseMs }
     this.#leading = this.#lead(own, carried)
   }
@@ -166,7 +162,7 @@ class ElectedSchedule implements Schedule {
     const isTime = tick !== null && !['', 'true', 'false'].includes(String(tick))
     check(isTime && Number.isFinite(atMs), 'tick', tick, 'a Date, or ms since 1970')
     check(typeof work === 'function', 'work', work, 'a function')
-    if (atMs < SMALL_TICK) this.#noteSmallTick(job, atMs)
+    this.#oddTicks.check(job, atMs)
     let leadership = await this.#begin(job, atMs)
     let outcome
     while (leadership !== undefined) {
@@ -180,16 +176,6 @@ class ElectedSchedule implements Schedule {
       leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined
     }
     return outcome
-  }
-
-  /** An hour of the day works until midnight. A counter works while the record is whole, so a small tick is not refused. */
-  #noteSmallTick(job: string, tick: number): void {
-    const before = this.#smallTicks.get(job) ?? tick
-    this.#smallTicks.set(job, tick)
-    if (tick >= before) return
-    const message = `the tick ${tick} follows ${before}, and only ticks above all earlier ones run: give a Date, or ms since 1970`
-    const error = new MandateError('INVALID_OPTIONS', message, { option: 'tick', value: tick })
-    this.#env.report({ during: `job '${job}'`, error })
   }
 
   readonly shouldRun = async (key: string): Promise<boolean> => {

@@ -31,7 +31,7 @@ const GAP = ''
 export type Ticks = Readonly<Record<string, Begun>>
 
 /** A wrong clock once wrote down a tick that is so far ahead. It must not keep the job from running until then. */
-const AHEAD_MAX_MS = 3_600_000
+export const AHEAD_MAX_MS = 3_600_000
 
 /** Days and months differ in length by less. */
 const UNEVEN_SHARE = 0.15
