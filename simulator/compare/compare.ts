@@ -44,11 +44,9 @@ async function play(options: CompareOptions, stop: AbortSignal): Promise<readonl
       const schedule = options[environment]
       rows.push(
         environment === 'simulator'
-          ? await simulatedRow(contender, exclusivity, schedule)
+          ? await simulatedRow(contender, exclusivity, schedule, stop)
           : await processRow(contender, exclusivity, schedule, stop),
       )
-      // The simulator blocks the event loop, so a signal is handled between two rows.
-      await new Promise((resolve) => setImmediate(resolve))
       stop.throwIfAborted()
     }
   }

@@ -26,6 +26,7 @@ export interface SimulatedClusterOptions {
   /** The delay in one direction, random for each message. */
   readonly delayMs: readonly [min: number, max: number]
   readonly writeMs: number
+  readonly stop: AbortSignal | undefined
 }
 
 /** How often leaderships are checked for an overlap, in ms of true time. */
@@ -136,6 +137,7 @@ export class SimulatedCluster<ToPeer, FromHolder, ToHolder> implements ComparedC
   async advance(ms: number): Promise<void> {
     const endMs = this.nowMs + ms
     while (this.nowMs < endMs) {
+      this.#options.stop?.throwIfAborted()
       await this.#clock.advanceAsync(Math.min(LOOK_MS, endMs - this.nowMs))
       this.#look()
     }

@@ -59,3 +59,10 @@ describe.concurrent('the same faults for every engine', () => {
     expect(other).not.toEqual(one)
   })
 })
+
+it('an interruption ends a row that is under way', async () => {
+  const stop = new AbortController()
+  const row = simulatedRow(contenders[0]!, 'time', schedule, stop.signal)
+  stop.abort(new Error('interrupted'))
+  await expect(row).rejects.toThrow('interrupted')
+})

@@ -21,11 +21,12 @@ export function simulatedRow(
   contender: Contender,
   exclusivity: ComparedMode,
   options: ScheduleOptions,
+  stop?: AbortSignal,
 ): Promise<ComparedRow> {
   return contender.play(async (engine) => {
     const { peers, timing, seed } = options
     const cluster = new SimulatedCluster(engine, {
-      ...{ peers, timing, exclusivity, seed },
+      ...{ peers, timing, exclusivity, seed, stop },
       ...{ delayMs: DELAY_MS, writeMs: WRITE_MS },
     })
     try {
