@@ -6,6 +6,7 @@ import { levels, protocols, type Level, type Protocol } from '../sweep/level.ts'
 import type { CommandContext } from '../../src/cli/command.ts'
 import { invalidConfiguration, wantsJson } from '../../src/cli/config/config.ts'
 import { parseDuration } from '../../src/cli/config/duration.ts'
+import { flagKey } from '../../src/cli/config/variables.ts'
 import { UsageError } from '../../src/cli/exit-codes.ts'
 import { flagReader, wholeNumber } from '../../src/cli/flag-reader.ts'
 
@@ -78,6 +79,14 @@ export function simulateOptions(context: CommandContext): SimulateOptions {
     )
   if (problems.length > 0) throw invalidConfiguration(problems)
   return options
+}
+
+const onlyForSeeds = ['level', 'simulated', 'wall', 'peers', 'faults', 'record']
+const unusedBy = { seeds: [], mutants: onlyForSeeds, explore: ['seeds', 'first-seed', ...onlyForSeeds] }
+
+/** The flags that were given and have no effect on this kind of run. */
+export function unusedFlags(what: SimulateOptions['what'], flags: CommandContext['flags']): string[] {
+  return unusedBy[what].filter((name) => flags[flagKey(name)] !== undefined).map((name) => `--${name}`)
 }
 
 function duration(text: string): number | string {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { exploreResult } from './explore.ts'
 import { laneTable } from './lanes.ts'
-import { simulateOptions, type SimulateOptions } from './options.ts'
+import { simulateOptions, unusedFlags, type SimulateOptions } from './options.ts'
 import { progressLine } from './progress.ts'
 import {
   neverChecked,
@@ -21,6 +21,13 @@ const optionsOf = (
   simulateOptions({ flags, env, cwd: '/tmp', operands: [], wrapped: [], inbox: undefined })
 
 describe('the flags of simulate', () => {
+  it('are named if they have no effect', () => {
+    const flags = { wall: '2s', firstSeed: '3', workers: '1' }
+    expect(unusedFlags('seeds', flags)).toEqual([])
+    expect(unusedFlags('mutants', flags)).toEqual(['--wall'])
+    expect(unusedFlags('explore', flags)).toEqual(['--first-seed', '--wall'])
+  })
+
   it('have defaults, and variables', () => {
     expect(optionsOf({})).toMatchObject({
       what: 'seeds',

@@ -14,7 +14,7 @@ import { exitCode } from '../../src/cli/exit-codes.ts'
 import { print, printError, printJson } from '../../src/cli/streams.ts'
 import { explore } from './explore.ts'
 import { mutants } from './mutants.ts'
-import { simulateOptions, type SimulateOptions } from './options.ts'
+import { simulateOptions, unusedFlags, type SimulateOptions } from './options.ts'
 import { Progress } from './progress.ts'
 import {
   neverChecked,
@@ -32,6 +32,8 @@ const recordEveryMs = 5_000
 
 export async function simulate(context: CommandContext): Promise<number> {
   const options = simulateOptions(context)
+  for (const flag of unusedFlags(options.what, context.flags))
+    printError(`mandate: ${flag} has no effect with --${options.what}: leave it out`)
   const stop = interruption()
   try {
     if (options.what === 'explore') return await explore(options, stop)
