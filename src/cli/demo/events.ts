@@ -24,8 +24,10 @@ export type PeerCommand =
       /** The folder of the ledger that the leader writes. */
       readonly ledger: string
     }
-  /** `leave`: the election. `pause`: stop the process, a leader between its check and its write. */
-  | { readonly do: 'resign' | 'leave' | 'pause' | 'cut' | 'heal' }
+  /** `leave`: the election. */
+  | { readonly do: 'resign' | 'leave' | 'cut' | 'heal' }
+  /** Stops the process, a leader between its check and its write. With `token`, only during that leadership. */
+  | { readonly do: 'pause'; readonly token?: string }
 
 /** From the first time that a leader found `isValid()` true to the last time. */
 export interface Validity {

@@ -20,6 +20,7 @@ let id = ''
 let election: Election | undefined
 let leadership: Leadership | undefined
 let pausesAfterCheck = false
+let tokenToPause: string | undefined
 
 process.on('disconnect', () => process.exit(1))
 process.once('message', (message) => {
@@ -61,7 +62,8 @@ async function obey(command: PeerCommand, backend: RaftBackend): Promise<void> {
       send({ event: 'left' })
       break
     case 'pause':
-      if (leadership === undefined) pause(null)
+      if (command.token !== undefined) tokenToPause = command.token
+      else if (leadership === undefined) pause(null)
       else pausesAfterCheck = true
       break
     case 'cut':
@@ -91,7 +93,7 @@ async function lead(won: Leadership, ledger: string): Promise<void> {
   const opened = await segmentedFile(ledger, { sync: 'never' }).open(won.token)
   if (opened.is === 'refused') send({ event: 'refused', token, by: opened.by.toString() })
   while (opened.is === 'opened' && isValid()) {
-    if (pausesAfterCheck) pause(token)
+    if (pausesAfterCheck || token === tokenToPause) pause(token)
     const result = await opened.writer.append(`written by ${id}`)
     isValid()
     if (result.is !== 'appended') {
@@ -112,6 +114,7 @@ async function lead(won: Leadership, ledger: string): Promise<void> {
 /** Returns after SIGCONT. */
 function pause(token: string | null): void {
   pausesAfterCheck = false
+  tokenToPause = undefined
   send({ event: 'signal', signal: 'SIGSTOP', token })
   process.kill(process.pid, 'SIGSTOP')
 }

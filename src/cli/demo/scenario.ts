@@ -144,12 +144,10 @@ export class Scenario {
     const leader = await this.#settled()
     const successor = this.#successorOf(leader)
     const pause = this.#log.next('signal', `${leader.id} stops`, ({ signal }) => signal === 'SIGSTOP')
-    this.#cluster.send(leader.id, { do: 'pause' })
-    const paused = await pause
-    if (paused.token !== leader.token) {
-      this.#cluster.signal(leader.id, 'SIGCONT', null)
-      return undefined
-    }
+    const loss = this.#lossOf(leader.id, leader.token)
+    this.#cluster.send(leader.id, { do: 'pause', token: leader.token })
+    const paused = await Promise.race([pause, loss])
+    if (paused.event === 'lost') return undefined
     const led = await successor
     // The ledger learns a token from a write. On a busy machine, the first successor may lose before it writes.
     await this.#log.next('wrote', 'a successor writes', ({ token }) => BigInt(token) >= BigInt(led.token))
