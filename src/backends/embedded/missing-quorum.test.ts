@@ -5,7 +5,7 @@ import { seededRandom } from '../../testing/seeded-random.ts'
 import { defineBackend } from '../define-backend.ts'
 import { RaftDriver } from '../raft/driver.ts'
 import type { ClusterView } from './cluster-view.ts'
-import { watchQuorum } from './missing-quorum.ts'
+import { quorumFailure, watchQuorum } from './missing-quorum.ts'
 
 function client() {
   const world = raftWorld({ timing: 'default' })
@@ -80,4 +80,12 @@ it('a peer that the others cannot reach reports that once, and later the loss of
     expect.stringContaining('c has no connection from the other peers, which dial h:3'),
     expect.stringContaining('no quorum'),
   ])
+})
+
+it.each([
+  ['connection refused', true],
+  ['the two sides have different secrets', false],
+])('after "%s", the advice to start the peers is given: %s', (reason, isGiven) => {
+  const { error } = quorumFailure(`no answer from a at h:1 (${reason})`)
+  expect(String(error).includes('Start the other peers')).toBe(isGiven)
 })

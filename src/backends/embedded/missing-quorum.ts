@@ -50,7 +50,10 @@ export function waitIn(answers: ClusterView['answers']): string {
 }
 
 export function quorumFailure(line: string): BackgroundFailure {
-  const advice = /(?<!\()no answer from/.test(line) ? '. Start the other peers, or check their addresses' : ''
+  // A peer that refuses the credentials is running.
+  const mayBeDown =
+    /(?<!\()no answer from/.test(line) && !/the two sides have|the certificate there|side uses TLS/.test(line)
+  const advice = mayBeDown ? '. Start the other peers, or check their addresses' : ''
   return { during: LOOKING, error: new Error(line + advice) }
 }
 
