@@ -88,7 +88,8 @@ function tokenStatements(table: string, limitIdle: string) {
     /** DO UPDATE would wait for the row outside of the queue, also if the row has this token already. */
     insert: `INSERT INTO ${table} (election, scope, token) VALUES ($1, $2, $3) ON CONFLICT (election) DO NOTHING RETURNING ${limitIdle}`,
     lockOlder: `SELECT ${limitIdle}, pg_advisory_xact_lock${queue} FROM ${table} WHERE ${row} AND token < $3`,
-    raise: `UPDATE ${table} SET token = $3 WHERE ${row} AND token < $3 RETURNING 1`,
+    /** A SELECT, because TypeORM answers an UPDATE with `[rows, count]`. */
+    raise: `WITH raised AS (UPDATE ${table} SET token = $3 WHERE ${row} AND token < $3 RETURNING 1) SELECT 1 FROM raised`,
   }
 }
 

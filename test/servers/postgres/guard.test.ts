@@ -259,3 +259,14 @@ describe('the guard of PostgreSQL', () => {
     expect(() => postgresGuard({ table: 'x; DROP TABLE y' })).toThrow(/lower-case name/)
   })
 })
+
+it('accepts a newer token through a client that answers as TypeORM does', async () => {
+  const query = async (text: string, values: unknown[]) => {
+    const { command, rows, rowCount } = await a.query(text, values)
+    return (command === 'UPDATE' ? [rows, rowCount] : rows) as never
+  }
+  const check = (token: bigint) => inTransaction(a, () => guard.check({ query }, fence(token)))
+  await check(1n)
+  await check(2n)
+  await expect(check(1n)).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+})
