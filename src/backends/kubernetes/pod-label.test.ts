@@ -71,6 +71,17 @@ describe('the label of the pod', () => {
     expect(asked).toHaveLength(2)
   })
 
+  it('is removed when two leaderships end together', async () => {
+    const { clock, label, values, last } = stage()
+    const leaderships = [{}, {}]
+    for (const leadership of leaderships) label.add(leadership)
+    last().answer()
+    await clock.advanceAsync(0)
+    for (const leadership of leaderships) label.remove(leadership)
+    await clock.advanceAsync(0)
+    expect(values()).toEqual(['leader', null])
+  })
+
   it.each([400, 404])('is removed after HTTP %i of a proxy, if it was set before', async (status) => {
     const { clock, label, values, last } = stage()
     const leadership = {}

@@ -114,11 +114,21 @@ export class PodLabel {
     this.#isUsed = true
     this.#wake.abort()
     if (this.#wanted === null) this.#rewrite?.cancel()
-    this.#writing ??= this.#writeUntilDone().finally(() => (this.#writing = undefined))
+    this.#writing ??= this.#writeEachChange()
   }
 
-  /** Sends one request at a time, so that an older one never takes effect after a newer one. */
-  async #writeUntilDone(): Promise<void> {
+  /** The wanted label may change between the end of `#writeUntilDone` and the next microtask. */
+  async #writeEachChange(): Promise<void> {
+    let handled = await this.#writeUntilDone()
+    while (handled !== this.#wanted) handled = await this.#writeUntilDone()
+    this.#writing = undefined
+  }
+
+  /**
+   * Sends one request at a time, so that an older one never takes effect after a newer one.
+   * Resolves with the label that it has written or given up.
+   */
+  async #writeUntilDone(): Promise<string | null> {
     const { env, pod } = this.#options
     const { signal } = this.#closed
     let againMs = AGAIN_FIRST_MS
@@ -134,7 +144,7 @@ export class PodLabel {
         againMs = AGAIN_FIRST_MS
         this.#rewriteLater()
       } catch (error) {
-        if (signal.aborted) return
+        if (signal.aborted) break
         // The request may have taken effect all the same.
         this.#written = undefined
         const status = error instanceof ApiFailure ? error.status : 0
@@ -147,15 +157,16 @@ export class PodLabel {
         if (status !== 403 && wanted !== null) this.#mayHaveSet = true
         if (wanted !== this.#wanted) continue
         // These statuses mean a wrong name or label. After a patch has worked, they may come from a proxy.
-        if ([400, 404, 422].includes(status) && (!this.#hasWorked || this.#isClosing)) return
+        if ([400, 404, 422].includes(status) && (!this.#hasWorked || this.#isClosing)) break
         const givesUp = this.#isClosing || (!this.#mayHaveSet && againMs > LEFT_OVER_MAX_MS)
-        if (status === 403 && wanted === null && givesUp) return
+        if (status === 403 && wanted === null && givesUp) break
         this.#wake = new AbortController()
         const either = AbortSignal.any([this.#wake.signal, signal])
         await pause(env.clock, between(env.random, againMs / 2, againMs), either).catch(() => undefined)
         againMs = Math.min(AGAIN_MAX_MS, againMs * 2)
       }
     }
+    return this.#wanted
   }
 
   #rewriteLater(): void {
