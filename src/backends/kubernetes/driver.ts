@@ -166,7 +166,11 @@ export class KubernetesDriver implements StoreDriver {
         elections.set(lease, election)
         announcements?.expect()
         const token = await session.acquire(claim)
-        announcements?.lead({ candidateId, lease }, store.predecessorIn(lease), signal)
+        announcements?.lead(
+          { candidateId, lease, uid: store.report(election)?.uid ?? undefined },
+          store.predecessorIn(lease),
+          signal,
+        )
         return token
       },
       ticket: (held) => {

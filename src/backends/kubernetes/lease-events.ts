@@ -21,6 +21,8 @@ export interface LeaseEventsOptions extends LockTarget {
 export interface LeaseEventAbout {
   readonly candidateId: string
   readonly lease: string
+  /** Of the Lease. `kubectl describe` selects events by it. */
+  readonly uid?: string | undefined
 }
 
 const ATTEMPT_MS = 5000
@@ -73,14 +75,14 @@ export class LeaseEvents {
     this.#options.env.report({ during: `event on lease '${lease}'`, error })
   }
 
-  #eventOf({ lease, candidateId }: LeaseEventAbout, what: string): object {
+  #eventOf({ lease, uid, candidateId }: LeaseEventAbout, what: string): object {
     const { env, namespace, format } = this.#options
     const { apiVersion, objectKind } = format
     const wallMs = env.clock.wallMs()
     return {
       ...{ apiVersion: 'v1', kind: 'Event', type: 'Normal', count: 1 },
       metadata: { namespace, generateName: `${lease.slice(0, 200)}.` },
-      involvedObject: { apiVersion, kind: objectKind, namespace, name: lease },
+      involvedObject: { apiVersion, kind: objectKind, namespace, name: lease, uid },
       ...{ reason: 'LeaderElection', action: 'LeaderElection' },
       message: `${candidateId} ${what}`.slice(0, 1024),
       source: { component: 'mandate' },

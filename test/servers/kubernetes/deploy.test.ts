@@ -178,7 +178,7 @@ describe('the manifests', () => {
     ])
     expect(items[0]).toMatchObject({
       reason: 'LeaderElection',
-      involvedObject: { kind: 'Lease', name: 'billing' },
+      involvedObject: { kind: 'Lease', name: 'billing', uid: expect.stringMatching(/^[\da-f-]{36}$/) },
     })
 
     const mayI = async (verb: string, group: string, resource: string, name = '', subresource = '') => {
