@@ -47,7 +47,10 @@ class Observation {
     this.#isOutdated = true
     if (this.#isLooking) return
     this.#isLooking = true
-    void this.#lookWhileOutdated().finally(() => (this.#isLooking = false))
+    void this.#lookWhileOutdated().finally(() => {
+      this.#isLooking = false
+      if (this.#isOutdated && !this.#isClosed) this.look()
+    })
   }
 
   async #lookWhileOutdated(): Promise<void> {
