@@ -61,7 +61,14 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
   const program = build(async (spec, flags, operands) => {
     const action = await spec.load()
     const variables = variablesOf(spec)
-    const warnings = [
+    const warnings: string[] = []
+    const warn = (warning: string): void => {
+      if (warnings.includes(warning)) return
+      warnings.push(warning)
+      // `run` and `serve` have a log, which may be JSON.
+      if (!/^(run|serve)\b/.test(spec.usage)) tell(warning)
+    }
+    const found = [
       ...misspeltVariables(process.env, variables),
       ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0]) : []),
       ...swallowedFlags(own, spec),
@@ -69,10 +76,18 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
       ...quotedVariables(process.env, variables),
       ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
     ]
-    // `run` and `serve` have a log, which may be JSON.
-    if (!/^(run|serve)\b/.test(spec.usage)) for (const warning of warnings) tell(warning)
+    for (const warning of found) warn(warning)
     const env = cleanSettings(process.env)
-    result = await action({ flags, operands, wrapped: command, env, cwd: currentFolder(), warnings, inbox })
+    result = await action({
+      flags,
+      operands,
+      wrapped: command,
+      env,
+      cwd: currentFolder(),
+      warnings,
+      warn,
+      inbox,
+    })
   })
   if (args.length === 0) {
     program.outputHelp({ error: true })

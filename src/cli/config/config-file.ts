@@ -2,6 +2,7 @@
 import { dirname, resolve } from 'node:path'
 import type { BackendDescription } from '../backends/description.ts'
 import { describeObject, describeUrl } from '../backends/index.ts'
+import { backendWarnings } from './backend-warnings.ts'
 import { readStructured } from './config-text.ts'
 import { describe, isRecord } from './file-values.ts'
 import { settingKeys, settings } from './settings.ts'
@@ -10,6 +11,7 @@ import type { SettingKey, SettingValues } from './settings.ts'
 export interface ConfigFile {
   readonly path: string
   readonly backend: BackendDescription | undefined
+  readonly backendWarnings: readonly string[]
   readonly values: { readonly [Key in SettingKey]?: SettingValues[Key] }
 }
 
@@ -35,7 +37,12 @@ export async function readConfigFile(path: string, cwd: string, problems: string
   }
   const description = readBackend(backend, dirname(absolute), found)
   problems.push(...found.map((problem) => `${path}: ${problem}`))
-  return { path: absolute, backend: description, values: values as ConfigFile['values'] }
+  return {
+    path: absolute,
+    backend: description,
+    backendWarnings: backendWarnings(backend).map((warning) => `${path}: backend: ${warning}`),
+    values: values as ConfigFile['values'],
+  }
 }
 
 /** Values by their place, such as `run.grace`. */

@@ -273,3 +273,19 @@ test.each([
 ])('the secret in the health command %s is not shown', (command) =>
   expect(settings.health.show(command)).toMatch(/^\w+ \*\*\*$/),
 )
+
+test.each([
+  ['url: "postgres://h/db?prefix=shop", prefix: ', ["the empty key 'prefix' replaces"]],
+  ['url: "redis://h?lease=30s", lease: 5s', ["the key 'lease' replaces"]],
+  ['url: "postgres://h/db?prefix=shop", prefix: shop, lease: ', []],
+  ['type: consul, tls: {}', ['tls is empty']],
+  ['type: consul, tls: ', ['tls is empty']],
+  ['type: etcd, endpoints: [h], tls: { caFile: }', ['tls is empty']],
+  ['type: consul, address: "https://h", tls: {}', []],
+  ['type: consul, tls: false', []],
+])('the backend { %s } has the warnings %j', async (backend, expected) => {
+  const warnings: string[] = []
+  const flags = { config: file('m.yaml', `backend: { ${backend} }`) }
+  await resolveConfig({ flags, env: {}, cwd: folder, warn: (warning) => warnings.push(warning) })
+  expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)))
+})

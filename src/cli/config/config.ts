@@ -48,6 +48,8 @@ export interface ConfigInput {
   readonly flags: Flags
   readonly env: Environment
   readonly cwd: string
+  /** Gets the warnings about the file, each time that it is read. */
+  readonly warn?: (warning: string) => void
 }
 
 /**
@@ -130,6 +132,7 @@ function resolveBackend(
 ): Resolved['backend'] {
   const text = textOf(input, '--backend')
   if (text === undefined) {
+    for (const warning of file?.backendWarnings ?? []) input.warn?.(warning)
     const found: Sourced<BackendDescription | undefined> =
       file?.backend === undefined
         ? { value: undefined, source: 'default', ...(file === undefined ? {} : { missingIn: file.path }) }
