@@ -2,6 +2,7 @@
 import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
 import { missingQuorum, TWO_PEERS } from '../backends/embedded/missing-quorum.ts'
+import { mayBeDown } from '../backends/embedded/refusals.ts'
 import { isPeerId } from '../backends/embedded/options.ts'
 import type { MembersChange, RaftBackend } from '../backends/raft.ts'
 import type { ClusterMembers } from '../cluster/messages.ts'
@@ -158,10 +159,11 @@ export function outcomeOf(
 /** What to do when a change takes too long. */
 function nextStep(view: ClusterView): string {
   const problem = missingQuorum(view, true)
-  if (problem !== undefined)
-    return problem.includes(OTHER_LIST)
-      ? `${problem}. Repeat the command with the list that the peers have`
-      : `${problem}. Start the other peers, and repeat the command`
+  if (problem?.includes(OTHER_LIST)) return `${problem}. Repeat the command with the list that the peers have`
+  if (problem !== undefined) {
+    const allRun = view.noCluster === undefined && !view.silent.some(mayBeDown)
+    return `${problem}. ${allRun ? 'Repeat the command when there is a quorum' : 'Start the other peers, and repeat the command'}`
+  }
   const { voters = [], wanted = {} } = bestView(view)?.members ?? {}
   const awaited = Object.keys(wanted).filter((id) => !voters.includes(id))
   const down = view.silent.flatMap(({ peer }) => (wanted[peer] === undefined ? [] : peer))

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import { wrongCluster, wrongEngine, wrongProtocol } from '../../cluster/links/refusals.ts'
+import { NO_ROOT } from '../../cluster/tcp/credential-files.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { raftWorld } from '../../testing/raft-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
@@ -83,9 +85,16 @@ it('a peer that the others cannot reach reports that once, and later the loss of
 })
 
 it.each([
-  ['connection refused', true],
-  ['the two sides have different secrets', false],
-])('after "%s", the advice to start the peers is given: %s', (reason, isGiven) => {
-  const { error } = quorumFailure(`no answer from a at h:1 (${reason})`)
-  expect(String(error).includes('Start the other peers')).toBe(isGiven)
+  [['connection refused'], true],
+  [['no answer from secret-store:7401 in 1500 ms'], true],
+  [['the two sides have different secrets', 'connection refused'], true],
+  [['the two sides have different secrets'], false],
+  [['the certificate there is not signed by the authority in caFile'], false],
+  [[NO_ROOT], false],
+  [[wrongCluster('one', { self: 'a', cluster: 'two', peers: [] })!.message], false],
+  [[wrongEngine('a', 'paxos', 'raft')!.message], false],
+  [[wrongProtocol(1)!.message], false],
+])('after %j, the advice to start the peers is given: %s', (reasons, isGiven) => {
+  const silent = reasons.map((reason) => ({ peer: 'a', address: 'h:1', reason }))
+  expect(String(quorumFailure('no quorum', silent).error).includes('Start the other peers')).toBe(isGiven)
 })

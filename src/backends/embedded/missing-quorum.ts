@@ -4,6 +4,7 @@ import type { BackendEnv, BackgroundFailure } from '../backend.ts'
 import type { SessionEvents } from '../session/store-driver.ts'
 import { newestVoters, type ClusterView } from './cluster-view.ts'
 import { connectionProblems } from './connection-problems.ts'
+import { mayBeDown } from './refusals.ts'
 
 const LOOKING = 'looking for a quorum'
 
@@ -49,11 +50,9 @@ export function waitIn(answers: ClusterView['answers']): string {
   return wait === undefined ? '' : `. Peers without data wait ${wait}`
 }
 
-export function quorumFailure(line: string): BackgroundFailure {
-  // A peer that refuses the credentials is running.
-  const mayBeDown =
-    /(?<!\()no answer from/.test(line) && !/the two sides have|the certificate there|side uses TLS/.test(line)
-  const advice = mayBeDown ? '. Start the other peers, or check their addresses' : ''
+/** `silent`: the peers that `line` names as silent. */
+export function quorumFailure(line: string, silent: ClusterView['silent'] = []): BackgroundFailure {
+  const advice = silent.some(mayBeDown) ? '. Start the other peers, or check their addresses' : ''
   return { during: LOOKING, error: new Error(line + advice) }
 }
 
@@ -80,7 +79,7 @@ export function watchQuorum(
     const view = await status().catch(() => undefined)
     if (view === undefined) return
     const line = missingQuorum(view)
-    if (line !== undefined) return env.report(quorumFailure(line))
+    if (line !== undefined) return env.report(quorumFailure(line, view.silent))
     if (isStopped || timer !== undefined) return
     const problems = connectionProblems(view).join('; ')
     if (problems !== '' && !isReported) env.report(quorumFailure(problems))

@@ -23,16 +23,18 @@ export function silentSession(): MandateError<'CLOSED'> {
   return new MandateError('CLOSED', 'the session was silent for its lease, and ended', { what: 'session' })
 }
 
+/** False if the reason shows that the peer runs: it has other credentials, or has answered with a refusal. */
+export function mayBeDown({ reason }: { readonly reason: string }): boolean {
+  return !/ certificate |caFile |`tls`|the two sides have|peer '|protocol \d/.test(reason)
+}
+
 export function unreachableMessage(tried: readonly PeerProblem[]): string {
   // Sorted, so that the same outage has the same text.
   const reasons = tried
     .map(({ target, reason }) => `${target} (${reason})`)
     .toSorted()
     .join(', ')
-  // A peer whose credentials do not fit is running.
-  const mayBeDown = ({ code, reason }: PeerProblem): boolean =>
-    code === 'BACKEND_UNAVAILABLE' && !/certificate|caFile|secret/.test(reason)
-  return tried.every(mayBeDown)
+  return tried.every((problem) => problem.code === 'BACKEND_UNAVAILABLE' && mayBeDown(problem))
     ? `No peer answers: ${reasons}. Start the peers, or check their addresses.`
     : `No peer serves this process: ${reasons}.`
 }

@@ -48,7 +48,7 @@ export async function changeMembers(
     const problem = missingQuorum(view) ?? (hasAsked ? silentMembers(silent, leader) : undefined)
     if (problem !== undefined && clock.monotonicMs() >= reportAtMs) {
       reportAtMs = Infinity
-      report?.(quorumFailure(problem))
+      report?.(quorumFailure(problem, silent))
     }
     refuseOldPeers(answers, leader)
     if (leader !== undefined) {
