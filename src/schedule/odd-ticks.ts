@@ -5,12 +5,12 @@ import { AHEAD_MAX_MS } from './ticks.ts'
 /** Above every hour, minute, day and week of a calendar. */
 const SMALL_TICK = 400
 
-/** Reports ticks that are not the moment at which they are due. They are not refused, because rising counters work. */
+/** Reports small ticks that fall, and times far ahead. They are not refused, because rising counters work. */
 export class OddTicks {
   readonly #env: BackendEnv
   /** For each job, its latest tick below `SMALL_TICK`. */
   readonly #smallTicks = new Map<string, number>()
-  #isAheadReported = false
+  readonly #jobsAhead = new Set<string>()
 
   constructor(env: BackendEnv) {
     this.#env = env
@@ -18,13 +18,13 @@ export class OddTicks {
 
   check(job: string, tick: number): void {
     if (tick < SMALL_TICK) this.#checkSmall(job, tick)
-    if (this.#isAheadReported || tick <= this.#env.clock.wallMs() + AHEAD_MAX_MS) return
-    this.#isAheadReported = true
+    if (this.#jobsAhead.has(job) || tick <= this.#env.clock.wallMs() + AHEAD_MAX_MS) return
+    this.#jobsAhead.add(job)
     const problem = 'is more than an hour ahead of the clock, so it runs early and may run again'
-    this.#report(job, tick, `${problem}: call run() when the tick is due, with a Date or ms since 1970`)
+    this.#report(job, tick, `${problem}: ask for a tick when it is due, with a Date or ms since 1970`)
   }
 
-  /** An hour of the day works until midnight. */
+  /** An hour of the day, used as a tick, stops working at midnight. */
   #checkSmall(job: string, tick: number): void {
     const before = this.#smallTicks.get(job) ?? tick
     this.#smallTicks.set(job, tick)

@@ -780,14 +780,16 @@ it('a schedule whose backend was closed refuses further ticks', async () => {
   await expect(a.fire(MINUTE_MS)).rejects.toMatchObject({ code: 'CLOSED' })
 })
 
-it('reports the first tick that is more than an hour ahead', async () => {
+it('reports the first tick of each job that is more than an hour ahead', async () => {
   const cluster = testCluster()
   const { backend, failures } = cluster.process('a')
   const schedule = createSchedule({ name: 'jobs', backend, logger: false })
   const ticks = [59, 120, 180].map((minutes) => backend.env.clock.wallMs() + minutes * MINUTE_MS)
   for (const tick of ticks) await cluster.run(schedule.run('report', tick, () => undefined))
+  await cluster.run(schedule.shouldRun(`backup:${new Date(ticks[2]!).toISOString()}`))
   expect(failures.map(({ error }) => String(error))).toEqual([
     expect.stringContaining(`the tick ${ticks[1]} is more than an hour ahead`),
+    expect.stringContaining(`the tick ${ticks[2]} is more than an hour ahead`),
   ])
   await cluster.run(schedule.close())
 })
