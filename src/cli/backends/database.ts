@@ -11,7 +11,7 @@ import type { DatabaseDescription } from './description.ts'
 import { present } from './fields.ts'
 
 const LEASE_MS = 10_000
-export const OUR_KEYS = ['lease', 'prefix']
+const OUR_KEYS = ['lease', 'prefix']
 
 interface Options extends Pick<BackendContext, 'onBackgroundFailure'> {
   readonly database: string

@@ -1,22 +1,37 @@
-import { databaseObject, OUR_KEYS } from '../backends/database.ts'
+import { databaseObject } from '../backends/database.ts'
+import { embeddedEngines, type BackendDescription } from '../backends/description.ts'
+import { describeUrl } from '../backends/index.ts'
 import { isRecord } from './file-values.ts'
+
+const TYPES_WITH_TLS: readonly string[] = [...embeddedEngines, 'etcd', 'consul', 'zookeeper']
 
 /**
  * Names the keys of `backend` that do not do what they seem to, as when a template lacks a variable.
  * They keep their effect, because running replicas depend on it: another prefix would be another election.
  */
-export function backendWarnings(backend: unknown): readonly string[] {
-  if (!isRecord(backend)) return []
-  const { url, tls, address, endpoints } = backend
-  const inUrl = typeof url === 'string' ? databaseObject(url) : undefined
-  const warnings = OUR_KEYS.filter(
-    (key) => inUrl?.[key] && key in backend && backend[key] !== inUrl[key],
-  ).map(
-    (key) =>
-      `the ${backend[key] === null ? 'empty ' : ''}key '${key}' replaces the ${key} in the URL: keep only one, with the same value on all replicas`,
-  )
-  const isTlsEmpty = tls === null || (isRecord(tls) && Object.values(tls).every((file) => file === null))
-  if (isTlsEmpty && !JSON.stringify([address, endpoints]).includes('https://'))
-    warnings.push('tls is empty, so it does not turn TLS on: name its files, or write true or false')
-  return warnings
+export function backendWarnings(backend: unknown, read: BackendDescription | undefined): readonly string[] {
+  if (!isRecord(backend) || read === undefined) return []
+  const { url, address } = backend
+  if (typeof url === 'string' && databaseObject(url) !== undefined) return replacedKeys(backend, url, read)
+  const usesTls = 'tls' in read || (typeof address === 'string' && address.includes('https://'))
+  const namesTls = Object.keys(backend).some((key) => /^tls(\.|$)/.test(key))
+  // Any other value is a valid `false`, or is refused.
+  const isEmpty = backend['tls'] === undefined || backend['tls'] === null || isRecord(backend['tls'])
+  return TYPES_WITH_TLS.includes(read.type) && namesTls && isEmpty && !usesTls
+    ? ['tls is empty, so it does not turn TLS on: name its files, or write tls: false']
+    : []
+}
+
+function replacedKeys(backend: Record<string, unknown>, url: string, read: object): readonly string[] {
+  const inUrl: Record<string, unknown> = { ...describeUrl(url, '/', []) }
+  const used: Record<string, unknown> = { ...read }
+  return Object.entries({ lease: 'leaseMs', prefix: 'prefix' })
+    .filter(([, field]) => inUrl[field] !== undefined && inUrl[field] !== used[field])
+    .map(([key]) => {
+      const cause =
+        backend[key] === null
+          ? `'${key}' is empty, so the default replaces the ${key} in the URL`
+          : `'${key}' replaces the ${key} in the URL`
+      return `${cause}: keep only one, with the same value on all replicas`
+    })
 }

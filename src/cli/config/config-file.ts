@@ -40,7 +40,7 @@ export async function readConfigFile(path: string, cwd: string, problems: string
   return {
     path: absolute,
     backend: description,
-    backendWarnings: backendWarnings(backend).map((warning) => `${path}: backend: ${warning}`),
+    backendWarnings: backendWarnings(backend, description).map((warning) => `${path}: backend: ${warning}`),
     values: values as ConfigFile['values'],
   }
 }

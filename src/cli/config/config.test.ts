@@ -275,14 +275,17 @@ test.each([
 )
 
 test.each([
-  ['url: "postgres://h/db?prefix=shop", prefix: ', ["the empty key 'prefix' replaces"]],
-  ['url: "redis://h?lease=30s", lease: 5s', ["the key 'lease' replaces"]],
+  ['url: "postgres://h/db?prefix=shop", prefix: ', ["'prefix' is empty, so the default replaces"]],
+  ['url: "redis://h?lease=30s", lease: 5s', ["'lease' replaces"]],
   ['url: "postgres://h/db?prefix=shop", prefix: shop, lease: ', []],
   ['type: consul, tls: {}', ['tls is empty']],
   ['type: consul, tls: ', ['tls is empty']],
   ['type: etcd, endpoints: [h], tls: { caFile: }', ['tls is empty']],
   ['type: consul, address: "https://h", tls: {}', []],
   ['type: consul, tls: false', []],
+  ['type: etcd, endpoints: [h], tls.caFile: ', ['tls is empty']],
+  ['type: kubernetes, tls: {}', []],
+  ['url: "redis://h?lease=1m", lease: 60s', []],
 ])('the backend { %s } has the warnings %j', async (backend, expected) => {
   const warnings: string[] = []
   const flags = { config: file('m.yaml', `backend: { ${backend} }`) }
