@@ -84,7 +84,7 @@ export function simulateOptions(context: CommandContext): SimulateOptions {
 const onlyForSeeds = ['level', 'simulated', 'wall', 'peers', 'faults', 'record']
 const unusedBy = { seeds: [], mutants: onlyForSeeds, explore: ['seeds', 'first-seed', ...onlyForSeeds] }
 
-/** The flags that were given and have no effect on this kind of run. */
+/** The flags that were given and have no effect on this kind of run. Variables may be meant for other runs. */
 export function unusedFlags(what: SimulateOptions['what'], flags: CommandContext['flags']): string[] {
   return unusedBy[what].filter((name) => flags[flagKey(name)] !== undefined).map((name) => `--${name}`)
 }

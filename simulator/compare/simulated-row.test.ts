@@ -63,6 +63,7 @@ describe.concurrent('the same faults for every engine', () => {
 it('an interruption ends a row that is under way', async () => {
   const stop = new AbortController()
   const row = simulatedRow(contenders[0]!, 'time', schedule, stop.signal)
-  stop.abort(new Error('interrupted'))
+  // A signal arrives through the event loop, as a timer does.
+  setTimeout(() => stop.abort(new Error('interrupted')))
   await expect(row).rejects.toThrow('interrupted')
 })

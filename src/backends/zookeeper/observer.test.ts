@@ -45,3 +45,26 @@ it('a connection that breaks while its session closes has no effect on the next 
   await clock.advanceAsync(1000)
   expect(second).toEqual(['vacant', 'unknown'])
 })
+
+it.each([0, 1, 2, 3])('a change %i microtasks after a read leads to another read', async (microtasks) => {
+  const clock = manualClock()
+  const watches: (() => void)[] = []
+  const client = {
+    ...{ start: () => undefined, close: () => undefined, unwatch: () => undefined },
+    sync: () => Promise.resolve(),
+    getChildren: (_path: string, watch: () => void) => {
+      watches.push(watch)
+      return Promise.resolve({ children: [] })
+    },
+  }
+  const observers = new ZooKeeperObservers({
+    ...{ dialect: dialects['curator-latch'], tokenBase: 0n, silenceMs: 1000 },
+    env: { clock, random: seededRandom(1), report: () => undefined },
+    connect: () => client as unknown as ZooKeeperClient,
+  })
+  const change = (left: number): void => (left === 0 ? watches[0]!() : queueMicrotask(() => change(left - 1)))
+  observers.observe('x', { led: () => undefined, unknown: () => undefined, vacant: () => change(microtasks) })
+  await clock.advanceAsync(0)
+  expect(watches).toHaveLength(2)
+  observers.close()
+})

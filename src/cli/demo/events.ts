@@ -24,7 +24,7 @@ export type PeerCommand =
       /** The folder of the ledger that the leader writes. */
       readonly ledger: string
     }
-  /** `leave`: the election. */
+  /** `leave` closes the election. */
   | { readonly do: 'resign' | 'leave' | 'cut' | 'heal' }
   /** Stops the process, a leader between its check and its write. With `token`, only during that leadership. */
   | { readonly do: 'pause'; readonly token?: string }
