@@ -37,7 +37,7 @@ export interface PostgresGuard {
    * Call it inside your transaction, before you read what your writes depend on: an older leader may write until then. Let its
    * error roll the transaction back. Until the end of the transaction no newer leader is accepted. Transactions of one
    * leader do not wait for each other.
-   * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH; INVALID_OPTIONS outside of a transaction; errors of the client
+   * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH; INVALID_OPTIONS outside of a transaction, or for an unfit client; errors of the client
    */
   check(client: PostgresClient, fence: Fence | FenceJson): Promise<void>
 }
@@ -139,8 +139,8 @@ function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
 
 /** TypeORM returns the rows themselves. Sequelize's `[rows, metadata]` must not count as two rows. */
 function rowsOf(result: { readonly rows: readonly unknown[] }): readonly unknown[] {
-  if (!Array.isArray(result)) return result.rows
-  if (result.every(isFields)) return result
+  if (Array.isArray(result?.rows)) return result.rows
+  if (Array.isArray(result) && result.every(isFields)) return result
   throw invalidOption('client', 'one whose query() returns { rows }, or the rows themselves')
 }
 
@@ -164,7 +164,11 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
     if (mayBeOutside) await assertInside(client, `${prefix}_election`)
     known.add(client)
     try {
-      await client.query(text, [election, token.toString(), scope])
+      const answer: unknown = await client.query(text, [election, token.toString(), scope])
+      if (answer === undefined)
+        warnOfClient(
+          'query() resolved with nothing, so its errors may be lost: return the result of the statement',
+        )
     } catch (error) {
       if (!hasState(error, DIVISION_BY_ZERO)) throw error
       const fence = { election, token, scope }
@@ -180,11 +184,27 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
 async function assertInside(client: PostgresClient, table: string): Promise<void> {
   if (typeof client?.query !== 'function')
     throw invalidOption('client', 'a connection with query(text, values), as a client of pg has it')
+  // An idle pool lends the same connection each time, so the server sees a transaction.
+  if ('totalCount' in client)
+    warnOfClient(
+      'the client is a pool, so a write may miss the checked transaction: use a client of pool.connect()',
+    )
   try {
-    await client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, [])
+    const locked: unknown = client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, [])
+    if (locked === undefined)
+      throw invalidOption('client', 'one whose query() returns the promise of its result')
+    await locked
   } catch (error) {
     throw hasState(error, NO_ACTIVE_TRANSACTION) ? outsideOfTransaction() : error
   }
+}
+
+const warnings = new Set<string>()
+
+/** These clients are not refused, because programs that use them may seem to work. */
+function warnOfClient(text: string): void {
+  if (!warnings.has(text)) process.emitWarning(`postgresGuard: ${text}`, { type: 'MandateWarning' })
+  warnings.add(text)
 }
 
 /** Sequelize has the error of the driver in `parent`, Prisma in `meta`, and other libraries in `cause`. */

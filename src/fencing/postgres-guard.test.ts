@@ -1,0 +1,28 @@
+/** Unfit clients. `test/servers/postgres` tests the guard with a real server. */
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { postgresGuard } from './postgres-guard.ts'
+
+const fence = { election: 'billing', scope: 'postgres:s', token: 1n }
+const guards = { table: postgresGuard(), elections: postgresGuard({ elections: 'mandate' }) }
+
+it.each(['table', 'elections'] as const)('the guard with %s refuses a query() that returns nothing', (kind) =>
+  expect(guards[kind].check({ query: () => undefined as never }, fence)).rejects.toThrow(
+    /returns the promise/,
+  ),
+)
+
+it('the guard with a table refuses a query() that resolves with nothing', () =>
+  expect(guards.table.check({ query: async () => undefined as never }, fence)).rejects.toThrow(
+    /returns { rows }/,
+  ))
+
+it.each([
+  ['is a pool', { totalCount: 1, query: async () => ({ rows: [{}] }) }],
+  ['resolved with nothing', { query: async () => undefined as never }],
+])('warns once that the client %s', async (text, client) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  await guards.elections.check(client, fence)
+  await guards.elections.check({ ...client }, fence)
+  expect(warn.mock.calls.map(([warning]) => warning)).toEqual([expect.stringContaining(text)])
+})
