@@ -17,14 +17,14 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { playConformance } from '../../test/conformance/play.ts'
 import { createElection } from '../election/election.ts'
 import type { ConformanceWorld } from '../testing/conformance.ts'
 import { manualClock } from '../testing/manual-clock.ts'
 import type { ManualClock } from '../testing/manual-clock.ts'
 import { localCapabilities } from './local/driver.ts'
-import { checkDisk, Folder } from './local/folder.ts'
+import { checkDisk, Folder, placeOf } from './local/folder.ts'
 import { local } from './local.ts'
 
 const noLine = 'there is no network between a process and the kernel'
@@ -182,6 +182,35 @@ describe('local', () => {
       expect(readdirSync(folder)).toEqual([])
       await createElection({ name: 'billing', backend: candidate }).campaign()
     }
+    await Promise.all([observer.close(), candidate.close()])
+  })
+
+  it('shows no ended leadership again while its session wins the next one', async () => {
+    const [observer, candidate] = [local({ folder }), local({ folder })]
+    const seen: (bigint | string)[] = []
+    const election = createElection({ name: 'billing', backend: candidate })
+    const first = await election.campaign()
+    const observing = (async () => {
+      for await (const state of createElection({ name: 'billing', backend: observer }).observe()) {
+        seen.push(state.type === 'led' ? state.leader.token : state.type)
+        if (seen.length === 3) break
+      }
+    })()
+    await expect.poll(() => seen).toEqual([first.token])
+    await first.resign()
+    await expect.poll(() => seen).toEqual([first.token, 'vacant'])
+    // A process that was stopped between its win and its record.
+    const files = new Folder(folder)
+    const place = placeOf('elections', 'billing')
+    const list = vi.spyOn(Folder.prototype, 'list')
+    onTestFinished(() => list.mockRestore())
+    const { session } = files.read(place)!
+    files.prepare()
+    files.take(place, session)
+    await expect.poll(() => list.mock.results.some(({ value }) => value[0] === session)).toBe(true)
+    const second = await election.campaign()
+    await observing
+    expect(seen).toEqual([first.token, 'vacant', second.token])
     await Promise.all([observer.close(), candidate.close()])
   })
 

@@ -121,11 +121,14 @@ export class LocalDriver implements StoreDriver, LocalHost {
 
   observe(election: string, on: ObserveEvents): { close(): void } {
     const place = placeOf('elections', election)
+    let endedToken: string | undefined
     const read = async (): Promise<LeaderRecord | null> => {
+      const before = this.folder.read(place)
       const holder = await this.holderOf(place)
+      if (before !== undefined && before.session !== holder) endedToken = before.token
       const record = this.folder.read(place)
-      // A session that has just won writes its record next.
-      if (record === undefined || record.session !== holder) return null
+      // A session that has just won writes its record next. Until then the record may be of its last leadership.
+      if (record === undefined || record.session !== holder || record.token === endedToken) return null
       return { id: record.id, token: BigInt(record.token), metadata: record.metadata }
     }
     return followLeader(place, on, { notices: this.notices, read, againInMs: () => this.againInMs() })
