@@ -1,25 +1,41 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { withBothNames } from '../clock-option.ts'
 import { LockWait } from './lock-wait.ts'
 import { Notices } from './notices.ts'
 
+const leader = { election: 'job', session: 's', seen: 1n }
+
+function pool(max: number) {
+  const clock = manualClock()
+  const env = { clock: withBothNames(clock), random: seededRandom(1), report: () => undefined }
+  const options = {
+    ...{ env, notices: new Notices(env.clock) },
+    ...{ database: { totalCount: 0, options: { max } }, leaseMs: 1000, connectMs: 1000, leaders: Infinity },
+    open: vi.fn<() => Promise<{ close(): Promise<void> }>>(async () => ({ close: () => Promise.resolve() })),
+    wait: () => new Promise<never>(() => undefined),
+  }
+  return { clock, options }
+}
+
 it.each([
   [2, 0],
   [3, 1],
   [10, 4],
 ])('of a pool of %i, the waits of all backends take %i connections', async (max, expected) => {
-  const clock = withBothNames(manualClock())
-  const options = {
-    ...{ env: { clock, random: seededRandom(1), report: () => undefined }, notices: new Notices(clock) },
-    ...{ database: { totalCount: 0, options: { max } }, leaseMs: 1000, connectMs: 1000, leaders: Infinity },
-    open: () => Promise.resolve({ close: () => Promise.resolve() }),
-    wait: () => Promise.resolve([]),
-  }
-  const waits = Array.from({ length: 6 }, () => new LockWait(options))
-  expect(waits.filter((wait) => wait.covers({ election: 'job', session: 's', seen: 1n }))).toHaveLength(
-    expected,
-  )
-  await Promise.all(waits.map((wait) => wait.close()))
+  const { clock, options } = pool(max)
+  for (let backend = 0; backend < 6; backend++) new LockWait(options).covers(leader)
+  await clock.advanceAsync(0)
+  expect(options.open).toHaveBeenCalledTimes(expected)
+})
+
+it('a wait covers only the reads that follow its start', async () => {
+  const { clock, options } = pool(10)
+  const wait = new LockWait(options)
+  expect(wait.covers(leader)).toBe(false)
+  await clock.advanceAsync(1)
+  expect(wait.covers({ ...leader, election: 'other' })).toBe(false)
+  await clock.advanceAsync(100)
+  expect(wait.covers(leader)).toBe(true)
 })

@@ -11,6 +11,8 @@ import type { LinkOptions } from './link.ts'
 /** A statement ends after this time, because the server keeps old versions of all rows while it runs. */
 export const LOCK_WAIT_S = 30
 const ANSWER_S = 5
+/** A read that is answered so long after the start of a wait was most likely run after that start, too. */
+const ARRIVAL_MS = 100
 /** The pause after a failure. The server may have no connection left. */
 const AGAIN_MS = 5000
 
@@ -33,6 +35,8 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   readonly #options: LockWaitOptions<Open>
   /** The elections whose readers are woken, by the session of their leader. */
   readonly #elections = new Map<string, Set<string>>()
+  /** When the statement of a wait has most likely reached the server, in `clock.monotonicMs()`. */
+  readonly #arrivesAtMs = new WeakMap<ReadonlySet<string>, number>()
   readonly #links = new Set<Link<Open>>()
   readonly #waits: { count: number }
   #notBefore = -Infinity
@@ -44,7 +48,10 @@ export class LockWait<Open extends { close(): Promise<void> }> {
     waitsByPool.set(pool, this.#waits)
   }
 
-  /** True if the readers of this election will be woken. */
+  /**
+   * Wakes the readers of this election when its leader gives up the lock. True if no change after their read can be
+   * missed. That is false at the start of a wait, because the leader may give up the lock before the wait arrives.
+   */
   covers(leader: Claimed): boolean {
     const { session, election } = leader
     const { env, leaders, database } = this.#options
@@ -59,7 +66,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
       void this.#wait(leader, elections)
     }
     elections.add(election)
-    return true
+    return env.clock.monotonicMs() >= (this.#arrivesAtMs.get(elections) ?? Infinity)
   }
 
   async close(): Promise<void> {
@@ -75,7 +82,10 @@ export class LockWait<Open extends { close(): Promise<void> }> {
     let freed: readonly string[] = []
     try {
       freed = await requestWithin(env.clock, limits, (signal) =>
-        link.run(signal, (opened) => wait(opened, leader)),
+        link.run(signal, (opened) => {
+          this.#arrivesAtMs.set(elections, env.clock.monotonicMs() + ARRIVAL_MS)
+          return wait(opened, leader)
+        }),
       )
     } catch {
       this.#notBefore = Math.max(this.#notBefore, env.clock.monotonicMs() + AGAIN_MS)
