@@ -45,7 +45,7 @@ export function watchQuorum(
     const line = view === undefined ? undefined : missingQuorum(view, backend.engine === 'raft')
     const nowMs = performance.now()
     if (line === undefined) {
-      if (told !== undefined && view !== undefined) say('the peers have a quorum again')
+      if (told !== undefined && view !== undefined) say('the peers have a quorum')
       if (view !== undefined) told = undefined
     } else if (told?.line !== withoutRoles(line) || nowMs - told.atMs >= repeatAfterMs) {
       say(hint === undefined ? line : `${line}. ${hint}`)

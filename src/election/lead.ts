@@ -20,7 +20,7 @@ const SOUND_MS = 60_000
 const SHORT_MS = 1000
 
 const BLOCKED =
-  'its lease ended while the event loop stood still, so it runs again. Unless the process was paused, avoid long synchronous calls such as execSync, or choose a longer leaseMs'
+  'its lease ended while the event loop stood still, so it was aborted. Unless the process was paused, avoid long synchronous calls such as execSync, or choose a longer leaseMs'
 
 /** The longest delay of a timer. */
 const DRAIN_MAX_MS = 2 ** 31 - 1

@@ -41,6 +41,12 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
     problems.push(fromBrowser)
     return undefined
   }
+  if (addresses.includes('://')) {
+    problems.push(
+      `it has a second scheme: write '${start}' once, and then the addresses with commas between them`,
+    )
+    return undefined
+  }
   const match = /^([A-Za-z][A-Za-z0-9+.-]*):\/\/([^?#/]*)(?:\/([^?#]*))?(?:\?([^#]*))?(#.*)?$/s.exec(text)
   if (match === null) {
     const quoted = /^(["']).*\1$/s.test(text)

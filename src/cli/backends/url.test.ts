@@ -133,6 +133,7 @@ describe('URLs as people paste them', () => {
   test.each([
     ['etcd://http://127.0.0.1:2379', "an address has no 'http://' here: write etcd://127.0.0.1:2379"],
     ['etcd://https://h:2379,https://i:2379/x', 'write etcd://h:2379,i:2379/x, and tls=true'],
+    ['etcd://h:1,etcd://h:2', "a second scheme: write 'etcd://' once"],
     ['raft://a@http://h:1', 'write raft://a@h:1'],
     ['"raft://a@h:1"', 'leave them out'],
     ['raft://a@h:1;b@h:2', 'there is no comma between two peers'],
