@@ -91,23 +91,24 @@ export function serverWorld(options: ServerWorldOptions): ConformanceWorld {
 export interface ServerSuite extends ConformanceSetup {
   /** The number of cases that run together, because they mostly wait. @default 6 */
   readonly concurrency?: number
-  /** The themes whose cases run alone. @default none */
-  readonly alone?: readonly string[]
   /** A case that fails during a longer pause of this process is repeated. @default a third of the lease */
   readonly toleratedStallMs?: number
   /** The longest time since then that the server took for any answer. @default it is not measured */
   readonly server?: { slowestMs(since: number): number }
 }
 
+/** Each of its cases makes hundreds of requests at once, which delay the sessions of all cases in this thread. */
+const RUNS_ALONE = 'many elections'
+
 /** Registers every case that applies. A test of its own checks the reasons of the others. */
 export function playOnServers(suite: ServerSuite, leftOut: readonly string[]): void {
-  const { concurrency = 6, alone = [], leaseMs = 2000, toleratedStallMs = leaseMs / 3, server } = suite
+  const { concurrency = 6, leaseMs = 2000, toleratedStallMs = leaseMs / 3, server } = suite
   vi.setConfig({ maxConcurrency: concurrency, testTimeout: 180_000 })
   const cases = backendConformance(suite)
   describe(`${suite.name} conforms`, () => {
     for (const { theme, name, skipped, run } of cases)
       if (skipped === undefined)
-        it(`${theme}: ${name}`, { concurrent: !alone.includes(theme) }, () =>
+        it(`${theme}: ${name}`, { concurrent: theme !== RUNS_ALONE }, () =>
           unlessStalled(run, toleratedStallMs, server),
         )
   })

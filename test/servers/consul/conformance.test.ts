@@ -41,8 +41,6 @@ const suite: ServerSuite = {
   patienceMs: 30_000,
   expiryMs: 10 * leaseMs,
   concurrency: 12,
-  // Each case makes hundreds of requests at once, which delay the sessions of all cases in this thread.
-  alone: ['many elections'],
   toleratedStallMs,
   server: { slowestMs: (since) => pulse.slowestMs(since) },
   absent: { evidence, restartArbiter: sharing },
