@@ -4,6 +4,8 @@ import { AHEAD_MAX_MS } from './ticks.ts'
 
 /** Above every hour, minute, day and week of a calendar. */
 const SMALL_TICK = 400
+/** A program may generate the names of its jobs. */
+const JOBS_REPORTED_MAX = 10
 
 /** Reports small ticks that fall, and times far ahead. They are not refused, because rising counters work. */
 export class OddTicks {
@@ -18,7 +20,8 @@ export class OddTicks {
 
   check(job: string, tick: number): void {
     if (tick < SMALL_TICK) this.#checkSmall(job, tick)
-    if (this.#jobsAhead.has(job) || tick <= this.#env.clock.wallMs() + AHEAD_MAX_MS) return
+    if (this.#jobsAhead.has(job) || this.#jobsAhead.size === JOBS_REPORTED_MAX) return
+    if (tick <= this.#env.clock.wallMs() + AHEAD_MAX_MS) return
     this.#jobsAhead.add(job)
     const problem = 'is more than an hour ahead of the clock, so it runs early and may run again'
     this.#report(job, tick, `${problem}: ask for a tick when it is due, with a Date or ms since 1970`)

@@ -609,6 +609,7 @@ describe('a schedule', () => {
     expect(create({ catchUpMs: Infinity })).not.toThrow()
     await expect(schedule.run('report', new Date('x'), () => 1)).rejects.toThrow('tick is Invalid Date')
     await expect(schedule.shouldRun('report')).rejects.toThrow("key is 'report'")
+    await expect(schedule.shouldRun('a:2026-13-45T03:00:00.000Z')).rejects.toThrow('key is')
     await end()
     await expect(cluster.run(schedule.run('report', 1, () => 1))).rejects.toThrow("schedule 'jobs' is closed")
   })

@@ -271,7 +271,12 @@ class ElectedSchedule implements Schedule {
 /** @throws INVALID_OPTIONS */
 function parsed(key: unknown): { readonly job: string; readonly tick: number } {
   const [, job = '', tick = ''] = KEY.exec(String(key)) ?? []
-  check(job !== '', 'key', key, 'what node-cron gives, such as report:2026-12-24T03:00:00.000Z')
+  check(
+    job !== '' && Number.isFinite(Date.parse(tick)),
+    'key',
+    key,
+    'what node-cron gives, such as report:2026-12-24T03:00:00.000Z',
+  )
   return { job, tick: Date.parse(tick) }
 }
 
