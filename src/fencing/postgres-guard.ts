@@ -190,7 +190,9 @@ async function assertInside(client: PostgresClient, table: string): Promise<void
       'the client is a pool, so a write may miss the checked transaction: use a client of pool.connect()',
     )
   try {
-    const locked: unknown = client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, [])
+    const locked = client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, []) as
+      | PromiseLike<unknown>
+      | undefined
     if (locked === undefined)
       throw invalidOption('client', 'one whose query() returns the promise of its result')
     await locked

@@ -49,8 +49,8 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   }
 
   /**
-   * Wakes the readers of this election when its leader gives up the lock. True if no change after their read can be
-   * missed. That is false at the start of a wait, because the leader may give up the lock before the wait arrives.
+   * Wakes the readers of this election when its leader gives up the lock. Returns false if there is no wait, or if it
+   * has just begun: the leader may give up the lock between their read and the arrival of the wait.
    */
   covers(leader: Claimed): boolean {
     const { session, election } = leader

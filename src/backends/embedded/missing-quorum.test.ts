@@ -90,6 +90,7 @@ it.each([
   [['the two sides have different secrets', 'connection refused'], true],
   [['the two sides have different secrets'], false],
   [['the certificate there is not signed by the authority in caFile'], false],
+  [['connection closed at once; perhaps only that side has `tls` or a secret'], true],
   [[NO_ROOT], false],
   [[wrongCluster('one', { self: 'a', cluster: 'two', peers: [] })!.message], false],
   [[wrongEngine('a', 'paxos', 'raft')!.message], false],

@@ -25,7 +25,7 @@ export function silentSession(): MandateError<'CLOSED'> {
 
 /** False if the reason shows that the peer runs: it has other credentials, or has answered with a refusal. */
 export function mayBeDown({ reason }: { readonly reason: string }): boolean {
-  return !/ certificate |caFile |`tls`|the two sides have|peer '|protocol \d/.test(reason)
+  return !/ certificate |caFile |side uses TLS|the two sides have|peer '|protocol \d/.test(reason)
 }
 
 export function unreachableMessage(tried: readonly PeerProblem[]): string {

@@ -41,7 +41,7 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
     problems.push(fromBrowser)
     return undefined
   }
-  if (addresses.includes('://')) {
+  if (/^[^/]*:\/\//.test(addresses)) {
     problems.push(
       `it has a second scheme: write '${start}' once, and then the addresses with commas between them`,
     )

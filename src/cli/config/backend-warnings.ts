@@ -18,7 +18,9 @@ export function backendWarnings(backend: unknown, read: BackendDescription | und
   // Any other value is a valid `false`, or is refused.
   const isEmpty = backend['tls'] === undefined || backend['tls'] === null || isRecord(backend['tls'])
   return TYPES_WITH_TLS.includes(read.type) && namesTls && isEmpty && !usesTls
-    ? ['tls is empty, so it does not turn TLS on: name its files, or write tls: false']
+    ? [
+        `tls is empty, so it does not turn TLS on: name its files, or write ${'peers' in read ? 'false' : 'true or false'}`,
+      ]
     : []
 }
 
