@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { TABLE_DROPPED } from '../backends/database/sql-failure.ts'
 import { MandateError } from '../errors.ts'
-import { explain } from './explain.ts'
+import { explain, troubleOf } from './explain.ts'
 
 const unavailable = (message: string, cause?: unknown): MandateError =>
   new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
@@ -74,11 +74,13 @@ test.each([
   ['the folder /a cannot be used: its disk is full (ENOSPC)', 'free some space'],
   ['the folder /a cannot be used: EIO', 'check the folder'],
   ['this server only reads, as a replica does: read_only is set', 'give the address of the primary'],
+  ['the key has no lease, so it belongs to no candidate', 'keep other data out'],
   ['PostgreSQL refuses it: sorry, too many clients already', 'the server can be reached'],
   ['PostgreSQL does not answer: ECONNREFUSED', 'check that what --backend names runs'],
 ])('the fix fits the cause: %s', (message, fix) => {
   for (const error of [unavailable(message), unavailable('the leader is unknown', unavailable(message))])
     expect(explain(error)).toContain(`fix: ${fix}`)
+  expect(troubleOf(message)).toBe(message.includes('ECONNREFUSED') ? 'does not answer' : 'cannot be used')
 })
 
 test.each([

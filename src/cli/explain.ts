@@ -38,9 +38,15 @@ const FIXES_BY_CAUSE: readonly (readonly [RegExp, string])[] = [
   [/the client certificate or its key/, 'correct the user in the kubeconfig'],
   [/certificate is not yet valid/, 'check the clock of this machine'],
   [/an open transaction holds/, 'end that transaction, or wait for it'],
+  [/belongs to no candidate/, 'keep other data out of the keys of an election'],
   [/ refuses it: |etcd cannot serve/, 'the server can be reached: look at its answer, and at its log'],
   [/^createBackend of .* has failed/, 'check this module, and the address and credentials that it uses'],
 ]
+
+/** What to say of a backend that has this problem. */
+export function troubleOf(problem: unknown): string {
+  return FIXES_BY_CAUSE.some(([cause]) => cause.test(String(problem))) ? 'cannot be used' : 'does not answer'
+}
 
 /** Refusals of Kubernetes that no right prevents. */
 const BY_POLICY = /exceeded quota|is being terminated|denied (the )?request/

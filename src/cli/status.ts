@@ -15,6 +15,7 @@ import { drainFolder, isMachineDrained } from '../system/drain-folder.ts'
 import { TEST_ELECTION } from './doctor/test-election.ts'
 import { checkElectionName } from './election-name.ts'
 import { exitCode } from './exit-codes.ts'
+import { troubleOf } from './explain.ts'
 import { hasStatus } from './quorum-watch.ts'
 import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
 import { statusOf } from './peer-lists.ts'
@@ -113,7 +114,7 @@ async function lookAt(
   if (!hasStatus(backend)) {
     const report = await plainReport(context, backend, name)
     const { reachable, problem } = report.backend
-    return { report, missing: reachable ? [] : [`the backend does not answer (${problem})`] }
+    return { report, missing: reachable ? [] : [`the backend ${troubleOf(problem)} (${problem})`] }
   }
   const view = await statusOf(backend, { election: name })
   const report = reportOf(backend, view, name, Date.now())
@@ -218,7 +219,7 @@ function printReport({ cluster, elections, backend }: StatusReport): void {
   if (cluster === null)
     print(
       printable(
-        `backend: ${backend.type}, ${backend.reachable ? 'answers' : `does not answer: ${backend.problem}`}`,
+        `backend: ${backend.type}, ${backend.reachable ? 'answers' : `${troubleOf(backend.problem)}: ${backend.problem}`}`,
       ),
     )
   else {

@@ -1,5 +1,5 @@
 /** The key of one candidate in the queue of its election. The candidate leads when no key is before its own. */
-import { MandateError } from '../../errors.ts'
+import type { MandateError } from '../../errors.ts'
 import type { Metadata } from '../backend.ts'
 import { isForbidden } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
@@ -10,6 +10,7 @@ import { KeyRange, nameOf, type KeyRangeOptions } from './key-range.ts'
 import { encodeValue } from './key-value.ts'
 import { join, replaceValue, withdraw, type Joined } from './requests.ts'
 import type { KeyValue } from './rpc.generated.ts'
+import { isStray, strayKey } from './stray.ts'
 
 /** A longer queue is not watched as a whole, because each change in it would wake every candidate. */
 const WATCHED_MAX = 16
@@ -83,13 +84,10 @@ export class CandidateKey {
 
   /** Reports a key without a lease. It never expires, so the candidate may wait for ever. */
   #tellOfStray(ahead: readonly KeyValue[]): void {
-    const stray = ahead.find(({ lease }) => lease === 0n)
+    const stray = ahead.find(isStray)
     if (stray === undefined || this.#isStrayTold) return
     this.#isStrayTold = true
-    const { election: name } = this.#claim
-    const reason = `the key '${nameOf(stray)}' has no lease, so it belongs to no candidate and never expires`
-    const message = `nobody can lead election '${name}' while ${reason}: delete it (\`etcdctl del\`), or choose another name or prefix`
-    this.#options.strayKey(new MandateError('INVALID_NAME', message, { name, reason }))
+    this.#options.strayKey(strayKey(this.#claim.election, stray))
   }
 
   async #join(): Promise<{ readonly revision: bigint; readonly queue: Joined }> {

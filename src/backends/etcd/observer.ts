@@ -1,14 +1,16 @@
+import { MandateError } from '../../errors.ts'
 import type { ObserveEvents } from '../backend.ts'
 import { LeaderNews } from '../leader-news.ts'
 import { KeyRange, type KeyRangeOptions } from './key-range.ts'
 import { leaderIn } from './key-value.ts'
+import { isStray, strayKey } from './stray.ts'
 
 /**
  * Computes the leader from all keys of the election, never from the last event alone. Go's observer and that of the npm
  * package can stay on a wrong leader (etcd#18163).
  */
 export function observeQueue(
-  options: KeyRangeOptions & { readonly tokenBase: bigint },
+  options: KeyRangeOptions & { readonly election: string; readonly tokenBase: bigint },
   key: string,
   on: ObserveEvents,
 ): { close(): void } {
@@ -20,6 +22,8 @@ export function observeQueue(
       changed: (keys) => {
         const [first] = keys.values()
         if (first === undefined) news.vacant()
+        else if (isStray(first))
+          news.unknown(new MandateError('BACKEND_UNAVAILABLE', strayKey(options.election, first).message, {}))
         else news.led(leaderIn(first, options.tokenBase))
       },
       unknown: (cause) => news.unknown(cause),
