@@ -53,6 +53,8 @@ test('two separated sites have a leader each, and after they meet, the lower lea
     await until(() => a.told('start').length > 0 && b.told('start').length > 0, 'two commands', why)
     for (const proxy of [toA, toB]) await proxy.heal()
     await until(() => sees(atA, 'b') && sees(atB, 'b'), 'one leader', why)
+    // The log of a may be read later than the lines of the observers.
+    await until(() => a.events('lost').length > 0, 'the loss in the log of a', why)
 
     const [lost] = a.events('lost').slice(-1)
     expect(lost).toMatchObject({ reason: 'superseded', token: null })
