@@ -199,7 +199,7 @@ describe('local', () => {
     await expect.poll(() => seen).toEqual([first.token])
     await first.resign()
     await expect.poll(() => seen).toEqual([first.token, 'vacant'])
-    // A process that was stopped between its win and its record.
+    // The session holds the place again, but has not written its new record yet.
     const files = new Folder(folder)
     const place = placeOf('elections', 'billing')
     const list = vi.spyOn(Folder.prototype, 'list')

@@ -14,7 +14,7 @@ export interface CommandContext {
   readonly cwd: string
   /** Warnings about variables, for commands with a log of their own. */
   readonly warnings?: readonly string[]
-  /** Adds a warning that is found later, as in the configuration file. */
+  /** Adds a warning after the command has started, such as one about its configuration file. */
   readonly warn?: (warning: string) => void
   /** For `run`: has caught signals since the start of the process. */
   readonly inbox: SignalInbox | undefined

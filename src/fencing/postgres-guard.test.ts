@@ -1,4 +1,4 @@
-/** Unfit clients. `test/servers/postgres` tests the guard with a real server. */
+/** Tests clients that defeat the guard. Tests with a real server are in `test/servers/postgres`. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { postgresGuard } from './postgres-guard.ts'
 

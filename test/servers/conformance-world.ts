@@ -97,7 +97,7 @@ export interface ServerSuite extends ConformanceSetup {
   readonly server?: { slowestMs(since: number): number }
 }
 
-/** Each of its cases makes hundreds of requests at once, which delay the sessions of all cases in this thread. */
+/** The cases of this theme make hundreds of requests at once. That would delay the sessions of other cases. */
 const RUNS_ALONE = 'many elections'
 
 /** Registers every case that applies. A test of its own checks the reasons of the others. */

@@ -30,7 +30,7 @@ it.each([
   expect(options.open).toHaveBeenCalledTimes(expected)
 })
 
-it('a wait covers only the reads that follow its start', async () => {
+it('covers() is false until the wait has had time to reach the server', async () => {
   const { clock, options } = pool(10)
   const wait = new LockWait(options)
   expect(wait.covers(leader)).toBe(false)

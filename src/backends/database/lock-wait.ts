@@ -35,7 +35,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   readonly #options: LockWaitOptions<Open>
   /** The elections whose readers are woken, by the session of their leader. */
   readonly #elections = new Map<string, Set<string>>()
-  /** When the statement of a wait has most likely reached the server, in `clock.monotonicMs()`. */
+  /** For each wait, the time by which the server has most likely received it, in `clock.monotonicMs()`. */
   readonly #arrivesAtMs = new WeakMap<ReadonlySet<string>, number>()
   readonly #links = new Set<Link<Open>>()
   readonly #waits: { count: number }
