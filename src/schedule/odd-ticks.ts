@@ -6,13 +6,18 @@ import { AHEAD_MAX_MS } from './ticks.ts'
 const SMALL_TICK = 400
 /** A program may generate the names of its jobs. */
 const JOBS_REPORTED_MAX = 10
+/** node-cron asks for all tasks of a tick at once. A clock that is set back makes it ask again later. */
+const AT_ONCE_MS = 500
 
-/** Reports small ticks that fall, and times far ahead. They are not refused, because rising counters work. */
+/** Reports ticks that may not run as the program expects. They are not refused, because rising counters work. */
 export class OddTicks {
   readonly #env: BackendEnv
   /** For each job, its latest tick below `SMALL_TICK`. */
   readonly #smallTicks = new Map<string, number>()
   readonly #jobsAhead = new Set<string>()
+  /** For each job, the last question of node-cron. */
+  readonly #asked = new Map<string, { readonly tick: number; readonly atMs: number }>()
+  readonly #sharedNames = new Set<string>()
 
   constructor(env: BackendEnv) {
     this.#env = env
@@ -25,6 +30,17 @@ export class OddTicks {
     this.#jobsAhead.add(job)
     const problem = 'is more than an hour ahead of the clock, so it runs early and may run again'
     this.#report(job, tick, `${problem}: ask for a tick when it is due, with a Date or ms since 1970`)
+  }
+
+  /** node-cron asks once for each tick of a task, so a second question comes from another task. */
+  checkTask(job: string, tick: number): void {
+    this.check(job, tick)
+    const [before, atMs] = [this.#asked.get(job), this.#env.clock.monotonicMs()]
+    this.#asked.set(job, { tick, atMs })
+    if (before?.tick !== tick || atMs - before.atMs > AT_ONCE_MS || this.#sharedNames.has(job)) return
+    this.#sharedNames.add(job)
+    const problem = 'is due for several tasks with this name, and only one of them runs'
+    this.#report(job, tick, `${problem}: give each task a name of its own, and schedule it once`)
   }
 
   /** An hour of the day, used as a tick, stops working at midnight. */

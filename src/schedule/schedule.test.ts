@@ -795,6 +795,23 @@ it('reports the first tick of each job that is more than an hour ahead', async (
   await cluster.run(schedule.close())
 })
 
+it('reports once that two tasks of node-cron have one name', async () => {
+  const cluster = testCluster()
+  const { backend, failures } = cluster.process('a')
+  const schedule = createSchedule({ name: 'jobs', backend, logger: false })
+  const startMs = backend.env.clock.wallMs()
+  for (const tick of [startMs, startMs + 1000]) {
+    const keys = ['report', 'report', 'backup'].map((job) => `${job}:${new Date(tick).toISOString()}`)
+    const runs = await cluster.run(Promise.all(keys.map(schedule.shouldRun)))
+    expect(runs).toEqual([false, true, true])
+    for (const key of keys) await schedule.onComplete(key)
+  }
+  expect(failures.map(({ during, error }) => `${during}: ${String(error)}`)).toEqual([
+    expect.stringMatching(/^job 'report': .* is due for several tasks with this name/),
+  ])
+  await cluster.run(schedule.close())
+})
+
 it('reports an hour of the day as a tick when it begins anew', async () => {
   const cluster = testCluster()
   const { backend, failures } = cluster.process('a')

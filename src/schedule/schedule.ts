@@ -180,7 +180,7 @@ class ElectedSchedule implements Schedule {
 
   readonly shouldRun = async (key: string): Promise<boolean> => {
     const { job, tick } = parsed(key)
-    this.#oddTicks.check(job, tick)
+    this.#oddTicks.checkTask(job, tick)
     return (await this.#begin(job, tick)) !== undefined
   }
 
