@@ -73,7 +73,7 @@ test('a peer with another secret is not said to be down', () => {
 test.each([
   ['the folder /a cannot be used: its disk is full (ENOSPC)', 'free some space'],
   ['the folder /a cannot be used: EIO', 'check the folder'],
-  ['this server only reads, as a replica does: read_only is set', 'give the address of the primary'],
+  ['this server only reads, as a replica does: read_only is set', 'give the address of the primary, and a'],
   ['the key has no lease, so it belongs to no candidate', 'keep other data out'],
   ['PostgreSQL refuses it: sorry, too many clients already', 'the server can be reached'],
   ['PostgreSQL does not answer: ECONNREFUSED', 'check that what --backend names runs'],

@@ -31,7 +31,8 @@ const fixes: { readonly [Code in MandateErrorCode]?: string } = {
 
 /** Causes of BACKEND_UNAVAILABLE that are not the network. The first match counts. */
 const FIXES_BY_CAUSE: readonly (readonly [RegExp, string])[] = [
-  [/this server only reads|this server is a replica/, 'give the address of the primary'],
+  [/this server is a replica/, 'give the address of the primary'],
+  [/this server only reads/, 'give the address of the primary, and a login that may write there'],
   [/ENOSPC|memory of Redis is full/, 'free some space'],
   [/the folder .* cannot be used/, 'check the folder and its disk'],
   [/a file that the URL names/, 'check the path of the file, and who may read it'],

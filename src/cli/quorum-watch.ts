@@ -3,6 +3,7 @@ import type { Backend, Guarantee } from '../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../backends/embedded/cluster-view.ts'
 import { connectionProblems } from '../backends/embedded/connection-problems.ts'
 import { missingQuorum } from '../backends/embedded/missing-quorum.ts'
+import { mayBeDown } from '../backends/embedded/refusals.ts'
 import { ownProblems } from '../cluster/own-problem.ts'
 import { statusOf } from './peer-lists.ts'
 
@@ -48,7 +49,9 @@ export function watchQuorum(
       if (told !== undefined && view !== undefined) say('the peers have a quorum')
       if (view !== undefined) told = undefined
     } else if (told?.line !== withoutRoles(line) || nowMs - told.atMs >= repeatAfterMs) {
-      say(hint === undefined ? line : `${line}. ${hint}`)
+      // The hint is for a peer that is missing.
+      const mayBeMissing = view?.noCluster !== undefined || view?.silent.some(mayBeDown) === true
+      say(hint !== undefined && mayBeMissing ? `${line}. ${hint}` : line)
       told = { line: withoutRoles(line), atMs: nowMs }
     }
     // `seen` may have stopped the watch.

@@ -33,6 +33,7 @@ it('for another list of peers, the fix is the list', () => {
 
 it.each([
   ['the certificate there has expired; renew it', /^renew the certificates/],
+  ["the credentials of 'z' are not those of peer 'a'; use a certificate", /give these peers their own/],
   ['they have no secret in common', /^give this command the credentials/],
   ["peer 'a' has no data yet, and waits", /A lost disk/],
   ['the other belongs to cluster x, and needs the same `cluster`', /the same `cluster`/],

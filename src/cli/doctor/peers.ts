@@ -35,6 +35,8 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
     silent.length > 0 && silent.every(({ reason }) => words.test(reason))
   if (allSay(/certificate there (has expired|is not for)/))
     return bad('peers', missing.join('; '), 'renew the certificates of the peers, or their authority')
+  if (allSay(/are not those of peer/))
+    return bad('peers', missing.join('; '), 'check the addresses, or give these peers their own credentials')
   if (allSay(/secret|certificate/)) {
     const odd = silent.map(({ peer }) => peer).join(' and ')
     const fix =
