@@ -216,14 +216,16 @@ const runtimeSteps = [
     name: `bundled by ${bundler.name}`,
     check: () => bundleAndRun(bundler),
   })),
-  { name: `npm install of Node.js ${NODE_VERSIONS.join(', ')}`, check: installNodes },
   ...NODE_VERSIONS.map((version) => ({ name: `Node.js ${version}`, check: () => onNode(version) })),
   { name: "yarn 4 with Plug'n'Play", check: withPlugAndPlay },
 ]
-const managerSteps = Object.entries(MANAGERS).flatMap(([name, add]) => [
-  { name: `${name}, tarball`, check: () => withManager(name, add, tarball) },
-  { name: `${name}, git`, check: () => withManager(name, add, commit) },
-])
+/** Those from git take longest, so they come first. */
+const managerSteps = ['git', 'tarball'].flatMap((source) =>
+  Object.entries(MANAGERS).map(([name, add]) => ({
+    name: `${name}, ${source}`,
+    check: () => withManager(name, add, source === 'git' ? commit : tarball),
+  })),
+)
 
 const words = process.argv.slice(2)
 const failed = []
@@ -245,17 +247,14 @@ async function checkInOrder(steps) {
   }
 }
 
-// Two steps at a time, for two cores.
+// The steps often wait for downloads, so it takes three or four at a time to keep two cores busy.
 await Promise.all([
   checkInOrder(firstSteps),
   checkInOrder([{ name: 'the steps of the Dockerfile', check: buildImage }]),
+  checkInOrder([{ name: `npm install of Node.js ${NODE_VERSIONS.join(', ')}`, check: installNodes }]),
 ])
-// Both lanes take from one iterator, so neither is idle while the other builds from git.
-const managersLeft = managerSteps.values()
-await Promise.all([
-  checkInOrder(runtimeSteps).then(() => checkInOrder(managersLeft)),
-  checkInOrder(managersLeft),
-])
+const stepsLeft = [...managerSteps, ...runtimeSteps].values()
+await Promise.all(Array.from({ length: 4 }, () => checkInOrder(stepsLeft)))
 rmSync(folder, { recursive: true, force: true })
 console.log(failed.length === 0 ? 'matrix: all passed' : `matrix: failed: ${failed.join('; ')}`)
 process.exitCode = failed.length === 0 ? 0 : 1
