@@ -79,6 +79,8 @@ export interface SqlTableOptions<Open extends SqlConnection, Statements extends 
 }
 
 const EMPTIED = 'the table that ends in _store is empty'
+const SEVERAL_ROWS =
+  'the table that ends in _store has several rows, so tokens may be refused: stop all processes, keep the row whose scope your tokens have, and add the primary key'
 const UNSEEN =
   'the tables were created, but a read does not find them: if a proxy sends reads to replicas, connect to the primary'
 
@@ -129,6 +131,8 @@ export abstract class SqlTable<
     }
     if (found?.[0] === undefined) throw new MandateError('BACKEND_UNAVAILABLE', UNSEEN, {})
     this.#hadTables = true
+    if (!this.#isInspected && found.length > 1)
+      this.options.env.report({ during: 'looking for the tables', error: new Error(SEVERAL_ROWS) })
     if (!this.#isInspected) await this.inspect(o)
     this.#isInspected = true
     return String(found[0]['answer'])

@@ -9,6 +9,9 @@
  *
  * `mandate_election.seen` is the token that the leader had read before its win. In token mode its bits are inverted, so
  * that tables of earlier versions need no new column.
+ *
+ * Each INSERT names its key, so it fails on a table without one. A restore adds the keys last, and would fail on a
+ * second row.
  */
 import { createHash } from 'node:crypto'
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
@@ -58,7 +61,7 @@ CREATE TABLE IF NOT EXISTS ${session} (
   WITH (fillfactor = 50);
 CREATE TABLE IF NOT EXISTS ${election} (
   name text PRIMARY KEY, token bigint NOT NULL, seen bigint, session text, holder text, metadata text)`,
-      `INSERT INTO ${store} VALUES (true, gen_random_uuid(), ${TIMELINE}, 'epoch') ON CONFLICT DO NOTHING`,
+      `INSERT INTO ${store} VALUES (true, gen_random_uuid(), ${TIMELINE}, 'epoch') ON CONFLICT (one) DO NOTHING`,
     ],
     scope: `SELECT 'postgres:' || scope AS answer FROM ${store}`,
     /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */
@@ -101,10 +104,10 @@ FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON
   UPDATE ${election} e SET token = greatest(e.token + 1, mine.next), seen = e.token # $8::bigint, session = mine.id, holder = $5, metadata = $6
   FROM free, mine WHERE e.name = free.name RETURNING e.name, e.token
 ), made AS (
-  INSERT INTO ${election} SELECT $1, next, $8::bigint, id, $5, $6 FROM mine WHERE $2::bigint = 0 ON CONFLICT DO NOTHING RETURNING name, token
+  INSERT INTO ${election} SELECT $1, next, $8::bigint, id, $5, $6 FROM mine WHERE $2::bigint = 0 ON CONFLICT (name) DO NOTHING RETURNING name, token
 ) SELECT ${durably}, token::text AS answer, ${notify("'-'", '$3::text', 'name')} FROM (TABLE taken UNION ALL TABLE made) won`,
     free: `WITH blocked AS (
-  INSERT INTO ${election} SELECT $1, 1 WHERE $3::bigint = 0 ON CONFLICT DO NOTHING
+  INSERT INTO ${election} SELECT $1, 1 WHERE $3::bigint = 0 ON CONFLICT (name) DO NOTHING
 ), mine AS (
   SELECT name, session = $2 AS is_held FROM ${election} e WHERE name = $1 AND CASE
     WHEN session = $2 THEN token <= $3::bigint OR seen IN ($3::bigint, ~$3::bigint)

@@ -26,6 +26,7 @@ const SERVER = {
   otherRights: ', USAGE on their schema and CONNECT on the database',
   hints: {
     '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA',
+    '42P10': 'a table of the elections has no primary key. Wait for the end of a restore, or add that key',
     DEPTH_ZERO_SELF_SIGNED_CERT: UNKNOWN_AUTHORITY,
     SELF_SIGNED_CERT_IN_CHAIN: UNKNOWN_AUTHORITY,
     UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNKNOWN_AUTHORITY,

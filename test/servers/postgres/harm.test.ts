@@ -64,6 +64,29 @@ describe('postgres()', () => {
     await Promise.all([first.close(), second.close()])
   })
 
+  it('writes nothing into tables that a restore has not given their keys yet', async () => {
+    await server.run(`${postgresSchema('loading')} DELETE FROM loading_store;
+      ALTER TABLE loading_store DROP CONSTRAINT loading_store_pkey`)
+    const election = candidate({ prefix: 'loading' })
+    await expect(election.campaign()).rejects.toMatchObject({
+      code: 'BACKEND_UNAVAILABLE',
+      message: expect.stringContaining('Wait for the end of a restore'),
+    })
+    await server.run(`INSERT INTO loading_store VALUES (true, 'dumped', '', 'epoch');
+      ALTER TABLE loading_store ADD PRIMARY KEY (one)`)
+    expect((await election.campaign()).tokenScope).toBe('postgres:dumped')
+    await election.close()
+  })
+
+  it('reports a second row of the store', async () => {
+    await server.run(`${postgresSchema('doubled')}
+      ALTER TABLE doubled_store DROP CONSTRAINT doubled_store_pkey; INSERT INTO doubled_store TABLE doubled_store`)
+    const election = candidate({ prefix: 'doubled' })
+    await election.campaign()
+    expect(reports.filter((line) => line.includes('_store has several rows'))).toHaveLength(1)
+    await election.close()
+  })
+
   it('says what to do when its tables were dropped', async () => {
     const election = candidate({ prefix: 'dropped' })
     await (await election.campaign()).resign()
