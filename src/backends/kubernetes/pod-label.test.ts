@@ -12,6 +12,7 @@ import { PodLabel } from './pod-label.ts'
 interface Asked {
   readonly request: ApiRequest
   answer(failure?: ApiFailure): void
+  answerWith(pod: object): void
 }
 
 /** A server whose answers the test gives. */
@@ -24,7 +25,7 @@ function stage() {
       new Promise((resolve, reject) => {
         request.signal.addEventListener('abort', () => reject(new ApiFailure(0, 'no answer in time')))
         const answer = (failure?: ApiFailure): void => (failure === undefined ? resolve({}) : reject(failure))
-        asked.push({ request, answer })
+        asked.push({ request, answer, answerWith: resolve })
       }),
   }
   const env = {
@@ -41,8 +42,8 @@ function stage() {
   })
   const values = () =>
     asked.map(({ request }) => {
-      const body = request.body as { readonly metadata: { readonly labels: Record<string, string | null> } }
-      return body.metadata.labels['role']
+      const body = request.body as { readonly metadata?: { readonly labels: Record<string, string | null> } }
+      return body.metadata === undefined ? 'read' : body.metadata.labels['role']
     })
   const last = (): Asked => asked.at(-1) ?? expect.fail('nothing was asked')
   return { clock, failures, asked, client, env, label, values, last }
@@ -69,6 +70,21 @@ describe('the label of the pod', () => {
     last().answer()
     await clock.advanceAsync(60_000)
     expect(asked).toHaveLength(2)
+  })
+
+  it.each([
+    ['leader', ['read', null], []],
+    [undefined, ['read'], []],
+    ['worker', ['read'], [expect.stringContaining('has the label role=worker')]],
+  ])('is removed at the start only if it has the value of a leader: %s', async (role, requests, reports) => {
+    const { clock, label, values, failures, last } = stage()
+    label.clear()
+    last().answerWith({ metadata: { labels: { role } } })
+    await clock.advanceAsync(0)
+    last().answer()
+    await clock.advanceAsync(60_000)
+    expect(values()).toEqual(requests)
+    expect(failures.map(({ error }) => String(error))).toEqual(reports)
   })
 
   it('is removed when two leaderships end together', async () => {
@@ -170,9 +186,14 @@ describe('the label of the pod', () => {
   })
 
   it.each([
-    ['is removed until the right is back if this process has set it', undefined, 7],
-    ['is given up after a few removals if this process never had the right', new ApiFailure(403, 'no'), 4],
-  ])('%s', async (_, answer, removals) => {
+    ['is removed until the right is back if this process has set it', undefined, null, 7],
+    [
+      'is given up after a few removals if this process never had the right',
+      new ApiFailure(403, 'no'),
+      'read',
+      4,
+    ],
+  ])('%s', async (_, answer, request, removals) => {
     const { clock, label, values, last } = stage()
     const holder = {}
     label.add(holder)
@@ -184,7 +205,7 @@ describe('the label of the pod', () => {
       last().answer(new ApiFailure(403, 'no'))
       await clock.advanceAsync(1000)
     }
-    expect(values()).toEqual(['leader', ...Array<null>(removals).fill(null)])
+    expect(values()).toEqual(['leader', ...Array<string | null>(removals).fill(request)])
   })
 
   it('does not delay the end without the right to remove it, and may stay', async () => {

@@ -25,6 +25,10 @@ export interface PodLabelOptions {
   readonly label: Label
 }
 
+interface Pod {
+  readonly metadata?: { readonly labels?: Readonly<Record<string, string | null>> }
+}
+
 const ATTEMPT_MS = 5000
 const AGAIN_FIRST_MS = 1000
 const AGAIN_MAX_MS = 30_000
@@ -137,7 +141,7 @@ export class PodLabel {
     while (this.#written !== this.#wanted && !signal.aborted) {
       const wanted = this.#wanted
       try {
-        await this.#patch(wanted, pod)
+        await (wanted === null && !this.#mayHaveSet ? this.#removeLeftOver() : this.#patch(wanted, pod))
         this.#written = wanted
         this.#hasWorked = true
         this.#mayHaveSet = wanted !== null
@@ -178,11 +182,26 @@ export class PodLabel {
     })
   }
 
+  /** Leaves another value of the key as it is, and reports it. */
+  async #removeLeftOver(): Promise<void> {
+    const { env, pod, label } = this.#options
+    // An empty patch reads the pod without the right to get it.
+    const found = ((await this.#send({}, pod)) as Pod).metadata?.labels?.[label.key]
+    if (found === label.value) await this.#patch(null, pod)
+    else if (typeof found === 'string') {
+      const message = `the pod has the label ${label.key}=${found}, which a leader replaces and then removes: give the leader's label a key that has no other use`
+      env.report({ during: `label of pod '${pod}'`, error: new Error(message) })
+    }
+  }
+
+  /** In a merge patch null removes a label, and is valid if there is none. */
   #patch(value: string | null, pod: string): Promise<unknown> {
-    const { client, env, namespace, label } = this.#options
+    return this.#send({ metadata: { labels: { [this.#options.label.key]: value } } }, pod)
+  }
+
+  #send(body: Pod, pod: string): Promise<unknown> {
+    const { client, env, namespace } = this.#options
     const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/status`
-    // In a merge patch null removes a label, and is valid if there is none.
-    const body = { metadata: { labels: { [label.key]: value } } }
     const limits = { timeoutMs: ATTEMPT_MS, closed: this.#closed.signal }
     return requestWithin(env.clock, limits, (signal) => client.call({ method: 'PATCH', path, body, signal }))
   }
