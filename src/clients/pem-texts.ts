@@ -4,7 +4,7 @@ import { createSecureContext } from 'node:tls'
 import { pemOf, type Pem } from '../system/pem.ts'
 
 export const PEM_TEXTS =
-  'the first three are PEM texts, not paths, and key is that of cert, without a passphrase'
+  'the first three are PEM texts, not paths, and key is that of the first certificate in cert, without a passphrase'
 
 export function hasPemTexts(tls: object): boolean {
   const { ca, cert, key } = tls as Readonly<Record<string, Pem | undefined>>
