@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import { candidateTag, checkDialect, dialects, newGuid, tagOf, timeoutOf } from './dialects.ts'
+import { candidateTag, checkDialect, dialectAmong, dialects, newGuid, tagOf, timeoutOf } from './dialects.ts'
 
 const uuid = '6ba7b810-9dad-41d1-80b4-00c04fd430c8'
 
@@ -84,4 +84,11 @@ describe('a candidate of one dialect', () => {
     checkDialect(dialects.kazoo, [latch, lock, kazoo], kazoo)
     checkDialect(dialects['curator-latch'], ['billing', latch], latch)
   })
+})
+
+it('an observer reads another dialect only if its own has no candidate', () => {
+  const [latch, kazoo] = [`_c_${uuid}-latch-0000000002`, 'a__lock__0000000003']
+  expect(dialectAmong([latch], dialects.kazoo).name).toBe('curator-latch')
+  expect(dialectAmong([latch, kazoo], dialects.kazoo).name).toBe('kazoo')
+  expect(dialectAmong(['notes'], dialects.kazoo).name).toBe('kazoo')
 })

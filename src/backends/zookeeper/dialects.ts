@@ -93,6 +93,12 @@ export function checkDialect(own: Dialect, children: readonly string[], ownChild
   }
 }
 
+/** The dialect of the candidates among these children. `own` comes first, and also holds if there are none. */
+export function dialectAmong(children: readonly string[], own: Dialect): Dialect {
+  const isUsed = (each: Dialect): boolean => children.some((child) => each.numberOf(child) < Infinity)
+  return [own, ...Object.values(dialects)].find(isUsed) ?? own
+}
+
 /** The unit of the timeout in a guid, in ms. */
 const TIMEOUT_STEP_MS = 10
 

@@ -11,7 +11,7 @@ import type { ClientEvents, ZooKeeperClient } from '../../clients/zookeeper/clie
 import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-codes.ts'
 import { endError, refusalOf } from '../../clients/zookeeper/refusals.ts'
 import { LeaderNews } from '../leader-news.ts'
-import { tagOf, type Dialect } from './dialects.ts'
+import { dialectAmong, tagOf, type Dialect } from './dialects.ts'
 import { strayText } from './stray.ts'
 
 /** Reads one election for one observer. */
@@ -83,9 +83,10 @@ class Observation {
 
   async #read(client: ZooKeeperClient): Promise<LeaderRecord | undefined> {
     this.#unwatch()
-    const { dialect, tokenBase } = this.#host.options
+    const { dialect: own, tokenBase } = this.#host.options
     const parent = electionPath(this.#election)
     const [, children] = await Promise.all([client.sync('/'), this.#children(client, parent)])
+    const dialect = dialectAmong(children, own)
     const [name] = dialect.order(children)
     if (name === undefined) return undefined
     const path = `${parent}/${name}`
