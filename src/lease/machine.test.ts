@@ -90,6 +90,31 @@ describe('a candidate', () => {
     expect(the(m.timer('look'), 'write')).toMatchObject({ expect: 5, next: { transitions: 5 } })
   })
 
+  it.each([
+    ['its own', own],
+    ['a released one', free],
+  ])('waits for the lease of the last holder if an earlier record is restored: %s', (_, earlier) => {
+    const m = machine()
+    const sees = (version: number) =>
+      m.hint({ record: { ...earlier, transitions: 3 }, version, token: BigInt(version) })
+    m.input({ type: 'start' })
+    m.sees(foreign, 5)
+    m.at(500)
+    expect(types(sees(6))).toEqual(['arm'])
+    m.at(500 + SILENCE_MS - 1)
+    expect(types(sees(7))).toEqual(['arm'])
+    m.at(500 + SILENCE_MS)
+    expect(the(m.timer('look'), 'write')).toMatchObject({ expect: 7 })
+  })
+
+  it('takes a released record at once, also after a read of an earlier one', () => {
+    const m = machine()
+    m.input({ type: 'start' })
+    m.sees(foreign, 5)
+    m.hint({ record: { ...free, transitions: 3 }, version: 4, token: 4n })
+    expect(types(m.hint({ record: free, version: 6, token: 6n }))).toContain('write')
+  })
+
   it('waits for the lease in the record, not for its own', () => {
     const m = machine()
     m.input({ type: 'start' })

@@ -16,6 +16,14 @@ export interface Observation<Version> {
     /** The number of edits that were seen more than a lease after that renewal. */
     readonly late: number
   }
+  /** Set if an earlier record has replaced this one, as by a restore. Its holder may not know that. */
+  readonly undone?: Undone
+}
+
+interface Undone {
+  readonly record: LeaseRecord
+  /** When the earlier record was first seen. */
+  readonly sinceMs: number
 }
 
 /** The reports that arrived during a read: none, an unknown change, or a change to this version. */
@@ -37,11 +45,24 @@ export function observe<Version extends VersionValue>(
 ): Observation<Version> {
   if (previous !== null && previous.version === seen.version) return previous
   const { record, version } = seen
-  const next = { record, version, sinceMs: nowMs }
+  const undone = undoneBy(record, previous, nowMs)
+  const next = { record, version, sinceMs: nowMs, ...(undone && { undone }) }
   if (record?.renewTime === undefined || record.renewTime !== previous?.record?.renewTime) return next
   const { renewedMs = previous.sinceMs, late = 0 } = previous.edits ?? {}
   const isLate = record.holder !== '' && nowMs - renewedMs > record.leaseMs
   return { ...next, edits: { renewedMs, late: isLate ? late + 1 : 0 } }
+}
+
+function undoneBy(
+  record: LeaseRecord | null,
+  previous: Observation<VersionValue> | null,
+  nowMs: number,
+): Undone | undefined {
+  if (record === null || previous === null) return undefined
+  const { record: last, undone } = previous
+  if (last !== null && last.holder !== '' && record.transitions < last.transitions)
+    return { record: last, sinceMs: nowMs }
+  return undone !== undefined && record.transitions < undone.record.transitions ? undone : undefined
 }
 
 export interface Claimant extends Identity, ClockBounds {
@@ -53,7 +74,14 @@ export interface Claimant extends Identity, ClockBounds {
 
 /** How long until exactly this version may be replaced; 0: now. */
 export function waitBeforeTakeoverMs(seen: Observation<VersionValue>, self: Claimant, nowMs: number): number {
-  const { record, sinceMs } = seen
+  return Math.max(leftMs(seen, self, nowMs), seen.undone === undefined ? 0 : leftMs(seen.undone, self, nowMs))
+}
+
+function leftMs(
+  { record, sinceMs }: Pick<Observation<VersionValue>, 'record' | 'sinceMs'>,
+  self: Claimant,
+  nowMs: number,
+): number {
   if (record === null || isOwn(record, self)) return 0
   if (record.holder === '') {
     if (record.preferred === undefined || record.preferred === self.id) return 0
