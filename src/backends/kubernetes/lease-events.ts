@@ -4,8 +4,8 @@ import type { BackendEnv } from '../backend.ts'
 import { requestWithin } from '../request-within.ts'
 import { answerWithin } from '../settled.ts'
 import type { ApiClient } from './api-client.ts'
-import { ApiFailure } from './api-failure.ts'
 import { microTime, secondsTime, type LockFormat } from './lock-format.ts'
+import { lacksRight } from './refusals.ts'
 
 /** The objects that events are about. */
 export interface LockTarget {
@@ -27,7 +27,7 @@ export interface LeaseEventAbout {
 
 const ATTEMPT_MS = 5000
 /** Further events are dropped and reported, so that an election that changes often does not fill etcd. */
-const WAITING_MAX = 8
+const WAITING_MAX = 100
 
 export class LeaseEvents {
   readonly #options: LeaseEventsOptions
@@ -62,11 +62,10 @@ export class LeaseEvents {
     try {
       await requestWithin(env.clock, limits, (signal) => client.call({ method: 'POST', path, body, signal }))
     } catch (cause) {
-      const isForbidden = cause instanceof ApiFailure && cause.status === 403
       const why = messageOf(cause)
       this.#report(
         about,
-        new Error(`${why}${isForbidden ? ' (the Role needs: events, create)' : ''}`, { cause }),
+        new Error(`${why}${lacksRight.test(why) ? ' (the Role needs: events, create)' : ''}`, { cause }),
       )
     }
   }

@@ -244,7 +244,7 @@ describe('events', () => {
     const { client, env, clock, asked, failures, last } = stage()
     const events = new LeaseEvents({ client, env, namespace: 'jobs', format: lockFormats.lease })
     const about = { candidateId: 'a', lease: 'billing' }
-    for (let count = 0; count < 10; count++)
+    for (let count = 0; count < 102; count++)
       events.tell(about, count % 2 === 0 ? 'became leader' : 'stopped leading')
     await clock.advanceAsync(0)
     expect(asked).toHaveLength(1)
@@ -258,7 +258,7 @@ describe('events', () => {
         involvedObject: { kind: 'Lease', name: 'billing' },
       },
     })
-    last().answer(new ApiFailure(403, 'no'))
+    last().answer(new ApiFailure(403, 'User "app" cannot create resource "events"'))
     await clock.advanceAsync(0)
     expect(String(failures.at(-1)?.error)).toContain('events, create')
     expect(last().request.body).toMatchObject({ message: 'a stopped leading' })

@@ -21,7 +21,7 @@ interface Refused extends Target {
  * The text of the authorizer for a user without the right. Quotas, webhooks, policies and a namespace that is being
  * deleted also cause a 403. A Role does not help there, nor without credentials.
  */
-const lacksRight = /User "(?!system:anonymous")[^"]*" cannot /
+export const lacksRight = /User "(?!system:anonymous")[^"]*" cannot /
 
 const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
   400: invalid,
