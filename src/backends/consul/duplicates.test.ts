@@ -14,13 +14,17 @@ it.each([
     await elected
     return clock.monotonicMs() - startMs < endMs ? [{ id: 'old', name: namePrefixOf(candidate) }] : []
   }
+  const report = vi.fn()
   const candidate = {
     ...{ candidateId: 'a', prefix: 'mandate', processId: 'own', ttlMs: 10_000 },
-    ...{ sessionList: { read: sessions }, api: { leader: async () => 'server' }, env: { clock } },
+    ...{ sessionList: { read: sessions }, api: { leader: async () => 'server' }, env: { clock, report } },
   } as unknown as Candidate
   const waiting = waitForOthers(candidate, undefined, {}).then(() => 'free', String)
   await clock.advanceAsync(30_000)
   expect(await waiting).toContain(outcome)
+  expect(report.mock.calls.map(([{ error }]) => String(error))).toEqual([
+    expect.stringContaining("has, or had, the id 'a': waiting up to 22 s"),
+  ])
 })
 
 it('candidates that begin together read the sessions once, even if the first gives up', async () => {

@@ -3,6 +3,7 @@ import type { SessionInfo } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { duplicateId } from '../../errors.ts'
 import type { BackendEnv, Cancellable } from '../backend.ts'
+import { idInUse } from '../session/failures.ts'
 import { pause, settledOrAborted } from '../settled.ts'
 import { SharedReads } from './shared-reads.ts'
 
@@ -58,13 +59,15 @@ export async function waitForOthers(
         (ownIndex === undefined || each.createIndex < ownIndex),
     )
     if (other === undefined) return ownIndex
+    // Consul may keep a session for twice its time to live.
+    const keptMs = 2 * (other.ttlMs ?? ttlMs) + 2000
+    if (leader === undefined) env.report(idInUse(candidateId, keptMs))
     // A new leader of the servers renews every session. So the wait begins when that leader is first seen.
     const present = await api.leader(call)
     if (present !== leader) fromMs = env.clock.monotonicMs()
     leader = present
     const waitedMs = askedMs - fromMs
-    // Consul may keep a session for twice its time to live.
-    if (waitedMs > 2 * (other.ttlMs ?? ttlMs) + 2000)
+    if (waitedMs > keptMs)
       throw duplicateId(candidateId, waitedMs, ` (Consul session ${other.id} at agent '${other.agent}')`)
     await pause(env.clock, LOOK_MS, signal)
   }

@@ -44,6 +44,7 @@ it('opens a session with another lease under another id, although the first answ
 })
 
 it.each([
+  [5000, false],
   [30_000, false],
   [3_600_000, true],
 ])("a wait of %i ms for an earlier session names the server's clock: %s", async (takenMs, isNamed) => {

@@ -9,7 +9,7 @@ import type {
   SessionRequest,
   SessionTicket,
 } from '../backend.ts'
-import { twoLeases } from '../session/failures.ts'
+import { idInUse, twoLeases } from '../session/failures.ts'
 import type { SessionDriver, SessionEvents, StoreDriver } from '../session/store-driver.ts'
 import { pause, settledOrAborted } from '../settled.ts'
 import type { LivingSession, SeenElection } from './election-table.ts'
@@ -48,6 +48,7 @@ export class DatabaseDriver implements StoreDriver {
   readonly #host: DatabaseHost
   readonly #unanswered: Map<string, string>
   #scope: Promise<string> | undefined
+  #hasJoined = false
 
   constructor({ capabilities, unanswered, ...database }: DatabaseDriverOptions) {
     this.capabilities = capabilities
@@ -92,6 +93,7 @@ export class DatabaseDriver implements StoreDriver {
       const sentAt = env.clock.monotonicMs()
       const takenMs = await this.#host.ask((call) => table.join({ ...session, leaseMs }, call), o)
       if (takenMs <= 0) {
+        this.#hasJoined = true
         ownLeases.set(session.candidateId, leaseMs)
         const history = await this.#host.ask((call) => table.renew(session, call), o)
         this.#host.history.opened(session.id, history, env.clock.monotonicMs())
@@ -106,10 +108,9 @@ export class DatabaseDriver implements StoreDriver {
           during: 'waiting for another election to be closed',
           error: twoLeases(session.candidateId, leaseMs, ownMs),
         })
-      else if (leftMs === Infinity && takenMs > leaseMs) {
-        const message = `another process has, or had, the id '${session.candidateId}': waiting up to ${Math.ceil(takenMs / 1000)} s for its session to end${clockHint(takenMs, leaseMs)}`
-        env.report({ during: 'opening a session', error: new Error(message) })
-      }
+      // A short wait after an earlier session is probably for that one.
+      else if (leftMs === Infinity && (takenMs > leaseMs || !this.#hasJoined))
+        env.report(idInUse(session.candidateId, takenMs, clockHint(takenMs, leaseMs)))
       const pauseMs = Math.min(takenMs, leaseMs / 2, ownMs / 2)
       // Without a renewal, the whole pause passes. Half of it is left for rounding and drift.
       leftMs = takenMs - Math.floor(pauseMs / 2)
