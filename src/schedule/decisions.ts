@@ -289,7 +289,10 @@ export class Decisions {
         new MandateError('DATA_CORRUPT', message, { file: `memo of '${election}'`, offset: 0, reason }),
       )
     }
-    return unknownUntil(this.#damagedAtMs)
+    // The next leader learns of the ticks that ran here only from the new record.
+    const ranHere = this.#options.repeats ? [] : [...this.#newest]
+    const known = ranHere.map(([job, { tick }]) => [job, { tick, token: '0' }] as const)
+    return { ...Object.fromEntries(known), ...unknownUntil(this.#damagedAtMs) }
   }
 
   async #write(from: string | null, ticks: Ticks, { token }: Leadership): Promise<void> {

@@ -377,8 +377,14 @@ describe('a schedule', () => {
     expect(await run(second, process.clock.wallMs())).toBe('ran')
     await cluster.advance(HOUR_MS)
     text = null
-    expect(await run(second, process.clock.wallMs())).toBe('ran')
+    const late = process.clock.wallMs()
+    expect(await run(second, late)).toBe('ran')
+    text = null
+    expect(await run(second, late)).toBeUndefined()
     await cluster.run(second.close())
+    const third = createSchedule({ name: 'other', backend: changed(process.backend, { memo }) })
+    expect(await run(third, late)).toBeUndefined()
+    await cluster.run(third.close())
     await end()
   })
 
