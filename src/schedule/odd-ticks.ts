@@ -15,8 +15,8 @@ export class OddTicks {
   /** For each job, its latest tick below `SMALL_TICK`. */
   readonly #smallTicks = new Map<string, number>()
   readonly #jobsAhead = new Set<string>()
-  /** For each job, the last question of node-cron. */
-  readonly #asked = new Map<string, { readonly tick: number; readonly atMs: number }>()
+  /** The jobs for which node-cron has asked at its latest tick. `atMs` is the time of the first question. */
+  #asked = { tick: NaN, atMs: 0, jobs: new Set<string>() }
   readonly #sharedNames = new Set<string>()
 
   constructor(env: BackendEnv) {
@@ -35,9 +35,12 @@ export class OddTicks {
   /** node-cron asks once for each tick of a task, so a second question comes from another task. */
   checkTask(job: string, tick: number): void {
     this.check(job, tick)
-    const [before, atMs] = [this.#asked.get(job), this.#env.clock.monotonicMs()]
-    this.#asked.set(job, { tick, atMs })
-    if (before?.tick !== tick || atMs - before.atMs > AT_ONCE_MS || this.#sharedNames.has(job)) return
+    const atMs = this.#env.clock.monotonicMs()
+    if (tick !== this.#asked.tick || atMs - this.#asked.atMs > AT_ONCE_MS)
+      this.#asked = { tick, atMs, jobs: new Set() }
+    const isShared = this.#asked.jobs.has(job)
+    this.#asked.jobs.add(job)
+    if (!isShared || this.#sharedNames.has(job) || this.#sharedNames.size === JOBS_REPORTED_MAX) return
     this.#sharedNames.add(job)
     const problem = 'is due for several tasks with this name, and only one of them runs'
     this.#report(job, tick, `${problem}: give each task a name of its own, and schedule it once`)
