@@ -86,9 +86,9 @@ describe('a candidate of one dialect', () => {
   })
 })
 
-it('an observer reads another dialect only if its own has no candidate', () => {
+it('an observer reads the dialect of the oldest candidate', () => {
   const [latch, kazoo] = [`_c_${uuid}-latch-0000000002`, 'a__lock__0000000003']
   expect(dialectAmong([latch], dialects.kazoo).name).toBe('curator-latch')
-  expect(dialectAmong([latch, kazoo], dialects.kazoo).name).toBe('kazoo')
+  expect(dialectAmong([kazoo, latch], dialects.kazoo).name).toBe('curator-latch')
   expect(dialectAmong(['notes'], dialects.kazoo).name).toBe('kazoo')
 })

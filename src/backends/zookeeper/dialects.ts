@@ -93,10 +93,11 @@ export function checkDialect(own: Dialect, children: readonly string[], ownChild
   }
 }
 
-/** The dialect of the candidates among these children. `own` comes first, and also holds if there are none. */
+/** The dialect of the oldest candidate among these children, because `checkDialect` refuses the others. By default `own`. */
 export function dialectAmong(children: readonly string[], own: Dialect): Dialect {
-  const isUsed = (each: Dialect): boolean => children.some((child) => each.numberOf(child) < Infinity)
-  return [own, ...Object.values(dialects)].find(isUsed) ?? own
+  const oldest = (each: Dialect): number =>
+    children.reduce((least, child) => Math.min(least, each.numberOf(child)), Infinity)
+  return Object.values(dialects).reduce((best, each) => (oldest(each) < oldest(best) ? each : best), own)
 }
 
 /** The unit of the timeout in a guid, in ms. */
