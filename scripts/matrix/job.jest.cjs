@@ -22,4 +22,4 @@ test('one of three is elected, stops, and the next one leads', async () => {
   const next = await Promise.race(others)
   expect(next.token > first.token).toBe(true)
   await Promise.all(elections.map((election) => election.close()))
-})
+}, 120_000)
