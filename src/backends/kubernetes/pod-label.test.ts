@@ -160,7 +160,7 @@ describe('the label of the pod', () => {
     label.add({})
     await clock.advanceAsync(0)
     for (const pauseMs of [1000, 2000]) {
-      last().answer(new ApiFailure(403, 'no'))
+      last().answer(new ApiFailure(403, 'User "app" cannot patch resource "pods/status"'))
       await clock.advanceAsync(pauseMs)
     }
     expect(values()).toEqual(['leader', 'leader', 'leader'])
@@ -309,7 +309,7 @@ describe('the label of a predecessor', () => {
     await clock.advanceAsync(12_000)
     led.abort()
     await clock.advanceAsync(60_000)
-    expect(values()).toEqual([null, null])
+    expect(values()).toEqual(['read', 'read'])
     expect(failures.map(({ error }) => String(error))).toEqual([
       expect.stringContaining('jobs/web-2 may still'),
     ])

@@ -14,6 +14,7 @@ import { answerWithin, pause } from '../settled.ts'
 import type { ApiClient } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
 import type { Label } from './leader-label.ts'
+import { lacksRight } from './refusals.ts'
 import { labelRoleFor } from './role.ts'
 
 export interface PodLabelOptions {
@@ -87,7 +88,7 @@ export class PodLabel {
     if (pod === undefined || pod === own || podIn(self) !== own) return
     for (let attempt = 1; !led.aborted; attempt++) {
       try {
-        await this.#patch(null, pod)
+        await this.#removeLeftOver(pod)
         return
       } catch (error) {
         // 404: the pod is gone.
@@ -141,7 +142,7 @@ export class PodLabel {
     while (this.#written !== this.#wanted && !signal.aborted) {
       const wanted = this.#wanted
       try {
-        await (wanted === null && !this.#mayHaveSet ? this.#removeLeftOver() : this.#patch(wanted, pod))
+        await (wanted === null && !this.#mayHaveSet ? this.#removeLeftOver(pod) : this.#patch(wanted, pod))
         this.#written = wanted
         this.#hasWorked = true
         this.#mayHaveSet = wanted !== null
@@ -183,8 +184,8 @@ export class PodLabel {
   }
 
   /** Leaves another value of the key as it is, and reports it. */
-  async #removeLeftOver(): Promise<void> {
-    const { env, pod, label } = this.#options
+  async #removeLeftOver(pod: string): Promise<void> {
+    const { env, label } = this.#options
     // An empty patch reads the pod without the right to get it.
     const found = ((await this.#send({}, pod)) as Pod).metadata?.labels?.[label.key]
     if (found === label.value) await this.#patch(null, pod)
@@ -210,7 +211,7 @@ export class PodLabel {
     const { namespace } = this.#options
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
-      403: `\nThis Role allows it:\n${labelRoleFor(namespace)}`,
+      403: lacksRight.test(why) ? `\nThis Role allows it:\n${labelRoleFor(namespace)}` : '',
       404: this.#hasWorked ? '' : '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',
     }
     const hint = cause instanceof ApiFailure ? (hints[cause.status] ?? '') : ''
