@@ -80,6 +80,7 @@ describe('with certificates', () => {
     )
     const swapped = { ...tls, certFile: tls.keyFile, keyFile: tls.certFile }
     expect(() => credentialsOf({ tls: swapped })).toThrow('they may be swapped')
+    expect(() => credentialsOf({ tls: { ...tls, keyFile: tls.certFile } })).toThrow('is no key in PEM')
     const { keyFile } = authority.issue('b')
     expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow(
       'does not belong to the first certificate',

@@ -92,7 +92,11 @@ export async function storedLog(
     return failed('data', error)
   }
   // A replica with `discover` has a folder for the log of its cluster.
-  const names = await readdir(dataDir).catch(() => [])
+  const names = await readdir(dataDir).catch((error: unknown) =>
+    (error as NodeJS.ErrnoException).code === 'EACCES' ? undefined : [],
+  )
+  if (names === undefined)
+    return bad('data', `${dataDir} cannot be read (EACCES)`, 'run this as the user of the peer')
   const logs = ['', ...names.filter((name) => name.startsWith('cluster-'))].map((name) =>
     join(dataDir, name, 'log'),
   )

@@ -58,6 +58,7 @@ const stampOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${
 const OPENSSL_FIXES = [
   ['bad decrypt', 'the key has a passphrase; remove it with `openssl pkey`'],
   ['no start line', 'the first must be a certificate in PEM, and the second its key; they may be swapped'],
+  ['DECODER routines', 'the second is no key in PEM; if it is base64, as in a Secret, decode it'],
   ['key values mismatch', 'the key does not belong to the first certificate; authorities follow that one'],
 ] as const
 
