@@ -39,6 +39,8 @@ describe('secrets in a text', () => {
     ['redis://r?password=@ssw0rd', 'redis://r?password=***'],
     ['etcd://root:a/b@c?d@127.0.0.1:2379', 'etcd://root:***@127.0.0.1:2379'],
     ['https://h/x?user=a&access_token=abc&page=2', 'https://h/x?user=a&access_token=***&page=2'],
+    ['https://h/c?sp=rw&sig=a%2Bb', 'https://h/c?sp=rw&sig=***'],
+    ['Endpoint=h;SharedAccessSignature=sv=1&sig=abc', 'Endpoint=h;SharedAccessSignature=***&sig=***'],
     ['host=db user=app password=hunter2 port=5432', 'host=db user=app password=*** port=5432'],
     ['{"user":"a","password":"hunter2"}', '{"user":"a","password":"***"}'],
     ["{ apiKey: 'hunter2', ttl: 5 }", "{ apiKey: '***', ttl: 5 }"],

@@ -20,7 +20,7 @@ export function refusedSecret(what: string): string {
 export const hidden = '***'
 
 const secretWords =
-  /^([a-z]*pass(word|wd|phrase)s?|pass|pwd|secrets?|tokens?|auth(orization)?|credentials?|bearer|cookie|(api|access|account|master|private|secret|signing)-?key)$/
+  /^([a-z]*pass(word|wd|phrase)s?|pass|pwd|secrets?|tokens?|auth(orization)?|credentials?|bearer|cookie|sig(nature)?|(api|access|account|master|private|secret|signing)-?key)$/
 /** As in `secretFile` and `tokenBase`, which are not secrets. */
 const harmlessEndings = ['file', 'path', 'base', 'scope']
 

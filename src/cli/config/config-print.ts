@@ -76,8 +76,8 @@ function figureRows(backend: BackendDescription, leaseMs = defaultLeaseMs(backen
 
 /** One row for each value of the description. A list of plain values is one value. */
 function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
-  // In the options of a module, `key` and `pfx` may hold a private key.
-  if (isSecretName(key.split('.').at(-1) ?? '') || /^backend\.options\.(.*\.)?(key|pfx)$/i.test(key))
+  // In the options of a module, `pfx` and each name that ends in `key` may hold a secret.
+  if (isSecretName(key.split('.').at(-1) ?? '') || /^backend\.options\..*(key|pfx)$/i.test(key))
     return [{ key, value: hidden, source }]
   if (key === 'backend.url') return [{ key, value: hideSecretsOfUrl(String(value)), source }]
   const isLeaf = Array.isArray(value) ? !value.some(isObject) : !isObject(value)
