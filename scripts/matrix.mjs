@@ -219,7 +219,7 @@ const runtimeSteps = [
   ...NODE_VERSIONS.map((version) => ({ name: `Node.js ${version}`, check: () => onNode(version) })),
   { name: "yarn 4 with Plug'n'Play", check: withPlugAndPlay },
 ]
-/** Those from git take longest, so they come first. */
+/** Installs from git take longest, so they come first. */
 const managerSteps = ['git', 'tarball'].flatMap((source) =>
   Object.entries(MANAGERS).map(([name, add]) => ({
     name: `${name}, ${source}`,

@@ -49,7 +49,7 @@ export function watchQuorum(
       if (told !== undefined && view !== undefined) say('the peers have a quorum')
       if (view !== undefined) told = undefined
     } else if (told?.line !== withoutRoles(line) || nowMs - told.atMs >= repeatAfterMs) {
-      // The hint is for a peer that is missing.
+      // The hint says how to become a peer, which only helps if one is missing.
       const mayBeMissing = view?.noCluster !== undefined || view?.silent.some(mayBeDown) === true
       say(hint !== undefined && mayBeMissing ? `${line}. ${hint}` : line)
       told = { line: withoutRoles(line), atMs: nowMs }

@@ -16,7 +16,7 @@ export interface Observation<Version> {
     /** The number of edits that were seen more than a lease after that renewal. */
     readonly late: number
   }
-  /** Set if an earlier record has replaced this one, as by a restore. Its holder may not know that. */
+  /** The record that a restore has overwritten with an older copy. Its holder may still lead. */
   readonly undone?: Undone
 }
 

@@ -6,10 +6,10 @@ import { AHEAD_MAX_MS } from './ticks.ts'
 const SMALL_TICK = 400
 /** A program may generate the names of its jobs. */
 const JOBS_REPORTED_MAX = 10
-/** node-cron asks for all tasks of a tick at once. A clock that is set back makes it ask again later. */
+/** Two calls for one tick within this time come from two tasks. Later ones may come from a clock that was set back. */
 const AT_ONCE_MS = 500
 
-/** Reports ticks that may not run as the program expects. They are not refused, because rising counters work. */
+/** Warns of small ticks that fall, of ticks far ahead, and of tasks that share a name. Refuses none of them. */
 export class OddTicks {
   readonly #env: BackendEnv
   /** For each job, its latest tick below `SMALL_TICK`. */

@@ -183,10 +183,10 @@ export class PodLabel {
     })
   }
 
-  /** Leaves another value of the key as it is, and reports it. */
+  /** Removes the label if it has the leader's value. Any other value stays, and is reported. */
   async #removeLeftOver(pod: string): Promise<void> {
     const { env, label } = this.#options
-    // An empty patch reads the pod without the right to get it.
+    // An empty patch returns the pod, so the Role needs no `get`.
     const found = ((await this.#send({}, pod)) as Pod).metadata?.labels?.[label.key]
     if (found === label.value) await this.#patch(null, pod)
     else if (typeof found === 'string') {
