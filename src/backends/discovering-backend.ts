@@ -19,7 +19,7 @@ import { discoveringDriver } from './raft/discovery.ts'
 import { ownPlace, problemOfListener } from './raft/own-place.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import type { RaftBackend } from './raft/raft-backend.ts'
-import { strayBlank, warningOnce } from './option-warnings.ts'
+import { oddDataDir, warningOnce } from './option-warnings.ts'
 import { warn } from './warn.ts'
 
 const EXPECT_MAX = 15
@@ -135,7 +135,7 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
     )
     return driver
   }
-  const backend = defineBackend(warningOnce([strayBlank('dataDir', options.dataDir ?? '')], create), {
+  const backend = defineBackend(warningOnce(oddDataDir(options.dataDir), create), {
     timing,
     defaultCandidateId: expect === undefined ? undefined : self,
     clock: options.clock ?? systemClock({ onClockStep: options.onClockStep ?? 'lose' }),

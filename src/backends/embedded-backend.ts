@@ -16,7 +16,7 @@ import type { EmbeddedBackend } from './embedded/cluster-view.ts'
 import type { EmbeddedDriver } from './embedded/embedded-driver.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
 import { peerEdges, type PeerEdges } from './embedded/peer-edges.ts'
-import { strayBlank, warningOnce } from './option-warnings.ts'
+import { oddDataDir, warningOnce } from './option-warnings.ts'
 
 interface Typed {
   readonly type: string
@@ -60,7 +60,7 @@ export function embeddedBackend<
   const paths = absolutePaths(options)
   let driver!: EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
   const backend = defineBackend<G>(
-    warningOnce([strayBlank('dataDir', options.dataDir ?? '')], (env) => {
+    warningOnce(oddDataDir(options.dataDir), (env) => {
       const edgeEnv = { cluster: id.whole, heartbeatMs: timing.heartbeatMs, env }
       const edges = peerEdges({ ...options, ...paths, peers }, wire, edgeEnv)
       const { firstAmong } = id

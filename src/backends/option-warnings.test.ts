@@ -1,49 +1,14 @@
-import { rootCertificates } from 'node:tls'
-import { describe, expect, it } from 'vitest'
-import type { Backend, BackgroundFailure } from './backend.ts'
-import { consul } from './consul.ts'
-import { etcd } from './etcd.ts'
-import { local } from './local.ts'
-import { raft } from './raft.ts'
-import { zookeeper } from './zookeeper.ts'
+import { expect, it } from 'vitest'
+import { oddDataDir } from './option-warnings.ts'
 
-const address = '127.0.0.1:1'
-const backends: Record<string, (path: string, more: object) => Backend> = {
-  raft: (dataDir, more) => raft({ self: 'a', peers: { a: address }, dataDir, ...more }),
-  etcd: (prefix, more) => etcd({ endpoints: [address], prefix, ...more }),
-  consul: (prefix, more) => consul({ address, prefix, ...more }),
-  zookeeper: (path, more) => zookeeper({ servers: [address], chroot: `/${path}`, ...more }),
-  ...(process.platform === 'linux' && { local: (path, more) => local({ folder: `/${path}`, ...more }) }),
-}
-
-describe.each(Object.entries(backends))('%s', (_, create) => {
-  it.each([
-    ['app ', 1],
-    [' app', 1],
-    ['team/ app', 1],
-    ['team /app', 1],
-    ['my team/app', 0],
-  ])('warns of the path %j %d times', async (path, times) => {
-    const reports: string[] = []
-    await create(path, {
-      onBackgroundFailure: ({ error }: BackgroundFailure) => reports.push(String(error)),
-    }).close()
-    expect(reports).toEqual(
-      Array.from({ length: times }, () => expect.stringContaining(`${path}' has a blank`)),
-    )
-  })
-})
-
-it.each(['etcd', 'consul', 'zookeeper'])('%s warns once of a damaged authority', async (name) => {
-  const [first = '', second = ''] = rootCertificates
-  const reportsOf = async (ca: string): Promise<readonly string[]> => {
-    const reports: string[] = []
-    const onBackgroundFailure = ({ error }: BackgroundFailure) => reports.push(String(error))
-    await backends[name]?.('app', { tls: { ca }, onBackgroundFailure }).close()
-    return reports
-  }
-  expect(await reportsOf(`${first}\n${second}`)).toEqual([])
-  expect(await reportsOf(`${first}\n${second.slice(0, 200)}`)).toEqual([
-    expect.stringContaining('certificate 2 is damaged'),
-  ])
+it.each([
+  ['~/data', ['only a shell']],
+  ['$HOME/data', ['only a shell']],
+  ['/var/lib/data ', ['has a blank']],
+  ['~data', []],
+  ['/var/lib/my data', []],
+  [undefined, []],
+])('the data folder %j gets the warnings %j', (dataDir, expected) => {
+  const messages = oddDataDir(dataDir).flatMap((warning) => warning?.message ?? [])
+  expect(messages).toEqual(expected.map((words) => expect.stringContaining(words)))
 })

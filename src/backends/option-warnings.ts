@@ -28,6 +28,18 @@ export function strayBlank(option: string, value: string): Warning {
   return new MandateError('INVALID_OPTIONS', message, { option, value })
 }
 
+export const oddDataDir = (value = ''): readonly Warning[] => [
+  strayBlank('dataDir', value),
+  shellPath('dataDir', value),
+]
+
+/** A path that was written for a shell. The commands have their own warning, and pass on absolute paths. */
+function shellPath(option: string, value: string): Warning {
+  if (!/^(~(\/|$)|\$)/.test(value)) return undefined
+  const message = `${option} '${value}' is below the current folder, because only a shell replaces ~ and variables: stop this peer, move its data, and write the whole path`
+  return new MandateError('INVALID_OPTIONS', message, { option, value })
+}
+
 /** An authority that OpenSSL skips. Connections fail only when the servers get certificates of that one. */
 export function damagedAuthority(
   tls: boolean | { readonly ca?: Pem | readonly Pem[] | undefined } | undefined,
