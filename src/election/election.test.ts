@@ -77,6 +77,7 @@ describe('an election', () => {
     )
     await expect(election.current(misspelt)).rejects.toThrow(/option timeout .* one of signal/)
     expect(() => election.observe(misspelt)).toThrow(/option timeout .* one of signal/)
+    expect(() => election.observe((() => undefined) as never)).toThrow(/for await/)
     await election.close()
   })
 

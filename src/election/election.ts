@@ -10,7 +10,7 @@ import { checkLeadOptions, leadUntilDone } from './lead.ts'
 import type { AnyWork, LeadOptions, Work } from './lead.ts'
 import { currentState, statesOf } from './observe.ts'
 import type { ElectionState, StateSource } from './observe.ts'
-import { checkCallback, electionSettings, signalOf } from './options.ts'
+import { checkCallback, electionSettings, invalid, signalOf } from './options.ts'
 import type { ElectionOptions, ElectionSettings } from './options.ts'
 import { linkSignals } from './waiting.ts'
 import { MandateError, isMandateError } from '../errors.ts'
@@ -153,6 +153,8 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   }
 
   readonly observe = (o: Cancellable = {}): AsyncIterable<ElectionState<G>> => {
+    if (typeof o === 'function')
+      throw invalid('options', o, 'no callback: write `for await (const state of election.observe())`')
     const signal = signalOf(o)
     this.#refuseIfClosed()
     return statesOf(this, signal) as AsyncIterable<ElectionState<G>>

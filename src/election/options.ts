@@ -144,7 +144,7 @@ function checkBackend(backend: unknown): void {
   if (!isOne) throw invalid('backend', typeof backend, 'what raft(), memory() or another backend returned')
 }
 
-function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
+export function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
   const message = `option ${option} is not valid; expected ${expected}`
   return new MandateError('INVALID_OPTIONS', message, { option, value, expected })
 }
