@@ -12,7 +12,7 @@ it.each([
   '"postgres://app:hunter2@db/app"',
 ])('warns of the password in %s, without repeating it', (name) => {
   const warnings = misleadingName(name)
-  expect(warnings).toEqual([expect.stringContaining('write --backend')])
+  expect(warnings).toEqual([expect.stringContaining('MANDATE_BACKEND')])
   expect(warnings.join()).not.toContain('hunter2')
   expect(misleadingName('https://example.com:8443/feed?auth=none')).toEqual([])
 })

@@ -18,7 +18,7 @@ export function misleadingName(name = ''): readonly string[] {
   const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
   if (hasLogin(url) || /rediss?:\/\/.+@|[?&]password=/i.test(url) || hideSecrets(url, {}) !== url)
     return [
-      'the election name is a URL with a password, and names are stored and shown: if it is the backend, write --backend before it',
+      'the election name is a URL with a password, and names are stored and shown: if it is the backend, put it into MANDATE_BACKEND',
     ]
   if (!/^[\s"']|[\s"']$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/.test(name) || holdsControl(name)) return []
   const shown = JSON.stringify(name).replaceAll(

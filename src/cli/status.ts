@@ -29,6 +29,7 @@ import {
   openReader,
   silence,
 } from './reader.ts'
+import { hideSecrets } from './secrets.ts'
 import { print, printJson, tell } from './streams.ts'
 import { table } from './table.ts'
 
@@ -269,7 +270,7 @@ function electionTable(elections: readonly ElectionReport[], isModeUnknown: bool
   return table(
     ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
     elections.map((election) => [
-      election.name,
+      hideSecrets(election.name),
       election.leader?.id ?? '-',
       election.leader === null ? '-' : markOf(election.leader),
       election.state,

@@ -23,6 +23,11 @@ test('a table has one row for each leader; JSON has the id as it is', async ({ s
   expect(JSON.parse(json.stdout)).toMatchObject({ elections: [{ leader: { id } }] })
 })
 
+test('a table hides the password of a URL that was given as the name', async ({ stage }) => {
+  const { stdout } = await stage.finish(['status', 'postgres://app:hunter2@db/app', '--backend', 'memory://'])
+  expect(stdout).toContain('postgres://app:***@db/app')
+})
+
 test('the output of a health command is one line of the log', async ({ stage }) => {
   const says = String.raw`printf 'down\033]0;x\007' >&2; exit 1`
   const flags = ['--health', says, '--health-interval', '100ms', '--wait', '1500ms']
