@@ -407,6 +407,19 @@ describe('a schedule', () => {
     await end()
   })
 
+  it('reports once that a job has stopped because its ticks changed from ms to seconds', async () => {
+    const { cluster, start, end } = replicasOf('store')
+    const { process } = start('a')
+    for (const unitMs of [1, 1000]) {
+      const schedule = createSchedule({ name: 'other', backend: process.backend })
+      for (const later of [0, 1])
+        await cluster.run(schedule.run('report', process.clock.wallMs() / unitMs + later, () => 'ran'))
+      await cluster.run(schedule.close())
+    }
+    expect(process.failures.map(({ error }) => String(error))).toEqual([expect.stringContaining('far below')])
+    await end()
+  })
+
   it('repeats a job once that returns after each leadership', async () => {
     const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
     const { schedule } = start('a')
