@@ -20,7 +20,8 @@ describe('a variable that is not a setting is reported', () => {
     expect(misspelt('MANDATE_ID')).toEqual([
       'the variable MANDATE_ID has no effect: to name this candidate, set MANDATE_CANDIDATE_ID',
     ])
-    expect(misspelt('MANDATE_ID', 'MANDATE_ELECTION', 'MANDATE_TOKEN')).toEqual([])
+    expect(misspelt('MANDATE_ID', 'MANDATE_ELECTION')).toHaveLength(1)
+    expect(misspelt('MANDATE_ID', 'MANDATE_ELECTION', 'MANDATE_TOKEN', 'MANDATE_TOKEN_SCOPE')).toEqual([])
   })
 
   test('MANDATE_TOKEN outside of `run`, and a port that Kubernetes has not set', () => {

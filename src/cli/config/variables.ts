@@ -47,17 +47,19 @@ export const leadershipVariables = [
 const ofKubernetes =
   /^\w+(_SERVICE_(HOST|PORT(_\w+)?)=|_PORT_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?=|_PORT=(tcp|udp|sctp):)/
 
-/** What users mean by the variables that `run` sets for its command. */
+/** What users mean by variables that are no settings. */
 const mistakenFor: Environment = {
   MANDATE_ID: 'to name this candidate, set MANDATE_CANDIDATE_ID',
   MANDATE_TOKEN: 'to protect the HTTP port, set MANDATE_HTTP_TOKEN',
+  MANDATE_TTL: 'for the lease, set MANDATE_LEASE',
+  MANDATE_ELECTION_NAMESPACE: 'set MANDATE_BACKEND=k8s://NAMESPACE',
 }
 
 /** A warning for each variable that begins like ours and is not a setting. `settings`: the variables of all flags. */
 export function misspeltVariables(env: Environment, settings: readonly string[]): readonly string[] {
   const meantOnes = [...settings, ...secretVariables]
-  // Inside of `run` all of them are set. Without the others, a user takes one for a setting.
-  const isInherited = env['MANDATE_ELECTION'] !== undefined
+  // Inside of `run` the scope or the rank is set. Elsewhere a user takes one of its variables for a setting.
+  const isInherited = (env['MANDATE_TOKEN_SCOPE'] ?? env['MANDATE_RANK']) !== undefined
   const known = [...meantOnes, ...leadershipVariables.filter((name) => isInherited || !(name in mistakenFor))]
   return Object.keys(env)
     .filter(
