@@ -29,6 +29,7 @@ export type {
 export { rankOf, type AdvisoryRank } from './advisory-rank.ts'
 export { isSignal, signalIn } from './call-signal.ts'
 export { allowManyListeners } from './many-listeners.ts'
+export { oddName } from './odd-names.ts'
 export {
   checkCandidacy,
   checkCandidateId,

@@ -19,7 +19,8 @@ import { discoveringDriver } from './raft/discovery.ts'
 import { ownPlace, problemOfListener } from './raft/own-place.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import type { RaftBackend } from './raft/raft-backend.ts'
-import { oddDataDir, warningOnce } from './option-warnings.ts'
+import { oddDataDir } from './odd-names.ts'
+import { warningOnce } from './option-warnings.ts'
 import { warn } from './warn.ts'
 
 const EXPECT_MAX = 15

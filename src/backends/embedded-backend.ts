@@ -16,7 +16,8 @@ import type { EmbeddedBackend } from './embedded/cluster-view.ts'
 import type { EmbeddedDriver } from './embedded/embedded-driver.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
 import { peerEdges, type PeerEdges } from './embedded/peer-edges.ts'
-import { oddDataDir, warningOnce } from './option-warnings.ts'
+import { oddDataDir } from './odd-names.ts'
+import { warningOnce } from './option-warnings.ts'
 
 interface Typed {
   readonly type: string

@@ -13,7 +13,8 @@ import { LocalDriver, localCapabilities } from './local/driver.ts'
 import { hasLineEnd, checkOptions, COMMON_RULES, isWithin } from './option-problems.ts'
 import type { OptionRules } from './option-problems.ts'
 import { defineStore } from './session/define-store.ts'
-import { strayBlank, warningOnce } from './option-warnings.ts'
+import { oddPath } from './odd-names.ts'
+import { warningOnce } from './option-warnings.ts'
 
 export interface LocalOptions {
   /**
@@ -71,7 +72,7 @@ export function local(options: LocalOptions): Backend {
   }
   const { folder, leaseMs = LEASE_DEFAULT_MS } = options
   const timing = { leaseMs, maxClockDrift: 0.001, tickMs: 1 }
-  const create = warningOnce([strayBlank('folder', folder)], (env) => new LocalDriver(folder, env, leaseMs))
+  const create = warningOnce([oddPath('folder', folder)], (env) => new LocalDriver(folder, env, leaseMs))
   return defineStore(create, {
     timing,
     // No other process measures this lease, so steps of the wall clock are harmless.

@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest'
-import { oddDataDir } from './option-warnings.ts'
+import { oddDataDir } from './odd-names.ts'
 
 it.each([
   ['~/data', ['only a shell']],
   ['$HOME/data', ['only a shell']],
-  ['/var/lib/data ', ['has a blank']],
+  ['/var/lib/data ', ['has blanks']],
+  ['"/var/lib/data"', ['has blanks, quotes']],
+  ['\ufeff/data', [String.raw`"\ufeff/data"`]],
   ['~data', []],
   ['/var/lib/my data', []],
   [undefined, []],

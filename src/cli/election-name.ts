@@ -1,3 +1,4 @@
+import { oddName } from '../backends/odd-names.ts'
 import { MandateError } from '../errors.ts'
 import { holdsControl } from '../system/control-characters.ts'
 import { hasLogin, hideSecrets } from './secrets.ts'
@@ -12,20 +13,17 @@ export function checkElectionName(name: string): void {
   throw new MandateError('INVALID_NAME', message, { name, reason })
 }
 
-/** Warns of a name that looks like a mistake. The name is not refused, because running replicas may use it. */
-export function misleadingName(name = ''): readonly string[] {
+/**
+ * Warns of a name that looks like a mistake. The name is not refused, because running replicas may use it.
+ * If the command `campaigns`, its election reports odd characters.
+ */
+export function misleadingName(name = '', campaigns = false): readonly string[] {
   // `auth=` mostly names a method.
   const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
   if (hasLogin(url) || /rediss?:\/\/.+@|[?&]password=/i.test(url) || hideSecrets(url, {}) !== url)
     return [
       'the election name is a URL with a password, and names are stored and shown: if it is the backend, put it into MANDATE_BACKEND',
     ]
-  if (!/^[\s"']|[\s"']$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/.test(name) || holdsControl(name)) return []
-  const shown = JSON.stringify(name).replaceAll(
-    /[\u00a0\u00ad\u200b-\u200f\u2060\ufeff]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
-  return [
-    `the election name ${shown} has blanks, quotes or invisible characters: without them it is another election`,
-  ]
+  const warning = campaigns || holdsControl(name) ? undefined : oddName(name)
+  return warning === undefined ? [] : [warning.message]
 }

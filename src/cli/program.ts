@@ -19,6 +19,7 @@ import { exitCode, exitCodeOf, UsageError } from './exit-codes.ts'
 import { explain } from './explain.ts'
 import { separatorIndex, splitCommand } from './run/separator.ts'
 import type { SignalInbox } from './run/signals.ts'
+import { oldFlags } from './serve/old-flags.ts'
 import { printError, tell, writeFully } from './streams.ts'
 
 /** Runs one command line, prints its error if there is one, and gives the exit code. */
@@ -61,16 +62,17 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
   const program = build(async (spec, flags, operands) => {
     const action = await spec.load()
     const variables = variablesOf(spec)
+    const campaigns = /^(run|serve)\b/.test(spec.usage)
     const warnings: string[] = []
     const warn = (warning: string): void => {
       if (warnings.includes(warning)) return
       warnings.push(warning)
       // `run` and `serve` have a log, which may be JSON.
-      if (!/^(run|serve)\b/.test(spec.usage)) tell(warning)
+      if (!campaigns) tell(warning)
     }
     const found = [
       ...misspeltVariables(process.env, variables),
-      ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0]) : []),
+      ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0], campaigns) : []),
       ...swallowedFlags(own, spec),
       ...markedVariables(process.env),
       ...quotedVariables(process.env, variables),
@@ -110,14 +112,17 @@ const allFlags = [
   ...Object.values(settings).map(({ flag }) => flag),
 ]
 
+const withoutVariable = ['--yes', '--explore', '--mutants', ...oldFlags.map(([flag]) => flag)]
+
 /** Commands that work on one cluster share their environment. `MANDATE_TIMING` of `simulate` is no setting for them. */
 function variablesOf(spec: CommandSpec): readonly string[] {
   const related = commands.filter(
     (each) => each === spec || each.extra.some(([flag]) => flag.startsWith('--config')),
   )
+  const flags = related.flatMap(({ extra }) => extra.map(([flag]) => flag))
   return [
     ...Object.values(settings).map(({ flag, variable = variableOf(flag) }) => variable),
-    ...related.flatMap(({ extra }) => extra.map(([flag]) => variableOf(flag))),
+    ...flags.filter((flag) => !withoutVariable.includes(flag)).map(variableOf),
     // It has a warning of its own.
     'MANDATE_SECRET_FILE',
   ]
@@ -154,7 +159,7 @@ function build(act: Act): Command {
     })
     .addHelpText(
       'after',
-      `\nEvery flag has a variable: --on-loss is MANDATE_ON_LOSS; --id is MANDATE_CANDIDATE_ID.`,
+      `\nEvery setting has a variable: --on-loss is MANDATE_ON_LOSS; --id is MANDATE_CANDIDATE_ID.`,
     )
   for (const spec of commands) addCommand(program, spec, act)
   return program

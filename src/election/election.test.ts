@@ -16,6 +16,21 @@ describe('an election', () => {
     await election.close()
   })
 
+  it.each([
+    ['billing ', 1],
+    ['"billing"', 1],
+    ['\ufeffbilling', 1],
+    ['monthly billing', 0],
+  ])('reports the name %j %i times', async (name, times) => {
+    const onBackgroundFailure = vi.fn()
+    const election = createElection({ name, backend: memory({ onBackgroundFailure }) })
+    await (await election.campaign()).resign()
+    await election.lead(() => undefined)
+    const reports = onBackgroundFailure.mock.calls.map(([{ error }]) => String(error))
+    expect(reports.filter((report) => report.includes('elect another leader'))).toHaveLength(times)
+    await election.close()
+  })
+
   it('opens nothing before its first use, and one session for all elections of one backend', async () => {
     const arbiter = new ScriptedArbiter()
     const elections = ['a', 'b', 'c'].map((name) => createElection({ name, backend: arbiter.backend }))

@@ -1,4 +1,4 @@
-import { allowManyListeners } from '../backends/backend.ts'
+import { allowManyListeners, oddName } from '../backends/backend.ts'
 import type { Cancellable, Guarantee, Observer, SessionShare } from '../backends/backend.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
 import { campaign } from './campaign.ts'
@@ -88,6 +88,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   #share: SessionShare | undefined
   #observer: { readonly observer: Observer; leave(): Promise<void> } | undefined
   #campaigning = false
+  #isNameChecked = false
   #closing: Promise<void> | undefined
 
   constructor(settings: ElectionSettings, drain: Drain | undefined, overdueTurn: OverdueTurn) {
@@ -223,6 +224,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     this.#refuseIfClosed()
     if (this.#campaigning || this.isLeader) throw this.#alreadyCampaigns()
     this.#campaigning = true
+    this.#reportOddName()
     const stop = linkSignals([signal, this.closed])
     const checked = this.health?.use()
     const running = task(stop.signal)
@@ -249,6 +251,12 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   #refuseIfClosed(): void {
     if (this.closed.aborted) throw this.#closedError()
+  }
+
+  #reportOddName(): void {
+    const error = this.#isNameChecked ? undefined : oddName(this.name)
+    this.#isNameChecked = true
+    if (error !== undefined) this.env.report({ during: 'reading the options', error })
   }
 
   #closedError(): MandateError<'CLOSED'> {

@@ -54,6 +54,13 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect((await stage.finish(['key', 'observer'], env)).stderr).not.toContain('protects no connection')
   })
 
+  test('the variable of a flag that has none', async ({ stage }) => {
+    const env = { MANDATE_BACKEND: 'memory://', MANDATE_TTL: '30s', MANDATE_YES: '1' }
+    const { stderr } = await stage.finish(['status', 'job'], env)
+    expect(stderr).toContain('MANDATE_TTL has no effect: for the lease, set MANDATE_LEASE')
+    expect(stderr).toContain('MANDATE_YES has no effect')
+  })
+
   test('a whole command line in one word, whose options may hold a password', async ({ stage }) => {
     const { stderr } = await stage.finish(['run', 'job', '--backend', 'memory://', '--', 'mysql -phunter2'])
     expect(stderr).toContain("there is no command 'mysql …'")

@@ -24,9 +24,9 @@ const memoryKind: BackendKind<MemoryDescription> = {
     return {}
   },
   describe: () => ({ type: 'memory' }),
-  create: async (_description, { warn }) => {
+  create: async (_description, { warn, onBackgroundFailure }) => {
     warn('memory:// lives in this process only: no other process will ever see this election')
-    return (await import('../../backends/memory.ts')).memory()
+    return (await import('../../backends/memory.ts')).memory({ onBackgroundFailure })
   },
 }
 

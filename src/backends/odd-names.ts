@@ -1,0 +1,42 @@
+/** Names and paths that look like a mistake. They are not refused, because running replicas may rely on them. */
+import { MandateError } from '../errors.ts'
+
+export type Warning = MandateError<'INVALID_OPTIONS'> | undefined
+
+const OTHER_LEADER =
+  'so replicas without them elect another leader: stop those that have them, and remove them'
+const OTHER_FOLDER =
+  'so the path without them is another folder: stop this peer, move its data, and remove them'
+/** An env file of Docker keeps blanks and quotes. Editors and chat programs add the invisible characters. */
+const strayInName = /^[\s"']|[\s"']$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/
+
+/** Characters of a name that its user probably does not see. */
+export function oddName(name: string): Warning {
+  return strayInName.test(name) ? stray('name', name, 'the election name') : undefined
+}
+
+/** As `oddName`, and blanks beside a slash. */
+export function oddPath(option: string, path: string): Warning {
+  return strayInName.test(path) || /\/\s|\s\//.test(path) ? stray(option, path, option) : undefined
+}
+
+function stray(option: string, value: string, what: string): Warning {
+  const shown = JSON.stringify(value).replaceAll(
+    /[\u00a0\u00ad\u200b-\u200f\u2060\ufeff]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+  const message = `${what} ${shown} has blanks, quotes or invisible characters, ${option === 'dataDir' ? OTHER_FOLDER : OTHER_LEADER}`
+  return new MandateError('INVALID_OPTIONS', message, { option, value })
+}
+
+export const oddDataDir = (value = ''): readonly Warning[] => [
+  oddPath('dataDir', value),
+  shellPath('dataDir', value),
+]
+
+/** A path that was written for a shell. The commands have their own warning, and pass on absolute paths. */
+function shellPath(option: string, value: string): Warning {
+  if (!/^(~(\/|$)|\$)/.test(value)) return undefined
+  const message = `${option} '${value}' is below the current folder, because only a shell replaces ~ and variables: stop this peer, move its data, and write the whole path`
+  return new MandateError('INVALID_OPTIONS', message, { option, value })
+}
