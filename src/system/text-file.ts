@@ -28,7 +28,7 @@ export const oneDocument = (yaml: string): string =>
 /** The message of the YAML parser with its place, and without the excerpt of the file, which may hold secrets. */
 export function yamlProblem({ message }: Error): string {
   const [what = ''] = message.split(/:?\n/)
-  return what.replace(/(?<=\S)[:;] .*?(?= at line \d+, column \d+$|$)/, '')
+  return what.replace(/((?<=\S)[:;]|(?<=escape sequence)) .*?(?= at line \d+, column \d+$|$)/, '')
 }
 
 /**

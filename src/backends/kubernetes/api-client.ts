@@ -100,6 +100,8 @@ export class ApiClient {
     signal.throwIfAborted()
     const body = request.body === undefined ? undefined : JSON.stringify(request.body)
     const { authorization } = credentials
+    if (/[^\t\x20-\x7e\x80-\xff]/.test(authorization ?? ''))
+      throw new ApiFailure(0, 'the token holds a line break or a sign such as …: copy it whole, in one line')
     const pool = this.#poolFor(credentials, access.authorities())
     const options = {
       ...{ method, signal, body },

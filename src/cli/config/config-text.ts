@@ -25,7 +25,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
     // JSON is parsed first, because the checks for YAML would give wrong advice for it.
     const json = extension === '.json' ? fromJson(text) : undefined
     const { isScalar, parseDocument, visit } = await import('yaml')
-    const document: Document = parseDocument(oneDocument(text))
+    const document: Document = parseDocument(oneDocument(text), { logLevel: 'error' })
     // A key may be an id that looks like a number.
     visit(document, {
       Pair: (_, { key, value }) => {

@@ -58,6 +58,19 @@ describe('a kubeconfig', () => {
     expect(inspect(error)).not.toContain(secret)
   })
 
+  it.each([
+    [config('{}').replace(btoa('PEM'), 'DATA+OMITTED'), 'kubectl config view --raw'],
+    [config('{ token: REDACTED }'), 'kubectl has left out token'],
+    [config('{ token: {{hunter2}} }'), 'token is not a text'],
+    [config(String.raw`{ password: "\Uhunter2" }`), 'Invalid escape sequence at line'],
+  ])('names a credential that cannot be one, and does not show it (%#)', async (text, words) => {
+    const warned = vi.spyOn(process, 'emitWarning')
+    onTestFinished(() => warned.mockRestore())
+    const error: unknown = await read(file('config', text)).catch((thrown: unknown) => thrown)
+    expect(String(error)).toContain(words)
+    expect(inspect([error, warned.mock.calls])).not.toContain('hunter2')
+  })
+
   it('may have the empty values and merge keys of a template', async () => {
     const text = `common: &common { token: first }${config("{ <<: *common, as: '', as-groups: [] }")}`
     expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })

@@ -64,6 +64,10 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   for (const [key, reason] of Object.entries(UNSUPPORTED))
     if (isSet(cluster.fields[key]) || isSet(user.fields[key]))
       throw wrong(merged, `context '${name}' has '${key}': ${reason}`)
+  const problem = server.startsWith('https:')
+    ? placeholderIn({ ...cluster.fields, ...user.fields })
+    : undefined
+  if (problem !== undefined) throw wrong(merged, `in context '${name}', ${problem}`)
   let known = user
   let credentials = credentialsOf(user, cluster, o)
   let authorities = textOrFile(cluster, 'certificate-authority', o.nowMs)
@@ -122,6 +126,17 @@ function skipsVerification({ fields }: Entry): boolean {
   return /^(true|yes|on)$/i.test(textIn(fields, 'insecure-skip-tls-verify') ?? '')
 }
 
+/** Finds what kubectl or a template has left in the place of a credential. */
+function placeholderIn(fields: Fields): string | undefined {
+  for (const key of ['certificate-authority-data', 'token', 'password']) {
+    if (/^(DATA\+OMITTED|REDACTED)$/.test(textIn(fields, key) ?? ''))
+      return `kubectl has left out ${key}: save the file with \`kubectl config view --raw\``
+    if (typeof fields[key] === 'object' && isSet(fields[key]))
+      return `${key} is not a text: remove the braces or brackets around it`
+  }
+  return undefined
+}
+
 /** Templates write empty texts, lists and maps. */
 const isSet = (value: unknown): boolean => Object.keys(value ?? {}).length > 0
 
@@ -172,7 +187,8 @@ async function parsedFile(path: string): Promise<Fields | undefined> {
     )
   })
   try {
-    const document = parseDocument(oneDocument(source), { merge: true })
+    // The warnings of the parser quote the file.
+    const document = parseDocument(oneDocument(source), { merge: true, logLevel: 'error' })
     const [error] = document.errors
     if (error !== undefined) throw error
     // Keeps every value as text, even one that YAML reads as a number: `namespace: 2024`, `password: 0123`.
