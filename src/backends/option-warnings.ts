@@ -21,8 +21,12 @@ export function damagedAuthority(
   tls: boolean | { readonly ca?: Pem | readonly Pem[] | undefined } | undefined,
   option = 'tls',
 ): Warning {
-  const damage = typeof tls === 'object' ? damageIn(pemOf(tls?.ca || '') ?? '') : undefined
-  if (damage === undefined) return undefined
-  const message = `in the authorities for TLS, ${damage}: repair or remove that certificate`
+  const pem = (typeof tls === 'object' && pemOf(tls?.ca || '')) || ''
+  const damage = damageIn(pem)
+  if (damage === undefined && (pem.trim() === '' || pem.includes('-----BEGIN'))) return undefined
+  const message =
+    damage === undefined
+      ? 'the authorities for TLS hold no certificate, so no server is trusted: give the content of a PEM file, not its path'
+      : `in the authorities for TLS, ${damage}: repair or remove that certificate`
   return new MandateError('INVALID_OPTIONS', message, { option })
 }
