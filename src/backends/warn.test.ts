@@ -13,6 +13,12 @@ it('shows the stack of an error that the caller threw, with its causes', () => {
   expect(emitted).toHaveBeenCalledWith('work: query failed', { type: 'MandateWarning', detail })
 })
 
+it('indents the lines of a message within its stack', () => {
+  warn({ during: 'work', error: new Error('bad\nmandate: elected'), fromCallback: true })
+  const detail = expect.stringContaining('bad\n    mandate: elected')
+  expect(emitted).toHaveBeenCalledWith(expect.any(String), { type: 'MandateWarning', detail })
+})
+
 it('shows an outage without a stack', () => {
   warn({ during: 'renewal', error: new Error('no answer') })
   expect(emitted).toHaveBeenCalledWith('renewal: no answer', { type: 'MandateWarning' })

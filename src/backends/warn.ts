@@ -56,7 +56,9 @@ function stacksOf(error: Error): string {
   const stacks: string[] = []
   let next: unknown = error
   while (isError(next) && stacks.length < CAUSES_MAX) {
-    stacks.push(next.stack ?? next.message)
+    const message = messageOf(next)
+    // A line break in the message could forge a line of the log.
+    stacks.push((next.stack ?? message).replace(message, () => message.replaceAll('\n', '\n    ')))
     next = next.cause
   }
   return stacks.join('\nCaused by: ').split('\n').map(printable).join('\n')
