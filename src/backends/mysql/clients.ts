@@ -196,7 +196,9 @@ async function byUrl(
     if (socket === undefined) {
       // The value of `ssl` may hold a key or its passphrase.
       const reason = messageOf(error).replace(/^Unknown SSL profile.*/s, 'the value of ssl is not valid JSON')
-      const message = `mysql2 refuses the URL: ${reason}. For TLS write ssl={"verifyIdentity":true}, and in a shell put the URL in single quotes`
+      const forTls =
+        '. For TLS write ssl={"verifyIdentity":true}, and in a shell put the URL in single quotes'
+      const message = `mysql2 refuses the URL: ${reason}${/[?&]ssl=/.test(uri) ? forTls : ''}`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'database' })
     }
     socket.destroy()
