@@ -50,6 +50,12 @@ const MEMOS_NEAR_MAX = 900
 
 const memos = jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX))
 
+/** @throws if the file is damaged */
+export function readMemos(file: StoredFile | undefined): ReturnType<typeof memos.decode> {
+  const content = file?.read()
+  return content === undefined ? [] : memos.decode(content)
+}
+
 export class Memos {
   readonly #host: MemosHost
   readonly #file: StoredFile | undefined
@@ -68,9 +74,7 @@ export class Memos {
     this.#host = host
     this.#file = file
     try {
-      const content = file?.read()
-      if (content === undefined) return
-      for (const { election: name, memo } of memos.decode(content)) this.#memos.set(name, memo)
+      for (const { election: name, memo } of readMemos(file)) this.#memos.set(name, memo)
     } catch (error) {
       const reason = messageOf(error)
       const message = `the file 'memos' in the data folder cannot be read (${reason}), so this peer has forgotten which ticks of schedules ran. Unless a majority of the peers knows them, a tick may run again. The next tick replaces the file`

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { logStorage } from '../../cluster/log/log-storage.ts'
+import { openReplicaFolder } from '../../cluster/log/replica-folder.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { clockOffsetMs, drained, storedLog } from './machine.ts'
@@ -60,9 +61,25 @@ it('a log is a problem if it belongs to another peer or cluster, was cut back, o
       ok: false,
       found: expect.stringContaining("holds the data of peer 'a' of cluster 'billing'"),
     })
+  writeFileSync(join(dataDir, 'memos'), 'x')
+  expect(await storedLog(dataDir, owner)).toMatchObject({
+    ok: false,
+    found: expect.stringContaining('memos'),
+  })
   const log = join(dataDir, 'log')
   truncateSync(log, statSync(log).size - 5)
   expect((await storedLog(dataDir, owner))?.found).toContain('was cut back')
   rmSync(log)
   expect((await storedLog(dataDir, owner))?.found).toContain('was deleted')
+})
+
+it('a replica with discover has a problem if its log is gone', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
+  onTestFinished(() => rmSync(dataDir, { recursive: true }))
+  const folder = await openReplicaFolder(dataDir)
+  folder.save({ storageId: 's', plan: null, isMember: false, longestLeaseMs: 0, highestToken: 3 })
+  expect(await storedLog(dataDir)).toMatchObject({ ok: true })
+  folder.logBegun()
+  await folder.close()
+  expect(await storedLog(dataDir)).toMatchObject({ ok: false, found: expect.stringContaining('was deleted') })
 })

@@ -4,11 +4,13 @@ import { access, constants, mkdtemp, open, readdir, readFile, rm, statfs } from 
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { flush } from '../../system/flush.ts'
+import { durableFile } from '../../cluster/log/durable-file.ts'
 import { missingBytes, readMark } from '../../cluster/log/durable-mark.ts'
 import { foreignFolder, type FolderOwner } from '../../cluster/log/foreign-folder.ts'
 import { readLog } from '../../cluster/log/log-recovery.ts'
 import { checkNoReplicaIn, readReplicaFile } from '../../cluster/log/replica-folder.ts'
-import { isMandateError } from '../../errors.ts'
+import { readMemos } from '../../cluster/memos.ts'
+import { isMandateError, messageOf } from '../../errors.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import type { Environment } from '../config/config.ts'
 import { bad, failed, good } from './check.ts'
@@ -18,6 +20,7 @@ import type { Check } from './check.ts'
 const CLOCK_STEP_MS = 5
 const WATCH_MS = 1000
 const READINGS = 20
+const lostDisk = 'check the disk; see "A lost disk" in docs/raft.md'
 /** Each connection takes one, and a process may have thousands of clients. */
 const DESCRIPTORS_MIN = 1024
 /** For a log at its default limit, while it is replaced by a snapshot. */
@@ -85,8 +88,9 @@ export async function storedLog(
   owner?: FolderOwner,
   running: readonly string[] = [],
 ): Promise<Check | undefined> {
+  let hadLog = false
   try {
-    if (owner === undefined) readReplicaFile(dataDir)
+    if (owner === undefined) hadLog = readReplicaFile(dataDir)?.hasLog === true
     else checkNoReplicaIn(dataDir)
   } catch (error) {
     return failed('data', error)
@@ -105,10 +109,10 @@ export async function storedLog(
     const fix = 'give the folder with which that peer was started; if it was deleted, restart the peer'
     return bad('data', `${dataDir} has no log, although peer '${owner.peer}' runs`, fix)
   }
+  if (path === '' && hadLog) return bad('data', `the log in ${dataDir} was deleted`, lostDisk)
   if (path === '')
     return good('data', `${dataDir} has no log: that is right only before the first start of its peer`)
   const mark = readMark(path)
-  const lostDisk = 'check the disk; see "A lost disk" in docs/raft.md'
   if (mark !== undefined && !existsSync(path)) return bad('data', `${path} was deleted`, lostDisk)
   const file = await open(path).catch(() => undefined)
   if (file === undefined) return undefined
@@ -121,11 +125,21 @@ export async function storedLog(
     if (first?.type !== 'identity') return bad('data', `${path} is not the log of a peer`, lostDisk)
     if (owner !== undefined && (first.peer !== owner.peer || first.cluster !== owner.cluster))
       return failed('data', foreignFolder(dataDir, first, owner))
-    return good('data', `${path} is intact`)
+    return damagedMemos(join(dirname(path), 'memos')) ?? good('data', `${path} is intact`)
   } catch (error) {
     return failed('data', error)
   } finally {
     await file.close()
+  }
+}
+
+function damagedMemos(path: string): Check | undefined {
+  try {
+    readMemos(durableFile(path))
+    return undefined
+  } catch (error) {
+    const fix = 'check the disk; the next tick of a schedule replaces the file, and it may be deleted'
+    return bad('data', `${path} cannot be read: ${messageOf(error)}`, fix)
   }
 }
 
