@@ -61,6 +61,12 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect(stderr).toContain('MANDATE_YES has no effect')
   })
 
+  test('a flag of the health check without one', async ({ stage }) => {
+    const flags = ['--backend', 'memory://', '--health-failures', '2']
+    const { stderr } = await stage.finish(['run', 'job', ...flags, '--', 'true'])
+    expect(stderr).toContain('the flag --health-failures has no effect: add --health')
+  })
+
   test('a whole command line in one word, whose options may hold a password', async ({ stage }) => {
     const { stderr } = await stage.finish(['run', 'job', '--backend', 'memory://', '--', 'mysql -phunter2'])
     expect(stderr).toContain("there is no command 'mysql …'")

@@ -1,4 +1,7 @@
-import { expect, it } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
 import type { Source } from '../config/config.ts'
 import { httpAccessIfAsked } from './access.ts'
 
@@ -18,4 +21,23 @@ it('run and peer answer only if the flag --http says so, because MANDATE_HTTP ma
   ).toMatchObject({
     address,
   })
+})
+
+it.each([
+  [{ http: '127.0.0.1:4040' }, 'readers and operators have the same token'],
+  [{}, 'the flag --http-operator-token-file has no effect'],
+])('with the flags %j and a copied token file, warns that %s', (flags, words) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'mandate-access-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  writeFileSync(join(cwd, 'token'), 'a-long-enough-token')
+  const settings = {
+    http: { value: { host: '127.0.0.1', port: 4040 }, source: 'default' },
+    httpTokenFile: { value: undefined, source: 'default' },
+    httpOperatorTokenFile: { value: 'token', source: 'flag --http-operator-token-file' },
+    httpInsecure: { value: false, source: 'default' },
+  } as const
+  const warnings: string[] = []
+  const env = { MANDATE_HTTP_TOKEN: 'a-long-enough-token' }
+  httpAccessIfAsked(settings, { env, cwd, flags }, (text) => void warnings.push(text))
+  expect(warnings).toEqual([expect.stringContaining(words)])
 })

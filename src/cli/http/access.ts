@@ -35,10 +35,8 @@ export function httpAccess(
     warn(
       'reading needs a token too, and only that of the operator is set: give programs one with --http-token-file',
     )
-  if (operator !== undefined && httpTokenFile.value === httpOperatorTokenFile.value)
-    warn(
-      'readers and operators have the same token file, so every reader may change leaders: give each its own',
-    )
+  if (reader !== undefined && reader.firstDigest === operator?.firstDigest)
+    warn('readers and operators have the same token, so every reader may change leaders: give each its own')
   const bearer =
     reader && operator ? (given?: string) => reader(given) || operator(given) : (reader ?? operator)
   if (bearer !== undefined || httpInsecure.value || isLocal(http.value))
@@ -60,5 +58,8 @@ export function httpAccessIfAsked(
   context: Pick<CommandContext, 'env' | 'cwd' | 'flags'>,
   warn: (text: string) => void,
 ): HttpAccess | undefined {
-  return context.flags['http'] === undefined ? undefined : httpAccess(settings, context, warn)
+  if (context.flags['http'] !== undefined) return httpAccess(settings, context, warn)
+  for (const { source } of [settings.httpTokenFile, settings.httpOperatorTokenFile, settings.httpInsecure])
+    if (source.startsWith('flag ')) warn(`the ${source} has no effect: add --http HOST:PORT`)
+  return undefined
 }

@@ -25,11 +25,14 @@ export interface TokenSource {
 /** Whether an `Authorization` header has the token. */
 export type BearerCheck = (authorization: string | undefined) => boolean
 
+/** `firstDigest` tells whether two sources had the same token at the start. */
+type KnownToken = BearerCheck & { readonly firstDigest: string }
+
 /**
  * Undefined if no token is set.
  * @throws INVALID_OPTIONS for a file that cannot be read, a token that is too short, and two sources at once
  */
-export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): BearerCheck | undefined {
+export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): KnownToken | undefined {
   const fromEnv = env[tokenVariable] ?? ''
   if (file !== undefined && fromEnv !== '') {
     throw invalid(`the token is in --http-token-file and in ${tokenVariable}: give one of them`, file)
@@ -37,14 +40,14 @@ export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): Beare
   if (file === undefined) {
     if (fromEnv === '') return undefined
     const wanted = digestOf(checked(fromEnv.trim(), tokenVariable))
-    return (authorization) => brings(authorization, wanted)
+    return known(wanted, (authorization) => brings(authorization, wanted))
   }
   if (isContent(file, cwd)) throw invalid(`the setting for the token file ${NOT_A_PATH}`, '…')
   const path = resolve(cwd, file)
   let wanted = digestOf(tokenIn(path))
   let readAtMs = nowMs()
   let problem: string | undefined
-  return (authorization) => {
+  return known(wanted, (authorization) => {
     if (nowMs() - readAtMs >= rereadMs) {
       readAtMs = nowMs()
       try {
@@ -57,8 +60,11 @@ export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): Beare
       }
     }
     return brings(authorization, wanted)
-  }
+  })
 }
+
+const known = (digest: Buffer, check: BearerCheck): KnownToken =>
+  Object.assign(check, { firstDigest: digest.toString('hex') })
 
 /** Digests have the same length, so the time of the comparison says nothing about the token. */
 function brings(authorization: string | undefined, wanted: Buffer): boolean {

@@ -124,6 +124,10 @@ async function start(
   if (startsWatchAnew && (plan.wait ?? Infinity) <= times.leaseMs) log.warn('settings', shortWaitWarning)
   if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))
     log.warn('settings', leavingVoterWarning)
+  const { healthInterval, healthTimeout, healthFailures, healthSuccesses } = resolved
+  for (const { source } of [healthInterval, healthTimeout, healthFailures, healthSuccesses])
+    if (plan.health === undefined && source.startsWith('flag '))
+      log.warn('settings', `the ${source} has no effect: add --health COMMAND`)
   for (const text of commandWarnings(command)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
   if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
