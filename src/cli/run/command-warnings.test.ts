@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { commandWarnings } from './command-warnings.ts'
+import { commandWarnings, lostQuotes } from './command-warnings.ts'
 
 it.each([
   ['su - app -c job', true],
@@ -14,4 +14,12 @@ it.each([
 ])('%s escapes from its guard: %s', (line, escapes) => {
   const [file = '', ...args] = line.split(' ').map((word) => word.replaceAll('_', ' '))
   expect(commandWarnings({ file, args, env: {} })).toHaveLength(Number(escapes))
+})
+
+it.each([
+  [['sh', '-c', 'echo a; echo b'], 1],
+  [['make report | mail ops'], 0],
+  [['make', 'report', '| mail ops'], 0],
+])('--shell with %j gets %i warnings', (words, count) => {
+  expect(lostQuotes(words)).toHaveLength(count)
 })

@@ -9,6 +9,13 @@ export const unkillableWarning = (pid: number): string =>
   `\`run\` has no right to signal process ${pid}, which could keep running beside the next leader: ` +
   'start `run` as the same user, or give it the capability KILL'
 
+/** For `--shell`, which joins the words. The user's own shell has removed their quotes before. */
+export function lostQuotes(words: readonly string[]): readonly string[] {
+  return words.some((word, place) => /\s/.test(word) && /^-[\w-]+$/.test(words[place - 1] ?? ''))
+    ? ['with --shell a word with blanks becomes several: leave --shell out, or quote the whole command']
+    : []
+}
+
 export function commandWarnings(command: CommandLine): readonly string[] {
   return [...changedTexts(command), ...(logsIn(command) ? [LOGIN_WARNING] : [])]
 }

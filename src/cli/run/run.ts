@@ -15,7 +15,7 @@ import { explain } from '../explain.ts'
 import { clientHint, isOnlyPeer, isVoterOfSeveral, pitfallsOf } from '../pitfalls.ts'
 import { watchQuorum } from '../quorum-watch.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
-import { commandWarnings } from './command-warnings.ts'
+import { commandWarnings, lostQuotes } from './command-warnings.ts'
 import { GuardLink } from './guard-link.ts'
 import type { CommandLine } from './guard-protocol.ts'
 import { healthWatch } from './health-watch.ts'
@@ -129,6 +129,7 @@ async function start(
     if (plan.health === undefined && source.startsWith('flag '))
       log.warn('settings', `the ${source} has no effect: add --health COMMAND`)
   for (const text of commandWarnings(command)) log.warn('settings', text)
+  if (resolved.shell.value) for (const text of lostQuotes(context.wrapped)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
   if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
   const quorum = watchQuorum(backend, (text) => log.warn('no-quorum', text), clientHint(description))
