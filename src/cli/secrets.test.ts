@@ -135,6 +135,7 @@ test.each(['126?3NMq=IlQ', '?a=b&c', '12?a=b@c', '4#j?a=b'])(
 
 test.each([
   ['db:5432/shop?role=a@b&password=hun@ter22', 'db:5432/shop?role=a@b&password=***'],
+  ['db/shop?options=-c%20password%3Dhunter2', 'db/shop?options=***'],
   ['db:5432?role=a@b&password=hun@ter22', 'db:5432?role=a@b&password=***'],
   ['app:12?a=b@db/shop?password=se@cret99', 'app:***@db/shop?password=***'],
   ['app:12?a=b@[::1]:5432/shop', 'app:***@[::1]:5432/shop'],

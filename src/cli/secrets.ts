@@ -99,7 +99,7 @@ export function hideSecretsOfUrl(url: string): string {
       // YAML cuts a URL at ` #`, also within the password.
       .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
       .replace(/(?<=[?&])([\w-]+)=(?:[^&]|&(?![^&]*=))+/g, (pair, name: string) =>
-        isSecretName(name) || tlsWithKey.test(pair) ? `${name}=${hidden}` : pair,
+        isSecretName(name) || tlsWithKey.test(pair) || /password%3D/i.test(pair) ? `${name}=${hidden}` : pair,
       ),
   )
 }

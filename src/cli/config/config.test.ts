@@ -270,6 +270,7 @@ test.each([
   'env SSHPASS=hunter2 ./check',
   'curl admin:hunter2@db',
   'curl http://db?key=hunter2',
+  'cli AUTH hunter2',
 ])('the secret in the health command %s is not shown', (command) =>
   expect(settings.health.show(command)).toMatch(/^\w+ \*\*\*$/),
 )
