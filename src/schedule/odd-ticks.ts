@@ -2,8 +2,8 @@ import type { BackendEnv } from '../backends/backend.ts'
 import { MandateError } from '../errors.ts'
 import { AHEAD_MAX_MS } from './ticks.ts'
 
-/** Above every hour, minute, day and week of a calendar. */
-const SMALL_TICK = 400
+/** Above every day of a year, every second of a day, and every time written as HHMMSS. */
+const SMALL_TICK = 240_000
 /** A program may generate the names of its jobs. */
 const JOBS_REPORTED_MAX = 10
 /** Two calls for one tick within this time come from two tasks. Later ones may come from a clock that was set back. */

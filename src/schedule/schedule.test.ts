@@ -831,13 +831,13 @@ it('reports once that two tasks of node-cron have one name', async () => {
   await cluster.run(schedule.close())
 })
 
-it('reports an hour of the day as a tick when it begins anew', async () => {
+it('reports a time of the day as a tick when it begins anew', async () => {
   const cluster = testCluster()
   const { backend, failures } = cluster.process('a')
   const schedule = createSchedule({ name: 'jobs', backend, logger: false })
-  for (const hour of [22, 23, 0, 1]) await cluster.run(schedule.run('report', hour, () => undefined))
+  for (const hour of [2200, 2300, 0, 100]) await cluster.run(schedule.run('report', hour, () => undefined))
   expect(failures.map(({ error }) => String(error))).toEqual([
-    expect.stringContaining('the tick 0 follows 23'),
+    expect.stringContaining('the tick 0 follows 2300'),
   ])
   await cluster.run(schedule.close())
 })
