@@ -10,6 +10,7 @@ import { fieldsOf, jsonIn, textIn } from '../clients/foreign-data.ts'
 import { tokenScope } from '../clients/token-scope.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
 import { timeLimit } from '../system/time-limit.ts'
+import { excerpt } from '../system/control-characters.ts'
 import { atMost, type InTurn } from './at-most.ts'
 import {
   checkFence,
@@ -270,7 +271,7 @@ class Gateway {
     const text = await answer.text()
     // The gateway wraps etcd's error text in JSON.
     const said = textIn(fieldsOf(jsonIn(text)), 'message') ?? text
-    return { status: answer.status, said: said.slice(0, 200) }
+    return { status: answer.status, said: excerpt(said, 200) }
   }
 }
 

@@ -19,6 +19,11 @@ export function printable(text: string): string {
   })
 }
 
+/** The start of a server's answer, such as the error page of a proxy, for a message. */
+export function excerpt(text: string, lengthMax: number): string {
+  return printable(text.trim().replace(/\s+/g, ' ').slice(0, lengthMax))
+}
+
 /** JSON that cannot control a terminal. `JSON.stringify` leaves some of these characters as they are. */
 export function printableJson(value: object): string {
   return JSON.stringify(value).replace(

@@ -1,4 +1,5 @@
 import { fieldsOf, jsonIn } from '../../clients/foreign-data.ts'
+import { excerpt } from '../../system/control-characters.ts'
 
 interface Details {
   /** The kind of object that was refused (`namespaces`, `leases`), or ''. */
@@ -43,7 +44,7 @@ export function failureOf(
 ): ApiFailure {
   const json = jsonIn(body)
   const { kind, reason, message, details } = fieldsOf(json)
-  const said = json === undefined ? body.slice(0, 200).trim() : textOf(message)
+  const said = json === undefined ? excerpt(body, 200) : textOf(message)
   const text = `${[status, textOf(reason)].filter(Boolean).join(' ')}: ${said || 'the API server gave no reason'}`
   return new ApiFailure(status, text, {
     about: textOf(fieldsOf(details)['kind']),

@@ -20,6 +20,7 @@ it.each([
   [500, 'No known Consul servers', 'BACKEND_UNAVAILABLE', /No known/],
   // The page of another web server.
   [404, 'Not Found', 'PROTOCOL_ERROR', /address is that of an agent/],
+  [502, '<h1>\r\nBad\u001B[2J', 'BACKEND_UNAVAILABLE', /<h1> Bad\\x1b/],
   // The servers' own limit. Another server would give the same answer.
   [503, 'rate limit exceeded, try again later', 'BACKEND_UNAVAILABLE', /request_limits/],
   // The answer of Consul 1.21.5 to a key with a colon.

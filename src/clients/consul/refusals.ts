@@ -1,5 +1,6 @@
 /** Translates Consul's errors by their status and text, for the backend and the guard. */
 import { MandateError } from '../../errors.ts'
+import { excerpt } from '../../system/control-characters.ts'
 
 export interface ConsulRequestFacts {
   /** The address of the agent. */
@@ -107,7 +108,7 @@ const table: readonly (readonly [status: RegExp, words: RegExp, meaning: Meaning
 
 /** Returns undefined for a transaction that was refused because of the state of its keys. */
 export function consulRefusal({ status, text }: Answer, facts: ConsulRequestFacts): MandateError | undefined {
-  const said = text.trim().slice(0, 300)
+  const said = excerpt(text, 300)
   const meaning = meaningOf(status, said)
   const isPlain = said !== '' && (status === 403 || status === 409)
   return meaning?.(isPlain ? said : [`HTTP ${status}`, said].filter(Boolean).join(': '), facts)
