@@ -221,10 +221,18 @@ export class Decisions {
   #noticeSkip(job: string, { tick, token }: Waiting, ticks: Ticks): void {
     const newest = ticks[job]?.tick ?? 0
     if (neverLeavesGap(ticks, job, tick))
-      this.#reportUnit(job, tick, 'is before a time at which the record of ticks was incomplete')
+      this.#reportUnit(
+        job,
+        tick,
+        `runs no more, because its tick ${tick} is before a time at which the record of ticks was incomplete`,
+      )
     // The job has changed its unit, or counts from the start again. No clock is so far behind.
     else if (tick < newest / 2 && this.leadership !== undefined)
-      this.#reportUnit(job, tick, `is far below ${newest}, which has run`)
+      this.#reportUnit(
+        job,
+        tick,
+        `does not run the tick ${tick}, which is far below the newest one, ${newest}`,
+      )
     if (token === undefined || ticks[job]?.tick !== tick || ticks[job].token !== token) return
     const message = `the tick ${tick} of job '${job}' ran nowhere, because the leadership ended while the tick was being written down: run the job by hand, or use onInterrupted: 'repeat'`
     const { election } = this.#options
@@ -309,7 +317,7 @@ export class Decisions {
   #reportUnit(job: string, tick: number, problem: string): void {
     if (this.#inOtherUnit.has(job)) return
     this.#inOtherUnit.add(job)
-    const message = `job '${job}' runs no more, because its tick ${tick} ${problem}: give a Date, or ms since 1970`
+    const message = `job '${job}' ${problem}: give a Date, or ms since 1970`
     this.#report(new MandateError('INVALID_OPTIONS', message, { option: 'tick', value: tick }))
   }
 

@@ -4,6 +4,7 @@ import { AHEAD_MAX_MS } from './ticks.ts'
 
 /** Above every day of a year, every second of a day, and every time written as HHMMSS. */
 const SMALL_TICK = 240_000
+const REPORTED = -Infinity
 /** A program may generate the names of its jobs. */
 const JOBS_REPORTED_MAX = 10
 /** Two calls for one tick within this time come from two tasks. Later ones may come from a clock that was set back. */
@@ -12,7 +13,7 @@ const AT_ONCE_MS = 500
 /** Warns of small ticks that fall, of ticks far ahead, and of tasks that share a name. Refuses none of them. */
 export class OddTicks {
   readonly #env: BackendEnv
-  /** For each job, its latest tick below `SMALL_TICK`. */
+  /** For each job, its latest tick below `SMALL_TICK`, or `REPORTED`. */
   readonly #smallTicks = new Map<string, number>()
   readonly #jobsAhead = new Set<string>()
   /** The jobs for which node-cron has asked at its latest tick. `atMs` is the time of the first question. */
@@ -49,7 +50,8 @@ export class OddTicks {
   /** An hour of the day, used as a tick, stops working at midnight. */
   #checkSmall(job: string, tick: number): void {
     const before = this.#smallTicks.get(job) ?? tick
-    this.#smallTicks.set(job, tick)
+    if (before === REPORTED) return
+    this.#smallTicks.set(job, tick < before ? REPORTED : tick)
     if (tick >= before) return
     const problem = `follows ${before}, and only ticks above all earlier ones run`
     this.#report(job, tick, `${problem}: give a Date, or ms since 1970`)

@@ -835,7 +835,7 @@ it('reports a time of the day as a tick when it begins anew', async () => {
   const cluster = testCluster()
   const { backend, failures } = cluster.process('a')
   const schedule = createSchedule({ name: 'jobs', backend, logger: false })
-  for (const hour of [2200, 2300, 0, 100]) await cluster.run(schedule.run('report', hour, () => undefined))
+  for (const hour of [2200, 2300, 0, 100, 0]) await cluster.run(schedule.run('report', hour, () => undefined))
   expect(failures.map(({ error }) => String(error))).toEqual([
     expect.stringContaining('the tick 0 follows 2300'),
   ])
