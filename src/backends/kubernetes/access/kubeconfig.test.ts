@@ -60,6 +60,7 @@ describe('a kubeconfig', () => {
 
   it.each([
     [config('{}').replace(btoa('PEM'), 'DATA+OMITTED'), 'kubectl config view --raw'],
+    [config('{ client-key-data: DATA+OMITTED }'), 'kubectl has left out client-key-data'],
     [config('{ token: REDACTED }'), 'kubectl has left out token'],
     [config('{ token: {{hunter2}} }'), 'token is not a text'],
     [config(String.raw`{ password: "\Uhunter2" }`), 'Invalid escape sequence at line'],

@@ -128,7 +128,9 @@ function skipsVerification({ fields }: Entry): boolean {
 
 /** Finds what kubectl or a template has left in the place of a credential. */
 function placeholderIn(fields: Fields): string | undefined {
-  for (const key of ['certificate-authority-data', 'token', 'password']) {
+  // Only the first of these logins is used.
+  const login = ['tokenFile', 'token', 'password'].filter((key) => isSet(fields[key])).slice(0, 1)
+  for (const key of ['certificate-authority-data', 'client-certificate-data', 'client-key-data', ...login]) {
     if (/^(DATA\+OMITTED|REDACTED)$/.test(textIn(fields, key) ?? ''))
       return `kubectl has left out ${key}: save the file with \`kubectl config view --raw\``
     if (typeof fields[key] === 'object' && isSet(fields[key]))
