@@ -3,21 +3,23 @@ import { MandateError } from '../errors.ts'
 
 export type Warning = MandateError<'INVALID_OPTIONS'> | undefined
 
-const OTHER_LEADER =
-  'so replicas without them elect another leader: stop those that have them, and remove them'
+const OTHER_LEADER = 'so other replicas may elect another leader: stop this one, and remove those characters'
 const OTHER_FOLDER =
-  'so the path without them is another folder: stop this peer, move its data, and remove them'
+  'so the path without them is another folder: stop this peer, move its data, and remove those characters'
 /** An env file of Docker keeps blanks and quotes. Editors and chat programs add the invisible characters. */
-const strayInName = /^[\s"']|[\s"']$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/
+const unseen = /^\s|\s$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/
+/** Quotes around the whole text, or a single one at an end. */
+const quotes = /^(["'])(.*\1$|(?!.*\1))|^[^"]*"$|^[^']*'$/
+const isOdd = (text: string): boolean => unseen.test(text) || quotes.test(text)
 
 /** Characters of a name that its user probably does not see. */
 export function oddName(name: string): Warning {
-  return strayInName.test(name) ? stray('name', name, 'the election name') : undefined
+  return isOdd(name) ? stray('name', name, 'the election name') : undefined
 }
 
 /** As `oddName`, and blanks beside a slash. */
 export function oddPath(option: string, path: string): Warning {
-  return strayInName.test(path) || /\/\s|\s\//.test(path) ? stray(option, path, option) : undefined
+  return isOdd(path) || /\/\s|\s\//.test(path) ? stray(option, path, option) : undefined
 }
 
 function stray(option: string, value: string, what: string): Warning {

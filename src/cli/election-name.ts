@@ -18,12 +18,16 @@ export function checkElectionName(name: string): void {
  * If the command `campaigns`, its election reports odd characters.
  */
 export function misleadingName(name = '', campaigns = false): readonly string[] {
-  // `auth=` mostly names a method.
-  const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
-  if (hasLogin(url) || /rediss?:\/\/.+@|[?&]password=/i.test(url) || hideSecrets(url, {}) !== url)
+  if (holdsPassword(name))
     return [
       'the election name is a URL with a password, and names are stored and shown: if it is the backend, put it into MANDATE_BACKEND',
     ]
   const warning = campaigns || holdsControl(name) ? undefined : oddName(name)
   return warning === undefined ? [] : [warning.message]
+}
+
+export function holdsPassword(name: string): boolean {
+  // `auth=` mostly names a method.
+  const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
+  return hasLogin(url) || /rediss?:\/\/.+@|[?&]password=/i.test(url) || hideSecrets(url, {}) !== url
 }

@@ -13,7 +13,7 @@ import { paletteFor } from './colour.ts'
 import { printable } from '../system/control-characters.ts'
 import { drainFolder, isMachineDrained } from '../system/drain-folder.ts'
 import { TEST_ELECTION } from './doctor/test-election.ts'
-import { checkElectionName } from './election-name.ts'
+import { checkElectionName, holdsPassword } from './election-name.ts'
 import { exitCode } from './exit-codes.ts'
 import { troubleOf } from './explain.ts'
 import { hasStatus } from './quorum-watch.ts'
@@ -270,7 +270,7 @@ function electionTable(elections: readonly ElectionReport[], isModeUnknown: bool
   return table(
     ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
     elections.map((election) => [
-      hideSecrets(election.name),
+      holdsPassword(election.name) ? hideSecrets(election.name) : election.name,
       election.leader?.id ?? '-',
       election.leader === null ? '-' : markOf(election.leader),
       election.state,

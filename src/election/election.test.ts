@@ -20,7 +20,9 @@ describe('an election', () => {
     ['billing ', 1],
     ['"billing"', 1],
     ['\ufeffbilling', 1],
+    ['"billing', 1],
     ['monthly billing', 0],
+    ["report for 'acme'", 0],
   ])('reports the name %j %i times', async (name, times) => {
     const onBackgroundFailure = vi.fn()
     const election = createElection({ name, backend: memory({ onBackgroundFailure }) })

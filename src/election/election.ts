@@ -155,7 +155,11 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   readonly observe = (o: Cancellable = {}): AsyncIterable<ElectionState<G>> => {
     if (typeof o === 'function')
-      throw invalid('options', o, 'no callback: write `for await (const state of election.observe())`')
+      throw invalid(
+        'options',
+        o,
+        'an object, not a callback: write `for await (const state of election.observe())`',
+      )
     const signal = signalOf(o)
     this.#refuseIfClosed()
     return statesOf(this, signal) as AsyncIterable<ElectionState<G>>

@@ -26,6 +26,8 @@ test('a table has one row for each leader; JSON has the id as it is', async ({ s
 test('a table hides the password of a URL that was given as the name', async ({ stage }) => {
   const { stdout } = await stage.finish(['status', 'postgres://app:hunter2@db/app', '--backend', 'memory://'])
   expect(stdout).toContain('postgres://app:***@db/app')
+  const harmless = await stage.finish(['status', 'basic reporting', '--backend', 'memory://'])
+  expect(harmless.stdout).toContain('basic reporting')
 })
 
 test('the output of a health command is one line of the log', async ({ stage }) => {

@@ -143,7 +143,7 @@ export const settings: { readonly [Key in SettingKey]: Setting<SettingValues[Key
     parse: (text) =>
       text.trim() === '' ? { ok: false, problem: 'the health command is empty' } : { ok: true, value: text },
     // Each program has its own way to take a password: `-px`, `SSHPASS=x`, `admin:x@host`, `?key=x`, `auth x`.
-    show: (command) => command.replace(/(?<!\S)(-|\S*[=@?'"]|(auth|login|password) ).*/is, hidden),
+    show: (command) => command.replace(/(?<!\S)(-|\S*[=@?'"]|(auth|login|password)\s).*/is, hidden),
   },
   healthInterval: {
     flag: '--health-interval <duration>',

@@ -138,7 +138,7 @@ function damagedMemos(path: string): Check | undefined {
     readMemos(durableFile(path))
     return undefined
   } catch (error) {
-    const fix = 'check the disk; the next tick of a schedule replaces the file, and it may be deleted'
+    const fix = 'check the disk; you may delete the file, or the next tick of a schedule replaces it'
     return bad('data', `${path} cannot be read: ${messageOf(error)}`, fix)
   }
 }

@@ -19,7 +19,7 @@ it.each([
 it.each([
   [['sh', '-c', 'echo a; echo b'], 1],
   [['make report | mail ops'], 0],
-  [['make', 'report', '| mail ops'], 0],
+  [['make', '-s', '| mail ops'], 0],
 ])('--shell with %j gets %i warnings', (words, count) => {
   expect(lostQuotes(words)).toHaveLength(count)
 })

@@ -11,7 +11,9 @@ export const unkillableWarning = (pid: number): string =>
 
 /** For `--shell`, which joins the words. The user's own shell has removed their quotes before. */
 export function lostQuotes(words: readonly string[]): readonly string[] {
-  return words.some((word, place) => /\s/.test(word) && /^-[\w-]+$/.test(words[place - 1] ?? ''))
+  return words.some(
+    (word, place) => /^[^|&;<>"'].*\s/s.test(word) && /^-[\w-]+$/.test(words[place - 1] ?? ''),
+  )
     ? ['with --shell a word with blanks becomes several: leave --shell out, or quote the whole command']
     : []
 }
