@@ -66,7 +66,9 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
       .filter((place) => place.startsWith(section))
       .map((place) => place.slice(section.length))
     const names = new Set(others.map((place) => place.replace(/\..*/, '')))
-    problems.push(`there is no key '${name}' (known: ${[...names].join(', ')})${placeOf(name)}`)
+    // Without a blank after the colon, the value is a part of the key, and it may be a secret.
+    const shown = name.replace(/([:=]).+/s, '$1…')
+    problems.push(`there is no key '${shown}' (known: ${[...names].join(', ')})${placeOf(name)}`)
   }
   return flat
 }
