@@ -14,6 +14,7 @@ import { httpAccessIfAsked } from '../http/access.ts'
 import { explain } from '../explain.ts'
 import { clientHint, isOnlyPeer, isVoterOfSeveral, pitfallsOf } from '../pitfalls.ts'
 import { watchQuorum } from '../quorum-watch.ts'
+import { readable } from '../readable.ts'
 import { reportSparingly, storeAnswers } from '../report-sparingly.ts'
 import { commandWarnings, lostQuotes } from './command-warnings.ts'
 import { GuardLink } from './guard-link.ts'
@@ -27,7 +28,7 @@ import { RunLog } from './run-log.ts'
 import type { Ending } from './run-log.ts'
 import type { RunPlan } from './run-plan.ts'
 import { SignalInbox } from './signals.ts'
-import { Supervisor } from './supervisor.ts'
+import { Supervisor, type Delay } from './supervisor.ts'
 import { checkTimes, refusalOfGrant } from './times.ts'
 
 const advisoryWarning =
@@ -83,6 +84,7 @@ async function start(
   const isBack = isEmbedded(description) ? undefined : () => storeAnswers(backend, name)
   const report = reportSparingly((text) => log.warn('background', text), isBack)
   let answers: RunAnswers | undefined
+  const delay: Delay = {}
   const peerFailure = new AbortController()
   const inbox = context.inbox ?? new SignalInbox()
   const isModule = description.type === 'module'
@@ -90,6 +92,8 @@ async function start(
   const creating = backendFrom(description, {
     onBackgroundFailure: (failure) => {
       answers?.backendFailed()
+      if (/^(opening a session|waiting for a lease to end)$/.test(failure.during))
+        delay.reason = readable(failure.error)
       if (failure.stopped === true) peerFailure.abort(failure.error)
       const refusal = refusalOfGrant(failure, times, description)
       if (refusal === undefined) report(failure)
@@ -143,7 +147,7 @@ async function start(
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
     })
     const parts = { backend, election, guard, inbox, log, env: process.env, quorum, health }
-    const supervisor = new Supervisor(plan, { ...parts, peerFailed: peerFailure.signal })
+    const supervisor = new Supervisor(plan, { ...parts, delay, peerFailed: peerFailure.signal })
     if (access !== undefined) {
       const { startAnswers } = await import('./run-answers.ts')
       answers = await startAnswers({

@@ -39,6 +39,7 @@ export interface RunParts {
   readonly health: HealthWatch | null
   /** Aborts with the error that has stopped the peer of this process. */
   readonly peerFailed: AbortSignal
+  readonly delay: Delay
 }
 
 /** A guard that dies more often has a cause that starting it again does not remove, such as a limit of memory. */
@@ -49,6 +50,11 @@ const AFTER_LOSS_MS = 100
 const AFTER_REQUEST_MS = 1000
 /** For releasing: without it, the successor waits for the lease. */
 const RESIGN_MAX_MS = 5000
+
+/** The last failure that has held up the present campaign, for the last line of `--wait`. */
+export interface Delay {
+  reason?: string | undefined
+}
 
 export class Supervisor {
   readonly #plan: RunPlan
@@ -125,19 +131,19 @@ export class Supervisor {
 
   /** Undefined: campaign again. */
   async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
-    const { backend, log, health } = this.#parts
+    const { backend, log, health, delay } = this.#parts
     const { election, id, wait: waitMs = 0 } = this.#plan
     this.#handover = new AbortController()
     this.#resignMs = 0
     log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
-    let lastFailure: string | undefined
-    const leadership = await this.#campaign(waitedMs, (message) => (lastFailure = message))
+    delay.reason = undefined
+    const leadership = await this.#campaign(waitedMs, (message) => (delay.reason = message))
     if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
     if (leadership === 'stopped') return this.#stoppedEnding()
     if (leadership === 'not-elected') {
       const reason =
         this.#whyNotCampaigning() ??
-        (await whyNotElected({ backend, election }, this.#stop.signal, lastFailure))
+        (await whyNotElected({ backend, election }, this.#stop.signal, delay.reason))
       const why = `not elected within ${formatDuration(waitMs)}${reason === '' ? '' : `: ${reason}`}`
       return { code: exitCode.notElected, whose: 'mandate', why }
     }

@@ -53,6 +53,13 @@ it('run waits for a database whose statements hang', async () => {
   expect(await run.commandPid()).toBeGreaterThan(0)
 })
 
+it('the last line of --wait names the other process with the same id', async () => {
+  const env = { MANDATE_BACKEND: `${server.url}?lease=10m&prefix=twins`, MANDATE_CANDIDATE_ID: 'a' }
+  await stage.start(['run', 'first', '--log-format', 'json', '--', process.execPath, job], env).commandPid()
+  const { stderr } = await stage.finish(['run', 'second', '--wait', '8s', '--', 'true'], env)
+  expect(stderr).toMatch(/not elected within 8s: .*has, or had, the id 'a'/)
+})
+
 it('a password on the command line is refused, with the fix', async () => {
   const url = server.url.replace('mandate@', 'mandate:s3cr-t@')
   const refused = await stage.finish(['leader', 'billing', '--backend', url])
