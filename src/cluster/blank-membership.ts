@@ -27,6 +27,8 @@ const MOVED_MS = 60_000
  * (`links/peer-link.ts`), and then has to connect. A client that leads pauses for less (`links/client.ts`).
  */
 const DIALLED_MS = 600
+/** A peer of another cluster that has not dialled for so long was stopped, or has got the right list. */
+const RIVAL_MS = 5 * DIALLED_MS
 /** A shorter wait for a lease is over before a user has read about it. */
 const NOTABLE_WAIT_MS = 3000
 const MICROS = 1000
@@ -47,6 +49,7 @@ export class BlankMembership {
   #movedAt = -Infinity
   #refusedAt = -Infinity
   #otherClusterAt = -Infinity
+  #rivalAt = -Infinity
   /** The user says that the missing peers never return. */
   #othersAreLost = false
   /** The longest lease of the sessions in this process. Probably they had the same lease before. */
@@ -88,7 +91,7 @@ export class BlankMembership {
    * have no data, none of them leads, and a client that leads shows its lease when it connects.
    */
   get readyInMs(): number {
-    if (this.#joinsOnly || this.#hasMetOtherCluster || this.#mayHaveMoved) return Infinity
+    if (this.#joinsOnly || this.#hasMetOtherCluster || this.hasRival || this.#mayHaveMoved) return Infinity
     return Math.max(
       this.#since + DIALLED_MS - this.#options.clock.monotonicMs(),
       this.#untilOver(this.#awaitedLeaseMs),
@@ -116,6 +119,10 @@ export class BlankMembership {
     return this.#isRecent(this.#otherClusterAt)
   }
 
+  get hasRival(): boolean {
+    return !this.#othersAreLost && this.#options.clock.monotonicMs() - this.#rivalAt < RIVAL_MS
+  }
+
   #isRecent(at: number): boolean {
     return this.#options.clock.monotonicMs() - at < MOVED_MS
   }
@@ -131,6 +138,14 @@ export class BlankMembership {
    */
   metOtherCluster(): void {
     this.#otherClusterAt = this.#options.clock.monotonicMs()
+  }
+
+  /**
+   * A peer of another cluster has this one in its list, so one of the two lists is wrong. A peer that has just left a cluster
+   * knows that its own is right.
+   */
+  dialledByRival(): void {
+    if (this.#options.left === null) this.#rivalAt = this.#options.clock.monotonicMs()
   }
 
   /** The user says that the peers that are missing never return. */
@@ -212,6 +227,8 @@ export class BlankMembership {
       return `${blank} until the others let it in or start over with it${hasMoved ? '. A removed peer that still runs can prevent that' : ''}`
     if (this.#hasMetOtherCluster)
       return `${blank} for a minute after it met another cluster at the address of a peer`
+    if (this.hasRival)
+      return `${blank} while a peer of another cluster dials it: give all processes the same peers, or stop that one`
     if (this.#first.length === 0)
       return `${blank} for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)

@@ -659,6 +659,18 @@ describe('Membership', () => {
     expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
+  it('a peer founds nothing while a peer of another cluster dials it', () => {
+    const list = new List('a', 'b', 'c')
+    for (const id of ['a', 'b']) list.start(id)
+    list.clock.advance(10 * aLease)
+    for (const peer of list.peers.values()) peer.blank.dialledByRival()
+    list.meet('a', 'b')
+    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    list.clock.advance(3000)
+    list.meet('a', 'b')
+    expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
+  })
+
   it('a peer with another list than the first one joins a cluster with a single member', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'f', tokenFloor: 0, members: {} } })

@@ -108,6 +108,23 @@ test('a peer with another cluster id is refused, both sides show the reason in s
   expect(leadership.isValid()).toBe(true)
 })
 
+test.each([
+  ['run', ['b', 'c']],
+  ['wait for a majority', ['b']],
+])('a peer with a list of its own begins no cluster while the others %s', async (_, ids) => {
+  const peers = await peerTable('a', 'b', 'c')
+  const others = await Promise.all(ids.map((id) => stage.peer(peers, id)))
+  if (ids.length > 1) await lead(others[0]!)
+  // The long lease leaves the others time to dial, also on a busy machine.
+  const alone = await stage.peer({ a: peers['a'] ?? '' }, 'a', { timing: 'default' })
+  await eventually('the peer to say why it waits', async () => {
+    const view = await alone.status({ timeoutMs: 500 })
+    return JSON.stringify(view).includes('a peer of another cluster dials it') || undefined
+  })
+  await Promise.all(others.map((other) => other.close()))
+  expect((await lead(alone)).isValid()).toBe(true)
+})
+
 test('a client with other peers gets an error that names both clusters and the peer', async () => {
   const { peers } = await trio()
   const client = stage.backend({ peers: { a: peers['a'] ?? '', b: peers['b'] ?? '' } })

@@ -131,6 +131,18 @@ describe('the hello of a peer', () => {
     expect(isReadBy(true, originalFounding)).toBe(false)
   })
 
+  it.each([
+    ['b', null, false],
+    ['x', null, true],
+    ['b', originalFounding, true],
+  ])('of another cluster, from %s with the founding %j, is a rival: %s', (from, founding, isRival) => {
+    const membership = { founding, isReady: true, proposal: null, highestToken: 0, longestLeaseMs: 0 }
+    const [frame] = framesOf(peerHelloFrame({ ...hello, from, cluster: 'other', membership }))
+    const greeting = readHello(frame!, listener)
+    expect(greeting).toMatchObject({ isRival })
+    expect(JSON.stringify(greeting).includes('each may have a leader')).toBe(founding !== null)
+  })
+
   it('of a cluster with another name is told the names, because the peers may be the same', () => {
     const [frame] = framesOf(peerHelloFrame({ ...hello, cluster: 'eeabc8dd14184883' }))
     const greeting = readHello(frame!, { ...listener, cluster: 'shop~1f0c93ab' })

@@ -187,7 +187,12 @@ const bytesOf = ({ type, payload }: Frame): Buffer => encodeFrame(type, payload)
 export type Greeting =
   | { readonly is: 'peer'; readonly hello: PeerHello }
   | { readonly is: 'client'; readonly role: Role; readonly question?: Question | undefined }
-  | { readonly is: 'refused'; readonly error: ErrorReply }
+  | {
+      readonly is: 'refused'
+      readonly error: ErrorReply
+      /** The hello is from a peer of another cluster, which may elect a leader without this one. */
+      readonly isRival?: boolean
+    }
 
 /** The first frame of an accepted connection. @throws PROTOCOL_ERROR */
 export function readHello(frame: Frame, listener: Listener): Greeting {
@@ -210,9 +215,14 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
       : { is: 'refused', error }
   }
   const hello = peerHellos.decode(frame.payload)
+  const isMember = (hello.membership?.founding ?? null) !== null
+  const mismatch = wrongEngine(self, hello.engine, ours) ?? wrongCluster(hello.cluster, listener, isMember)
+  if (mismatch !== null) {
+    // Two majorities of blank peers that all list each other have a peer in common, so only one of them can form.
+    const isRival = hello.to === self && (isMember || !listener.peers.includes(hello.from))
+    return { is: 'refused', error: mismatch, isRival }
+  }
   const error =
-    wrongEngine(self, hello.engine, ours) ??
-    wrongCluster(hello.cluster, listener) ??
     wrongAddress(hello.to, self) ??
     (isUnlistedMember(hello, listener) ? null : stranger(hello.from, listener))
   return error === null ? { is: 'peer', hello } : { is: 'refused', error }

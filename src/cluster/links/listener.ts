@@ -31,6 +31,8 @@ export interface ListenerEvents {
   readonly asked?: AnswerQuestion | undefined
   /** The user says that the missing peers of a fixed list never return. */
   recover?(): void
+  /** A peer of another cluster has dialled this one. */
+  rival?(): void
   /** A connection ended before its handshake: wrong bytes, silence or a wrong address. */
   turnedAway(remote: string, error: ErrorReply): void
   failed(error: unknown): void
@@ -93,8 +95,10 @@ export class PeerListener {
         leave()
         const { identity } = connection
         if (typeof identity === 'string') error = { code: 'UNAUTHORIZED', message: identity }
-        else if (greeting.is === 'refused') error = greeting.error
-        else if (greeting.is === 'client' && isOrder(greeting.question) && !mayActAs(identity, 'operator'))
+        else if (greeting.is === 'refused') {
+          error = greeting.error
+          if (greeting.isRival === true && mayActAs(identity, 'peer')) events.rival?.()
+        } else if (greeting.is === 'client' && isOrder(greeting.question) && !mayActAs(identity, 'operator'))
           error = forbidden('operator')
         else if (greeting.is === 'client' && greeting.question !== undefined && events.asked !== undefined) {
           connection.send(answerOf(events.asked(greeting.question, identity)))

@@ -39,22 +39,27 @@ export function wrongEngine(self: string, theirs: EngineName = 'raft', ours: Eng
   return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours } }
 }
 
+/** `isTheirMember`: the other side is a peer with data. */
 export function wrongCluster(
   theirs: string,
   { engine = 'raft', self, cluster: ours, isMember = () => true }: Listener,
+  isTheirMember = false,
 ): ErrorReply | null {
   if (theirs === ours) return null
   const runs = isMember()
   const [, name] = /^(.+~)[0-9a-f]{8}$/.exec(ours) ?? []
   // With an equal name it may be a new peer of this cluster, whose members have changed.
-  const isNewPeer = runs && engine === 'raft' && name !== undefined && theirs.startsWith(name)
-  const isUnnamed = runs && engine === 'raft' && [ours, theirs].every((id) => /^[0-9a-f]{16}$/.test(id))
+  const isNewPeer =
+    runs && !isTheirMember && engine === 'raft' && name !== undefined && theirs.startsWith(name)
+  const isUnnamed =
+    runs && !isTheirMember && engine === 'raft' && [ours, theirs].every((id) => /^[0-9a-f]{16}$/.test(id))
   const added = isUnnamed ? `; a peer that was added needs ?cluster=~${ours} in its URL` : ''
   const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : added
   const agree =
     differentNames(ours, theirs) ??
     `every process needs the same peers, letter by letter, and the same token base if any${fix}`
-  const message = `peer '${self}' belongs to cluster '${ours}', not to '${theirs}'; ${agree}`
+  const both = runs && isTheirMember ? '. Both have begun, so each may have a leader: stop the wrong one' : ''
+  const message = `peer '${self}' belongs to cluster '${ours}', not to '${theirs}'; ${agree}${both}`
   return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours, runs } }
 }
 

@@ -104,6 +104,8 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         client: (connection, role) => this.#clients.accept(connection, role),
         asked: options.asked,
         recover: () => options.membership?.recover(),
+        // Replicas with `discover` agree on their cluster before they begin it.
+        rival: () => options.asked === undefined && options.membership?.blank.dialledByRival(),
         turnedAway: (remote, error) => failures.turnedAway(remote, error),
         failed: (error) => failures.report('accepting connections', error),
       },
