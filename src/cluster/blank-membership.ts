@@ -13,7 +13,7 @@ import { longestClientLeaseMs } from '../lease/timing-rules.ts'
 import { majoritySize } from '../protocols/quorum/majority.ts'
 import type { PeerId } from '../protocols/quorum/types.ts'
 import { credible, type Founding, type Leaderships, type ShownMembership } from './founding.ts'
-import { blankReason } from './links/refusals.ts'
+import { blankReason, type Rival } from './links/refusals.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
 import type { Seen, SeenPeers, Shown } from './seen-peers.ts'
 
@@ -27,7 +27,7 @@ const MOVED_MS = 60_000
  * (`links/peer-link.ts`), and then has to connect. A client that leads pauses for less (`links/client.ts`).
  */
 const DIALLED_MS = 600
-/** A peer of another cluster that has not dialled for so long was stopped, or has got the right list. */
+/** A blank peer of another cluster that was not met for so long was stopped, or has got the right list. */
 const RIVAL_MS = 5 * DIALLED_MS
 /** A shorter wait for a lease is over before a user has read about it. */
 const NOTABLE_WAIT_MS = 3000
@@ -49,7 +49,9 @@ export class BlankMembership {
   #movedAt = -Infinity
   #refusedAt = -Infinity
   #otherClusterAt = -Infinity
-  #rivalAt = -Infinity
+  #rival = { id: '', until: -Infinity }
+  /** A cluster with this list has run, so a rival is the one with the wrong list. */
+  #isListRight: boolean
   /** The user says that the missing peers never return. */
   #othersAreLost = false
   /** The longest lease of the sessions in this process. Probably they had the same lease before. */
@@ -61,6 +63,7 @@ export class BlankMembership {
     this.#events = events
     this.#seen = seen
     this.#since = clock.monotonicMs()
+    this.#isListRight = left !== null
     if (left?.hasOtherMembers === true) this.#movedAt = this.#since
     this.#known = {
       highestToken: left?.highestToken ?? 0,
@@ -120,7 +123,7 @@ export class BlankMembership {
   }
 
   get hasRival(): boolean {
-    return !this.#othersAreLost && this.#options.clock.monotonicMs() - this.#rivalAt < RIVAL_MS
+    return !this.#othersAreLost && !this.#isListRight && this.#options.clock.monotonicMs() < this.#rival.until
   }
 
   #isRecent(at: number): boolean {
@@ -140,12 +143,13 @@ export class BlankMembership {
     this.#otherClusterAt = this.#options.clock.monotonicMs()
   }
 
-  /**
-   * A peer of another cluster has this one in its list, so one of the two lists is wrong. A peer that has just left a cluster
-   * knows that its own is right.
-   */
-  dialledByRival(): void {
-    if (this.#options.left === null) this.#rivalAt = this.#options.clock.monotonicMs()
+  /** One of the two lists is wrong. The first rival is remembered, so that the reason for the wait does not change. */
+  metRival({ id, hasData }: Rival): void {
+    const until = Math.max(
+      this.#rival.until,
+      this.#options.clock.monotonicMs() + (hasData ? MOVED_MS : RIVAL_MS),
+    )
+    this.#rival = { id: this.hasRival ? this.#rival.id : id, until }
   }
 
   /** The user says that the peers that are missing never return. */
@@ -190,6 +194,7 @@ export class BlankMembership {
       this.#events.meet?.({ [peer]: address, ...seen.peers })
     }
     this.#learn(seen)
+    this.#isListRight ||= founding !== null
     if (founding !== null && letsIn) this.#letInBy.set(peer, seen)
     const letIn = [...this.#letInBy.values()].filter((by) => by.founding?.id === founding?.id)
     // Another peer may have accepted the proposal of this one. Then this peer accepts no other proposal.
@@ -228,7 +233,7 @@ export class BlankMembership {
     if (this.#hasMetOtherCluster)
       return `${blank} for a minute after it met another cluster at the address of a peer`
     if (this.hasRival)
-      return `${blank} while a peer of another cluster dials it: give all processes the same peers, or stop that one`
+      return `${blank} for up to a minute after it met peer '${this.#rival.id}' of another cluster: give all processes the same peers`
     if (this.#first.length === 0)
       return `${blank} for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)

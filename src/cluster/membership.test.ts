@@ -659,16 +659,30 @@ describe('Membership', () => {
     expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
-  it('a peer founds nothing while a peer of another cluster dials it', () => {
+  it.each([
+    [false, 3000],
+    [true, 60_000],
+  ])('after a rival (with data: %s), a peer founds nothing for %i ms', (hasData, waitMs) => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b']) list.start(id)
     list.clock.advance(10 * aLease)
-    for (const peer of list.peers.values()) peer.blank.dialledByRival()
+    for (const peer of list.peers.values()) peer.blank.metRival({ id: 'x', hasData })
+    list.clock.advance(waitMs - 1)
     list.meet('a', 'b')
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
-    list.clock.advance(3000)
+    list.clock.advance(1)
     list.meet('a', 'b')
     expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
+  })
+
+  it('a rival does not hold up a peer that has met a member of its own cluster', () => {
+    const list = new List('a', 'b', 'c')
+    list.start('a', { founding: { id: 'f', tokenFloor: 0, members: {} } })
+    const { blank } = list.start('b')
+    blank.metRival({ id: 'x', hasData: false })
+    expect(blank.hasRival).toBe(true)
+    list.meet('a', 'b')
+    expect(blank.hasRival).toBe(false)
   })
 
   it('a peer with another list than the first one joins a cluster with a single member', () => {

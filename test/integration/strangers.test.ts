@@ -108,21 +108,19 @@ test('a peer with another cluster id is refused, both sides show the reason in s
   expect(leadership.isValid()).toBe(true)
 })
 
-test.each([
-  ['run', ['b', 'c']],
-  ['wait for a majority', ['b']],
-])('a peer with a list of its own begins no cluster while the others %s', async (_, ids) => {
+test('two new peers wait while one lacks the other in its list, and go on when it is stopped', async () => {
   const peers = await peerTable('a', 'b', 'c')
-  const others = await Promise.all(ids.map((id) => stage.peer(peers, id)))
-  if (ids.length > 1) await lead(others[0]!)
-  // The long lease leaves the others time to dial, also on a busy machine.
-  const alone = await stage.peer({ a: peers['a'] ?? '' }, 'a', { timing: 'default' })
-  await eventually('the peer to say why it waits', async () => {
-    const view = await alone.status({ timeoutMs: 500 })
-    return JSON.stringify(view).includes('a peer of another cluster dials it') || undefined
-  })
-  await Promise.all(others.map((other) => other.close()))
-  expect((await lead(alone)).isValid()).toBe(true)
+  // The longer lease leaves them time to meet, also on a busy machine.
+  const b = await stage.peer(peers, 'b', { timing: 'default' })
+  const a = await stage.peer({ a: peers['a'] ?? '' }, 'a', { timing: 'default' })
+  const waitsFor = (asked: RaftBackend, rival: string) =>
+    eventually(`the wait for ${rival}`, async () => {
+      const view = JSON.stringify(await asked.status({ timeoutMs: 500 }))
+      return view.includes(`met peer '${rival}' of another cluster`) || undefined
+    })
+  await Promise.all([waitsFor(a, 'b'), waitsFor(b, 'a')])
+  await b.close()
+  expect((await lead(a)).isValid()).toBe(true)
 })
 
 test('a client with other peers gets an error that names both clusters and the peer', async () => {

@@ -132,16 +132,20 @@ describe('the hello of a peer', () => {
   })
 
   it.each([
-    ['b', null, false],
-    ['x', null, true],
-    ['b', originalFounding, true],
-  ])('of another cluster, from %s with the founding %j, is a rival: %s', (from, founding, isRival) => {
-    const membership = { founding, isReady: true, proposal: null, highestToken: 0, longestLeaseMs: 0 }
-    const [frame] = framesOf(peerHelloFrame({ ...hello, from, cluster: 'other', membership }))
-    const greeting = readHello(frame!, listener)
-    expect(greeting).toMatchObject({ isRival })
-    expect(JSON.stringify(greeting).includes('each may have a leader')).toBe(founding !== null)
-  })
+    ['b', null, 'a', undefined],
+    ['x', null, 'a', { id: 'x', hasData: false }],
+    ['b', originalFounding, 'a', { id: 'b', hasData: true }],
+    ['x', originalFounding, 'y', undefined],
+  ])(
+    'of another cluster, from %s with the founding %j to %s, names the rival %j',
+    (from, founding, to, rival) => {
+      const membership = { founding, isReady: true, proposal: null, highestToken: 0, longestLeaseMs: 0 }
+      const [frame] = framesOf(peerHelloFrame({ ...hello, from, to, cluster: 'other', membership }))
+      const greeting = readHello(frame!, listener)
+      expect(Reflect.get(greeting, 'rival')).toEqual(rival)
+      expect(JSON.stringify(greeting).includes('each may have a leader')).toBe(rival?.hasData === true)
+    },
+  )
 
   it('of a cluster with another name is told the names, because the peers may be the same', () => {
     const [frame] = framesOf(peerHelloFrame({ ...hello, cluster: 'eeabc8dd14184883' }))

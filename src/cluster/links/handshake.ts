@@ -30,6 +30,7 @@ import {
   wrongProtocol,
   type EngineName,
   type Listener,
+  type Rival,
 } from './refusals.ts'
 
 /**
@@ -187,12 +188,7 @@ const bytesOf = ({ type, payload }: Frame): Buffer => encodeFrame(type, payload)
 export type Greeting =
   | { readonly is: 'peer'; readonly hello: PeerHello }
   | { readonly is: 'client'; readonly role: Role; readonly question?: Question | undefined }
-  | {
-      readonly is: 'refused'
-      readonly error: ErrorReply
-      /** The hello is from a peer of another cluster, which may elect a leader without this one. */
-      readonly isRival?: boolean
-    }
+  | { readonly is: 'refused'; readonly error: ErrorReply; readonly rival?: Rival }
 
 /** The first frame of an accepted connection. @throws PROTOCOL_ERROR */
 export function readHello(frame: Frame, listener: Listener): Greeting {
@@ -215,12 +211,14 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
       : { is: 'refused', error }
   }
   const hello = peerHellos.decode(frame.payload)
-  const isMember = (hello.membership?.founding ?? null) !== null
-  const mismatch = wrongEngine(self, hello.engine, ours) ?? wrongCluster(hello.cluster, listener, isMember)
+  const isMeant = hello.to === self
+  const hasData = isMeant && (hello.membership?.founding ?? null) !== null
+  const mismatch = wrongEngine(self, hello.engine, ours) ?? wrongCluster(hello.cluster, listener, hasData)
   if (mismatch !== null) {
-    // Two majorities of blank peers that all list each other have a peer in common, so only one of them can form.
-    const isRival = hello.to === self && (isMember || !listener.peers.includes(hello.from))
-    return { is: 'refused', error: mismatch, isRival }
+    // A listed peer without data is no rival: two majorities whose peers all list each other have a peer in common.
+    const isUnlisted = isMeant && !listener.peers.includes(hello.from)
+    const error = isUnlisted ? { ...mismatch, details: { ...mismatch.details, isUnlisted } } : mismatch
+    return { is: 'refused', error, ...((hasData || isUnlisted) && { rival: { id: hello.from, hasData } }) }
   }
   const error =
     wrongAddress(hello.to, self) ??

@@ -10,7 +10,7 @@ import { forbidden, mayActAs } from './identity.ts'
 import type { ShownReplica } from '../discovery/shown-replica.ts'
 import { answerOf, readHello, rejectOf, type PeerHello, type Question } from './handshake.ts'
 import { setPatientTimer, STRANGER_MS } from './patience.ts'
-import type { Listener as Greeter } from './refusals.ts'
+import type { Listener as Greeter, Rival } from './refusals.ts'
 
 /** Above this number, the stranger that has waited longest is disconnected. */
 const MAX_STRANGERS = 256
@@ -32,7 +32,7 @@ export interface ListenerEvents {
   /** The user says that the missing peers of a fixed list never return. */
   recover?(): void
   /** A peer of another cluster has dialled this one. */
-  rival?(): void
+  rival?(rival: Rival): void
   /** A connection ended before its handshake: wrong bytes, silence or a wrong address. */
   turnedAway(remote: string, error: ErrorReply): void
   failed(error: unknown): void
@@ -97,7 +97,7 @@ export class PeerListener {
         if (typeof identity === 'string') error = { code: 'UNAUTHORIZED', message: identity }
         else if (greeting.is === 'refused') {
           error = greeting.error
-          if (greeting.isRival === true && mayActAs(identity, 'peer')) events.rival?.()
+          if (greeting.rival !== undefined && mayActAs(identity, 'peer')) events.rival?.(greeting.rival)
         } else if (greeting.is === 'client' && isOrder(greeting.question) && !mayActAs(identity, 'operator'))
           error = forbidden('operator')
         else if (greeting.is === 'client' && greeting.question !== undefined && events.asked !== undefined) {

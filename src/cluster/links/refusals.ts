@@ -22,6 +22,12 @@ export interface Listener {
   readonly waits?: () => string
 }
 
+/** A peer of another cluster, which may elect a leader without this one. One of the two has the other in its list. */
+export interface Rival {
+  readonly id: string
+  readonly hasData: boolean
+}
+
 /** The beginning of each refusal by a peer without data. Released peers send these words, so they must not change. */
 export const blankReason = (peer: string): string => `peer '${peer}' has no data yet, and waits`
 /** Finds `blankReason` in a text. The group is the id of the peer. */

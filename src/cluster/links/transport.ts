@@ -10,7 +10,7 @@ import type { ClientId, Lane, Transport, TransportEvents } from '../../seams/tra
 import type { ErrorReply, GatewayMessage, HolderMessage, PeerMessage } from '../messages.ts'
 import { maxBulkBytes, maxUrgentBytes } from '../tcp/frame.ts'
 import type { Wire } from '../wire.ts'
-import { isOtherCluster } from './refusals.ts'
+import { type Rival, isOtherCluster } from './refusals.ts'
 import { InboundClients } from './inbound-clients.ts'
 import { InboundPeers, type InboundPeersOptions } from './inbound-peers.ts'
 import { LinkFailures, toError, type LinkCounts, type ReportedFailure } from './link-failures.ts'
@@ -104,8 +104,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         client: (connection, role) => this.#clients.accept(connection, role),
         asked: options.asked,
         recover: () => options.membership?.recover(),
-        // Replicas with `discover` agree on their cluster before they begin it.
-        rival: () => options.asked === undefined && options.membership?.blank.dialledByRival(),
+        rival: (rival) => this.#met(rival),
         turnedAway: (remote, error) => failures.turnedAway(remote, error),
         failed: (error) => failures.report('accepting connections', error),
       },
@@ -220,6 +219,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
           if (error?.code === 'NOT_A_PEER' && error.details?.['id'] === self)
             this.#options.membership?.blank.refused()
           if (error !== undefined && isOtherCluster(error)) this.#options.membership?.blank.metOtherCluster()
+          if (error?.details?.['isUnlisted'] === true) this.#met({ id: peer, hasData: false })
           if (this.#isFounding(error)) return
           this.#failures.report(
             `connection to ${peer}`,
@@ -228,6 +228,11 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         },
       },
     })
+  }
+
+  #met(rival: Rival): void {
+    // Replicas with `discover` agree on their cluster before they begin it.
+    if (this.#options.asked === undefined) this.#options.membership?.blank.metRival(rival)
   }
 
   /** While one of two peers is blank, they disconnect after each handshake. That is not a failure. */
