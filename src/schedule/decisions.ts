@@ -193,12 +193,14 @@ export class Decisions {
     this.#isDeciding = false
   }
 
-  /** A process that does not lead needs no answer of the store to know that such a tick does not run here. */
+  /** An overdue tick does not run here, whatever the store says, unless this leader has begun to write it down. */
   #settleOverdue(): void {
     const { env, repeats } = this.#options
-    if (repeats || this.leadership !== undefined) return
-    for (const [job, { untilMs }] of this.#waiting)
-      if (env.clock.monotonicMs() >= untilMs) this.#settle(job, undefined)
+    if (repeats) return
+    for (const [job, { untilMs, isBeingWritten }] of this.#waiting) {
+      const mayBeOwn = isBeingWritten === true && this.leadership !== undefined
+      if (!mayBeOwn && env.clock.monotonicMs() >= untilMs) this.#settle(job, undefined)
+    }
   }
 
   /** Waits for the next tick, because the leader's timer may fire long after that of this process. */

@@ -874,8 +874,11 @@ it.each(['read', 'write'])(
     const refuse = () => Promise.reject(new MandateError('FORBIDDEN', 'no right', { reason: 'no right' }))
     const memo = { read: backend.memo!.read.bind(backend.memo), [call]: refuse }
     const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
-    void schedule.run('report', clock.wallMs(), () => 'ran')
+    let isOpen = true
+    void schedule.run('report', clock.wallMs(), () => 'ran').then(() => (isOpen = false))
     await cluster.advance(10 * MINUTE_MS)
+    // A program that awaits each tick must get to the next one.
+    expect(isOpen).toBe(false)
     // Alone, it has stopped resigning.
     expect(schedule.leadership?.token).toBeLessThan(30n)
     const tick = clock.wallMs()
