@@ -88,3 +88,15 @@ it('is refused by a peer of another engine, and both engines are named', async (
 function observed(state: ElectionState): string | null {
   return state.type === 'led' ? state.leader.id : null
 }
+
+it('a client wins elections whose metadata together overflows its connection', async () => {
+  await Promise.all(['a', 'b', 'c'].map(started))
+  const backend = paxos({ peers, onBackgroundFailure })
+  open.push(backend)
+  // JSON writes six characters for each of these.
+  const candidate = { metadata: { text: '\u0001'.repeat(4000) } }
+  const campaigns = Array.from({ length: 100 }, (_, index) =>
+    createElection({ name: `job-${index}`, backend, candidate }).campaign(),
+  )
+  expect(await Promise.all(campaigns)).toHaveLength(100)
+})
