@@ -13,7 +13,7 @@ const AT_ONCE_MS = 500
 /** Warns of small ticks that fall, of ticks far ahead, and of tasks that share a name. Refuses none of them. */
 export class OddTicks {
   readonly #env: BackendEnv
-  /** For each job, its latest tick below `SMALL_TICK`, or `REPORTED`. */
+  /** The latest small tick of each job. `REPORTED` replaces it after a warning. */
   readonly #smallTicks = new Map<string, number>()
   readonly #jobsAhead = new Set<string>()
   /** The jobs for which node-cron has asked at its latest tick. `atMs` is the time of the first question. */

@@ -215,7 +215,7 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
   const hasData = isMeant && (hello.membership?.founding ?? null) !== null
   const mismatch = wrongEngine(self, hello.engine, ours) ?? wrongCluster(hello.cluster, listener, hasData)
   if (mismatch !== null) {
-    // A listed peer without data is no rival: two majorities whose peers all list each other have a peer in common.
+    // A blank peer in this list is no rival. If all peers list each other, only one side can have a majority.
     const isUnlisted = isMeant && !listener.peers.includes(hello.from)
     const error = isUnlisted ? { ...mismatch, details: { ...mismatch.details, isUnlisted } } : mismatch
     return { is: 'refused', error, ...((hasData || isUnlisted) && { rival: { id: hello.from, hasData } }) }
