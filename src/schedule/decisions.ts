@@ -5,7 +5,7 @@ import type { Deferred } from '../backends/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import { Ends } from './ends.ts'
-import { MemoFailures, type MemoFailureOptions } from './memo-failures.ts'
+import { MemoFailures, READ_BACK_MS, unreadTick, type MemoFailureOptions } from './memo-failures.ts'
 import {
   begin,
   isCovered,
@@ -193,13 +193,16 @@ export class Decisions {
     this.#isDeciding = false
   }
 
-  /** An overdue tick does not run here, whatever the store says, unless this leader has begun to write it down. */
+  /** An overdue tick does not run here, whatever the store says. A tick that this leader may have written gets more time. */
   #settleOverdue(): void {
-    const { env, repeats } = this.#options
+    const { env, repeats, leaseMs, catchUpMs } = this.#options
     if (repeats) return
-    for (const [job, { untilMs, isBeingWritten }] of this.#waiting) {
+    for (const [job, { tick, untilMs, isBeingWritten }] of this.#waiting) {
       const mayBeOwn = isBeingWritten === true && this.leadership !== undefined
-      if (!mayBeOwn && env.clock.monotonicMs() >= untilMs) this.#settle(job, undefined)
+      const extraMs = mayBeOwn ? Math.max(READ_BACK_MS, leaseMs) : 0
+      if (env.clock.monotonicMs() < untilMs + extraMs) continue
+      if (mayBeOwn) this.#report(unreadTick(tick, catchUpMs + extraMs, `skips job '${job}'`))
+      this.#settle(job, undefined)
     }
   }
 

@@ -22,7 +22,7 @@ interface WaitingTick {
 
 const PATIENCE_MIN_MS = 5000
 /** How long a written tick may delay others. It is below the default of `catchUpMs`. */
-const READ_BACK_MS = 25_000
+export const READ_BACK_MS = 25_000
 /** The time that a successor needs to begin a tick. */
 const HAND_OVER_MS = 5000
 /** Between two resignations for the same ticks. It doubles, because all replicas may have the same fault. */
@@ -82,10 +82,13 @@ export class MemoFailures {
     if (last !== undefined && nowMs < last.atMs + last.pauseMs) return
     this.#resigned = { tick, atMs: nowMs, pauseMs: last === undefined ? PAUSE_FIRST_MS : 2 * last.pauseMs }
     const unread = waiting.find(({ isBeingWritten }) => isBeingWritten)
-    if (failed === 'read' && !repeats && unread !== undefined) {
-      const message = `the tick ${unread.tick} may run nowhere: this leader cannot read back its record, and resigns`
-      report(new MandateError('TIMEOUT', message, { afterMs: Math.round(failedMs) }))
-    }
+    if (failed === 'read' && !repeats && unread !== undefined)
+      report(unreadTick(unread.tick, Math.round(failedMs), 'resigns'))
     leadership.resign().catch(() => undefined)
   }
+}
+
+export function unreadTick(tick: number, afterMs: number, result: string): MandateError<'TIMEOUT'> {
+  const message = `the tick ${tick} may run nowhere: this leader cannot read back its record, and ${result}`
+  return new MandateError('TIMEOUT', message, { afterMs })
 }

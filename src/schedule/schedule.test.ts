@@ -943,6 +943,37 @@ it('a leader that has written a tick down waits for the memo although another is
   await cluster.run(schedule.close())
 })
 
+it('a leader that never reads its write back gives that tick up, and passes on the next', async () => {
+  const { cluster, start, runs, end } = replicasOf('store')
+  const { backend, clock, failures } = cluster.process('a')
+  const stored = backend.memo!
+  let hasWritten = false
+  const memo: typeof stored = {
+    read: (...asked) => (hasWritten ? Promise.reject(new Error('away')) : stored.read(...asked)),
+    write: (...asked) => stored.write(...asked).then(() => void (hasWritten = true)),
+  }
+  const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
+  let result: string | undefined = 'open'
+  void schedule.run('report', clock.wallMs(), () => 'ran').then((value) => (result = value))
+  await cluster.advance(2 * MINUTE_MS)
+  expect(result).toBeUndefined()
+  expect(String(failures.at(-1)?.error)).toMatch(/may run nowhere: .* skips job 'report'/)
+  const tick = clock.wallMs()
+  void schedule.run('report', tick, () => 'ran')
+  await cluster.run(start('b').fire(tick))
+  expect(runs).toMatchObject([{ id: 'b' }])
+  await cluster.run(schedule.close())
+  await end()
+})
+
+it('refuses the name __proto__ for a task of node-cron', async () => {
+  const cluster = testCluster()
+  const schedule = createSchedule({ name: 'jobs', backend: cluster.process('a').backend })
+  const asked = schedule.shouldRun('__proto__:2026-12-24T03:00:00.000Z')
+  await expect(cluster.run(asked)).rejects.toThrow('expected another name')
+  await cluster.run(schedule.close())
+})
+
 it('a leader that reads the memo and cannot write it waits for one tick, and passes on the next', async () => {
   const { cluster, start, runs, end } = replicasOf('store')
   const { backend, clock } = cluster.process('a')

@@ -157,7 +157,7 @@ class ElectedSchedule implements Schedule {
   }
 
   readonly run: Schedule['run'] = async (job, tick, work) => {
-    check(typeof job === 'string' && job !== '' && job !== '__proto__', 'job', job, 'the name of the job')
+    checkJob(job)
     const atMs = Number(tick)
     const isTime = tick !== null && !['', 'true', 'false'].includes(String(tick))
     check(isTime && Number.isFinite(atMs), 'tick', tick, 'a Date, or ms since 1970')
@@ -277,7 +277,14 @@ function parsed(key: unknown): { readonly job: string; readonly tick: number } {
     key,
     'what node-cron gives, such as report:2026-12-24T03:00:00.000Z',
   )
+  checkJob(job)
   return { job, tick: Date.parse(tick) }
+}
+
+/** The name becomes a key of an object. @throws INVALID_OPTIONS */
+function checkJob(job: unknown): void {
+  check(typeof job === 'string' && job !== '', 'job', job, 'the name of the job')
+  check(job !== '__proto__', 'job', job, 'another name')
 }
 
 /** @throws INVALID_OPTIONS */
