@@ -69,3 +69,14 @@ test('a name is only read, and a wrong one is refused', async ({ stage }) => {
   expect((await stage.finish(['doctor', ''], env)).code).toBe(64)
   expect((await stage.finish(['doctor'])).code).toBe(78)
 })
+
+test.for([
+  [{ MANDATE_LEASE: '1ms' }, /^settings +PROBLEM .*lease/m],
+  [{ MANDATE_EXCLUSIVITY: 'token' }, /^(settings|backend) +PROBLEM .*token/m],
+  [{ MANDATE_GRACE: '1h' }, /^run +ok +warning.*\n +The grace of /m],
+] as const)('names the setting %o, which `run` refuses', async ([setting, line], { stage }) => {
+  const [port] = await freePorts(1)
+  const backend = 'MANDATE_GRACE' in setting ? 'memory://' : `etcd://127.0.0.1:${port}`
+  const { stdout } = await stage.finish(['doctor', '--backend', backend], setting)
+  expect(stdout).toMatch(line)
+})

@@ -70,3 +70,13 @@ it('waits for a store that lets nobody win after its start', async () => {
     ok: true,
   })
 })
+
+it.each([
+  ['etcd denies it', 'mandate doctor NAME'],
+  [`no right to ${TEST_ELECTION}`, 'mandate doctor NAME'],
+  ['no right to the table', 'give these credentials the rights'],
+])('answers the refusal "%s" with "%s"', async (reason, fix) => {
+  const backend = memory({ space: memorySpace() })
+  backend.share = () => Promise.reject(new MandateError('FORBIDDEN', reason, { reason }))
+  expect((await elects(backend, undefined, '', () => undefined)).fix).toContain(fix)
+})

@@ -2,7 +2,7 @@
 import type { Backend, BackgroundFailure, Guarantee } from '../../backends/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
 import { settledOrAborted } from '../../backends/settled.ts'
-import { isMandateError } from '../../errors.ts'
+import { isMandateError, type MandateError } from '../../errors.ts'
 import { createElection } from '../../election/election.ts'
 import type { Election } from '../../election/election.ts'
 import { version } from '../../version.ts'
@@ -18,7 +18,7 @@ import { bad, failed, good } from './check.ts'
 import type { Check } from './check.ts'
 import { peersCheck } from './peers.ts'
 import { storeFacts } from './store-facts.ts'
-import { TEST_ELECTION } from './test-election.ts'
+import { TEST_ELECTION, type Terms } from './test-election.ts'
 
 /** The share of the log's limit at which it is reported. */
 const LOG_SHARE = 0.8
@@ -30,8 +30,10 @@ export async function elects(
   name: string | undefined,
   servers: string,
   lastFailure: () => BackgroundFailure | undefined,
+  terms: Terms = {},
 ): Promise<Check> {
-  const election = createElection({ name: name ?? TEST_ELECTION, backend, logger: false })
+  const election = createElection({ name: name ?? TEST_ELECTION, backend, logger: false, ...terms })
+  const { leaseMs = backend.timing.leaseMs } = terms
   const limitMs = answerLimitOf(backend)
   const signal = AbortSignal.timeout(limitMs)
   const startMs = performance.now()
@@ -40,7 +42,7 @@ export async function elects(
     // With bully only the peers can win.
     const isOnlyRead = name !== undefined || (hasStatus(backend) && backend.engine === 'bully')
     if (isOnlyRead) await election.current({ signal })
-    else await (await win(election, backend.timing.leaseMs, signal, isQuiet)).resign()
+    else await (await win(election, leaseMs, signal, isQuiet)).resign()
     const tookMs = Math.round(performance.now() - startMs)
     await election.close()
     // `resign()` and `close()` never reject. They may need other rights than a first win.
@@ -58,13 +60,20 @@ export async function elects(
     const isOutlasted = isMandateError(error, 'CANCELLED') && !hasStatus(backend)
     if (isOutlasted && cause !== undefined && !isMandateError(cause, 'INVALID_OPTIONS'))
       return failed('backend', cause)
-    if (name !== undefined || !isMandateError(error, 'FORBIDDEN') || !error.message.includes(TEST_ELECTION))
-      return failed('backend', reasonOf(error, limitMs, servers))
-    const fix = 'with rights for some elections only, name one: mandate doctor NAME'
-    return bad('backend', `the test election '${TEST_ELECTION}' is forbidden: ${error.details.reason}`, fix)
+    if (name === undefined && isMandateError(error, 'FORBIDDEN')) return forbiddenTest(error)
+    return failed('backend', reasonOf(error, limitMs, servers))
   } finally {
     await election.close()
   }
+}
+
+/** The job may have rights that the test lacks. etcd does not say which key it refuses. */
+function forbiddenTest(error: MandateError<'FORBIDDEN'>): Check {
+  const subject = `the test election '${TEST_ELECTION}' is forbidden`
+  const fix = 'with rights for some elections only, name one: mandate doctor NAME'
+  if (error.message.includes(TEST_ELECTION)) return bad('backend', `${subject}: ${error.details.reason}`, fix)
+  const check = failed('backend', error)
+  return error.message.startsWith('etcd') ? bad('backend', `${subject}: ${check.found}`, fix) : check
 }
 
 /** Waits a lease if an earlier `doctor` could not release the election, or if the store was just started. */

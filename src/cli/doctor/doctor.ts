@@ -8,42 +8,55 @@ import { backendFrom } from '../backends/index.ts'
 import { isEmbedded } from '../backends/description.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import { MODULE_LIMIT_MS } from '../backends/module.ts'
-import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
+import { requireBackend, resolveConfig, wantsJson, type Resolved } from '../config/config.ts'
 import { checkElectionName } from '../election-name.ts'
 import { exitCode } from '../exit-codes.ts'
 import { hasStatus } from '../quorum-watch.ts'
+import { readable } from '../readable.ts'
 import { askedServers, tellMistake } from '../reader.ts'
+import { checkTimes } from '../run/times.ts'
 import { hideSecrets } from '../secrets.ts'
 import { print, printJson, tell } from '../streams.ts'
 import { table } from '../table.ts'
 import { clusterChecks, elects, storeChecks } from './backend.ts'
 import { certificates } from './certificates.ts'
-import { failed } from './check.ts'
+import { failed, good } from './check.ts'
 import type { Check } from './check.ts'
 import { endpoints } from './endpoints.ts'
 import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
-import { electionToRead, forDoctor } from './test-election.ts'
+import { electionToRead, forDoctor, termsOf, type Terms } from './test-election.ts'
 
 export async function doctor(context: CommandContext): Promise<number> {
   const [name] = context.operands
   if (name !== undefined) checkElectionName(name)
-  const description = requireBackend(await resolveConfig(context))
+  const resolved = await resolveConfig(context)
+  const description = requireBackend(resolved)
   const found = await Promise.all([
     clock(),
     descriptors(),
     certificates(description),
     storeChecks(description),
     endpoints(description),
-    backendChecks(context, description, name),
+    backendChecks(context, description, name, termsOf(resolved)),
   ])
   // A check may quote the error of another program.
-  const checks = [drained(context.env), ...found.flat().filter((check) => check !== undefined)].map(
-    (check) => ({ ...check, found: hideSecrets(check.found) }),
-  )
+  const checks = [drained(context.env), ...found.flat(), timesOfRun(resolved, description)]
+    .filter((check) => check !== undefined)
+    .map((check) => ({ ...check, found: hideSecrets(check.found) }))
   const ok = checks.every((check) => check.ok)
   if (wantsJson(context)) printJson('doctor', version, { at: Date.now(), ok, checks })
   else printChecks(checks)
   return ok ? exitCode.done : exitCode.negative
+}
+
+/** Only a warning, because the settings may be those of `serve` or `peer`. */
+function timesOfRun(resolved: Resolved, description: BackendDescription): Check | undefined {
+  try {
+    checkTimes(resolved, description)
+    return undefined
+  } catch (error) {
+    return good('run', `warning: \`mandate run\` refuses these settings\n${readable(error)}`)
+  }
 }
 
 /** A Role or SQL statements stand below the table, so that they can be copied. */
@@ -60,6 +73,7 @@ async function backendChecks(
   context: CommandContext,
   description: BackendDescription,
   name: string | undefined,
+  terms: Terms,
 ): Promise<readonly Check[]> {
   try {
     const client = forDoctor(description)
@@ -68,6 +82,7 @@ async function backendChecks(
     const backend = await backendFrom(client, {
       onBackgroundFailure,
       warn: tell,
+      leaseMs: terms.leaseMs,
       moduleLimitMs: MODULE_LIMIT_MS,
     })
     try {
@@ -76,7 +91,13 @@ async function backendChecks(
       const ofCluster =
         isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : undefined
       const checks = [
-        await elects(backend, name ?? electionToRead(description), await askedServers(context), () => last),
+        await elects(
+          backend,
+          name ?? electionToRead(description),
+          await askedServers(context),
+          () => last,
+          terms,
+        ),
         ...(ofCluster?.checks ?? []),
       ]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined

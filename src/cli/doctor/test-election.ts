@@ -1,8 +1,20 @@
 import { existsSync } from 'node:fs'
+import type { ElectionOptions } from '../../election/options.ts'
 import { asClient } from '../backends/description.ts'
 import type { BackendDescription } from '../backends/description.ts'
+import type { Resolved } from '../config/config.ts'
 
 export const TEST_ELECTION = 'mandate-doctor'
+
+export type Terms = Pick<ElectionOptions, 'leaseMs' | 'exclusivity'>
+
+/** The lease and the mode that the user has set. A backend that refuses them to the job refuses the test, too. */
+export function termsOf({ lease, exclusivity }: Resolved): Terms {
+  return {
+    leaseMs: lease.value,
+    exclusivity: exclusivity.source === 'default' ? undefined : exclusivity.value,
+  }
+}
 
 /** The backend without what a test election must not touch, such as the label of the leader's pod. */
 export function forDoctor(description: BackendDescription): BackendDescription {
