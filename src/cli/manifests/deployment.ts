@@ -36,7 +36,7 @@ function runContainers(plan: ManifestPlan): string {
   // The default grace of `run` is as long as the lease of this preset.
   const grace = preset === 'fast' ? ['--grace', '200ms'] : []
   const http = probes ? ['--http', ':4040'] : []
-  const args = ['run', name, ...http, ...grace, '--', ...command].map(quoted).join(', ')
+  const args = ['run', name, ...http, ...grace, '--', ...command.map(keepDollars)].map(quoted).join(', ')
   return `      containers:
         - name: ${yamlName(name)}
           # Holds your program and mandate: see docs/kubernetes.md.
@@ -115,4 +115,9 @@ const hardening = `          securityContext:
 /** In single quotes of YAML, only the quote itself is special. */
 function quoted(text: string): string {
   return `'${text.replaceAll("'", "''")}'`
+}
+
+/** Kubernetes reads `$$` as `$`. The forms `$$(NAME)` and `$$$$` are already written for Kubernetes, and stay. */
+function keepDollars(word: string): string {
+  return word.replaceAll(/(?<!\$)\$\$(?![$(])/g, (dollars) => dollars + dollars)
 }

@@ -91,6 +91,11 @@ describe('the objects', () => {
     }
   })
 
+  it('escape the process id of a shell, and keep the syntax of Kubernetes', () => {
+    const all = objects({ command: `sh -c 'echo $$ $HOME $(POD_NAME) $$(date) $$$$'` })
+    expect(JSON.stringify(all)).toContain('"echo $$$$ $HOME $(POD_NAME) $$(date) $$$$"')
+  })
+
   it('keep a command exactly as it is', () => {
     const all = objects({ command: `node -e 'x: "#1"' {a} --to="b c" ""` })
     expect(JSON.stringify(all)).toContain(
