@@ -26,3 +26,17 @@ it.each([
   await guards.elections.check({ ...client }, fence)
   expect(warn.mock.calls.map(([warning]) => warning)).toEqual([expect.stringContaining(text)])
 })
+
+it.each([
+  ['table', 'no table mandate_fence: run guard.schema'],
+  ['elections', 'no table mandate_election: use the database'],
+] as const)(
+  'the guard with %s names the fix for a missing table, and keeps the error',
+  async (kind, text) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    const error = Object.assign(new Error('relation does not exist'), { code: '42P01' })
+    await expect(guards[kind].check({ query: () => Promise.reject(error) }, fence)).rejects.toBe(error)
+    expect(warn.mock.calls.map(([warning]) => warning)).toEqual([expect.stringContaining(text)])
+  },
+)

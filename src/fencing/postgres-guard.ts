@@ -106,7 +106,7 @@ function tokenCheck(table: string, limitIdle: string, warnMs: number): PostgresG
     const values = [fence.election, fence.scope, fence.token.toString()]
     const hasRow = async (text: string): Promise<boolean> =>
       rowsOf(await client.query(text, values)).length > 0
-    await assertInside(client, table)
+    await assertInside(client, table, 'run guard.schema in a migration')
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       if (await hasRow(sql.share)) return
       // Old transactions that waited in the queue hold a shared lock by now. At the row they would wait for each other.
@@ -161,7 +161,8 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
     const { election, token, scope } = checkFence(given)
     // Asking the server costs a round trip. It is needed once for each client, and unless the client knows of a transaction.
     const mayBeOutside = !known.has(client) || (client.getTransactionStatus?.() ?? 'I') === 'I'
-    if (mayBeOutside) await assertInside(client, `${prefix}_election`)
+    if (mayBeOutside)
+      await assertInside(client, `${prefix}_election`, 'use the database and the prefix of the backend')
     known.add(client)
     try {
       const answer: unknown = await client.query(text, [election, token.toString(), scope])
@@ -181,7 +182,7 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
  * Uses LOCK TABLE, because the server refuses it outside of a transaction. The lock is the same as that of a SELECT.
  * @throws INVALID_OPTIONS
  */
-async function assertInside(client: PostgresClient, table: string): Promise<void> {
+async function assertInside(client: PostgresClient, table: string, fixIfMissing: string): Promise<void> {
   if (typeof client?.query !== 'function')
     throw invalidOption('client', 'a connection with query(text, values), as a client of pg has it')
   // An idle pool lends the same connection each time, so the server sees a transaction.
@@ -197,6 +198,8 @@ async function assertInside(client: PostgresClient, table: string): Promise<void
       throw invalidOption('client', 'one whose query() returns the promise of its result')
     await locked
   } catch (error) {
+    // Programs may rely on the code in the error of the driver, so the advice is a warning.
+    if (hasState(error, UNDEFINED_TABLE)) warnOfClient(`the client finds no table ${table}: ${fixIfMissing}`)
     throw hasState(error, NO_ACTIVE_TRANSACTION) ? outsideOfTransaction() : error
   }
 }
@@ -223,6 +226,7 @@ const LOCK_CLASS = 7218
 /** A wait that is so much longer than `idleMs` is reported. */
 const LONG_WAIT_MS = 2000
 const NO_ACTIVE_TRANSACTION = '25P01'
+const UNDEFINED_TABLE = '42P01'
 const DIVISION_BY_ZERO = '22012'
 const IDLE_SETTING = 'idle_in_transaction_session_timeout'
 

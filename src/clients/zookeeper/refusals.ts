@@ -25,8 +25,11 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
     const blamed = await client.nearestAcl(what.startsWith('delete') ? whole : (error.path ?? whole))
     const acl = blamed.acl === undefined ? 'that cannot be read either' : describeAcl(blamed.acl)
     const reason = `ZooKeeper refuses to ${what}: ${blamed.path} has the ACL ${acl}`
+    // ZooKeeper accepts any password, and takes a wrong one for another identity.
     return client.hasCredentials
-      ? new MandateError('FORBIDDEN', `${reason}; grant it to these credentials, or use others`, { reason })
+      ? new MandateError('FORBIDDEN', `${reason}; check the password, or grant it to these credentials`, {
+          reason,
+        })
       : unauthorized(reason)
   },
   AUTHFAILED: ({ client }) => endError(client.end ?? { why: 'auth-failed' }),

@@ -110,6 +110,7 @@ describe('rights', () => {
       electionOn(backendOn({ chroot: '/closed', auth: 'root:wrong' }), 'a').campaign(),
     )
     expect(wrong.code).toBe('FORBIDDEN')
+    expect(wrong.message).toContain('check the password')
     expect(wrong.message).not.toContain('secret')
     const right = await electionOn(backendOn({ chroot: '/closed', auth: root }), 'a').campaign()
     expect(right.isValid()).toBe(true)
