@@ -8,7 +8,7 @@ import { backendFrom } from './backends/index.ts'
 import { MODULE_LIMIT_MS } from './backends/module.ts'
 import type { CommandContext } from './command.ts'
 import { requireBackend, resolveConfig } from './config/config.ts'
-import { asClient } from './backends/description.ts'
+import { asClient, type BackendDescription } from './backends/description.ts'
 import { hasStatus } from './quorum-watch.ts'
 import { tell } from './streams.ts'
 
@@ -20,8 +20,11 @@ export async function backendType(context: CommandContext): Promise<string> {
 
 /** `waitMs`: how long the user has asked the command to wait. */
 export async function openReader(context: CommandContext, waitMs = 0): Promise<Backend<Guarantee>> {
-  const description = asClient(requireBackend(await resolveConfig(context)))
-  return backendFrom(description, {
+  return readerOf(requireBackend(await resolveConfig(context)), waitMs)
+}
+
+export function readerOf(description: BackendDescription, waitMs = 0): Promise<Backend<Guarantee>> {
+  return backendFrom(asClient(description), {
     onBackgroundFailure: tellMistake,
     warn: tell,
     moduleLimitMs: Math.max(MODULE_LIMIT_MS, waitMs),

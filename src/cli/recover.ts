@@ -1,13 +1,14 @@
 /** `mandate recover`: the voters that are left give up those that never return, and begin anew. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { clusterIdOf } from '../backends/cluster-id.ts'
+import { clusterIdOf, type ClusterId } from '../backends/cluster-id.ts'
+import type { ClusterView } from '../backends/embedded/cluster-view.ts'
 import { orderReplica } from '../cluster/discovery/ask-replica.ts'
 import { credentialsOf } from '../cluster/tcp/credentials.ts'
 import { tcpConnector } from '../cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../errors.ts'
 import { systemClock } from '../system/clock.ts'
 import { version } from '../version.ts'
-import { isEmbedded, type EmbeddedDescription } from './backends/description.ts'
+import { isEmbedded, type BackendDescription, type EmbeddedDescription } from './backends/description.ts'
 import { found } from './bootstrap.ts'
 import type { CommandContext } from './command.ts'
 import { requireBackend, resolveConfig, wantsJson } from './config/config.ts'
@@ -15,7 +16,7 @@ import { outages } from './doctor/peers.ts'
 import { exitCode } from './exit-codes.ts'
 import { engineOf, statusOf } from './peer-lists.ts'
 import { hasStatus } from './quorum-watch.ts'
-import { openReader } from './reader.ts'
+import { readerOf } from './reader.ts'
 import { printJson, tell } from './streams.ts'
 
 /** Until the voters have left their cluster, and the leases that they knew are over. */
@@ -24,8 +25,15 @@ const PAUSE_MS = 500
 
 export async function recover({ flags: { yes, ...flags }, ...rest }: CommandContext): Promise<number> {
   const context = { ...rest, flags }
-  const description = requireBackend(await resolveConfig(context))
-  const backend = await openReader(context)
+  return recoverWith(requireBackend(await resolveConfig(context)), context, yes === true)
+}
+
+async function recoverWith(
+  description: BackendDescription,
+  context: CommandContext,
+  isConfirmed: boolean,
+): Promise<number> {
+  const backend = await readerOf(description)
   try {
     if (!isEmbedded(description) || !hasStatus(backend)) {
       const message = `only an embedded cluster has voters of its own, and ${description.type} has none`
@@ -48,6 +56,8 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       return end(false, 'there is nothing to recover: the cluster has a quorum')
     if (left.length === 0)
       return end(false, `no voter answers this command: ${outages(silent).join('; ')}`, exitCode.unreachable)
+    const whole = withAwaitedPeers(description, answers)
+    if (whole !== undefined) return await recoverWith(whole, context, isConfirmed)
     if (lost.length === 0)
       return end(false, 'there is nothing to recover: all peers answer, so wait for their quorum')
     const gone = silent.map(({ peer, address }) => `${peer} at ${address}`).join(' and ')
@@ -58,7 +68,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
     const more = description.discover === undefined ? tooFewLeft(description, lost) : ''
     // A peer that refuses this process, or has no data, still runs.
     for (const outage of outages(silent)) tell(outage)
-    if (yes !== true)
+    if (!isConfirmed)
       return end(
         false,
         `${loss}, and ${left.join(' and ')} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}${more}`,
@@ -88,7 +98,7 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
       if (view.answers.some(({ quorum }) => quorum)) {
         const remove = description.type === 'raft' ? `, or run: mandate members remove ${lost.join(' ')}` : ''
         tell(
-          `the voters still include ${lost.join(' and ')}: start ${lost.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
+          `the list of peers still has ${lost.join(' and ')}: start ${lost.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
         )
         return end(true, founded, exitCode.done)
       }
@@ -103,23 +113,35 @@ export async function recover({ flags: { yes, ...flags }, ...rest }: CommandCont
   }
 }
 
+type Listed = Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>
+
+const idOf = ({ type, cluster, peers, tokenBase = '0' }: Listed): ClusterId =>
+  clusterIdOf(cluster, { engine: type === 'raft' ? [] : [type], peers, tokenBase: BigInt(tokenBase) })
+
+/** A peer without data waits for all peers of its own list. Undefined: the list of this command has them all. */
+function withAwaitedPeers(
+  description: EmbeddedDescription,
+  answers: ClusterView['answers'],
+): EmbeddedDescription | undefined {
+  if (description.type !== 'raft' || description.discover !== undefined) return undefined
+  const unlisted = answers
+    .flatMap(({ members, peers }) => (members === undefined ? peers : []))
+    .filter(({ id, address }) => address !== '' && !Object.hasOwn(description.peers, id))
+    .map(({ id, address }) => [id, address] as const)
+  if (unlisted.length === 0) return undefined
+  const peers = { ...description.peers, ...Object.fromEntries(unlisted) }
+  return { ...description, peers, cluster: idOf(description).option }
+}
+
 /** A majority of the first peers founds the next cluster. Empty: enough are left. */
-export function tooFewLeft(
-  {
-    type,
-    cluster,
-    peers,
-    tokenBase = '0',
-  }: Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>,
-  lost: readonly string[],
-): string {
-  const listed = Object.keys(peers)
-  const id = clusterIdOf(cluster, {
-    engine: type === 'raft' ? [] : [type],
-    peers,
-    tokenBase: BigInt(tokenBase),
-  })
-  const first = id.firstAmong(listed) ?? listed
+export function tooFewLeft(description: Listed, lost: readonly string[]): string {
+  const listed = Object.keys(description.peers)
+  const first = idOf(description).firstAmong(listed)
+  if (first === undefined)
+    return (
+      '. This list lacks a peer with which the cluster began, and peers with such a list begin no new one: ' +
+      'add it to all lists again, start it with an empty folder, and run this again. See "Adding and removing peers" in docs/raft.md'
+    )
   const missing = lost.filter((peer) => first.includes(peer))
   if (first.length > 2 * missing.length) return ''
   // With a longer list, a peer without data waits for all peers until it is told to give them up.

@@ -1,8 +1,10 @@
-/** Two of three peers with data folders never return. */
+/** Peers with data folders never return. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
-import { Cluster } from './cluster.ts'
+import { clusterIdOf } from '../../src/backends/cluster-id.ts'
+import { freePorts } from '../../src/cli/free-ports.ts'
+import { Cluster, peerIds } from './cluster.ts'
 import { test } from './staged.ts'
 
 describe.each(['raft', 'paxos', 'bully'])('recover with %s', { concurrent: true }, (engine) => {
@@ -26,4 +28,19 @@ describe.each(['raft', 'paxos', 'bully'])('recover with %s', { concurrent: true 
     expect(a?.stderr).toContain('an operator has given up b and c')
     expect((await cluster.ask('status')).code).toBe(0)
   })
+})
+
+test('gives up an added peer that the list of the command lacks', async ({ stage }) => {
+  const cluster = await Cluster.plan(stage, '?cluster=x')
+  const [port] = await freePorts(1)
+  const { option } = clusterIdOf('x', { engine: [], peers: { a: '', b: '', c: '' }, tokenBase: 0n })
+  const grown = cluster.url.replace('?cluster=x', `,d@127.0.0.1:${port}?cluster=${option}`)
+  for (const id of peerIds) cluster.peer(id, '--backend', grown)
+  await expect
+    .poll(async () => (await cluster.askJson('recover')).answer, { timeout: 60_000 })
+    .toMatchObject({ lost: ['d'], left: peerIds })
+  const { code, stderr } = await cluster.ask('recover', '--yes')
+  expect(code).toBe(0)
+  expect(stderr).toContain('d is given up')
+  await expect.poll(async () => (await cluster.ask('status')).code, { timeout: 60_000 }).toBe(0)
 })
