@@ -2,6 +2,9 @@
 import { isError, MandateError, messageOf } from '../../errors.ts'
 import type { MandateErrorCode, MandateErrorDetails } from '../../errors.ts'
 
+export const ROW_SECURITY_FIX =
+  'turn it off for the tables of the elections, or give this user a policy for all of their rows'
+
 type Problem = 'login' | 'rights' | 'missing' | 'database' | 'locked' | 'readOnly' | 'foreign'
 
 export interface SqlServer {
@@ -54,11 +57,8 @@ export function sqlFailure(
     return failure('UNAUTHORIZED', `${name} wants a password: give it in the URL, or in PGPASSWORD`, {
       reason,
     })
-  if (is('rights') && reason.includes('row-level security')) {
-    const fix =
-      'turn it off for the tables of the elections, or give this user a policy for all of their rows'
-    return failure('FORBIDDEN', `${reason}: ${fix}`, { reason })
-  }
+  if (is('rights') && reason.includes('row-level security'))
+    return failure('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })
   if (is('rights') || is('missing')) {
     const rights = `grant SELECT, INSERT, UPDATE and DELETE on the tables${otherRights} to the user of this process`
     const message = `${reason}: let a user with the right to CREATE run this once, and ${rights}:\n${schema.join(';\n')};`

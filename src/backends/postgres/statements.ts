@@ -67,6 +67,10 @@ CREATE TABLE IF NOT EXISTS ${election} (
     /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */
     schemas: `SELECT nspname::text AS answer FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
 WHERE relname = '${store}' ORDER BY c.oid <> '${store}'::regclass, 1`,
+    /** The tables that look empty to this login, because they have row-level security and no policy for it. */
+    hidden: `SELECT t::text AS answer FROM unnest(ARRAY[to_regclass('${session}'), to_regclass('${election}')]) t
+WHERE row_security_active(t) AND NOT EXISTS (SELECT FROM pg_policy, unnest(polroles) r
+  WHERE polrelid = t AND polpermissive AND polcmd IN ('r', '*') AND (r = 0 OR pg_has_role(r, 'USAGE')))`,
     quiet: `UPDATE ${store} SET timeline = ${TIMELINE}, quiet_until = greatest(${inMs('$1')},
   clock_timestamp() + (SELECT max(lease) FROM ${session} WHERE expires_at + lease > clock_timestamp()))
 WHERE timeline <> ${TIMELINE}`,

@@ -2,7 +2,7 @@
 import { MandateError } from '../../errors.ts'
 import type { Call, Claimed, SeenElection, SessionIdentity } from '../database/election-table.ts'
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
-import { codeOf } from '../database/sql-failure.ts'
+import { codeOf, ROW_SECURITY_FIX } from '../database/sql-failure.ts'
 import { isTrue, SqlTable } from '../database/sql-table.ts'
 import type { Row, SqlConnection, SqlTableOptions } from '../database/sql-table.ts'
 import type { PostgresLink } from './link.ts'
@@ -49,8 +49,21 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
     this.#prefix = options.prefix
   }
 
-  /** Logins with another `search_path` find other tables of the same name, and elect a leader of their own. */
   protected override async inspect(o: Call): Promise<void> {
+    await this.#refuseHiddenRows(o)
+    await this.#reportOtherSchemas(o)
+  }
+
+  /** The server refuses only writes. An observer would find every election vacant. @throws FORBIDDEN */
+  async #refuseHiddenRows(o: Call): Promise<void> {
+    const [table] = await this.ask(this.options.statements.hidden, [], o)
+    if (table === undefined) return
+    const reason = `row-level security hides the rows of ${String(table['answer'])}`
+    throw new MandateError('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })
+  }
+
+  /** Logins with another `search_path` find other tables of the same name, and elect a leader of their own. */
+  async #reportOtherSchemas(o: Call): Promise<void> {
     const found = await this.ask(this.options.statements.schemas, [], o)
     const [own, ...others] = found.map((row) => String(row['answer']))
     if (others.length === 0) return

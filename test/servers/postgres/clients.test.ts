@@ -221,6 +221,23 @@ describe('postgres()', () => {
     await election.close()
   })
 
+  it.each(['election', 'session'])(
+    'refuses an observer from which row-level security hides each %s',
+    async (table) => {
+      const name = `blind_${table}`
+      await server.run(`CREATE SCHEMA ${name}; ${postgresSchema(`${name}.m`)}
+      CREATE ROLE ${name} LOGIN; GRANT USAGE ON SCHEMA ${name} TO ${name};
+      GRANT ALL ON ALL TABLES IN SCHEMA ${name} TO ${name};
+      ALTER TABLE ${name}.m_${table} ENABLE ROW LEVEL SECURITY`)
+      const options = { database: server.url.replace('mandate@', `${name}@`), prefix: `${name}.m` }
+      await expect(candidate(options).current()).rejects.toThrow(/row-level security.+turn it off/)
+      await server.run(
+        `CREATE POLICY every_row ON ${name}.m_${table} TO ${table === 'session' ? name : 'PUBLIC'} USING (true)`,
+      )
+      expect((await candidate(options).campaign()).isValid()).toBe(true)
+    },
+  )
+
   it('fills empty tables without the right to create any, and names row-level security', async () => {
     await server.run(`CREATE SCHEMA dumped; ${postgresSchema('dumped.m')} DELETE FROM dumped.m_store;
       CREATE ROLE restored LOGIN; GRANT USAGE ON SCHEMA dumped TO restored;
