@@ -7,6 +7,9 @@ import { findServer, obtainableServers, otherServers, serverNames } from './scri
 const required = process.env['MANDATE_REQUIRE_SERVERS'] === 'all' ? obtainableServers() : []
 const absent = serverNames.filter((name) => !required.includes(name) && findServer(name) === undefined)
 
+// Node.js 20 reads these certificates at each start, which triples its time. Tests use loopback only.
+delete process.env['NODE_EXTRA_CA_CERTS']
+
 /** What `npm test` leaves to `npm run test:all`: much computing, and processes whose timing needs a quiet machine. */
 const long = [
   'src/backends/{bully,paxos,raft}.test.ts',

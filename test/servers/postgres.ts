@@ -1,6 +1,7 @@
 /** A real PostgreSQL, with a socket in its folder, and without a password. */
 import { execFile, execFileSync } from 'node:child_process'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { Client } from 'pg'
@@ -8,16 +9,34 @@ import { freePorts } from '../../src/cli/free-ports.ts'
 import { LoneServer, newFolder, nobody } from './lone-server.ts'
 import { programOf, requiredServer } from './required-server.ts'
 
+/** Not synchronous, because the proxies of other tests in this process must keep working. */
+const execute = promisify(execFile)
+
+/** `initdb` computes for more than a second, so all servers of a test file begin with one archive of its result. */
+let emptyData: Promise<Buffer> | undefined
+
+async function packEmptyData(): Promise<Buffer> {
+  const cwd = newFolder('pg')
+  const options = ['-D', 'data', '-U', 'mandate', '-A', 'trust', '-N', '--no-locale', '-E', 'UTF8']
+  try {
+    await execute(programOf(requiredServer('postgres'), 'initdb'), options, { ...nobody, cwd })
+    return (await execute('tar', ['-cf', '-', 'data'], { cwd, encoding: 'buffer', maxBuffer: Infinity }))
+      .stdout
+  } finally {
+    await rm(cwd, { recursive: true, force: true })
+  }
+}
+
 export class PostgresServer extends LoneServer {
   readonly #clients = new Set<Client>()
 
   /** Resolves when it works. `close` it in any case. */
   static async start(): Promise<PostgresServer> {
     const folder = newFolder('pg')
-    const options = ['-U', 'mandate', '-A', 'trust', '-N', '--no-locale', '-E', 'UTF8']
-    const initdb = programOf(requiredServer('postgres'), 'initdb')
-    // This takes a second, in which the proxies of other tests in this process must keep working.
-    await promisify(execFile)(initdb, ['-D', join(folder, 'data'), ...options], { ...nobody, cwd: folder })
+    const archive = await (emptyData ??= packEmptyData())
+    const unpacking = execute('tar', ['-xf', '-'], { ...nobody, cwd: folder })
+    unpacking.child.stdin?.end(archive)
+    await unpacking
     return PostgresServer.#serve(folder)
   }
 
