@@ -16,12 +16,14 @@ const tasks = {
     await backend.start()
   },
   /** Campaigns in `count` elections, and answers when it leads all of them. */
-  async hold({ peers, from, count }) {
+  async hold({ peers, from, count, leaseMs }) {
     backend ??= raft({ peers, ...quiet })
     let next = from
     const work = async () => {
       while (next < from + count) {
-        held.push(await createElection({ name: `held-${next++}`, backend, logger: false }).campaign())
+        held.push(
+          await createElection({ name: `held-${next++}`, backend, leaseMs, logger: false }).campaign(),
+        )
       }
     }
     await Promise.all(Array.from({ length: 256 }, work))

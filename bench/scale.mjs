@@ -33,6 +33,8 @@ const FIRST = 10
 const holderCount = size.held / size.lost
 /** Of the preset `default`, in which all of this is measured. */
 const LEASE_MS = 1000
+/** Tests make the quick run, also on a machine that stalls for longer than that lease. */
+const holderLeaseMs = values.quick ? 10_000 : LEASE_MS
 
 const folder = mkdtempSync(join(tmpdir(), 'mandate-scale-'))
 const script = fileURLToPath(new URL('scale-process.mjs', import.meta.url))
@@ -99,7 +101,7 @@ async function manyElections() {
   const holders = await Promise.all(Array.from({ length: holderCount }, start))
   const hold = async (from, count) => {
     for (const [index, { ask }] of holders.entries())
-      await ask('hold', { peers, from: index * size.lost + from, count })
+      await ask('hold', { peers, from: index * size.lost + from, count, leaseMs: holderLeaseMs })
   }
   await hold(0, FIRST)
   await sleep(size.sampleMs)
@@ -172,7 +174,7 @@ const rows = [
   [`the same, they hold ${size.held}`, `${round(result.heldPercent, 2)} %`, 'unchanged'],
   [
     `the process that leads ${size.lost} elections is killed: all are led again`,
-    `${round(result.takeoverMs - LEASE_MS, 0)} ms after its lease`,
+    `${round(result.takeoverMs - holderLeaseMs, 0)} ms after its lease`,
     '<= 1000 ms',
   ],
   ['leaderships of the other processes that were lost', result.lostBeside, 0],

@@ -172,8 +172,11 @@ describe('with etcdctl elect in one election', () => {
 })
 
 describe('the values in the store', () => {
+  // No lease has to end here, and a busy machine may take seconds to start `etcdctl`.
+  const lasting = { ttlMs: 60_000 }
+
   it('metadata is on a second line, so that other tools show the id', async () => {
-    const backend = etcd({ endpoints: servers.addresses, ttlMs })
+    const backend = etcd({ endpoints: servers.addresses, ...lasting })
     const metadata = { url: 'http://10.0.0.7:3000' }
     const election = createElection({ name: 'values', backend, candidate: { id: 'worker 7', metadata } })
     try {
@@ -192,7 +195,7 @@ describe('the values in the store', () => {
   })
 
   it("layout 'etcd3' has the keys of that package, with the lease in decimal", async () => {
-    const backend = etcd({ endpoints: servers.addresses, ttlMs, layout: 'etcd3' })
+    const backend = etcd({ endpoints: servers.addresses, ...lasting, layout: 'etcd3' })
     const election = createElection({ name: 'jobs', backend, candidate: { id: 'a' } })
     try {
       await election.campaign()

@@ -320,15 +320,13 @@ it('elects no leader for the longest lease of a known session', async () => {
     const backend = redis({ database: server.url, leaseMs: 500, onBackgroundFailure: () => undefined })
     const election = createElection({ name: 'billing', backend, candidate: { id }, leaseMs: lease })
     open.push(backend, election)
-    return election
+    return { backend, election }
   }
-  const [first, second] = [candidate('a'), candidate('b', longMs)]
+  const [{ election: first }, second] = [candidate('a'), candidate('b', longMs)]
   await first.campaign()
-  const next = second.campaign()
-  await server.process.until(
-    'a second session',
-    async () => (await server.operator.hlen('{mandate}:sessions')) === 2,
-  )
+  // A campaign rejects if the server goes away while its session opens.
+  await second.backend.share({ candidateId: 'b', leaseMs: longMs }, {})
+  const next = second.election.campaign()
   // `restart` may resolve a second after the server answers, because its client pauses while Redis reads its file.
   const restartedAt = performance.now()
   await server.restart()
