@@ -19,6 +19,7 @@ import {
   checkFence,
   checkLayout,
   checkStoreOptions,
+  checkWriteFields,
   foreignScope,
   invalidOption,
   isBytes,
@@ -202,6 +203,8 @@ function isWrite(write: unknown): boolean {
 
 function operationOf(write: ConsulWrite): KvOperation {
   const { verb: Verb, key: Key } = write
+  const index = /cas|index/.test(Verb) ? ['index'] : []
+  checkWriteFields('consulGuard', write, ['verb', 'key', 'value', ...index])
   const value = 'value' in write ? write.value : undefined
   if ((Verb === 'set' || Verb === 'cas') && value === undefined)
     throw invalidOption('value', `the text that '${Verb}' writes`)

@@ -162,3 +162,14 @@ it('sends waiting writes to the next endpoint when the first one fails', async (
   const results = await Promise.allSettled(Array.from({ length: 200 }, write))
   expect(results.filter(({ status }) => status === 'rejected').length).toBeLessThanOrEqual(65)
 })
+
+it('warns once of a field of a write that has no effect', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  const { guard } = guardWith(() => Response.json({ header: { revision: '9' }, succeeded: true }))
+  const tree = { delete: 'state/', prefix: true }
+  await guard.write(fence, [tree, tree, { put: 'last', value: '1' }])
+  expect(warn.mock.calls.map(([text]) => text)).toEqual([
+    expect.stringContaining('ignores prefix in a write'),
+  ])
+})

@@ -121,6 +121,20 @@ export function checkStoreOptions(guard: string, options: object, names: readonl
   process.emitWarning(text, { type: 'MandateWarning' })
 }
 
+const warnings = new Set<string>()
+
+export function warnOnce(text: string): void {
+  if (!warnings.has(text)) process.emitWarning(text, { type: 'MandateWarning' })
+  warnings.add(text)
+}
+
+/** A misspelt condition would be lost unseen. It is not refused, because programs may add fields of their own. */
+export function checkWriteFields(guard: string, write: object, known: readonly string[]): void {
+  for (const name of Object.keys(write))
+    if (!known.includes(name))
+      warnOnce(`${guard}() ignores ${name} in a write: its fields are ${known.join(', ')}`)
+}
+
 /** `Buffer.from` would turn other lists and views into zeros, or into nothing. */
 export function isBytes(value: unknown): value is string | Uint8Array {
   return (

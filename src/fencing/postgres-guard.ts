@@ -4,7 +4,7 @@
  */
 import { fieldsOf, isFields } from '../clients/foreign-data.ts'
 import { MandateError, shown } from '../errors.ts'
-import { checkFence, checkOptionNames, foreignScope, invalidOption, staleToken } from './guard.ts'
+import { checkFence, checkOptionNames, foreignScope, invalidOption, staleToken, warnOnce } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 
 /** The members of a `pg` client that are used. It must be one connection, not a pool. */
@@ -97,7 +97,7 @@ function tokenStatements(table: string, limitIdle: string) {
 function tokenCheck(table: string, limitIdle: string, warnMs: number): PostgresGuard['check'] {
   const sql = tokenStatements(table, limitIdle)
   let warnedToken: bigint | undefined
-  const warnOnce = (fence: Fence): void => {
+  const warnOfToken = (fence: Fence): void => {
     if (fence.token !== warnedToken) warnOfWait(fence)
     warnedToken = fence.token
   }
@@ -111,7 +111,7 @@ function tokenCheck(table: string, limitIdle: string, warnMs: number): PostgresG
       if (await hasRow(sql.share)) return
       // Old transactions that waited in the queue hold a shared lock by now. At the row they would wait for each other.
       if (await hasRow(sql.findNewer)) break
-      const warning = setTimeout(() => warnOnce(fence), warnMs).unref()
+      const warning = setTimeout(() => warnOfToken(fence), warnMs).unref()
       try {
         if (await hasRow(sql.insert)) return
         if ((await hasRow(sql.lockOlder)) && (await hasRow(sql.raise))) return
@@ -204,12 +204,9 @@ async function assertInside(client: PostgresClient, table: string, fixIfMissing:
   }
 }
 
-const warnings = new Set<string>()
-
 /** These clients are not refused, because programs that use them may seem to work. */
 function warnOfClient(text: string): void {
-  if (!warnings.has(text)) process.emitWarning(`postgresGuard: ${text}`, { type: 'MandateWarning' })
-  warnings.add(text)
+  warnOnce(`postgresGuard: ${text}`)
 }
 
 /** Sequelize has the error of the driver in `parent`, Prisma in `meta`, and other libraries in `cause`. */

@@ -18,6 +18,7 @@ import { systemRandom } from '../system/random.ts'
 import {
   checkFence,
   checkStoreOptions,
+  checkWriteFields,
   foreignScope,
   invalidOption,
   isBytes,
@@ -240,6 +241,7 @@ const malformed = (): MandateError =>
 /** New znodes belong to the guard's credentials, if it has any. Otherwise everybody has all rights. */
 function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
   if (typeof write !== 'object' || write === null) throw malformed()
+  checkWriteFields('zookeeperGuard', write, ['create', 'set', 'delete', 'data', 'version'])
   const path = 'create' in write ? write.create : 'set' in write ? write.set : write.delete
   if (typeof path !== 'string' || !PATH.test(path))
     throw invalidOption('writes', "paths such as '/jobs/last', below the chroot")
