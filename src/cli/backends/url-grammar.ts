@@ -48,6 +48,12 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
     return undefined
   }
   const match = /^([A-Za-z][A-Za-z0-9+.-]*):\/\/([^?#/]*)(?:\/([^?#]*))?(?:\?([^#]*))?(#.*)?$/s.exec(text)
+  if (/^\$[{(]?\w+[})]?$/.test(text)) {
+    problems.push(
+      'it is not a URL, and variables are not replaced here: set MANDATE_BACKEND to the URL itself',
+    )
+    return undefined
+  }
   if (match === null) {
     const quoted = /^(["']).*\1$/s.test(text)
       ? 'the quotes around it belong to its value: leave them out, '
