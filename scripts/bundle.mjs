@@ -111,11 +111,13 @@ await share('etcd-election', plainModulesIn('backends/etcd', 'backends/etcd'))
 await share('consul-client', plainModulesIn('clients/consul', 'fencing/index'))
 await share('consul-election', plainModulesIn('backends/consul', 'backends/consul'))
 await share('zookeeper-client', plainModulesIn('clients/zookeeper', 'backends/zookeeper'))
+await share('zookeeper-election', plainModulesIn('backends/zookeeper', 'backends/zookeeper'))
 await share('schedule-rules', plainModulesIn('schedule', 'testing/index'))
 await share('memory-election', plainModulesIn('backends/memory', 'testing/index'))
 await share('test-kit', plainModulesIn('testing', 'testing/index'))
 await share('database', plainModulesIn('backends/database', 'backends/redis'))
 await share('redis-election', plainModulesIn('backends/redis', 'backends/redis'))
+await share('postgres-election', plainModulesIn('backends/postgres', 'backends/postgres'))
 await share('mysql-election', plainModulesIn('backends/mysql', 'backends/mysql'))
 await Promise.all([
   bundle(inputOf([...entries, 'cli/main']), {

@@ -5,11 +5,14 @@ import { dirname, join, posix, resolve } from 'node:path'
 import { parseSync } from 'rolldown/utils'
 
 /**
- * Shared code cannot `require` a module of Node.js, because that fails in a user's bundle of ES modules. The cases of the
- * conformance suite need only this one, so they get it from `process`.
+ * Shared code cannot `require` a module of Node.js, because that fails in a user's bundle of ES modules. Much code needs
+ * only these two, so it gets them from `process`.
  */
-const withoutAssertImport = (code) =>
-  code.replace(/import assert from ('node:assert\/strict')/, 'const assert = process.getBuiltinModule($1)')
+const withBuiltinsOfProcess = (code) =>
+  code.replace(
+    /import (assert|\{ createHash \}) from ('node:(?:assert\/strict|crypto)')/g,
+    'const $1 = process.getBuiltinModule($2)',
+  )
 
 export class SharedCode {
   #folder
@@ -55,7 +58,7 @@ export class SharedCode {
         const names = exports.map(({ name, here }) => `${here} as ${name}`)
         return names.length === 0 ? 'export {}' : `export { ${names.join(', ')} } from 'package:${file}'`
       },
-      transform: withoutAssertImport,
+      transform: withBuiltinsOfProcess,
       renderChunk: (code, { fileName }) =>
         code.replaceAll(/(?<=["'])package:([^"']+)/g, (_, file) => {
           const path = posix.relative(posix.dirname(fileName), file)
@@ -70,7 +73,7 @@ function exportsOf(path) {
   return staticExports.flatMap(({ entries }) => entries.map(({ exportName }) => exportName.name))
 }
 
-const parse = (path) => parseSync(path, withoutAssertImport(readFileSync(path, 'utf8'))).module
+const parse = (path) => parseSync(path, withBuiltinsOfProcess(readFileSync(path, 'utf8'))).module
 
 /** The modules that `entry` leads to, as far as they need nothing of Node.js and of other packages. */
 export function plainModules(entry) {
