@@ -1,5 +1,5 @@
 /** Elections in tables of PostgreSQL. */
-import { MandateError } from '../../errors.ts'
+import { isMandateError, MandateError } from '../../errors.ts'
 import type { Call, Claimed, SeenElection, SessionIdentity } from '../database/election-table.ts'
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
 import { codeOf, ROW_SECURITY_FIX } from '../database/sql-failure.ts'
@@ -56,7 +56,11 @@ export class PostgresTable extends SqlTable<SqlConnection, Statements> {
 
   /** The server refuses only writes. An observer would find every election vacant. @throws FORBIDDEN */
   async #refuseHiddenRows(o: Call): Promise<void> {
-    const [table] = await this.ask(this.options.statements.hidden, [], o)
+    const [table] = await this.ask(this.options.statements.hidden, [], o).catch((error: unknown) => {
+      // A login needs no right to the catalog of policies.
+      if (isMandateError(error, 'FORBIDDEN')) return []
+      throw error
+    })
     if (table === undefined) return
     const reason = `row-level security hides the rows of ${String(table['answer'])}`
     throw new MandateError('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })

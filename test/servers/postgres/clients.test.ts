@@ -238,6 +238,17 @@ describe('postgres()', () => {
     },
   )
 
+  it('needs no right to the catalog of policies', async ({ onTestFinished }) => {
+    await server.run(`CREATE ROLE hardened LOGIN; CREATE SCHEMA hardened AUTHORIZATION hardened;
+      REVOKE SELECT ON pg_policy FROM PUBLIC`)
+    onTestFinished(async () => void (await server.run('GRANT SELECT ON pg_policy TO PUBLIC')))
+    const election = candidate({
+      database: server.url.replace('mandate@', 'hardened@'),
+      prefix: 'hardened.m',
+    })
+    expect((await election.campaign()).isValid()).toBe(true)
+  })
+
   it('fills empty tables without the right to create any, and names row-level security', async () => {
     await server.run(`CREATE SCHEMA dumped; ${postgresSchema('dumped.m')} DELETE FROM dumped.m_store;
       CREATE ROLE restored LOGIN; GRANT USAGE ON SCHEMA dumped TO restored;
