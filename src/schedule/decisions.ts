@@ -201,8 +201,11 @@ export class Decisions {
       const mayBeOwn = isBeingWritten === true && this.leadership !== undefined
       const extraMs = mayBeOwn ? Math.max(READ_BACK_MS, leaseMs) : 0
       if (env.clock.monotonicMs() < untilMs + extraMs) continue
-      if (mayBeOwn) this.#report(unreadTick(tick, catchUpMs + extraMs, `skips job '${job}'`))
       this.#settle(job, undefined)
+      if (!mayBeOwn) continue
+      this.#report(unreadTick(tick, catchUpMs + extraMs, `skips job '${job}'`))
+      // The memo may come back unseen before the next tick.
+      if (!this.hasWaiting) this.#failures.clear()
     }
   }
 

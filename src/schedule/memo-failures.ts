@@ -41,7 +41,7 @@ export class MemoFailures {
     this.#options = options
   }
 
-  /** Called when this process has used the memo as the leader. */
+  /** Called when this process has used the memo as the leader, or has stopped trying. */
   clear(): void {
     this.#first = undefined
     this.#resigned = undefined

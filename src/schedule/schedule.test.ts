@@ -955,11 +955,16 @@ it('a leader that never reads its write back gives that tick up, and passes on t
   const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
   let result: string | undefined = 'open'
   void schedule.run('report', clock.wallMs(), () => 'ran').then((value) => (result = value))
-  await cluster.advance(2 * MINUTE_MS)
+  await cluster.advance(54_000)
+  expect(result).toBe('open')
+  await cluster.advance(3000)
   expect(result).toBeUndefined()
   expect(String(failures.at(-1)?.error)).toMatch(/may run nowhere: .* skips job 'report'/)
   const tick = clock.wallMs()
   void schedule.run('report', tick, () => 'ran')
+  // These failures may belong to a new, short outage.
+  await cluster.advance(3000)
+  expect(schedule.leadership?.token).toBe(1n)
   await cluster.run(start('b').fire(tick))
   expect(runs).toMatchObject([{ id: 'b' }])
   await cluster.run(schedule.close())
