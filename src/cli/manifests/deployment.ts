@@ -117,7 +117,7 @@ function quoted(text: string): string {
   return `'${text.replaceAll("'", "''")}'`
 }
 
-/** Kubernetes reads `$$` as `$`. The forms `$$(NAME)` and `$$$$` are already written for Kubernetes, and stay. */
+/** Kubernetes reads `$$` as `$`. The forms `$$(NAME)`, `$$NAME` and `$$$$` are already written for Kubernetes, and stay. */
 function keepDollars(word: string): string {
-  return word.replaceAll(/(?<!\$)\$\$(?![$(])/g, (dollars) => dollars + dollars)
+  return word.replaceAll(/(?<!\$)\$\$(?![$({\w])/g, (dollars) => dollars + dollars)
 }

@@ -92,8 +92,8 @@ describe('the objects', () => {
   })
 
   it('escape the process id of a shell, and keep the syntax of Kubernetes', () => {
-    const all = objects({ command: `sh -c 'echo $$ $HOME $(POD_NAME) $$(date) $$$$'` })
-    expect(JSON.stringify(all)).toContain('"echo $$$$ $HOME $(POD_NAME) $$(date) $$$$"')
+    const all = objects({ command: `sh -c 'echo $$ $HOME $(POD_NAME) $$(date) $$HOME $$$$'` })
+    expect(JSON.stringify(all)).toContain('"echo $$$$ $HOME $(POD_NAME) $$(date) $$HOME $$$$"')
   })
 
   it('keep a command exactly as it is', () => {
