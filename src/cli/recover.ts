@@ -118,14 +118,14 @@ type Listed = Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBas
 const idOf = ({ type, cluster, peers, tokenBase = '0' }: Listed): ClusterId =>
   clusterIdOf(cluster, { engine: type === 'raft' ? [] : [type], peers, tokenBase: BigInt(tokenBase) })
 
-/** A peer without data waits for all peers of its own list. Undefined: the list of this command has them all. */
+/** A member waits for its voters, and a peer without data for its whole list. Undefined: this command lists them all. */
 function withAwaitedPeers(
   description: EmbeddedDescription,
   answers: ClusterView['answers'],
 ): EmbeddedDescription | undefined {
   if (description.type !== 'raft' || description.discover !== undefined) return undefined
   const unlisted = answers
-    .flatMap(({ members, peers }) => (members === undefined ? peers : []))
+    .flatMap(({ members, peers }) => peers.filter(({ id }) => members?.voters.includes(id) !== false))
     .filter(({ id, address }) => address !== '' && !Object.hasOwn(description.peers, id))
     .map(({ id, address }) => [id, address] as const)
   if (unlisted.length === 0) return undefined
@@ -139,8 +139,8 @@ export function tooFewLeft(description: Listed, lost: readonly string[]): string
   const first = idOf(description).firstAmong(listed)
   if (first === undefined)
     return (
-      '. This list lacks a peer with which the cluster began, and peers with such a list begin no new one: ' +
-      'add it to all lists again, start it with an empty folder, and run this again. See "Adding and removing peers" in docs/raft.md'
+      '. This list lacks a peer with which the cluster began, or has more than 12. Peers with such a list begin no new one: ' +
+      'if a first peer was removed, add it to all lists, start it with an empty folder, and run this again. See "Adding and removing peers" in docs/raft.md'
     )
   const missing = lost.filter((peer) => first.includes(peer))
   if (first.length > 2 * missing.length) return ''

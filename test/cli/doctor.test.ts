@@ -77,6 +77,7 @@ test.for([
 ] as const)('names the setting %o, which `run` refuses', async ([setting, line], { stage }) => {
   const [port] = await freePorts(1)
   const backend = 'MANDATE_GRACE' in setting ? 'memory://' : `etcd://127.0.0.1:${port}`
-  const { stdout } = await stage.finish(['doctor', '--backend', backend], setting)
+  const { code, stdout } = await stage.finish(['doctor', '--backend', backend], setting)
+  expect(code).toBe('MANDATE_GRACE' in setting ? 0 : 1)
   expect(stdout).toMatch(line)
 })

@@ -26,6 +26,9 @@ import { endpoints } from './endpoints.ts'
 import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
 import { electionToRead, forDoctor, termsOf, type Terms } from './test-election.ts'
 
+const REFUSED_TERMS_FIX =
+  'give candidates another lease or mode; `mandate config print` shows where they are set'
+
 export async function doctor(context: CommandContext): Promise<number> {
   const [name] = context.operands
   if (name !== undefined) checkElectionName(name)
@@ -97,7 +100,7 @@ async function backendChecks(
           await askedServers(context),
           () => last,
           terms,
-        ),
+        ).catch((error: unknown) => failed('settings', error, REFUSED_TERMS_FIX)),
         ...(ofCluster?.checks ?? []),
       ]
       const dataDir = isEmbedded(description) ? description.dataDir : undefined

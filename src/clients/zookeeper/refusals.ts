@@ -27,9 +27,13 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
     const reason = `ZooKeeper refuses to ${what}: ${blamed.path} has the ACL ${acl}`
     // ZooKeeper accepts any password, and takes a wrong one for another identity.
     return client.hasCredentials
-      ? new MandateError('FORBIDDEN', `${reason}; check the password, or grant it to these credentials`, {
-          reason,
-        })
+      ? new MandateError(
+          'FORBIDDEN',
+          `${reason}; check the password, or grant the right to these credentials`,
+          {
+            reason,
+          },
+        )
       : unauthorized(reason)
   },
   AUTHFAILED: ({ client }) => endError(client.end ?? { why: 'auth-failed' }),
