@@ -74,6 +74,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
       ...misspeltVariables(process.env, variables),
       ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0], campaigns) : []),
       ...swallowedFlags(own, spec),
+      ...repeatedFlags(own),
       ...markedVariables(process.env),
       ...quotedVariables(process.env, variables),
       ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
@@ -142,6 +143,13 @@ function swallowedFlags(args: readonly string[], spec: CommandSpec): readonly st
       ? [`${next} has no effect, because ${name} takes it as its value: write a value after ${name}`]
       : []
   })
+}
+
+/** The last flag wins. Users expect these two to add up, as they do in other programs. */
+function repeatedFlags(args: readonly string[]): readonly string[] {
+  return ['--config', '--health']
+    .filter((name) => args.filter((word) => word.split('=')[0] === name).length > 1)
+    .map((name) => `only the last ${name} has an effect: join them into one`)
 }
 
 type Act = (spec: CommandSpec, flags: CommandContext['flags'], operands: readonly string[]) => Promise<void>

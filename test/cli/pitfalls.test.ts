@@ -135,3 +135,10 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect(leader).toMatchObject({ code: 69, stderr: expect.stringContaining('the same list of peers') })
   })
 })
+
+test('a health check that a second one replaces gets a warning', async ({ stage }) => {
+  const flags = ['--backend', 'memory://', '--health', 'false', '--health=true']
+  const { code, stderr } = await stage.finish(['run', 'job', ...flags, '--', 'true'])
+  expect(code).toBe(0)
+  expect(stderr).toContain('only the last --health has an effect')
+})

@@ -148,6 +148,8 @@ function withoutWeb(addresses: string, start = ''): string | undefined {
   const web = /\bhttps?:\/\//gi
   const [first] = addresses.match(web) ?? []
   if (first === undefined) return undefined
+  if (/^(k8s|kubernetes):/i.test(start))
+    return `the pod or the kubeconfig names the API server: write ${start}NAMESPACE`
   const tls = first.toLowerCase() === 'https://' ? ', and tls=true as a setting of the backend' : ''
   return `an address has no '${first}' here: write ${start}${addresses.replace(web, '').replaceAll('/,', ',')}${tls}`
 }

@@ -108,6 +108,7 @@ describe('raft URLs', () => {
     ['raft:/a@h:1', 'not a URL'],
     ['a@h:1', 'not a URL'],
     ['', 'not a URL'],
+    ['k8s://https://127.0.0.1:6443', 'write k8s://NAMESPACE'],
     ['$DATABASE_URL', 'variables are not replaced'],
     ['mongodb://h:1', "Unknown backend 'mongodb'. Use one of: raft,"],
     ['memory://x', 'no peers'],

@@ -295,6 +295,11 @@ clusters: [{ name: c, cluster: { server: '${server}'${more} } }]`
   it.each([
     ['of no context', 'contexts: []', /no current-context/],
     ['of an unknown context', 'current-context: lost', /no context 'lost' \(contexts: none\)/],
+    [
+      'with an empty entry',
+      'current-context: a\ncontexts: [{name: a, cluster: c}]',
+      /a map below 'context:'/,
+    ],
     ['with invalid YAML', 'a: [', /cannot be read/],
     [
       'without a server',

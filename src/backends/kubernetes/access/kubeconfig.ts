@@ -212,7 +212,10 @@ function entryOf(merged: Merged, list: keyof typeof LISTS, name: string): Entry 
   const entry = entries.get(name)
   if (entry !== undefined) return entry
   const known = [...entries.keys()].join(', ') || 'none'
-  throw wrong(merged, `it has no ${LISTS[list]} '${name}' (${list}: ${known})`)
+  throw wrong(
+    merged,
+    `it has no ${LISTS[list]} '${name}' (${list}: ${known}); an entry needs a name, and a map below '${LISTS[list]}:'`,
+  )
 }
 
 function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigSurroundings): ClusterAccess['credentials'] {
