@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { clusterIdOf, type ClusterId } from '../backends/cluster-id.ts'
 import type { ClusterView } from '../backends/embedded/cluster-view.ts'
 import { orderReplica } from '../cluster/discovery/ask-replica.ts'
+import { BLANK_REASON } from '../cluster/links/refusals.ts'
 import { credentialsOf } from '../cluster/tcp/credentials.ts'
 import { tcpConnector } from '../cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../errors.ts'
@@ -96,10 +97,7 @@ async function recoverWith(
       }
       const view = await statusOf(backend, {})
       if (view.answers.some(({ quorum }) => quorum)) {
-        const remove = description.type === 'raft' ? `, or run: mandate members remove ${lost.join(' ')}` : ''
-        tell(
-          `the list of peers still has ${lost.join(' and ')}: start ${lost.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
-        )
+        tellOfAbsent(view, lost, description.type === 'raft')
         return end(true, founded, exitCode.done)
       }
       const next = `The others will start a new cluster once a majority of the first peers runs: see \`mandate status\``
@@ -111,6 +109,18 @@ async function recoverWith(
   } finally {
     await backend.close()
   }
+}
+
+/** A peer that was given up may run already, and its new folder must stay. */
+function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemove: boolean): void {
+  const absent = silent
+    .filter(({ peer, reason }) => lost.includes(peer) && !BLANK_REASON.test(reason))
+    .map(({ peer }) => peer)
+  if (absent.length === 0) return
+  const remove = canRemove ? `, or run: mandate members remove ${absent.join(' ')}` : ''
+  tell(
+    `the list of peers still has ${absent.join(' and ')}: start ${absent.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
+  )
 }
 
 type Listed = Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>

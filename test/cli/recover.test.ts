@@ -25,6 +25,7 @@ describe.each(['raft', 'paxos', 'bully'])('recover with %s', { concurrent: true 
     const recovering = cluster.ask('recover', '--yes')
     cluster.peer('b')
     expect((await recovering).code).toBe(0)
+    expect((await recovering).stderr).not.toContain('still has b')
     expect(a?.stderr).toContain('an operator has given up b and c')
     expect((await cluster.ask('status')).code).toBe(0)
   })

@@ -154,7 +154,8 @@ export function diskError(dataDir: string, error: unknown): unknown {
     )
   }
   if (wrongFolder.includes(code)) {
-    const expected = 'a folder that this user may make and write'
+    const expected =
+      code === 'EISDIR' ? 'a folder that only this peer uses' : 'a folder that this user may make and write'
     return new MandateError(
       'INVALID_OPTIONS',
       `the data folder ${dataDir} cannot be used (${message}); give ${expected}`,
