@@ -37,20 +37,20 @@ export function isSecretName(name: string): boolean {
   )
 }
 
-const userPart = String.raw`[^\s@:,/?#'"[\]]*`
-/** A user may be `name@server`. In the URL of a cluster that is a peer with its host. */
-const user = String.raw`(?:(?<!(?:raft|paxos|bully):\/\/)${userPart}@)?${userPart}`
-/** In a text, a password ends at a blank, at a quote that closes a value, or at the next URL of a list. */
-const passwordInText = String.raw`(?:(?!','|(?<!\\)"[,:}\]]|,[a-z+]{1,30}:\/\/)\S){0,500}`
-
 /**
  * `user:password@` in a URL, up to the last `@`, because a password may hold any character. `raft://a:7401,b@b:7401`
  * has no password, because a port follows the colon. Lengths are bounded, because other programs write much of this
  * text.
  */
-const login = String.raw`(?<![a-z\d+.-])[a-z][a-z\d+.-]{0,30}:\/\/${user}:(?!\d{1,5}(?:[,/?#\s]|$))`
+const login = String.raw`(?<![a-z\d+.-])[a-z][a-z\d+.-]{0,30}:\/\/[^\s@:,/?#'"[\]]*:(?!\d{1,5}(?:[,/?#\s]|$))`
 const loginAtStart = new RegExp(`^${login}[^@]*@`, 'i')
-const loginAnywhere = new RegExp(`(${login})${passwordInText}@`, 'gi')
+const loginAnywhere = new RegExp(String.raw`(${login})[^\s'"]{0,500}@`, 'gi')
+/**
+ * A login with `name@server` as its user, or with quotes in its password. In the URL of a cluster that would be a peer
+ * with its host. This pattern is used last, because it may cover the name of a secret key, and not all of its value.
+ */
+const unusualLogin =
+  /(\w(?<!raft|paxos|bully):\/\/[^\s:,/?#'"[\]]{0,500}:)(?!\d{1,5}(?:[,/?#\s]|$))(?:(?!','|(?<!\\)"[,:}\]])\S){0,500}@/gi
 
 export function hasLogin(url: string): boolean {
   return loginAtStart.test(url)
@@ -87,7 +87,7 @@ export function hideSecrets(
     .replace(redisLogin, `$1${hidden}@`)
     .replace(zookeeperLogin, `$1${hidden}`)
     .replace(httpLogin, `$1 ${hidden}`)
-  return hideSettings(hiding)
+  return hideSettings(hiding).replace(unusualLogin, `$1${hidden}@`)
 }
 
 /**
