@@ -204,8 +204,7 @@ export class Decisions {
       this.#settle(job, undefined)
       if (!mayBeOwn) continue
       this.#report(unreadTick(tick, catchUpMs + extraMs, `skips job '${job}'`))
-      // The memo may come back unseen before the next tick.
-      if (!this.hasWaiting) this.#failures.clear()
+      if (!this.hasWaiting) this.#failures.pause(catchUpMs)
     }
   }
 

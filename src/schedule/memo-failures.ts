@@ -41,11 +41,16 @@ export class MemoFailures {
     this.#options = options
   }
 
-  /** Called when this process has used the memo as the leader, or has stopped trying. */
+  /** Called when this process has used the memo as the leader. */
   clear(): void {
     this.#first = undefined
     this.#resigned = undefined
     this.#isReported = false
+  }
+
+  /** The memo may come back unseen before the next tick. So failures count anew, if that tick can wait for them. */
+  pause(catchUpMs: number): void {
+    if (catchUpMs >= Math.max(this.#options.leaseMs, PATIENCE_MIN_MS) + HAND_OVER_MS) this.clear()
   }
 
   /** Resigns only while another replica could still begin a tick, and no job runs here. */

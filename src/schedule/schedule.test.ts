@@ -943,33 +943,37 @@ it('a leader that has written a tick down waits for the memo although another is
   await cluster.run(schedule.close())
 })
 
-it('a leader that never reads its write back gives that tick up, and passes on the next', async () => {
-  const { cluster, start, runs, end } = replicasOf('store')
-  const { backend, clock, failures } = cluster.process('a')
-  const stored = backend.memo!
-  let hasWritten = false
-  const memo: typeof stored = {
-    read: (...asked) => (hasWritten ? Promise.reject(new Error('away')) : stored.read(...asked)),
-    write: (...asked) => stored.write(...asked).then(() => void (hasWritten = true)),
-  }
-  const schedule = createSchedule({ name: 'jobs', backend: changed(backend, { memo }) })
-  let result: string | undefined = 'open'
-  void schedule.run('report', clock.wallMs(), () => 'ran').then((value) => (result = value))
-  await cluster.advance(54_000)
-  expect(result).toBe('open')
-  await cluster.advance(3000)
-  expect(result).toBeUndefined()
-  expect(String(failures.at(-1)?.error)).toMatch(/may run nowhere: .* skips job 'report'/)
-  const tick = clock.wallMs()
-  void schedule.run('report', tick, () => 'ran')
-  // These failures may belong to a new, short outage.
-  await cluster.advance(3000)
-  expect(schedule.leadership?.token).toBe(1n)
-  await cluster.run(start('b').fire(tick))
-  expect(runs).toMatchObject([{ id: 'b' }])
-  await cluster.run(schedule.close())
-  await end()
-})
+it.each([30_000, 3000])(
+  'a leader that never reads its write back gives that tick up, and passes on the next (catchUpMs %i)',
+  async (catchUpMs) => {
+    const { cluster, start, runs, end } = replicasOf('store')
+    const { backend, clock, failures } = cluster.process('a')
+    const stored = backend.memo!
+    let hasWritten = false
+    const memo: typeof stored = {
+      read: (...asked) => (hasWritten ? Promise.reject(new Error('away')) : stored.read(...asked)),
+      write: (...asked) => stored.write(...asked).then(() => void (hasWritten = true)),
+    }
+    const schedule = createSchedule({ name: 'jobs', catchUpMs, backend: changed(backend, { memo }) })
+    let result: string | undefined = 'open'
+    void schedule.run('report', clock.wallMs(), () => 'ran').then((value) => (result = value))
+    await cluster.advance(catchUpMs + 24_000)
+    expect(result).toBe('open')
+    await cluster.advance(3000)
+    expect(result).toBeUndefined()
+    expect(String(failures.at(-1)?.error)).toMatch(/may run nowhere: .* skips job 'report'/)
+    const tick = clock.wallMs()
+    void schedule.run('report', tick, () => 'ran')
+    // These failures may belong to a new, short outage. The leader waits for its end only if the tick can.
+    const fired = start('b').fire(tick)
+    await cluster.advance(3000)
+    expect(schedule.leadership?.token === 1n).toBe(catchUpMs > 3000)
+    await cluster.run(fired)
+    expect(runs).toMatchObject([{ id: 'b' }])
+    await cluster.run(schedule.close())
+    await end()
+  },
+)
 
 it('refuses the name __proto__ for a task of node-cron', async () => {
   const cluster = testCluster()
