@@ -102,7 +102,7 @@ describe('logStorage', () => {
     await expect(storage.renew?.()).rejects.toMatchObject({
       code: 'INVALID_OPTIONS',
       message: expect.stringMatching(
-        /^the data folder .*data cannot be used \(EISDIR.*\); give a folder that this user may make and write$/,
+        /^the data folder .*data cannot be used \(EISDIR.*\); give a folder that only this peer uses$/,
       ),
     })
   })
