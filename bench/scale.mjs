@@ -33,7 +33,7 @@ const FIRST = 10
 const holderCount = size.held / size.lost
 /** Of the preset `default`, in which all of this is measured. */
 const LEASE_MS = 1000
-/** Tests make the quick run, also on a machine that stalls for longer than that lease. */
+/** Tests use `--quick`. Its lease is longer, so that it survives the stalls of a busy machine. */
 const holderLeaseMs = values.quick ? 10_000 : LEASE_MS
 
 const folder = mkdtempSync(join(tmpdir(), 'mandate-scale-'))

@@ -13,7 +13,7 @@ it('only the first peers of a cluster that has grown count for a new one', () =>
   expect(tooFewLeft(grown, ['c', 'd', 'e'])).toBe('')
 })
 
-it('a list without one of the first peers gets the advice to add it again', () => {
+it('advises adding a first peer that the list lacks', () => {
   const replaced = { ...grown, peers: { a: 'a:1', b: 'b:1', d: 'd:1' } }
   expect(tooFewLeft(replaced, ['b', 'd'])).toMatch(/lacks a peer with which the cluster began.*add it/)
 })

@@ -163,7 +163,7 @@ it('sends waiting writes to the next endpoint when the first one fails', async (
   expect(results.filter(({ status }) => status === 'rejected').length).toBeLessThanOrEqual(65)
 })
 
-it('warns once of a field of a write that has no effect', async () => {
+it('warns once of an unknown field in a write', async () => {
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
   onTestFinished(() => warn.mockRestore())
   const { guard } = guardWith(() => Response.json({ header: { revision: '9' }, succeeded: true }))

@@ -128,7 +128,7 @@ export function warnOnce(text: string): void {
   warnings.add(text)
 }
 
-/** A misspelt condition would be lost unseen. It is not refused, because programs may add fields of their own. */
+/** Warns of unknown fields, such as a misspelt `version`. They are not refused, because programs may add their own. */
 export function checkWriteFields(guard: string, write: object, known: readonly string[]): void {
   for (const name of Object.keys(write))
     if (!known.includes(name))

@@ -964,7 +964,7 @@ it.each([30_000, 3000])(
     expect(String(failures.at(-1)?.error)).toMatch(/may run nowhere: .* skips job 'report'/)
     const tick = clock.wallMs()
     void schedule.run('report', tick, () => 'ran')
-    // These failures may belong to a new, short outage. The leader waits for its end only if the tick can.
+    // With a long catchUpMs the leader first waits for the store. With a short one it resigns at once.
     const fired = start('b').fire(tick)
     await cluster.advance(3000)
     expect(schedule.leadership?.token === 1n).toBe(catchUpMs > 3000)

@@ -136,7 +136,7 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
   })
 })
 
-test('a health check that a second one replaces gets a warning', async ({ stage }) => {
+test('warns if --health is given twice', async ({ stage }) => {
   const flags = ['--backend', 'memory://', '--health', 'false', '--health=true']
   const { code, stderr } = await stage.finish(['run', 'job', ...flags, '--', 'true'])
   expect(code).toBe(0)
