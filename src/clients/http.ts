@@ -32,6 +32,12 @@ export function exchange(
   })
 }
 
+/** A server or a balancer may close an idle connection just before a request uses it. A new connection then works. */
+export function isReset(error: unknown): boolean {
+  const code = (error as NodeJS.ErrnoException | undefined)?.code
+  return code === 'ECONNRESET' || code === 'EPIPE'
+}
+
 export async function textOf(answer: Readable, maxBytes: number): Promise<string> {
   const chunks: Buffer[] = []
   let bytes = 0

@@ -5,7 +5,7 @@
 import type { Agent } from 'node:http'
 import type { ConsulReply, ConsulRequest, ConsulTransport } from '../../clients/consul/requests.ts'
 import { bigintOf } from '../../clients/consul/exact-json.ts'
-import { agentWith, closeIdleSockets, destroyAgents, exchange, textOf } from '../../clients/http.ts'
+import { agentWith, closeIdleSockets, destroyAgents, exchange, isReset, textOf } from '../../clients/http.ts'
 import { pemOf } from '../../system/pem.ts'
 import { MandateError, messageOf } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
@@ -55,9 +55,7 @@ export class ConsulHttp implements ConsulTransport {
         // The idle connections may hang as well, and each would cost another time-out.
         if (error instanceof NoAnswer) Object.values(this.#agents).forEach(closeIdleSockets)
         if (signal?.aborted === true) throw cancelled(signal)
-        const { code } = error as NodeJS.ErrnoException
-        // The server may have closed an idle connection just before this request used it.
-        if (isIdempotent && !isRepeated && (code === 'ECONNRESET' || code === 'EPIPE')) continue
+        if (isIdempotent && !isRepeated && isReset(error)) continue
         const { target } = this
         const reason = `${messageOf(error)} (${method} ${path})`
         const details = { tried: [{ target, reason }] }

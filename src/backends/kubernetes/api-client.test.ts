@@ -90,3 +90,22 @@ it('sends 100 calls at once, although the server has answered none', async () =>
   for (const response of slow) response.end('{}')
   await Promise.all(calls)
 })
+
+it.for([
+  { method: 'GET', resets: 1, sent: 2, status: 'fulfilled' },
+  { method: 'GET', resets: 2, sent: 2, status: 'rejected' },
+  { method: 'PUT', resets: 1, sent: 1, status: 'rejected' },
+] as const)(
+  'a $method that meets $resets closed connections is $status',
+  async ({ method, resets, ...expected }) => {
+    let sent = 0
+    const client = await clientOf(
+      createServer(({ url }, response) =>
+        url === '/lease' && ++sent <= resets ? response.destroy() : response.end('{}'),
+      ),
+    )
+    await client.call(get('/'))
+    const [{ status }] = await Promise.allSettled([client.call({ ...get('/lease'), method })])
+    expect({ sent, status }).toEqual(expected)
+  },
+)

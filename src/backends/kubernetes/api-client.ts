@@ -3,7 +3,7 @@
  * request can delay a renewal. A connection that hung once is never used again.
  */
 import { messageOf } from '../../errors.ts'
-import { textOf } from '../../clients/http.ts'
+import { isReset, textOf } from '../../clients/http.ts'
 import { pemOf } from '../../system/pem.ts'
 import { version } from '../../version.ts'
 import { settledOrAborted } from '../settled.ts'
@@ -74,7 +74,11 @@ export class ApiClient {
   }
 
   async #accepted(request: ApiRequest): Promise<Exchange> {
-    let exchanged = await this.#send(request)
+    let exchanged = await this.#send(request).catch((error: unknown) => {
+      // A write is not repeated, because the server may have applied it.
+      if (request.method !== 'GET' || !(error instanceof ApiFailure) || !isReset(error.cause)) throw error
+      return this.#send(request)
+    })
     // Credentials may expire while they are in use. So there is one more attempt with new ones.
     if (exchanged.answer.status === 401) {
       exchanged.answer.body.resume()
