@@ -72,6 +72,11 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect(stderr).toContain("there is no command 'mysql …'")
   })
 
+  test('an empty command, also for a shell', async ({ stage }) => {
+    const ended = await stage.finish(['run', 'job', '--backend', 'memory://', '--shell', '--', ''])
+    expect(ended).toMatchObject({ code: 127, stderr: expect.stringContaining("after '--' is empty") })
+  })
+
   test('an election name with an invisible character', async ({ stage }) => {
     const { stderr } = await stage.finish(['run', 'job\u200b', '--backend', 'memory://', '--', 'true'])
     expect(stderr).toContain('the election name "job\\u200b" has blanks, quotes or invisible characters')

@@ -194,12 +194,18 @@ function announce(
 }
 
 function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
-  const [file = '', ...args] = shell ? ['/bin/sh', '-c', wrapped.join(' ')] : wrapped
+  const line = wrapped.join(' ')
+  // A shell would end an empty line with 0, as if the job were done.
+  const [file = '', ...args] = shell && line.trim() !== '' ? ['/bin/sh', '-c', line] : wrapped
   return { file, args, env: process.env as Record<string, string> }
 }
 
 /** Checked first, because each replica would win the election in turn with a command that cannot run. */
 function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
+  if (file.trim() === '') {
+    const why = "the command after '--' is empty: if it comes from a variable, set that"
+    return { code: exitCode.notFound, whose: 'mandate', why }
+  }
   const paths = file.includes('/')
     ? [file]
     : (env['PATH'] ?? '/usr/bin:/bin')
