@@ -56,11 +56,12 @@ describe('a backend module', { concurrent: true }, () => {
     const config = join(stage.folder, 'own.yaml')
     writeFileSync(
       config,
-      `backend: { module: ./own.cjs, options: { tls: { key: hunter2 }, roleKey: hunter2, urls: ["pg://a@b:it's-hunter2@db"] } }`,
+      `backend: { module: ./own.cjs, options: { tls: { key: hunter2 }, roleKey: hunter2, urls: ["pg://a@b:it's-hunter2@db", "pg://c:hunter2@db2"] } }`,
     )
     expect(await stage.finish(['status', '--config', config])).toMatchObject({ code: 0 })
     const { stdout } = await stage.finish(['config', 'print', '--config', config])
     expect(stdout).not.toContain('hunter2')
+    expect(stdout).toContain('pg://a@b:***@db,pg://c:***@db2')
     expect(stdout).toMatch(/backend\.options\.tls\.key +\*\*\*/)
     writeFileSync(config, 'backend: { module: own.cjs }')
     expect((await stage.finish(['status', '--config', config])).stderr).toContain('begin the name with ./')

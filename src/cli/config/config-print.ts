@@ -81,32 +81,22 @@ function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
     return [{ key, value: hidden, source }]
   if (key === 'backend.url') return [{ key, value: hideSecretsOfUrl(String(value)), source }]
   const isLeaf = Array.isArray(value) ? !value.some(isObject) : !isObject(value)
-  if (isLeaf)
-    return [
-      {
-        key,
-        value: hideSecrets(show(key, key.startsWith('backend.options.') ? withoutLogins(value) : value)),
-        source,
-      },
-    ]
+  if (isLeaf) return [{ key, value: show(key, [value].flat()), source }]
   return Object.entries(value as BackendDescription).flatMap(([name, child]) =>
     backendRows(child, source, `${key}.${name}`),
   )
-}
-
-function withoutLogins(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutLogins)
-  return typeof value === 'string' && /^[\w+.-]+:\/\//.test(value) ? hideSecretsOfUrl(value) : value
 }
 
 function isObject(value: unknown): boolean {
   return typeof value === 'object' && value !== null
 }
 
-function show(key: string, value: unknown): string {
-  if (!key.endsWith('Ms')) return String(value)
-  return [value]
-    .flat()
-    .map((ms) => formatDuration(Number(ms)))
-    .join('-')
+function show(key: string, values: readonly unknown[]): string {
+  if (key.endsWith('Ms')) return values.map((ms) => formatDuration(Number(ms))).join('-')
+  if (!key.startsWith('backend.options.')) return hideSecrets(values.join(','))
+  // In the joined list, all text from the first password to the last would count as one password.
+  return values
+    .map(String)
+    .map((text) => (/^[\w+.-]+:\/\//.test(text) ? hideSecretsOfUrl(text) : hideSecrets(text)))
+    .join(',')
 }
