@@ -63,6 +63,7 @@ it('a process that cannot look gives the reason once', () => {
 
 it('a relative folder is refused with an absolute one', () => {
   expect(() => drainFolder({ MANDATE_DRAIN_FOLDER: 'drained' })).toThrow(join(process.cwd(), 'drained'))
+  expect(() => drainFolder({ MANDATE_DRAIN_FOLDER: `"${folder}"` })).toThrow('leave out its quotes')
   expect(drainFolder({ MANDATE_DRAIN_FOLDER: folder })).toBe(folder)
 })
 

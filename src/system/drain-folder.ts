@@ -44,7 +44,10 @@ export function machineDrain(): Drain {
 export function drainFolder(env: Readonly<Record<string, string | undefined>>): string {
   const folder = env['MANDATE_DRAIN_FOLDER']?.trim() || DEFAULT_FOLDER
   if (isAbsolute(folder)) return folder
-  const message = `the drain folder '${folder}' is a relative path: write an absolute one, such as ${resolve(folder)}`
+  const fix = /^["']/.test(folder)
+    ? 'leave out its quotes'
+    : `write an absolute one, such as ${resolve(folder)}`
+  const message = `the drain folder '${folder}' is a relative path: ${fix}`
   throw new MandateError('INVALID_OPTIONS', message, { option: 'MANDATE_DRAIN_FOLDER', value: folder })
 }
 
