@@ -391,3 +391,7 @@ it.each([
   expect(String(error)).toContain('looks like its content')
   expect(JSON.stringify(error)).not.toMatch(/hunter2|aHVudGVyMg/)
 })
+
+it('says that a kubeconfig is still in base64, as a Secret holds it', async () => {
+  await expect(read(file('config', btoa(config('{ token: t }'))))).rejects.toThrow('it is in base64')
+})

@@ -98,12 +98,12 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   }
 }
 
+const hasKeys = (text: string): boolean => /\b(apiVersion|users)(:\s|":)/.test(text)
+const isInBase64 = (text: string): boolean => hasKeys(Buffer.from(text, 'base64').toString())
+
 /** True if the text is a kubeconfig and not a path. It may be YAML, JSON or base64. */
 function isKubeconfig(text: string): boolean {
-  const hasKeys = [text, Buffer.from(text, 'base64').toString()].some((each) =>
-    /\b(apiVersion|users)(:\s|":)/.test(each),
-  )
-  return hasKeys || /\S\s*\n\s*\S|^\s*\{|^\s*[\w+=][\w+/=]{300}/.test(text)
+  return hasKeys(text) || isInBase64(text) || /\S\s*\n\s*\S|^\s*\{|^\s*[\w+=][\w+/=]{300}/.test(text)
 }
 
 /**
@@ -182,6 +182,8 @@ async function parsedFile(path: string): Promise<Fields | undefined> {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
     throw unreadable(path, (error as Error).message)
   }
+  if (!source.includes(':') && isInBase64(source))
+    throw unreadable(path, 'it is in base64: decode it with `base64 -d`')
   const { parseDocument, visit } = await import('yaml').then(namedExports, (cause: unknown) => {
     throw unreadable(
       path,
