@@ -81,7 +81,7 @@ function relationProblems(timing: Timing): string[] {
 }
 
 /** A client that leaves without a message blocks its elections for its whole lease. */
-const CLIENT_LEASE_MAX_MS = 600_000
+export const CLIENT_LEASE_MAX_MS = 600_000
 
 /** The longest lease that an embedded cluster grants to clients: ten minutes, or its own lease if that is longer. */
 export function longestClientLeaseMs({ leaseMs }: Pick<Timing, 'leaseMs'>): number {

@@ -81,3 +81,18 @@ test.for([
   expect(code).toBe('MANDATE_GRACE' in setting ? 0 : 1)
   expect(stdout).toMatch(line)
 })
+
+test.for(['raft', 'paxos'])(
+  'passes a peer of %s whose lease is too long for a client',
+  async (engine, { stage }) => {
+    const [port] = await freePorts(1)
+    const env = { MANDATE_BACKEND: `${engine}://a@127.0.0.1:${port}`, MANDATE_LEASE: '12m' }
+    const identity = ['--self', 'a', '--data', join(stage.folder, 'a')]
+    const peer = stage.start(['run', 'job', ...identity, '--', 'sleep', '600'], env)
+    await expect.poll(() => peer.stderr, { timeout: 60_000 }).toContain('started the command')
+    const { stdout } = await stage.finish(['doctor', ...identity], env)
+    expect(stdout).toMatch(/^backend +ok/m)
+    expect(stdout).not.toMatch(/^lease /m)
+    expect((await stage.finish(['doctor'], env)).stdout).toMatch(/^backend +ok.*^lease +ok +warning/ms)
+  },
+)
