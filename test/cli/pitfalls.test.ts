@@ -147,3 +147,12 @@ test('warns if --health is given twice', async ({ stage }) => {
   expect(code).toBe(0)
   expect(stderr).toContain('only the last --health has an effect')
 })
+
+test.for([
+  [['status', '--config', ''], 78, '--config is empty'],
+  [['serve', 'job', '--http-token-file', ''], 78, 'the path of the token file is empty'],
+  [['--backend=memory://', 'status'], 64, 'write --backend after the command'],
+] as const)('the error for %j names its cause', async ([args, code, text], { stage }) => {
+  const ended = await stage.finish(args, { MANDATE_BACKEND: 'memory://' })
+  expect(ended).toMatchObject({ code, stderr: expect.stringContaining(text) })
+})

@@ -75,6 +75,8 @@ interface ReadFile {
 export async function fileOf(input: ConfigInput): Promise<ReadFile> {
   const problems: string[] = []
   const path = textOf(input, '--config')
+  if (path?.value === '')
+    return { file: undefined, problems: [`${sourceName(path.source)} is empty: name a file`] }
   return { file: path && (await readConfigFile(path.value, input.cwd, problems)), problems }
 }
 

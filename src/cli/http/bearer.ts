@@ -42,6 +42,7 @@ export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): Known
     const wanted = digestOf(checked(fromEnv.trim(), tokenVariable))
     return known(wanted, (authorization) => brings(authorization, wanted))
   }
+  if (file === '') throw invalid('the path of the token file is empty: name a file', file)
   if (isContent(file, cwd)) throw invalid(`the setting for the token file ${NOT_A_PATH}`, '…')
   const path = resolve(cwd, file)
   let wanted = digestOf(tokenIn(path))
