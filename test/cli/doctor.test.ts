@@ -92,7 +92,6 @@ test.for(['raft', 'paxos'])(
     await expect.poll(() => peer.stderr, { timeout: 60_000 }).toContain('started the command')
     const { stdout } = await stage.finish(['doctor', ...identity], env)
     expect(stdout).toMatch(/^backend +ok/m)
-    expect(stdout).not.toMatch(/^lease /m)
-    expect((await stage.finish(['doctor'], env)).stdout).toMatch(/^backend +ok.*^lease +ok +warning/ms)
+    expect((await stage.finish(['doctor'], env)).stdout).toMatch(/^backend +PROBLEM .*add its --self/m)
   },
 )

@@ -23,6 +23,9 @@ import { TEST_ELECTION, type Terms } from './test-election.ts'
 /** The share of the log's limit at which it is reported. */
 const LOG_SHARE = 0.8
 const HELD_ASK_MS = 1000
+const LONG_LEASE_FIX =
+  'a peer of a fixed list has no such limit: add its --self. Other replicas need a shorter lease, ' +
+  'or this --lease on each `mandate peer` and each replica with `discover`'
 
 /** Wins and resigns a test election. With a name, it only reads that election. */
 export async function elects(
@@ -61,6 +64,12 @@ export async function elects(
     if (isOutlasted && cause !== undefined && !isMandateError(cause, 'INVALID_OPTIONS'))
       return failed('backend', cause)
     if (name === undefined && isMandateError(error, 'FORBIDDEN')) return forbiddenTest(error)
+    if (hasStatus(backend) && isMandateError(error, 'LIMIT_EXCEEDED') && error.details.limit === 'leaseMs')
+      return bad(
+        'backend',
+        `the lease has ${leaseMs} ms, and this cluster grants clients at most ${error.details.max}`,
+        LONG_LEASE_FIX,
+      )
     return failed('backend', reasonOf(error, limitMs, servers))
   } finally {
     await election.close()

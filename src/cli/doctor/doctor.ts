@@ -24,7 +24,7 @@ import { failed, good } from './check.ts'
 import type { Check } from './check.ts'
 import { endpoints } from './endpoints.ts'
 import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
-import { electionToRead, forDoctor, termsOf, untestedLease, type Terms } from './test-election.ts'
+import { electionToRead, forDoctor, termsOf, type Terms } from './test-election.ts'
 
 const REFUSED_TERMS_FIX =
   'give candidates another lease or mode; `mandate config print` shows where they are set'
@@ -43,12 +43,7 @@ export async function doctor(context: CommandContext): Promise<number> {
     backendChecks(context, description, name, termsOf(resolved, description)),
   ])
   // A check may quote the error of another program.
-  const checks = [
-    drained(context.env),
-    ...found.flat(),
-    untestedLease(resolved, description),
-    timesOfRun(resolved, description),
-  ]
+  const checks = [drained(context.env), ...found.flat(), timesOfRun(resolved, description)]
     .filter((check) => check !== undefined)
     .map((check) => ({ ...check, found: hideSecrets(check.found) }))
   const ok = checks.every((check) => check.ok)

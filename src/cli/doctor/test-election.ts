@@ -4,8 +4,6 @@ import { CLIENT_LEASE_MAX_MS } from '../../lease/timing-rules.ts'
 import { asClient, isEmbedded } from '../backends/description.ts'
 import type { BackendDescription } from '../backends/description.ts'
 import type { Resolved } from '../config/config.ts'
-import { formatDuration } from '../config/duration.ts'
-import { good, type Check } from './check.ts'
 
 export const TEST_ELECTION = 'mandate-doctor'
 
@@ -13,24 +11,14 @@ export type Terms = Pick<ElectionOptions, 'leaseMs' | 'exclusivity'>
 
 /** The lease and the mode that the user has set. A backend that refuses them to the job refuses the test, too. */
 export function termsOf({ lease, exclusivity }: Resolved, description: BackendDescription): Terms {
+  const isListedPeer =
+    isEmbedded(description) && description.self !== undefined && description.discover === undefined
   return {
-    leaseMs: exceedsClientLease(description, lease.value) ? CLIENT_LEASE_MAX_MS : lease.value,
+    // The test campaigns as a client, and the limit for clients does not apply to such a peer.
+    leaseMs:
+      isListedPeer && lease.value !== undefined ? Math.min(lease.value, CLIENT_LEASE_MAX_MS) : lease.value,
     exclusivity: exclusivity.source === 'default' ? undefined : exclusivity.value,
   }
-}
-
-/** A warning, because settings without `self` may be those of a client, or those that all peers share. */
-export function untestedLease({ lease }: Resolved, description: BackendDescription): Check | undefined {
-  if (!isEmbedded(description) || description.self !== undefined) return undefined
-  if (!exceedsClientLease(description, lease.value)) return undefined
-  const rule = 'a peer may have it; a client only if `mandate peer` has it too'
-  return good('lease', `warning: a lease above ${formatDuration(CLIENT_LEASE_MAX_MS)} is not tested\n${rule}`)
-}
-
-/** The test campaigns as a client. A peer of a fixed list may have a longer lease than its cluster grants to clients. */
-function exceedsClientLease(description: BackendDescription, leaseMs = 0): boolean {
-  if (description.type !== 'raft' && description.type !== 'paxos') return false
-  return description.discover === undefined && leaseMs > CLIENT_LEASE_MAX_MS
 }
 
 /** The backend without what a test election must not touch, such as the label of the leader's pod. */
