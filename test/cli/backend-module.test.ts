@@ -56,7 +56,7 @@ describe('a backend module', { concurrent: true }, () => {
     const config = join(stage.folder, 'own.yaml')
     writeFileSync(
       config,
-      `backend: { module: ./own.cjs, options: { tls: { key: hunter2 }, roleKey: hunter2, urls: ["pg://a@b:it's-hunter2@db", "pg://c:hunter2@db2"] } }`,
+      `backend: { module: ./own.cjs, options: { tls: { key: hunter2 }, roleKey: hunter2, cut: [pg://u:x,hunter2@db], urls: ["pg://a@b:it's-hunter2@db", "pg://c:hunter2@db2"] } }`,
     )
     expect(await stage.finish(['status', '--config', config])).toMatchObject({ code: 0 })
     const { stdout } = await stage.finish(['config', 'print', '--config', config])

@@ -94,9 +94,10 @@ function isObject(value: unknown): boolean {
 function show(key: string, values: readonly unknown[]): string {
   if (key.endsWith('Ms')) return values.map((ms) => formatDuration(Number(ms))).join('-')
   if (!key.startsWith('backend.options.')) return hideSecrets(values.join(','))
-  // In the joined list, all text from the first password to the last would count as one password.
-  return values
-    .map(String)
-    .map((text) => (/^[\w+.-]+:\/\//.test(text) ? hideSecretsOfUrl(text) : hideSecrets(text)))
-    .join(',')
+  const texts = values.map(String)
+  const list = texts.map((text) => (isUrl(text) ? hideSecretsOfUrl(text) : text)).join(',')
+  // YAML also splits a list at a comma within a password. So only whole URLs are safe one by one.
+  return texts.every(isUrl) ? list : hideSecrets(list)
 }
+
+const isUrl = (text: string): boolean => /^[\w+.-]+:\/\//.test(text)
