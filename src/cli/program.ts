@@ -97,7 +97,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     return exitCode.usage
   }
   const misplaced = allFlags.map(flagName).find((name) => name === args[0]?.split('=')[0])
-  if (misplaced !== undefined && !asksForHelp)
+  if (misplaced !== undefined && !asksForHelp && !args.includes('--version') && !args.includes('-V'))
     throw new UsageError(`write ${misplaced} after the command: mandate <command> ${misplaced} …`)
   await program.parseAsync(wraps ? ['run', ...own] : [...own], { from: 'user' })
   return result ?? exitCode.done

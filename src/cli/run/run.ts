@@ -203,7 +203,7 @@ function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
 /** Checked first, because each replica would win the election in turn with a command that cannot run. */
 function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
   if (file.trim() === '') {
-    const why = "the command after '--' is empty: if it comes from a variable, set that"
+    const why = "the command after '--' is empty: check that its variable is set"
     return { code: exitCode.notFound, whose: 'mandate', why }
   }
   const paths = file.includes('/')
