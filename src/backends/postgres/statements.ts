@@ -76,7 +76,8 @@ WHERE row_security_active(t) AND NOT EXISTS (SELECT FROM pg_policy, unnest(polro
 WHERE timeline <> ${TIMELINE}`,
     // FOR UPDATE reads the renewal that the INSERT has waited for, which the snapshot lacks.
     join: `WITH mine AS (
-  INSERT INTO ${session} AS known VALUES ($1, $2, ${inMs('$3')}, $4::float8 * interval '1 ms')
+  INSERT INTO ${session} AS known (candidate, id, expires_at, lease)
+  VALUES ($1, $2, ${inMs('$3')}, $4::float8 * interval '1 ms')
   ON CONFLICT (candidate) DO UPDATE SET id = excluded.id, expires_at = excluded.expires_at, lease = excluded.lease
   WHERE known.expires_at <= clock_timestamp() OR known.id = excluded.id RETURNING id
 ) SELECT CASE WHEN EXISTS (SELECT FROM mine) THEN 0 ELSE
@@ -108,10 +109,11 @@ FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON
   UPDATE ${election} e SET token = greatest(e.token + 1, mine.next), seen = e.token # $8::bigint, session = mine.id, holder = $5, metadata = $6
   FROM free, mine WHERE e.name = free.name RETURNING e.name, e.token
 ), made AS (
-  INSERT INTO ${election} SELECT $1, next, $8::bigint, id, $5, $6 FROM mine WHERE $2::bigint = 0 ON CONFLICT (name) DO NOTHING RETURNING name, token
+  INSERT INTO ${election} (name, token, seen, session, holder, metadata)
+  SELECT $1, next, $8::bigint, id, $5, $6 FROM mine WHERE $2::bigint = 0 ON CONFLICT (name) DO NOTHING RETURNING name, token
 ) SELECT ${durably}, token::text AS answer, ${notify("'-'", '$3::text', 'name')} FROM (TABLE taken UNION ALL TABLE made) won`,
     free: `WITH blocked AS (
-  INSERT INTO ${election} SELECT $1, 1 WHERE $3::bigint = 0 ON CONFLICT (name) DO NOTHING
+  INSERT INTO ${election} (name, token) SELECT $1, 1 WHERE $3::bigint = 0 ON CONFLICT (name) DO NOTHING
 ), mine AS (
   SELECT name, session = $2 AS is_held FROM ${election} e WHERE name = $1 AND CASE
     WHEN session = $2 THEN token <= $3::bigint OR seen IN ($3::bigint, ~$3::bigint)

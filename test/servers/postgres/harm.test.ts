@@ -78,6 +78,19 @@ describe('postgres()', () => {
     await election.close()
   })
 
+  it.for(['store', 'session', 'election'])(
+    'names the prefix if the application has its own table of that name: %s',
+    async (table) => {
+      await server.run(`CREATE TABLE own_${table}_${table} (id text PRIMARY KEY)`)
+      const told: string[] = []
+      const tell = (error: unknown): void => void told.push(String(error))
+      const election = candidate({ prefix: `own_${table}`, onBackgroundFailure: ({ error }) => tell(error) })
+      election.campaign().catch(tell)
+      await expect.poll(() => told.join(), { timeout: 20_000 }).toContain('`prefix` has other columns')
+      await election.close()
+    },
+  )
+
   it('reports a second row of the store', async () => {
     await server.run(`${postgresSchema('doubled')}
       ALTER TABLE doubled_store DROP CONSTRAINT doubled_store_pkey; INSERT INTO doubled_store TABLE doubled_store`)
