@@ -476,6 +476,15 @@ describe('LogWriter', () => {
     closeSync(fd)
   })
 
+  it.skipIf(process.platform !== 'linux')('acknowledges nothing that it cannot flush', async () => {
+    // Accepts every write, and refuses to flush.
+    const fd = openSync('/dev/null', 'r+')
+    const log = writer(fd)
+    expect(await appendTo(log, vote(1))).toMatchObject({ message: expect.stringContaining('fdatasync') })
+    await log.close()
+    closeSync(fd)
+  })
+
   it('writes nothing after a failed write, even if the next one would succeed', async () => {
     const path = join(folder, 'read only')
     writeFileSync(path, '')
