@@ -72,7 +72,7 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect(stderr).toContain("there is no command 'mysql …'")
   })
 
-  test('an empty command, also for a shell', async ({ stage }) => {
+  test('an empty command with --shell', async ({ stage }) => {
     const ended = await stage.finish(['run', 'job', '--backend', 'memory://', '--shell', '--', ''])
     expect(ended).toMatchObject({ code: 127, stderr: expect.stringContaining("after '--' is empty") })
   })

@@ -195,7 +195,7 @@ function announce(
 
 function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
   const line = wrapped.join(' ')
-  // A shell would end an empty line with 0, as if the job were done.
+  // A shell exits with 0 for an empty command, as if the job were done.
   const [file = '', ...args] = shell && line.trim() !== '' ? ['/bin/sh', '-c', line] : wrapped
   return { file, args, env: process.env as Record<string, string> }
 }

@@ -392,6 +392,6 @@ it.each([
   expect(JSON.stringify(error)).not.toMatch(/hunter2|aHVudGVyMg/)
 })
 
-it('says that a kubeconfig is still in base64, as a Secret holds it', async () => {
+it('refuses a kubeconfig in base64, and says so', async () => {
   await expect(read(file('config', btoa(config('{ token: t }'))))).rejects.toThrow('it is in base64')
 })
