@@ -11,36 +11,10 @@ const absent = serverNames.filter((name) => !required.includes(name) && findServ
 delete process.env['NODE_EXTRA_CA_CERTS']
 
 /** What `npm test` leaves to `npm run test:all`: much computing, and processes whose timing needs a quiet machine. */
-const long = [
-  'src/backends/{bully,paxos,raft}.test.ts',
-  'src/backends/bully/classic/classic-bully.test.ts',
-  'src/backends/paxos/cost.test.ts',
-  'src/backends/record-store/lease-model.test.ts',
-  'src/cluster/discovery/replica.test.ts',
-  'src/cluster/founding-anew.test.ts',
-  'src/cluster/raft/{changing-voters,crowd-batches,tuning}.test.ts',
-  'src/protocols/bully/{bully,pacing,records}.test.ts',
-  'src/protocols/paxos/proposer/cancelled-rival.test.ts',
-  'src/protocols/raft/random.test.ts',
-  'src/registry/registry.property.test.ts',
-  'src/schedule/embedded.test.ts',
-  'src/testing/{conformance,custom-backend}.test.ts',
-  'simulator/bully/classic/run-classic.test.ts',
-  'simulator/compare/simulated-row.test.ts',
-  'simulator/core/{planted-bugs,run-core}.test.ts',
-  'simulator/{discovery,drift,evaluations,older-peers,run,world}.test.ts',
-  'simulator/explore/{paxos,raft,registry,support}-model.test.ts',
-  'simulator/mutants/score.test.ts',
-  'simulator/paxos/{run-paxos,scale}.test.ts',
-  'test/{bench,chaos,examples,integration,playground,servers}/**/*.test.ts',
-  'test/cli/!(run-contract).test.ts',
-  'test/conformance/any-store.test.ts',
-  'test/kubernetes/news.test.ts',
-  'test/package/summary-reporter.test.ts',
-]
+const long = ['{src,simulator,test}/**/*.long.test.ts']
 
 /** Small files that take long, because they run whole suites or models. */
-const SLOW_FILES = /(conformance|faults|-model|src\/backends\/(raft|paxos|bully))\.test\.ts$/
+const SLOW_FILES = /(conformance|faults|-model|src\/backends\/(raft|paxos|bully))(\.long)?\.test\.ts$/
 
 /** In a new clone Vitest starts with the largest files. A slow file would then run last, with the other workers idle. */
 class SlowFirst extends BaseSequencer {

@@ -1,6 +1,6 @@
 /** The live part of `/ui`, the dashboard of `serve`, `run` and `peer`. It draws the cluster, and updates the page. */
 import { render } from 'preact'
-import type { Picture } from '../src/cli/dashboard/picture.ts'
+import type { Picture } from '../src/cli/http/dashboard/picture.ts'
 import { lastHourOf, peersOf } from './dashboard/facts.ts'
 import { HandOver } from './dashboard/hand-over.tsx'
 import { askPage, followPage, storedToken } from './dashboard/server.ts'

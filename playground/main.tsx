@@ -1,7 +1,7 @@
 /** Opens what the address names (a story, a shared run, or an election that runs), and files. */
 import { render, type ComponentChild } from 'preact'
-import { readRecording } from '../simulator/recording.ts'
-import { decodeRun } from '../simulator/run-link.ts'
+import { readRecording } from '../simulator/history/recording.ts'
+import { decodeRun } from '../simulator/plan/run-link.ts'
 import { App } from './page/app.tsx'
 import { RecordingPage } from './page/recording.tsx'
 import { stories } from './page/stories.ts'

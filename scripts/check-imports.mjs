@@ -4,11 +4,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const BASE = ['errors', 'seams', 'channels', 'version']
+const BOTTOM = ['errors', 'seams', 'waiting', 'input']
+const BASE = [...BOTTOM, 'channels', 'version']
 const PURE = ['protocols', 'registry', 'lease']
 const CLUSTER = [...BASE, ...PURE, 'fencing']
-const BACKENDS = [...CLUSTER, 'clients', 'system', 'cluster']
-const ELECTION = [...CLUSTER, 'backends']
+const RUNTIME = [...BASE, 'lease', 'clients', 'system', 'contract']
+const BACKENDS = [...CLUSTER, ...RUNTIME, 'runtime', 'cluster']
+const ELECTION = [...CLUSTER, 'contract']
 const METRICS = [...BACKENDS, 'backends', 'election']
 const LIBRARY = [...METRICS, 'metrics']
 const PRODUCT = [...LIBRARY, 'schedule', 'index', 'testing', 'cli']
@@ -23,17 +25,21 @@ export const ROOMS = {
   version: { imports: [], node: false, packages: false },
   seams: { imports: ['errors'], node: false, packages: false },
   channels: { imports: ['errors', 'seams'], node: true, packages: false },
-  system: { imports: ['errors', 'seams'], node: true, packages: false },
+  waiting: { imports: ['errors', 'seams'], node: true, packages: false },
+  input: { imports: ['errors'], node: true, packages: false },
+  system: { imports: BOTTOM, node: true, packages: false },
   // Wire clients of stores for which no fit package exists, used by their backend and by their guard.
-  clients: { imports: ['errors', 'seams', 'system'], node: true, packages: false },
+  clients: { imports: [...BOTTOM, 'system'], node: true, packages: false },
   fencing: { imports: [...BASE, 'clients', 'system'], node: true, packages: false },
   protocols: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },
   registry: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },
   lease: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },
   cluster: { imports: CLUSTER, node: false, packages: false },
+  contract: { imports: [...BOTTOM, 'lease'], node: true, packages: false },
+  runtime: { imports: RUNTIME, node: true, packages: false },
   backends: { imports: BACKENDS, node: true, packages: true },
   election: { imports: ELECTION, node: true, packages: false },
-  schedule: { imports: METRICS, node: false, packages: false },
+  schedule: { imports: [...RUNTIME, 'runtime', 'election'], node: false, packages: false },
   metrics: { imports: METRICS, node: true, packages: true },
   // The public entry point wires the system's clock to an election, so it sees more than the election does.
   index: { imports: LIBRARY, node: false, packages: false },
@@ -41,7 +47,11 @@ export const ROOMS = {
   cli: { imports: PRODUCT, node: true, packages: true },
   simulator: { imports: PRODUCT, node: true, packages: true },
   // Pages for browsers, which nothing else imports. Of cli/ they take the types of the dashboard.
-  playground: { imports: [...BASE, ...PURE, 'backends', 'simulator', 'cli'], node: false, packages: true },
+  playground: {
+    imports: [...BASE, ...PURE, 'contract', 'backends', 'simulator', 'cli'],
+    node: false,
+    packages: true,
+  },
 }
 
 /** The room a file belongs to, by its path; undefined if the table has none for it. */
@@ -95,13 +105,10 @@ function directionProblem(path, room, target) {
   const targetRoom = roomOf(target)
   if (targetRoom === undefined || targetRoom === room) return undefined
   // The commands that start it load it lazily.
-  if (targetRoom === 'simulator' && path === 'src/cli/commands.ts') return undefined
+  if (targetRoom === 'simulator' && path === 'src/cli/commands/index.ts') return undefined
   if (targetRoom === 'system' && room === 'cluster' && isClusterEdge(path)) return undefined
   if (!ROOMS[room].imports.includes(targetRoom))
     return `${path}: ${room} must not import ${targetRoom} (${target})`
-  if (room === 'election' && targetRoom === 'backends' && target !== 'src/backends/backend.ts') {
-    return `${path}: of the backends, election may import only backends/backend.ts (not ${target})`
-  }
   return undefined
 }
 
@@ -139,7 +146,7 @@ export function checkImports(files) {
     }
     const { specifiers, unread } = importsOf(text)
     // A path that is the user's to write: a module that a configuration names.
-    for (const line of path === 'src/cli/user-module.ts' ? [] : unread)
+    for (const line of path === 'src/cli/config/backends/user-module.ts' ? [] : unread)
       problems.push(`${path}: this import cannot be read, write it with a literal path: ${line}`)
     const targets = new Set()
     for (const specifier of specifiers) {

@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { freePorts } from '../dist/src/cli/free-ports.js'
+import { freePorts } from '../dist/src/cli/commands/demo/free-ports.js'
 
 const root = resolve(fileURLToPath(import.meta.url), '../..')
 const folder = mkdtempSync(join(tmpdir(), 'mandate-matrix-'))

@@ -1,4 +1,4 @@
-import type { Guarantee } from './backends/backend.ts'
+import type { Guarantee } from './contract/backend.ts'
 import { createElection as createCandidate } from './election/election.ts'
 import type { Election } from './election/election.ts'
 import type { ElectionOptions } from './election/options.ts'
@@ -30,20 +30,20 @@ export type {
 } from './election/advisory-leadership.ts'
 export type { ElectionState } from './election/observe.ts'
 export type { AdvisoryLeader, Leader, LeaderJson, LeaderOf } from './election/leader.ts'
-export type { AdvisoryRank } from './backends/advisory-rank.ts'
+export type { AdvisoryRank } from './contract/advisory-rank.ts'
 export { shutdownSignal } from './election/shutdown-signal.ts'
 
 export { MandateError, isMandateError, mandateErrorCodes } from './errors.ts'
 export type { MandateErrorCode, MandateErrorDetails } from './errors.ts'
 
 // For authors of backends.
-export { defineStore } from './backends/session/define-store.ts'
-export type { Claim, SessionDriver, SessionEvents, StoreDriver } from './backends/session/store-driver.ts'
-export { defineRecordStore } from './backends/record-store/define-record-store.ts'
-export type { RecordStoreOptions } from './backends/record-store/define-record-store.ts'
-export type { RecordStore } from './backends/record-store/stored-records.ts'
-export { defineBackend } from './backends/define-backend.ts'
-export type { BackendOptions } from './backends/define-backend.ts'
+export { defineStore } from './runtime/define-store.ts'
+export type { Claim, SessionDriver, SessionEvents, StoreDriver } from './runtime/session/store-driver.ts'
+export { defineRecordStore } from './runtime/record-store/define-record-store.ts'
+export type { RecordStoreOptions } from './runtime/record-store/define-record-store.ts'
+export type { RecordStore } from './runtime/record-store/stored-records.ts'
+export { defineBackend } from './runtime/define-backend.ts'
+export type { BackendOptions } from './runtime/define-backend.ts'
 export type {
   Backend,
   BackendDriver,
@@ -73,10 +73,10 @@ export type {
   SessionShare,
   SessionTicket,
   ShareOptions,
-} from './backends/backend.ts'
+} from './contract/backend.ts'
 // oxlint-disable typescript/no-deprecated -- names of the first release are still offered
-export type { OperatorWish } from './backends/backend.ts'
-export type { BackendFacts } from './backends/capabilities.ts'
-export type { ClockOption, DeprecatedClock as Clock } from './backends/clock-option.ts'
+export type { OperatorWish } from './contract/backend.ts'
+export type { BackendFacts } from './contract/capabilities.ts'
+export type { ClockOption, DeprecatedClock as Clock } from './contract/clock-option.ts'
 export type { Clock as BackendClock, Instant, Timer } from './seams/clock.ts'
 export type { Random } from './seams/random.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { lineOfAction } from '../../simulator/sweep/event-line.ts'
-import { encodeRun } from '../../simulator/run-link.ts'
+import { encodeRun } from '../../simulator/plan/run-link.ts'
 import { Player } from '../run/player.ts'
 import { OPENS_AT_MS, type Scenario } from '../run/scenario.ts'
 import { Controls } from './controls.tsx'

@@ -1,5 +1,5 @@
 /** The violation that a simulation found in this run, and the faults before it. */
-import type { Finding } from '../../simulator/run-link.ts'
+import type { Finding } from '../../simulator/plan/run-link.ts'
 import type { Line } from '../../simulator/sweep/summary.ts'
 import type { Playback } from '../run/playback.ts'
 

@@ -1,6 +1,6 @@
 /** Which engines run, and with how many peers. */
 import type { Player } from '../run/player.ts'
-import { runEngines, type RunEngine } from '../../simulator/run-link.ts'
+import { runEngines, type RunEngine } from '../../simulator/plan/run-link.ts'
 import { createScenario, engineNames, type Scenario } from '../run/scenario.ts'
 
 const sizes = Object.fromEntries([3, 4, 5, 6, 7].map((count) => [count, String(count)]))

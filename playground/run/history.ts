@@ -1,5 +1,5 @@
 /** The events of a run, as far as it was played. A story is played ahead of the screen, so each question has a time. */
-import { Spans } from '../../simulator/spans.ts'
+import { Spans } from '../../simulator/history/spans.ts'
 import type { Mark, Span } from '../view/facts.ts'
 import type { Run } from './run.ts'
 

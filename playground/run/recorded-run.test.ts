@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readRecording, type Recording } from '../../simulator/recording.ts'
+import { readRecording, type Recording } from '../../simulator/history/recording.ts'
 import { RecordedRun } from './recorded-run.ts'
 
 const vote = { kind: 'raft', message: { type: 'vote', term: 2 } }

@@ -1,5 +1,5 @@
 /** Plays a recording of the simulator. */
-import type { Recording } from '../../simulator/recording.ts'
+import type { Recording } from '../../simulator/history/recording.ts'
 import type { MessageFacts, Pair, PeerFacts, Span } from '../view/facts.ts'
 import { describePacket } from './describe-message.ts'
 import { Playback, speedFor } from './playback.ts'

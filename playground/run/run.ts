@@ -1,7 +1,7 @@
 /** One engine in one scenario, at one virtual time. It can only be moved forwards: going back is a new run. */
 import type { Leadership } from '../../simulator/bare/candidate.ts'
 import type { Sending } from '../../simulator/core/core-network.ts'
-import type { RunEngine } from '../../simulator/run-link.ts'
+import type { RunEngine } from '../../simulator/plan/run-link.ts'
 import type { MessageFacts, PeerFacts, ResourceFacts } from '../view/facts.ts'
 import { describePacket, type Described } from './describe-message.ts'
 import { Resource, type Leader } from './resource.ts'

@@ -1,7 +1,7 @@
 /** Everything that determines a run, and its changes by the user. */
 import type { CoreAction, CorePlan, CoreQuality } from '../../simulator/core/core-plan.ts'
 import { drawCorePlan } from '../../simulator/core/draw-core-plan.ts'
-import type { LinkedRun, RunEngine } from '../../simulator/run-link.ts'
+import type { LinkedRun, RunEngine } from '../../simulator/plan/run-link.ts'
 
 export const engineNames: Readonly<Record<RunEngine, string>> = {
   raft: 'Raft',

@@ -1,13 +1,13 @@
 /** The state of a peer in the words of its protocol: its role, its round and its log. */
-import type { RunEngine } from '../../simulator/run-link.ts'
+import type { RunEngine } from '../../simulator/plan/run-link.ts'
 import type { PeerFacts } from '../view/facts.ts'
 import { BullyWorld } from '../../simulator/bully/bully-world.ts'
 import { ClassicWorld } from '../../simulator/bully/classic/classic-world.ts'
 import { CoreWorld } from '../../simulator/core/core-world.ts'
 import type { CorePlan } from '../../simulator/core/core-plan.ts'
 import { PaxosWorld } from '../../simulator/paxos/paxos-world.ts'
-import { Trace } from '../../simulator/trace.ts'
-import { rankOf } from '../../src/backends/advisory-rank.ts'
+import { Trace } from '../../simulator/history/trace.ts'
+import { rankOf } from '../../src/contract/advisory-rank.ts'
 import { electionInstance } from '../../src/protocols/paxos/proposer/state.ts'
 import { lastIndex } from '../../src/protocols/raft/log.ts'
 

@@ -3,13 +3,13 @@
  * other. `backends/` does the same with promises, and this file with calls. The session protocol is the product's own.
  */
 import type { Timing } from '../../src/lease/timing.ts'
-import type { LossReason } from '../../src/backends/backend.ts'
-import { withBothNames } from '../../src/backends/clock-option.ts'
+import type { LossReason } from '../../src/contract/backend.ts'
+import { withBothNames } from '../../src/contract/clock-option.ts'
 import type { CandidacyProtocol } from '../../src/backends/logless/candidacy.ts'
 import type { ProtocolOptions, ToldCandidacy } from '../../src/backends/logless/engine.ts'
 import type { Clock } from '../../src/seams/clock.ts'
 import type { CandidatePlan } from '../core/core-plan.ts'
-import type { Stream } from '../streams.ts'
+import type { Stream } from '../plan/random-streams.ts'
 import { Life, type BareLife, type BareSession } from './session-life.ts'
 
 /** A leadership that was reported to an application, and is not lost yet. */

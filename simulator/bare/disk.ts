@@ -1,11 +1,11 @@
 /**
  * The disk of one peer: durable records, records that are being written, and the part of these that survives a crash.
  */
-import type { LogRecord } from '../../src/cluster/messages.ts'
+import type { LogRecord } from '../../src/cluster/wire/messages.ts'
 import type { Recovered, Storage } from '../../src/seams/storage.ts'
-import type { Incarnation } from '../incarnation.ts'
-import type { Scheduler } from '../scheduler.ts'
-import type { Stream } from '../streams.ts'
+import type { Incarnation } from '../world/incarnation.ts'
+import type { Scheduler } from '../time/scheduler.ts'
+import type { Stream } from '../plan/random-streams.ts'
 import { ProcessTask } from './process-task.ts'
 
 interface Batch {

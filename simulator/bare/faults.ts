@@ -1,8 +1,8 @@
 /** Carries out the actions of a plan in a bare world, until the faults end. */
 import { perfectQuality, type CoreAction } from '../core/core-plan.ts'
-import type { Way } from '../plan.ts'
-import type { Scheduler } from '../scheduler.ts'
-import type { Stream } from '../streams.ts'
+import type { Way } from '../plan/plan.ts'
+import type { Scheduler } from '../time/scheduler.ts'
+import type { Stream } from '../plan/random-streams.ts'
 import type { Machine, Surroundings, Words } from './surroundings.ts'
 
 type CallAction = Extract<CoreAction, { place: number }>

@@ -1,5 +1,5 @@
-import type { Incarnation } from '../incarnation.ts'
-import { Task, type Phase } from '../task-queue.ts'
+import type { Incarnation } from '../world/incarnation.ts'
+import { Task, type Phase } from '../time/task-queue.ts'
 
 /** A task of a process, which ends with it. */
 export class ProcessTask extends Task {

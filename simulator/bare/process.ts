@@ -3,13 +3,13 @@
  * event. Messages travel in packets that may be lost, doubled and reordered. So there are no connections, and a process
  * counts as connected when a message of it arrives.
  */
-import { EmbeddedPeer } from '../../src/cluster/embedded-peer.ts'
-import type { GatewayLinkEvents, GatewayLink } from '../../src/cluster/gateway-link.ts'
-import type { LogRecord } from '../../src/cluster/messages.ts'
-import type { DiskQueue } from '../../src/cluster/disk-queue.ts'
+import { EmbeddedPeer } from '../../src/cluster/peer/embedded-peer.ts'
+import type { GatewayLinkEvents, GatewayLink } from '../../src/cluster/wire/gateway-link.ts'
+import type { LogRecord } from '../../src/cluster/wire/messages.ts'
+import type { DiskQueue } from '../../src/cluster/peer/disk-queue.ts'
 import type { TransportEvents } from '../../src/seams/transport.ts'
-import type { Incarnation } from '../incarnation.ts'
-import { ProcessClock } from '../process-clock.ts'
+import type { Incarnation } from '../world/incarnation.ts'
+import { ProcessClock } from '../time/process-clock.ts'
 import { BareCandidate } from './candidate.ts'
 import type { BareEngine, BarePeerOptions, Machine, Running, Surroundings, Words } from './surroundings.ts'
 

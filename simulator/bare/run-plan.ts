@@ -1,10 +1,10 @@
 /** Runs one plan with the bare cores. Nothing is asynchronous, so a run is a synchronous function of its plan. */
-import { SafetyViolation } from '../../src/protocols/raft/testing/safety-checks.ts'
+import { SafetyViolation } from '../core/raft-safety-checks.ts'
 import type { CorePlan } from '../core/core-plan.ts'
 import { lineOf } from '../sweep/event-line.ts'
 import { EVENTS_KEPT, explaining } from '../sweep/explaining.ts'
 import type { FoundViolation, Line, SeedSummary } from '../sweep/summary.ts'
-import { Trace } from '../trace.ts'
+import { Trace } from '../history/trace.ts'
 import { ClaimBroken } from './claim-broken.ts'
 import type { BareLog } from './surroundings.ts'
 import type { BareWorld } from './world.ts'

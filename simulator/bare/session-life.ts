@@ -1,5 +1,5 @@
-/** One session of a bare candidate, from opening to end. It does what `backends/session/` does with promises. */
-import type { LossReason, Renewal } from '../../src/backends/backend.ts'
+/** One session of a bare candidate, from opening to end. It does what `runtime/session/` does with promises. */
+import type { LossReason, Renewal } from '../../src/contract/backend.ts'
 import type {
   ProtocolOptions,
   SessionLife,

@@ -2,15 +2,15 @@
  * The base of the bare worlds. It creates the processes of one plan for any protocol, and carries out its actions, one
  * event after the other.
  */
-import type { LossReason } from '../../src/backends/backend.ts'
+import type { LossReason } from '../../src/contract/backend.ts'
 import type { ProtocolOptions } from '../../src/backends/logless/engine.ts'
-import type { EngineHost } from '../../src/cluster/peer-engine.ts'
-import type { LogRecord } from '../../src/cluster/messages.ts'
+import type { EngineHost } from '../../src/cluster/peer/peer-engine.ts'
+import type { LogRecord } from '../../src/cluster/wire/messages.ts'
 import { CoreNetwork } from '../core/core-network.ts'
 import type { CorePlan } from '../core/core-plan.ts'
-import { Scheduler } from '../scheduler.ts'
-import { Stream } from '../streams.ts'
-import type { Trace } from '../trace.ts'
+import { Scheduler } from '../time/scheduler.ts'
+import { Stream } from '../plan/random-streams.ts'
+import type { Trace } from '../history/trace.ts'
 import type { Leadership } from './candidate.ts'
 import type { BareLife, BareSession } from './session-life.ts'
 import { Faults } from './faults.ts'

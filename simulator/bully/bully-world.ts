@@ -3,11 +3,11 @@ import { bullyEngine } from '../../src/backends/bully/engine.ts'
 import type { BullyReply, BullyRequest, BullyWrite } from '../../src/backends/bully/messages.ts'
 import type { Core, CoreStart } from '../../src/cluster/logless/core.ts'
 import type { EngineTap } from '../../src/cluster/logless/peer-options.ts'
-import type { LogRecord } from '../../src/cluster/messages.ts'
+import type { LogRecord } from '../../src/cluster/wire/messages.ts'
 import { LoglessWorld, writtenIn, type LoglessWords } from '../bare/logless.ts'
 import type { BareLog, Machine } from '../bare/surroundings.ts'
 import type { CorePlan } from '../core/core-plan.ts'
-import type { Trace } from '../trace.ts'
+import type { Trace } from '../history/trace.ts'
 import { BullyClaims } from './bully-claims.ts'
 
 type Peer = Machine<LoglessWords<BullyRequest, BullyReply>>

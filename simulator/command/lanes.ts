@@ -3,7 +3,7 @@
  * the terminal, they share one column.
  */
 import type { Line } from '../sweep/summary.ts'
-import { table } from '../../src/cli/table.ts'
+import { table } from '../../src/cli/terminal/table.ts'
 
 /** Older events are left out. The seed can show them, and a terminal has only so many lines. */
 const linesMax = 40

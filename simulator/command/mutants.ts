@@ -1,9 +1,9 @@
 /** `mandate simulate --mutants`: plants known bugs one at a time, and checks that each is detected. Needs a clone. */
 import { scoreMutants } from '../mutants/score.ts'
 import { version } from '../../src/version.ts'
-import type { Interruption } from '../../src/cli/interruption.ts'
-import { exitCode } from '../../src/cli/exit-codes.ts'
-import { print, printError, printJson } from '../../src/cli/streams.ts'
+import type { Interruption } from '../../src/cli/terminal/interruption.ts'
+import { exitCode } from '../../src/cli/terminal/exit-codes.ts'
+import { print, printError, printJson } from '../../src/cli/terminal/streams.ts'
 import type { SimulateOptions } from './options.ts'
 
 export async function mutants(options: SimulateOptions, stop: Interruption): Promise<number> {

@@ -1,14 +1,14 @@
 /** The flags of `simulate`, which can also be set by variables. */
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import type { FaultName } from '../draw-plan.ts'
+import type { FaultName } from '../plan/draw-plan.ts'
 import { levels, protocols, type Level, type Protocol } from '../sweep/level.ts'
-import type { CommandContext } from '../../src/cli/command.ts'
+import type { CommandContext } from '../../src/cli/config/command.ts'
 import { invalidConfiguration, wantsJson } from '../../src/cli/config/config.ts'
-import { parseDuration } from '../../src/cli/config/duration.ts'
+import { parseDuration } from '../../src/input/duration.ts'
 import { flagKey } from '../../src/cli/config/variables.ts'
-import { UsageError } from '../../src/cli/exit-codes.ts'
-import { flagReader, wholeNumber } from '../../src/cli/flag-reader.ts'
+import { UsageError } from '../../src/cli/terminal/exit-codes.ts'
+import { flagReader, wholeNumber } from '../../src/cli/config/flag-reader.ts'
 
 export const faultNames = [
   'none',

@@ -1,7 +1,7 @@
 /** Shows the progress of a run on stderr: a bar on a terminal, otherwise a line from time to time. */
 import { isatty } from 'node:tty'
-import { formatDuration } from '../../src/cli/config/duration.ts'
-import { printError, writeFully } from '../../src/cli/streams.ts'
+import { formatDuration } from '../../src/input/duration.ts'
+import { printError, writeFully } from '../../src/cli/terminal/streams.ts'
 
 const barWidth = 24
 const redrawMs = 200

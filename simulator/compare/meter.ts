@@ -1,7 +1,7 @@
 /** Counts the messages and writes of a peer at its seams, and drops some messages on request. */
 import type { Storage } from '../../src/seams/storage.ts'
 import type { Transport } from '../../src/seams/transport.ts'
-import type { Codec } from '../../src/cluster/codec.ts'
+import type { Codec } from '../../src/cluster/wire/codec.ts'
 import type { Traffic } from './row.ts'
 
 /**

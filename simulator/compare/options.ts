@@ -2,9 +2,9 @@
 import { contenders, type Contender } from './contenders.ts'
 import type { Pace } from './schedule.ts'
 import type { ScheduleOptions } from './simulated-row.ts'
-import type { CommandContext } from '../../src/cli/command.ts'
+import type { CommandContext } from '../../src/cli/config/command.ts'
 import { invalidConfiguration, wantsJson } from '../../src/cli/config/config.ts'
-import { flagReader, wholeNumber } from '../../src/cli/flag-reader.ts'
+import { flagReader, wholeNumber } from '../../src/cli/config/flag-reader.ts'
 
 const environmentNames = ['simulator', 'processes'] as const
 type Environment = (typeof environmentNames)[number]

@@ -2,17 +2,17 @@
  * One process of a compared cluster. It is a peer that campaigns again and again, as a service does, on real sockets
  * and a real folder, with a meter at its seams.
  */
-import { defineBackend } from '../../src/backends/define-backend.ts'
-import type { BackendDriver, BackendEnv, Guarantee } from '../../src/backends/backend.ts'
-import { peerEdges } from '../../src/backends/embedded/peer-edges.ts'
+import { defineBackend } from '../../src/runtime/define-backend.ts'
+import type { BackendDriver, BackendEnv, Guarantee } from '../../src/contract/backend.ts'
+import { peerEdges } from '../../src/backends/embedded/peer-io.ts'
 import { contenders, type Engine } from './contenders.ts'
 import { Meter } from './meter.ts'
 // The public `createElection` would elect nobody on a drained machine.
 import { createElection } from '../../src/election/election.ts'
 import { isMandateError } from '../../src/index.ts'
 import type { LeadershipOf } from '../../src/index.ts'
-import { monotonicMs } from '../../src/cli/leadership-spans.ts'
-import { printError } from '../../src/cli/streams.ts'
+import { monotonicMs } from '../../src/cli/commands/demo/leadership-spans.ts'
+import { printError } from '../../src/cli/terminal/streams.ts'
 import type { ComparedPeerConfig, FromComparedPeer, ToComparedPeer } from './protocol.ts'
 
 process.on('disconnect', () => process.exit(1))

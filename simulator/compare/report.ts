@@ -1,6 +1,6 @@
 /** Prints a comparison for people: a table for each environment, and an explanation of its columns. */
 import type { ComparedRow, Distribution, Traffic } from './row.ts'
-import { table } from '../../src/cli/table.ts'
+import { table } from '../../src/cli/terminal/table.ts'
 import type { CompareOptions } from './options.ts'
 
 const head = [

@@ -1,5 +1,5 @@
 /** One row of `mandate compare`: an engine in one mode and one environment, with one schedule of faults. */
-import type { Exclusivity } from '../../src/backends/backend.ts'
+import type { Exclusivity } from '../../src/contract/backend.ts'
 import type { Timing } from '../../src/lease/timing.ts'
 
 /** `none`: advisory, so two may lead. */

@@ -2,9 +2,9 @@
  * A cluster of one engine in one process, on virtual time. Every peer is a candidate, as in an application. Everything
  * is real except the network, the disks and the clocks.
  */
-import type { Backend, Guarantee } from '../../src/backends/backend.ts'
-import { defineBackend } from '../../src/backends/define-backend.ts'
-import type { LogRecord } from '../../src/cluster/messages.ts'
+import type { Backend, Guarantee } from '../../src/contract/backend.ts'
+import { defineBackend } from '../../src/runtime/define-backend.ts'
+import type { LogRecord } from '../../src/cluster/wire/messages.ts'
 import { createElection } from '../../src/election/election.ts'
 import type { LeadershipOf } from '../../src/election/advisory-leadership.ts'
 import { resolveTiming, type Timing, type TimingInput } from '../../src/lease/timing.ts'

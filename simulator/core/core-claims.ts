@@ -1,5 +1,5 @@
 /**
- * The claims about the registry. Raft's own promises are checked by `protocols/raft/testing/safety-checks.ts`. The
+ * The claims about the registry. Raft's own promises are checked by `simulator/core/raft-safety-checks.ts`. The
  * names are those of `../invariants/`, which checks the whole stack.
  */
 import { voteResult } from '../../src/protocols/quorum/majority.ts'

@@ -1,7 +1,7 @@
 /** Packets between peers: each takes its own time, may be lost, doubled or late, and cut ways swallow what arrives. */
-import type { Scheduler } from '../scheduler.ts'
-import type { Stream } from '../streams.ts'
-import { Task } from '../task-queue.ts'
+import type { Scheduler } from '../time/scheduler.ts'
+import type { Stream } from '../plan/random-streams.ts'
+import { Task } from '../time/task-queue.ts'
 import type { CoreQuality } from './core-plan.ts'
 
 export interface Receiver<Content> {

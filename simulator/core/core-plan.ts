@@ -1,7 +1,7 @@
 /** All that a seed decides about a run of the bare cores, as data; see `../plan.ts` for the whole stack. */
 import type { Exclusivity } from '../../src/registry/types.ts'
 import type { Timing } from '../../src/lease/timing.ts'
-import type { FaultClass, Mode, Way } from '../plan.ts'
+import type { FaultClass, Mode, Way } from '../plan/plan.ts'
 
 /** How packets travel. Each probability is per packet; nothing is in order where delays differ. */
 export interface CoreQuality {

@@ -1,18 +1,23 @@
 /** The bare world of Raft: what only it has, around the world that all engines share. */
 import { RaftEngine } from '../../src/cluster/raft/raft-engine.ts'
-import type { EngineHost } from '../../src/cluster/peer-engine.ts'
-import type { GatewayMessage, HolderMessage, LogRecord, PeerMessage } from '../../src/cluster/messages.ts'
+import type { EngineHost } from '../../src/cluster/peer/peer-engine.ts'
+import type {
+  GatewayMessage,
+  HolderMessage,
+  LogRecord,
+  PeerMessage,
+} from '../../src/cluster/wire/messages.ts'
 import type { ProtocolOptions } from '../../src/backends/logless/engine.ts'
 import { changeObstacle } from '../../src/protocols/raft/members.ts'
 import { createRaft, leaderOf, membersOf, type Raft } from '../../src/protocols/raft/state.ts'
 import { step as raftStep } from '../../src/protocols/raft/step.ts'
-import { SafetyChecks, type CheckedPeer } from '../../src/protocols/raft/testing/safety-checks.ts'
+import { SafetyChecks, type CheckedPeer } from './raft-safety-checks.ts'
 import type { Entry, HardState, Members, RaftEffect, RaftInput } from '../../src/protocols/raft/types.ts'
 import type { Command } from '../../src/registry/types.ts'
 import type { BareLife, BareSession } from '../bare/session-life.ts'
 import type { BareEngine, BareLog, BarePeerOptions, Machine, OwnAction } from '../bare/surroundings.ts'
 import { BareWorld } from '../bare/world.ts'
-import type { Trace } from '../trace.ts'
+import type { Trace } from '../history/trace.ts'
 import { CoreClaims } from './core-claims.ts'
 import type { CorePlan } from './core-plan.ts'
 import { RaftSession } from './raft-session.ts'

@@ -1,7 +1,7 @@
 /** Draws the faults and requests of a run of the bare cores. */
 import type { Timing } from '../../src/lease/timing.ts'
-import type { FaultClass, Way } from '../plan.ts'
-import type { Stream } from '../streams.ts'
+import type { FaultClass, Way } from '../plan/plan.ts'
+import type { Stream } from '../plan/random-streams.ts'
 import type { CoreAction, CoreQuality } from './core-plan.ts'
 
 export interface CoreActionsRequest {

@@ -1,6 +1,6 @@
 /** The plan of a run with the bare cores of Raft: in some runs the voters change. */
-import type { DrawOptions } from '../draw-plan.ts'
-import { Stream } from '../streams.ts'
+import type { DrawOptions } from '../plan/draw-plan.ts'
+import { Stream } from '../plan/random-streams.ts'
 import type { CoreAction, CorePlan } from './core-plan.ts'
 import { drawCorePlan } from './draw-core-plan.ts'
 

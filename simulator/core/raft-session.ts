@@ -8,9 +8,9 @@ import {
   type Pending,
   type Requests,
 } from '../../src/backends/raft/request-batches.ts'
-import type { GatewayLink } from '../../src/cluster/gateway-link.ts'
-import type { GatewayMessage, SessionState } from '../../src/cluster/messages.ts'
-import type { CandidacyRequest } from '../../src/backends/backend.ts'
+import type { GatewayLink } from '../../src/cluster/wire/gateway-link.ts'
+import type { GatewayMessage, SessionState } from '../../src/cluster/wire/messages.ts'
+import type { CandidacyRequest } from '../../src/contract/backend.ts'
 import type { SessionRequest } from '../../src/registry/types.ts'
 import type { BareLife } from '../bare/session-life.ts'
 

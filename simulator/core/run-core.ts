@@ -1,6 +1,6 @@
 /** The run of one seed with the bare peers of Raft. */
 import { runBarePlan } from '../bare/run-plan.ts'
-import type { DrawOptions } from '../draw-plan.ts'
+import type { DrawOptions } from '../plan/draw-plan.ts'
 import type { SeedSummary } from '../sweep/summary.ts'
 import type { CorePlan } from './core-plan.ts'
 import { CoreWorld } from './core-world.ts'

@@ -3,7 +3,7 @@
  * durability, a network that loses, repeats and reorders messages, and timers that fire at any time.
  */
 import { majoritySize } from '../../src/protocols/quorum/majority.ts'
-import { formatEffect, formatMessage } from '../../src/protocols/raft/testing/transcript-format.ts'
+import { formatEffect, formatMessage } from '../core/raft-transcript.ts'
 import { PairMemo } from './interner.ts'
 import { MessageSets } from './message-set.ts'
 import type { ExploreBounds, Model, Sink, Told } from './model.ts'

@@ -3,7 +3,7 @@
  * since its last check. After a stall it first reads what arrived meanwhile. Messages that it reads in the very instant
  * in which it gives up were in its sockets before, because the poll phase ends after that.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { isMajority } from './models/majority.ts'
 

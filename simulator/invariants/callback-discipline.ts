@@ -3,7 +3,7 @@
  * its win is reported. Before `lost` resolves its signal has aborted, and before that `isValid()` has become false for
  * good. Nothing follows after the close.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 import { Campaigns, whoIs, type Campaign } from './models/campaigns.ts'
 

@@ -2,7 +2,7 @@
  * In a core that is whole and has its own leader, every peer soon learns of every commit. A peer that alone reached a
  * higher term, or whose log ended differently, must follow again (etcd#9333).
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents, committedLogOf, type CommittedLog } from './models/committed-log.ts'
 import { healthEvents, healthOf, type Health } from './models/health.ts'

@@ -2,7 +2,7 @@
  * Liveness of Raft (L3, L4, L5). Once a majority and the routes between its members are whole, it elects a leader
  * within a few election timeouts, and then keeps it, whatever faults there are outside of it.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { healthEvents, healthOf, type Health } from './models/health.ts'
 

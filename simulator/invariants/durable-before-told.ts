@@ -4,7 +4,7 @@
  */
 import type { PeerId } from '../../src/protocols/quorum/types.ts'
 import type { RaftMessage } from '../../src/protocols/raft/types.ts'
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { diskEvents, disksOf, type Disks, type Folder } from './models/disks.ts'
 

@@ -3,7 +3,7 @@
  * good, and the signal aborts soon. The checker reads it from outside, and other events of the process show that it
  * runs.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant, type LiveLeadership } from './invariant.ts'
 
 export const endsByItself: Invariant = {

@@ -2,7 +2,7 @@
  * Every promise settles (L9): calls and cancellations in a whole process get an answer. The time limit is the lease, as
  * in the backend contract, plus the time for an election of the core.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { healthEvents, healthOf, type Health } from './models/health.ts'
 

@@ -3,7 +3,7 @@
  * it stays so. So two overlap exactly if one is valid when the other begins. Calls of `isValid()` by the application
  * are checked too, to find a leadership that becomes valid again.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { Campaigns, whoIs } from './models/campaigns.ts'
 

@@ -3,7 +3,7 @@
  * notified of its loss before. A leadership whose session ended is invalid, even without a notification. Only a
  * suspicion may come too early, and only in token mode.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents } from './models/committed-log.ts'
 import { ledgerOf, type Ledger, type LedgerEffect } from './models/ledger.ts'

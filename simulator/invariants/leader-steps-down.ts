@@ -2,7 +2,7 @@
  * Check-quorum (Dissertation §6.2): a leader gives up within twice the minimum election timeout after its last contact
  * with a majority. Its own next event shows the faults of its process, and how long they lasted.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 
 export const leaderStepsDown: Invariant = {

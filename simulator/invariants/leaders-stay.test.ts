@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { LossReason } from '../../src/backends/backend.ts'
+import type { LossReason } from '../../src/contract/backend.ts'
 import { leadersStay } from './leaders-stay.ts'
 import { judge, type Story } from './testing/story.ts'
 

@@ -2,7 +2,7 @@
  * A whole core keeps its leaders, whatever faults there are outside of it. Some time after the heal, no leader in the
  * core loses its lease or is replaced.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { Campaigns, whoIs } from './models/campaigns.ts'
 import { healthEvents, healthOf, type Health } from './models/health.ts'

@@ -2,7 +2,7 @@
  * Two processes with one id, or two runs of one process (S13). A win belongs to the session of one run, and is not
  * reported to another one. So the next run always gets a new token.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { Campaigns, whoIs, type Campaign } from './models/campaigns.ts'
 import { commitEvents } from './models/committed-log.ts'

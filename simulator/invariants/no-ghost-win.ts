@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 
 export const noGhostWin: Invariant = {

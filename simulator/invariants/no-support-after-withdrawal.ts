@@ -3,7 +3,7 @@
  * record was passed to the disk, and for good once it was durable or reported. A crash may lose a record that was
  * neither.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 
 export const noSupportAfterWithdrawal: Invariant = {

@@ -2,9 +2,9 @@
  * Observers see the states of the log in its order (S14). Each state was true at an index of the log that is not before
  * that of the last one, and a token never follows a greater one. States may be skipped, because the newest one counts.
  */
-import type { Metadata } from '../../src/backends/backend.ts'
-import type { ObservedState } from '../../src/cluster/messages.ts'
-import type { HistoryEvent } from '../history.ts'
+import type { Metadata } from '../../src/contract/backend.ts'
+import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents } from './models/committed-log.ts'
 import { ledgerOf, type Ledger } from './models/ledger.ts'

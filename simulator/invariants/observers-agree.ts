@@ -1,5 +1,5 @@
-import type { ObservedState } from '../../src/cluster/messages.ts'
-import type { HistoryEvent } from '../history.ts'
+import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents } from './models/committed-log.ts'
 import { healthEvents, healthOf, type Health } from './models/health.ts'

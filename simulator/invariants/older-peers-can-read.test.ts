@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PeerMessage } from '../../src/cluster/messages.ts'
+import type { PeerMessage } from '../../src/cluster/wire/messages.ts'
 import type { Command } from '../../src/registry/types.ts'
 import { olderPeersCanRead } from './older-peers-can-read.ts'
 import { judge, raft } from './testing/story.ts'

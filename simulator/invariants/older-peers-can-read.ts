@@ -1,5 +1,5 @@
-import type { HistoryEvent } from '../history.ts'
-import { unreadablePart } from '../older-wire.ts'
+import type { HistoryEvent } from '../history/history.ts'
+import { unreadablePart } from '../network/older-wire.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 
 export const olderPeersCanRead: Invariant = {

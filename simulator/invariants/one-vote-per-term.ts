@@ -2,7 +2,7 @@
  * One vote per term, whatever restarts (S8, Raft §5.2). A vote counts when it is sent or durable. If the process dies
  * while it is being written, before any message, it may be forgotten.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 
 export const oneVotePerTerm: Invariant = {

@@ -4,7 +4,7 @@
  * so the other peers have to refuse it then.
  */
 import type { BullyRecord } from '../../src/protocols/bully/types.ts'
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 import { diskEvents, Disks, foldedFrom, type Folder } from './models/disks.ts'
 

@@ -2,7 +2,7 @@
  * For engines without a log. When a session asks the peers to release an election, or all of them, its leader has
  * stopped (S9, S12). By the time that another peer receives the request, the loss was reported as well.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { electionOf } from '../../src/protocols/paxos/proposer/state.ts'
 import { engineEvents, engineGrantsOf, type EngineGrants } from './models/engine-grants.ts'

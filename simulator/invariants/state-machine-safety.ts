@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { committedLogOf, commitEvents, type CommittedLog } from './models/committed-log.ts'
 import { same, show } from './models/same.ts'

@@ -4,7 +4,7 @@
  * voter's knowledge is certain: from a heartbeat that it answered at once, until an event that may end its loyalty.
  */
 import type { RaftMessage } from '../../src/protocols/raft/types.ts'
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 
 export const stickyVoters: Invariant = {

@@ -3,7 +3,7 @@
  * reported only after every older leadership is over, so the reports are in the order of the tokens too. There is one
  * exception: a process that was paused may learn late of a leadership that is already over.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 import { Campaigns, whoIs, type Campaign } from './models/campaigns.ts'
 

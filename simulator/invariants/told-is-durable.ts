@@ -4,7 +4,7 @@
  * (docs/internals/bully.md).
  */
 import type { BullyMessage, BullyRecord } from '../../src/protocols/bully/types.ts'
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { diskEvents, disksOf, type Disks, type EngineRecord } from './models/disks.ts'
 

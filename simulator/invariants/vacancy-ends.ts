@@ -4,7 +4,7 @@
  * the first candidate began to wait. It begins after the core has had time to elect a leader (`core-is-led`) and to
  * connect again, even if a connection request first had to time out.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { Campaigns, type Campaign } from './models/campaigns.ts'
 import { healthEvents, healthOf, type Health } from './models/health.ts'

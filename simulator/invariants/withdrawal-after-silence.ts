@@ -3,7 +3,7 @@
  * clock with a rate of at most 1 + rho. So in true time at least the lease has passed since the last message of the
  * session, and since its own start. Messages of a superseded session don't count, because it has to expire.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents } from './models/committed-log.ts'
 import { hearingEvents, hearingMessages, hearingOf, type Hearing } from './models/hearing.ts'

@@ -3,7 +3,7 @@
  * in true time, even without a notification (support A3 to A5). If the session has moved to a newer epoch, withdrawals
  * from the older one do not count.
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents } from './models/committed-log.ts'
 import { ledgerOf, type Ledger } from './models/ledger.ts'

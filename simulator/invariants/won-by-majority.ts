@@ -2,7 +2,7 @@
  * For engines without a log. A win is reported only after a majority has accepted it, or voted for it, with that token,
  * mode and id. The wins of a session are reported to one process only (S7, S13).
  */
-import type { HistoryEvent } from '../history.ts'
+import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { Campaigns, whoIs, type Campaign } from './models/campaigns.ts'
 import { engineEvents, engineGrantsOf, type EngineGrants } from './models/engine-grants.ts'

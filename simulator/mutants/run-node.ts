@@ -1,7 +1,7 @@
 /** Runs Node.js with a time limit. */
 import { spawn } from 'node:child_process'
 import { text } from 'node:stream/consumers'
-import { signalGroup } from '../../src/cli/run/process-group.ts'
+import { signalGroup } from '../../src/cli/commands/run/process-group.ts'
 
 export interface NodeRun {
   readonly stdout: string

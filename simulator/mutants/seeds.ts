@@ -1,5 +1,5 @@
 /** Plays one seed of the simulated world for a planted bug. */
-import type { DrawOptions } from '../draw-plan.ts'
+import type { DrawOptions } from '../plan/draw-plan.ts'
 import { runClassicSeed } from '../bully/classic/run-classic.ts'
 import { runBullySeed } from '../bully/run-bully.ts'
 import { runCoreSeed } from '../core/run-core.ts'

@@ -1,10 +1,10 @@
 /** Draws a plan for the bare Paxos cores. It is like one for Raft, with other candidates. */
 import type { CandidatePlan, CorePlan } from '../core/core-plan.ts'
 import { drawCorePlan } from '../core/draw-core-plan.ts'
-import { drawLease } from '../draw-lease.ts'
-import type { DrawOptions } from '../draw-plan.ts'
-import { drawTurns } from '../draw-places.ts'
-import { Stream } from '../streams.ts'
+import { drawLease } from '../plan/draw-lease.ts'
+import type { DrawOptions } from '../plan/draw-plan.ts'
+import { drawTurns } from '../plan/draw-places.ts'
+import { Stream } from '../plan/random-streams.ts'
 
 export function drawPaxosPlan(seed: string, options: DrawOptions = {}): CorePlan {
   const plan = drawCorePlan(seed, options)

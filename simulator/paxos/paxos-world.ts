@@ -16,7 +16,7 @@ import type { Leadership } from '../bare/candidate.ts'
 import { LoglessWorld, writtenIn, type LoglessWords } from '../bare/logless.ts'
 import type { BareLog, Machine } from '../bare/surroundings.ts'
 import type { CorePlan } from '../core/core-plan.ts'
-import type { Trace } from '../trace.ts'
+import type { Trace } from '../history/trace.ts'
 import { PaxosClaims } from './paxos-claims.ts'
 
 type Peer = Machine<LoglessWords<PaxosRequest, PaxosReply>>

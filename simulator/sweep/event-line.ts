@@ -1,7 +1,7 @@
 /** Prints events of the history and actions of a plan as one line each. */
 import type { CoreAction } from '../core/core-plan.ts'
-import type { HistoryEvent } from '../history.ts'
-import type { Action } from '../plan.ts'
+import type { HistoryEvent } from '../history/history.ts'
+import type { Action } from '../plan/plan.ts'
 import type { Line } from './summary.ts'
 
 /** Members that every event has, or that its actor already shows. */

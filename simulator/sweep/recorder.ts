@@ -2,12 +2,12 @@
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { AnyPeerMessage, HistoryEvent } from '../history.ts'
-import type { Plan } from '../plan.ts'
-import type { Recording, RecordedMessage } from '../recording.ts'
+import type { AnyPeerMessage, HistoryEvent } from '../history/history.ts'
+import type { Plan } from '../plan/plan.ts'
+import type { Recording, RecordedMessage } from '../history/recording.ts'
 import { runPlan } from '../run.ts'
-import { Spans } from '../spans.ts'
-import type { World } from '../world.ts'
+import { Spans } from '../history/spans.ts'
+import type { World } from '../world/world.ts'
 import { lineOfAction } from './event-line.ts'
 
 const RECORDED_MS = 20_000

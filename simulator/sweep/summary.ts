@@ -1,5 +1,5 @@
 /** The result of a worker for one seed. It is plain data, and a violation has only the part that people read. */
-import type { Mode } from '../plan.ts'
+import type { Mode } from '../plan/plan.ts'
 
 /** One event of a run, as text. */
 export interface Line {

@@ -1,12 +1,12 @@
 /** Parts of a simulated world, for tests of single parts. */
-import { Incarnation, Input } from '../incarnation.ts'
-import { MachineClock } from '../machine-clock.ts'
-import { drainMicrotasks, inMacrotasks } from '../microtasks.ts'
-import { Network } from '../network.ts'
-import { ProcessClock } from '../process-clock.ts'
-import { perfectRoute, type RouteQuality } from '../route.ts'
-import { Scheduler } from '../scheduler.ts'
-import { Stream } from '../streams.ts'
+import { Incarnation, Input } from '../world/incarnation.ts'
+import { MachineClock } from '../time/machine-clock.ts'
+import { drainMicrotasks, inMacrotasks } from '../time/microtasks.ts'
+import { Network } from '../network/network.ts'
+import { ProcessClock } from '../time/process-clock.ts'
+import { perfectRoute, type RouteQuality } from '../network/route.ts'
+import { Scheduler } from '../time/scheduler.ts'
+import { Stream } from '../plan/random-streams.ts'
 
 export interface StageProcess {
   readonly process: Incarnation

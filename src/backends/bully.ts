@@ -9,11 +9,11 @@
 import { classicEngine } from './bully/classic/engine.ts'
 import { bullyEngine } from './bully/engine.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
-import { loglessBackend, type LoglessBackend } from './logless-backend.ts'
+import { loglessBackend, type LoglessBackend } from './assembly/logless-backend.ts'
 import { MandateError, shown } from '../errors.ts'
 
 export type * from './embedded/public-types.ts'
-export type { LoglessBackend } from './logless-backend.ts'
+export type { LoglessBackend } from './assembly/logless-backend.ts'
 
 /**
  * The options of `raft()`, without those about a log or a leader of the cluster. The data folder grows with each vote,

@@ -28,7 +28,7 @@ import { checkDisk, Folder, placeOf } from './local/folder.ts'
 import { local } from './local.ts'
 
 const noLine = 'there is no network between a process and the kernel'
-const killed = 'test/integration/local.test.ts tests it with killed processes'
+const killed = 'test/integration/local.long.test.ts tests it with killed processes'
 const restart = 'the kernel restarts with all processes'
 
 playConformance(

@@ -5,16 +5,16 @@
  */
 import { isAbsolute } from 'node:path'
 import { MandateError } from '../errors.ts'
-import type { ClockOption } from './clock-option.ts'
+import type { ClockOption } from '../contract/clock-option.ts'
 import type { Random } from '../seams/random.ts'
 import { systemClock } from '../system/clock.ts'
-import type { Backend, BackgroundFailure } from './backend.ts'
+import type { Backend, BackgroundFailure } from '../contract/backend.ts'
 import { LocalDriver, localCapabilities } from './local/driver.ts'
-import { hasLineEnd, checkOptions, COMMON_RULES, isWithin } from './option-problems.ts'
-import type { OptionRules } from './option-problems.ts'
-import { defineStore } from './session/define-store.ts'
-import { oddPath } from './odd-names.ts'
-import { warningOnce } from './option-warnings.ts'
+import { hasLineEnd, checkOptions, COMMON_RULES, isWithin } from '../contract/option-problems.ts'
+import type { OptionRules } from '../contract/option-problems.ts'
+import { defineStore } from '../runtime/define-store.ts'
+import { oddPath } from '../input/suspicious-names.ts'
+import { warningOnce } from '../runtime/option-warnings.ts'
 
 export interface LocalOptions {
   /**

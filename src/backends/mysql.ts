@@ -3,7 +3,7 @@
  *
  * @module
  */
-import type { Backend, BackendCapabilities } from './backend.ts'
+import type { Backend, BackendCapabilities } from '../contract/backend.ts'
 import {
   checkDatabase,
   databaseCapabilities,

@@ -6,11 +6,11 @@
  * @module
  */
 import type { EmbeddedOptions } from './embedded/options.ts'
-import { loglessBackend, type LoglessBackend } from './logless-backend.ts'
+import { loglessBackend, type LoglessBackend } from './assembly/logless-backend.ts'
 import { paxosEngine } from './paxos/engine.ts'
 
 export type * from './embedded/public-types.ts'
-export type { LoglessBackend } from './logless-backend.ts'
+export type { LoglessBackend } from './assembly/logless-backend.ts'
 
 /** The options of `raft()`, without those about a log or a leader of the cluster. */
 export type PaxosOptions = EmbeddedOptions

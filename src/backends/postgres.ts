@@ -3,8 +3,8 @@
  *
  * @module
  */
-import { checkSslKey } from './database/database-url.ts'
-import type { Backend, BackendCapabilities } from './backend.ts'
+import { checkSslKey } from '../input/database-url.ts'
+import type { Backend, BackendCapabilities } from '../contract/backend.ts'
 import {
   checkDatabase,
   databaseCapabilities,

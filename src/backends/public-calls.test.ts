@@ -1,7 +1,7 @@
 /** The methods of a backend and of a leadership, with the arguments that JavaScript allows. */
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { createElection } from '../election/election.ts'
-import type { BackgroundFailure } from './backend.ts'
+import type { BackgroundFailure } from '../contract/backend.ts'
 import { memory } from './memory.ts'
 import { mysqlSchema } from './mysql.ts'
 import { postgresSchema } from './postgres.ts'

@@ -4,20 +4,20 @@
  *
  * @module
  */
-import { raftWire } from '../cluster/wire.ts'
-import type { Cancellable } from './backend.ts'
-import { embeddedBackend } from './embedded-backend.ts'
+import { raftWire } from '../cluster/wire/wire.ts'
+import type { Cancellable } from '../contract/backend.ts'
+import { embeddedBackend } from './assembly/embedded-backend.ts'
 import { checkEmbeddedOptions } from './embedded/options.ts'
-import { OpenCalls } from './open-calls.ts'
+import { OpenCalls } from '../runtime/open-calls.ts'
 import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
-import { discoveringBackend, type DiscoveryOptions } from './discovering-backend.ts'
+import { discoveringBackend, type DiscoveryOptions } from './assembly/discovering-backend.ts'
 import { checkChange, ignoredKey } from './raft/change-members.ts'
 import { RaftDriver } from './raft/driver.ts'
 import type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
 
 export type { Discover } from '../cluster/tcp/look-up.ts'
 export type * from './embedded/public-types.ts'
-export type { DiscoveryOptions } from './discovering-backend.ts'
+export type { DiscoveryOptions } from './assembly/discovering-backend.ts'
 export type { RaftOptions } from './raft/options.ts'
 export type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
 

@@ -3,7 +3,7 @@
  *
  * @module
  */
-import type { Backend, BackendCapabilities } from './backend.ts'
+import type { Backend, BackendCapabilities } from '../contract/backend.ts'
 import {
   checkDatabase,
   databaseCapabilities,
@@ -12,7 +12,7 @@ import {
 } from './database/define-database.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
 import { Link } from './database/link.ts'
-import type { OptionRule } from './option-problems.ts'
+import type { OptionRule } from '../contract/option-problems.ts'
 import { connect } from './redis/clients.ts'
 import type { RedisDatabase } from './redis/clients.ts'
 import { sentinelCount } from './redis/sentinels.ts'

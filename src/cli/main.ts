@@ -2,15 +2,15 @@
  * The entry of `mandate`. Commands that run until they are stopped catch signals before anything heavy is imported, so
  * that they also end in order while they start.
  */
-import { printable } from '../system/control-characters.ts'
-import { exitCodeOfSignal } from './exit-codes.ts'
-import { flushLogs } from './log-queue.ts'
-import { becomeInit, isFirstProcess } from './run/init-script.ts'
-import { readable } from './readable.ts'
-import { hideSecrets } from './secrets.ts'
-import { SignalInbox } from './run/signals.ts'
-import { printInBackground, replaceProcessStreams } from './streams.ts'
-import { stopCatching, untilStopped } from './until-stopped.ts'
+import { printable } from '../input/control-characters.ts'
+import { exitCodeOfSignal } from './terminal/exit-codes.ts'
+import { flushLogs } from './terminal/log-queue.ts'
+import { becomeInit, isFirstProcess } from './commands/run/init-script.ts'
+import { readable } from './terminal/error-text.ts'
+import { hideSecrets } from '../input/secrets.ts'
+import { SignalInbox } from './terminal/signals.ts'
+import { printInBackground, replaceProcessStreams } from './terminal/streams.ts'
+import { stopCatching, untilStopped } from './terminal/until-stopped.ts'
 
 // The first process of a container gets only the signals that it catches.
 for (const signal of isFirstProcess() ? (['SIGTERM', 'SIGINT'] as const) : []) {

@@ -1,8 +1,8 @@
 /** The command line: parsed by commander, but with our own errors and exit codes. */
 import { Command, CommanderError, Option } from 'commander'
 import { version } from '../version.ts'
-import { commands } from './commands.ts'
-import type { CommandContext, CommandSpec, Flag } from './command.ts'
+import { commands } from './commands/index.ts'
+import type { CommandContext, CommandSpec, Flag } from './config/command.ts'
 import { settings } from './config/settings.ts'
 import type { Setting } from './config/setting.ts'
 import {
@@ -14,13 +14,13 @@ import {
   unusedSecretFile,
   variableOf,
 } from './config/variables.ts'
-import { misleadingName } from './election-name.ts'
-import { exitCode, exitCodeOf, UsageError } from './exit-codes.ts'
-import { explain } from './explain.ts'
-import { separatorIndex, splitCommand } from './run/separator.ts'
-import type { SignalInbox } from './run/signals.ts'
-import { oldFlags } from './serve/old-flags.ts'
-import { printError, tell, writeFully } from './streams.ts'
+import { misleadingName } from './config/election-name.ts'
+import { exitCode, exitCodeOf, UsageError } from './terminal/exit-codes.ts'
+import { explain } from './diagnosis/explain.ts'
+import { separatorIndex, splitCommand } from './commands/run/separator.ts'
+import type { SignalInbox } from './terminal/signals.ts'
+import { oldFlags } from './commands/serve/old-flags.ts'
+import { printError, tell, writeFully } from './terminal/streams.ts'
 
 /** Runs one command line, prints its error if there is one, and gives the exit code. */
 export async function main(args: readonly string[], inbox: SignalInbox | undefined): Promise<number> {
@@ -33,7 +33,7 @@ export async function main(args: readonly string[], inbox: SignalInbox | undefin
     const error = thrown instanceof CommanderError ? usageError(thrown) : thrown
     const code = exitCodeOf(error)
     if (args[0] === 'run' || args[0] === 'serve') {
-      const { endBeforeStart, formatIn } = await import('./run/run-log.ts')
+      const { endBeforeStart, formatIn } = await import('./commands/run/run-log.ts')
       const own = args.slice(1, separatorIndex(args))
       if (args[0] === 'run' || formatIn(own, process.env) === 'json') {
         await endBeforeStart(own, process.env, code, explain(error))

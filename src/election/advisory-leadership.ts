@@ -1,4 +1,4 @@
-import type { AdvisoryRank, Guarantee } from '../backends/backend.ts'
+import type { AdvisoryRank, Guarantee } from '../contract/backend.ts'
 import { HeldLeadershipBase } from './leadership-base.ts'
 import type { LeadershipBase, Win } from './leadership-base.ts'
 import type { Leadership } from './leadership.ts'

@@ -2,7 +2,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import { MandateError, isMandateError } from '../errors.ts'
-import { ScriptedArbiter, settle } from '../testing/scripted-arbiter.ts'
+import { ScriptedArbiter, settle } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
 function scripted() {

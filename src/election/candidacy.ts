@@ -1,5 +1,5 @@
-import { rankOf } from '../backends/backend.ts'
-import type { LossReason, HandoverRequest, Session } from '../backends/backend.ts'
+import { rankOf } from '../contract/backend.ts'
+import type { LossReason, HandoverRequest, Session } from '../contract/backend.ts'
 import { HeldAdvisoryLeadership } from './advisory-leadership.ts'
 import { leave } from './leadership-base.ts'
 import type { HeldLeadershipBase, Win } from './leadership-base.ts'

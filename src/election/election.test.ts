@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { createElection } from './election.ts'
 import { memory } from '../backends/memory.ts'
-import { ScriptedArbiter, settle } from '../testing/scripted-arbiter.ts'
+import { ScriptedArbiter, settle } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
 describe('an election', () => {

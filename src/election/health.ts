@@ -1,4 +1,4 @@
-import type { BackendEnv } from '../backends/backend.ts'
+import type { BackendEnv } from '../contract/backend.ts'
 import { MandateError, shown } from '../errors.ts'
 import { afterCheck, unchecked, type Hysteresis } from '../protocols/detector/hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'

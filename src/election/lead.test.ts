@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import type { Leadership } from './leadership.ts'
 import { MandateError } from '../errors.ts'
-import { ScriptedArbiter } from '../testing/scripted-arbiter.ts'
+import { ScriptedArbiter } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 import type { ManualClock } from '../testing/manual-clock.ts'
 

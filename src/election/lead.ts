@@ -1,10 +1,10 @@
-import type { BackendEnv, Guarantee } from '../backends/backend.ts'
+import type { BackendEnv, Guarantee } from '../contract/backend.ts'
 import { campaign } from './campaign.ts'
 import type { CampaignContext } from './campaign.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import { checkCallback } from './options.ts'
-import { backOffMs, isTransient, orAborted, pause, within } from './waiting.ts'
+import { backOffMs, isTransient, orAborted, pause, within } from '../waiting/waiting.ts'
 import { isError, isMandateError, MandateError, messageOf, shown } from '../errors.ts'
 
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */

@@ -1,5 +1,5 @@
-import { rankOf } from '../backends/backend.ts'
-import type { AdvisoryRank, Guarantee, LeaderRecord, Metadata } from '../backends/backend.ts'
+import { rankOf } from '../contract/backend.ts'
+import type { AdvisoryRank, Guarantee, LeaderRecord, Metadata } from '../contract/backend.ts'
 
 export interface LeaderJson {
   readonly id: string

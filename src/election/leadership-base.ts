@@ -1,4 +1,4 @@
-import { checkCandidateId, signalIn } from '../backends/backend.ts'
+import { checkCandidateId, signalIn } from '../contract/backend.ts'
 import type {
   Cancellable,
   Candidacy,
@@ -6,7 +6,7 @@ import type {
   Metadata,
   HandoverRequest,
   Renewal,
-} from '../backends/backend.ts'
+} from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { publish } from '../observability/channels.ts'
 import { LateSignal } from '../seams/late-signal.ts'

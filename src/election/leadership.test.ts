@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import type { Leadership } from './leadership.ts'
 import { isMandateError } from '../errors.ts'
-import { ScriptedArbiter, settle } from '../testing/scripted-arbiter.ts'
+import { ScriptedArbiter, settle } from '../../test/support/scripted-arbiter.ts'
 
 /** With a lease of 1000 ms, a holder counts 1000 * (1 - 0.001) - 1. */
 const VALID_MS = 998

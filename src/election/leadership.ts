@@ -1,4 +1,4 @@
-import type { Exclusivity } from '../backends/backend.ts'
+import type { Exclusivity } from '../contract/backend.ts'
 import { HeldLeadershipBase } from './leadership-base.ts'
 import type { LeadershipBase, Win } from './leadership-base.ts'
 

@@ -1,5 +1,5 @@
 import { writeSync } from 'node:fs'
-import type { BackendEnv, LossReason } from '../backends/backend.ts'
+import type { BackendEnv, LossReason } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { isGivenUp } from '../observability/channels.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import type { ElectionState } from './observe.ts'
-import { LeaderNews } from '../backends/leader-news.ts'
+import { LeaderNews } from '../runtime/leader-updates.ts'
 import { MandateError } from '../errors.ts'
-import { ScriptedArbiter, settle } from '../testing/scripted-arbiter.ts'
+import { ScriptedArbiter, settle } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
 function scripted() {

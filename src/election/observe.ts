@@ -5,10 +5,10 @@ import type {
   Metadata,
   ObserveEvents,
   Observer,
-} from '../backends/backend.ts'
+} from '../contract/backend.ts'
 import { AdvisoryLeader, Leader, type LeaderOf } from './leader.ts'
 import { Mailbox } from './mailbox.ts'
-import { backOffMs, cancelled, isTransient, linkSignals, pause } from './waiting.ts'
+import { backOffMs, cancelled, isTransient, linkSignals, pause } from '../waiting/waiting.ts'
 import { isMandateError, lastingCause, MandateError, messageOf } from '../errors.ts'
 
 /** Delay before the next attempt to open an observer, in ms. It doubles up to the maximum. */

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
-import { ScriptedArbiter } from '../testing/scripted-arbiter.ts'
+import { ScriptedArbiter } from '../../test/support/scripted-arbiter.ts'
 
 const { backend } = new ScriptedArbiter()
 const valid = { name: 'billing', backend }

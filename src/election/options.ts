@@ -7,8 +7,8 @@ import {
   checkPriority,
   isSignal,
   signalIn,
-} from '../backends/backend.ts'
-import type { Backend, BackendCapabilities, Exclusivity, Guarantee, Metadata } from '../backends/backend.ts'
+} from '../contract/backend.ts'
+import type { Backend, BackendCapabilities, Exclusivity, Guarantee, Metadata } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { healthSettings } from './health.ts'
 import type { HealthCheck, HealthOptions, HealthSettings } from './health.ts'

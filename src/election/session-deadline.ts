@@ -1,4 +1,4 @@
-import type { LeaseTiming, Renewal, Session } from '../backends/backend.ts'
+import type { LeaseTiming, Renewal, Session } from '../contract/backend.ts'
 import { DeadlineWatch } from './deadline-watch.ts'
 import type { Deadline } from './deadline-watch.ts'
 import { holderValidityMs } from '../lease/deadline.ts'

@@ -1,4 +1,4 @@
-/** The requests of the Consul guard. Consul's answers to them are tested in `test/servers/consul/guard.test.ts`. */
+/** The requests of the Consul guard. Consul's answers to them are tested in `test/servers/consul/guard.long.test.ts`. */
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { consulGuard } from './consul-guard.ts'

@@ -1,6 +1,6 @@
 /**
  * The requests of the etcd guard, and how often they are sent. etcd's answers are tested in
- * `test/servers/etcd/fencing.test.ts`.
+ * `test/servers/etcd/fencing.long.test.ts`.
  */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { etcdGuard } from './etcd-guard.ts'

@@ -4,7 +4,7 @@
  * describes the remaining risk.
  */
 import { MandateError } from '../errors.ts'
-import { hasStrayLineEnd } from '../system/stray-line-end.ts'
+import { hasStrayLineEnd } from '../input/stray-line-end.ts'
 
 /**
  * The proof of leadership that a write carries. It is plain data, for headers, columns and job descriptions.

@@ -5,7 +5,7 @@
 import { open, readdir, stat, type FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
-import { flush, flushFolder } from '../system/flush.ts'
+import { flush, flushFolder } from '../system/files/flush.ts'
 import { checkPath } from './guard.ts'
 import { durableBytes, SizeFile } from './segment-size.ts'
 

@@ -17,7 +17,7 @@ import { segmentFolder } from './segment-folder.ts'
 import { decodeSegment, encodeLine, encodeSeal } from './segment-format.ts'
 import { segmentedFile } from './segmented-file.ts'
 import type { AppendResult, SegmentedFile, SegmentWriter } from './segmented-file.ts'
-import { MemorySegments } from './testing/memory-segments.ts'
+import { MemorySegments } from '../../test/support/fencing/memory-segments.ts'
 
 let folder: string
 let ledger: SegmentedFile

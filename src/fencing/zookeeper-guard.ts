@@ -3,7 +3,7 @@
  * own znode exists, and writes. The znode is removed with its session, so the ensemble itself decides, and no clock is
  * involved.
  */
-import { hasPemTexts, PEM_TEXTS } from '../clients/pem-texts.ts'
+import { hasPemTexts, PEM_TEXTS } from '../system/tls/pem-texts.ts'
 import { ZooKeeperClient } from '../clients/zookeeper/client.ts'
 import { ZooKeeperError, isZooKeeperError, unlessRefused } from '../clients/zookeeper/error-codes.ts'
 import { frameBytesMax as frameBytesDefault } from '../clients/zookeeper/frame-reader.ts'

@@ -9,7 +9,7 @@ import {
   SILENCE_MS,
   the,
   types,
-} from '../testing/lease-machine.ts'
+} from '../../test/support/lease-machine.ts'
 
 const seen = (record: typeof foreign | null, version: number) => ({ record, version, token: BigInt(version) })
 

@@ -13,7 +13,7 @@ import {
   the,
   types,
   VALIDITY_MS,
-} from '../testing/lease-machine.ts'
+} from '../../test/support/lease-machine.ts'
 
 describe('a candidate', () => {
   it('creates a missing record with one read and one write', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { isMandateError } from '../errors.ts'
-import { deriveFigures, formatFigures } from './figures.ts'
+import { deriveFigures, formatFigures } from '../../test/support/lease-figures.ts'
 import { timingProblems } from './timing-rules.ts'
 import { resolveTiming, timingPresets } from './timing.ts'
 import type { Timing, TimingInput } from './timing.ts'

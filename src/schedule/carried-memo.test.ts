@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Backend, ObserveEvents } from '../backends/backend.ts'
+import type { Backend, ObserveEvents } from '../contract/backend.ts'
 import { manualClock } from '../testing/manual-clock.ts'
 import { CarriedMemo } from './carried-memo.ts'
 import { readTicks, tickState } from './ticks.ts'

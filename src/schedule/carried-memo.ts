@@ -1,6 +1,6 @@
-import type { Backend, LeaderRecord, Memo, MemoChange, Metadata } from '../backends/backend.ts'
-import { SHOWN_MEMO } from '../backends/memo.ts'
-import { deferred } from '../backends/settled.ts'
+import type { Backend, LeaderRecord, Memo, MemoChange, Metadata } from '../contract/backend.ts'
+import { SHOWN_MEMO } from '../contract/memo.ts'
+import { deferred } from '../waiting/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { writeGap } from './ticks.ts'
 

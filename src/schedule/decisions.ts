@@ -1,7 +1,7 @@
 /** Decides for each tick that is due in this process whether it runs here. */
-import type { BackendEnv, Memo } from '../backends/backend.ts'
-import { deferred, pause } from '../backends/settled.ts'
-import type { Deferred } from '../backends/settled.ts'
+import type { BackendEnv, Memo } from '../contract/backend.ts'
+import { deferred, pause } from '../waiting/settled.ts'
+import type { Deferred } from '../waiting/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import { Ends } from './ends.ts'

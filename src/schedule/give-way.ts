@@ -2,8 +2,8 @@
  * Only a replica that waits for an interrupted tick can repeat it. A process that was started after a crash knows nothing
  * of that tick. If it wins the election, it resigns, so that such a replica can lead.
  */
-import type { BackendEnv } from '../backends/backend.ts'
-import { pause } from '../backends/settled.ts'
+import type { BackendEnv } from '../contract/backend.ts'
+import { pause } from '../waiting/settled.ts'
 import type { Leadership } from '../election/leadership.ts'
 import type { Decisions } from './decisions.ts'
 

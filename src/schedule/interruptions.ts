@@ -1,5 +1,5 @@
 /** Which runs were interrupted, and how often one replica repeats them. */
-import type { BackendEnv } from '../backends/backend.ts'
+import type { BackendEnv } from '../contract/backend.ts'
 import { HeldLeadershipBase } from '../election/leadership-base.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'

@@ -1,5 +1,5 @@
 /** A leader that cannot use the memo runs no tick. Another replica may have the right or the connection that it lacks. */
-import { isForbidden } from '../backends/session/failures.ts'
+import { isForbidden } from '../runtime/session/failures.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import type { Clock } from '../seams/clock.ts'

@@ -1,4 +1,4 @@
-import type { BackendEnv } from '../backends/backend.ts'
+import type { BackendEnv } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { AHEAD_MAX_MS } from './ticks.ts'
 

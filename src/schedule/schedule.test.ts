@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Backend } from '../backends/backend.ts'
+import type { Backend } from '../contract/backend.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import { testCluster } from '../testing/test-cluster.ts'

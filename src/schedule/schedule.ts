@@ -1,5 +1,5 @@
-import type { BackendCapabilities, Guarantee } from '../backends/backend.ts'
-import { answerWithin, deferred } from '../backends/settled.ts'
+import type { BackendCapabilities, Guarantee } from '../contract/backend.ts'
+import { answerWithin, deferred } from '../waiting/settled.ts'
 import { createElection } from '../election/election.ts'
 import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'

@@ -22,7 +22,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import { MandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
-import { makeFolders } from './make-folders.ts'
+import { makeFolders } from './files/make-folders.ts'
 import { processExists } from './process-exists.ts'
 import { systemRandom } from './random.ts'
 

@@ -4,8 +4,8 @@
  */
 import assert from 'node:assert/strict'
 
-import { capabilitiesOf } from '../backends/capabilities.ts'
-import type { BackendCapabilities, Exclusivity, Guarantee } from '../backends/backend.ts'
+import { capabilitiesOf } from '../contract/capabilities.ts'
+import type { BackendCapabilities, Exclusivity, Guarantee } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { campaign } from './conformance/campaign.ts'
 import { cancel } from './conformance/cancel.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { LossReason } from '../backends/backend.ts'
+import type { LossReason } from '../contract/backend.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { leaderHistory } from './leader-history.ts'
 

@@ -1,4 +1,4 @@
-import type { Cancellable, Exclusivity, LossReason } from '../backends/backend.ts'
+import type { Cancellable, Exclusivity, LossReason } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
 import type { LeadOptions, Work } from '../election/lead.ts'
 import type { Leadership } from '../election/leadership.ts'

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '../seams/clock.ts'
-import type { DeprecatedClock } from '../backends/clock-option.ts'
+import type { DeprecatedClock } from '../contract/clock-option.ts'
 import { shown } from '../errors.ts'
 import { anchor, elapsedSince } from '../system/elapsed.ts'
 import type { ClockReadings, ClockStepPolicy } from '../system/elapsed.ts'

@@ -3,10 +3,10 @@ import { spawn, type ChildProcessByStdio } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
-import type { Exclusivity } from '../../src/backends/backend.ts'
+import type { Exclusivity } from '../../src/contract/backend.ts'
 import { eventually } from '../integration/loopback.ts'
 
-export { monotonicMs } from '../../src/cli/leadership-spans.ts'
+export { monotonicMs } from '../../src/cli/commands/demo/leadership-spans.ts'
 
 const program = fileURLToPath(new URL('./fixtures/candidate.mjs', import.meta.url))
 

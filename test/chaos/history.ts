@@ -1,10 +1,10 @@
 /** Makes a history of what real processes report, for the simulator's checkers. */
-import type { Exclusivity, LossReason } from '../../src/backends/backend.ts'
+import type { Exclusivity, LossReason } from '../../src/contract/backend.ts'
 import { timingPresets } from '../../src/lease/timing.ts'
-import type { HistoryEvent } from '../../simulator/history.ts'
+import type { HistoryEvent } from '../../simulator/history/history.ts'
 import { invariantsOf } from '../../simulator/invariants/index.ts'
 import type { LiveLeadership } from '../../simulator/invariants/invariant.ts'
-import { Judge, type Told, type Violation } from '../../simulator/judge.ts'
+import { Judge, type Told, type Violation } from '../../simulator/history/judge.ts'
 import { lineOfEvent } from '../../simulator/sweep/event-line.ts'
 import type { Protocol } from '../../simulator/sweep/level.ts'
 import type { Line } from './candidate-process.ts'

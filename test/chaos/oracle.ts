@@ -1,5 +1,9 @@
 /** Checks the reports of candidates: whether two led at once, and whether a token was lower than an earlier one. */
-import { overlapMs, tokenRegressions, type LeadershipSpan } from '../../src/cli/leadership-spans.ts'
+import {
+  overlapMs,
+  tokenRegressions,
+  type LeadershipSpan,
+} from '../../src/cli/commands/demo/leadership-spans.ts'
 import type { CandidateProcess } from './candidate-process.ts'
 
 export interface LeadershipRecord extends LeadershipSpan {

@@ -5,7 +5,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, describe, expect, it, vi } from 'vitest'
-import type { Exclusivity } from '../../src/backends/backend.ts'
+import type { Exclusivity } from '../../src/contract/backend.ts'
 import { eventually } from '../integration/loopback.ts'
 import { FaultProxy } from '../servers/proxy.ts'
 import { CandidateProcess, monotonicMs, type BackendChoice } from './candidate-process.ts'

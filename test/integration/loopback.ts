@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isMandateError, type MandateError } from '../../src/errors.ts'
-import type { BackgroundFailure } from '../../src/backends/backend.ts'
+import type { BackgroundFailure } from '../../src/contract/backend.ts'
 import { raft, type RaftBackend, type RaftOptions } from '../../src/backends/raft.ts'
-import { freePorts } from '../../src/cli/free-ports.ts'
+import { freePorts } from '../../src/cli/commands/demo/free-ports.ts'
 
 export type Peers = Readonly<Record<string, string>>
 

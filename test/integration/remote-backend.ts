@@ -4,7 +4,7 @@
  */
 import { fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import type { Backend, Candidacy, Renewal, Session, SessionTicket } from '../../src/backends/backend.ts'
+import type { Backend, Candidacy, Renewal, Session, SessionTicket } from '../../src/contract/backend.ts'
 import { local, type LocalOptions } from '../../src/backends/local.ts'
 import { MandateError, type MandateErrorCode } from '../../src/errors.ts'
 import { systemClock } from '../../src/system/clock.ts'

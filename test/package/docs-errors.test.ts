@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { listFiles } from '../../scripts/check-text.mjs'
-import { exitCodeOf } from '../../src/cli/exit-codes.ts'
+import { exitCodeOf } from '../../src/cli/terminal/exit-codes.ts'
 import { MandateError, mandateErrorCodes } from '../../src/errors.ts'
 import type { MandateErrorCode } from '../../src/errors.ts'
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { deriveFigures } from '../../src/lease/figures.ts'
+import { deriveFigures } from '../support/lease-figures.ts'
 import { timingPresets } from '../../src/lease/timing.ts'
 import { snippetsOf } from '../../scripts/snippets.mjs'
 

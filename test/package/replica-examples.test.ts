@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { describeUrl } from '../../src/cli/backends/index.ts'
-import { commands } from '../../src/cli/commands.ts'
+import { describeUrl } from '../../src/cli/config/backends/index.ts'
+import { commands } from '../../src/cli/commands/index.ts'
 
 const root = resolve(import.meta.dirname, '../..')
 const read = (name: string): string => readFileSync(join(root, 'examples/replicas', name), 'utf8')

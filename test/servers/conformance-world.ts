@@ -1,6 +1,6 @@
 /** A world of the conformance suite with real servers. Every candidate reaches them through proxies of its own. */
 import { describe, expect, it, vi } from 'vitest'
-import type { Backend } from '../../src/backends/backend.ts'
+import type { Backend } from '../../src/contract/backend.ts'
 import type { Clock } from '../../src/seams/clock.ts'
 import {
   backendConformance,

@@ -3,7 +3,7 @@
  * restart it.
  */
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import type { Backend, BackendCapabilities } from '../../src/backends/backend.ts'
+import type { Backend, BackendCapabilities } from '../../src/contract/backend.ts'
 import type { DatabaseOptions } from '../../src/backends/database/define-database.ts'
 import { backendConformance } from '../../src/testing/conformance.ts'
 import { createElection } from '../../src/election/election.ts'

@@ -1,6 +1,6 @@
 /** Rows that a database has after a fail-over to a server whose clock is behind. */
 import { expect, it, onTestFinished } from 'vitest'
-import type { Backend } from '../../src/backends/backend.ts'
+import type { Backend } from '../../src/contract/backend.ts'
 import type { DatabaseOptions } from '../../src/backends/database/define-database.ts'
 import { createElection } from '../../src/election/election.ts'
 

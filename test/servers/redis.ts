@@ -2,7 +2,7 @@
 import { chmodSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
-import { freePorts } from '../../src/cli/free-ports.ts'
+import { freePorts } from '../../src/cli/commands/demo/free-ports.ts'
 import { LoneServer, newFolder } from './lone-server.ts'
 import type { LoneServerOptions } from './lone-server.ts'
 import { programOf, requiredServer } from './required-server.ts'

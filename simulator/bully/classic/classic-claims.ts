@@ -6,7 +6,7 @@ import type {
   Leadership as Claimed,
 } from '../../../src/protocols/bully/classic/types.ts'
 import { compareRanks } from '../../../src/protocols/bully/rank.ts'
-import { rankOf, type AdvisoryRank } from '../../../src/backends/advisory-rank.ts'
+import { rankOf, type AdvisoryRank } from '../../../src/contract/advisory-rank.ts'
 import type { Leadership } from '../../bare/candidate.ts'
 import { Claims } from '../../bare/leadership-claims.ts'
 

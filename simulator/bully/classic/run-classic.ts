@@ -2,7 +2,7 @@
 import { runBarePlan } from '../../bare/run-plan.ts'
 import type { CorePlan } from '../../core/core-plan.ts'
 import { drawCorePlan } from '../../core/draw-core-plan.ts'
-import type { DrawOptions } from '../../draw-plan.ts'
+import type { DrawOptions } from '../../plan/draw-plan.ts'
 import type { SeedSummary } from '../../sweep/summary.ts'
 import { ClassicWorld } from './classic-world.ts'
 

@@ -1,6 +1,6 @@
 /** Assigns events to attempts, because most events of the API have only the number of their campaign. */
-import type { Exclusivity } from '../../../src/backends/backend.ts'
-import type { HistoryEvent } from '../../history.ts'
+import type { Exclusivity } from '../../../src/contract/backend.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import { Violated } from '../invariant.ts'
 
 export interface Campaign {

@@ -1,8 +1,8 @@
 /**
  * The records that each peer passed to its disk, and those of them that are durable. The peer must keep their promises.
  */
-import type { LogRecord } from '../../../src/cluster/messages.ts'
-import type { HistoryEvent } from '../../history.ts'
+import type { LogRecord } from '../../../src/cluster/wire/messages.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import { Model, shared } from './shared.ts'
 
 export type EngineRecord = Extract<LogRecord, { type: 'engine' }>['record']

@@ -3,7 +3,7 @@
  * as sent when the first core received it, or when the first peer forwarded it. Both are no earlier than its real
  * sending.
  */
-import type { EngineRequest, HistoryEvent } from '../../history.ts'
+import type { EngineRequest, HistoryEvent } from '../../history/history.ts'
 import { Model, shared } from './shared.ts'
 
 interface Session {

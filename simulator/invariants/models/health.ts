@@ -6,7 +6,7 @@
  * to reach it, as with any Raft, and only the leader itself is certain (`core-is-led`). Engines without a log have no
  * such leader, so a whole core needs no other process.
  */
-import type { HistoryEvent } from '../../history.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import type { Protocol } from '../../sweep/level.ts'
 import { Model, shared } from './shared.ts'
 

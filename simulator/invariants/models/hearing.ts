@@ -3,7 +3,7 @@
  * voters, and to the one in its own process without a message. So that one counts as notified when the first message
  * leaves. The others may leave long after that, if the process is paused in between.
  */
-import type { HistoryEvent } from '../../history.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import { Model, shared } from './shared.ts'
 
 interface Session {

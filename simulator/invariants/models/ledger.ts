@@ -2,9 +2,9 @@
  * A second implementation of the registry, which is simple instead of fast: the leaders after each committed entry. The
  * reports of the product to its users are compared with it.
  */
-import type { Exclusivity } from '../../../src/backends/backend.ts'
+import type { Exclusivity } from '../../../src/contract/backend.ts'
 import type { Command, FreedReason, Metadata, SessionRequest } from '../../../src/registry/types.ts'
-import type { HistoryEvent } from '../../history.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import { committedLogOf, type CommittedLog } from './committed-log.ts'
 import { Model, shared } from './shared.ts'
 

@@ -1,5 +1,5 @@
 /** Checks that a majority of the voters supports each valid leadership, for every engine. */
-import type { HistoryEvent } from '../../history.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import { ensure, type Checker } from '../invariant.ts'
 import { Campaigns, whoIs, type Campaign } from './campaigns.ts'
 import { isMajority } from './majority.ts'

@@ -1,5 +1,5 @@
 /** One model of a run that all its checkers share. The first one that gets an event updates the model. */
-import type { HistoryEvent } from '../../history.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import type { CheckContext } from '../invariant.ts'
 
 export abstract class Model {

@@ -1,5 +1,5 @@
 /** The durable withdrawals of all voters, which are never undone. */
-import type { HistoryEvent } from '../../history.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import { disksOf, type Disks } from './disks.ts'
 import { isMajority } from './majority.ts'
 import { Model, shared } from './shared.ts'

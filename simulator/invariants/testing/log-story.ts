@@ -1,5 +1,5 @@
 /** Entries and records for histories written by hand. */
-import type { LogRecord } from '../../../src/cluster/messages.ts'
+import type { LogRecord } from '../../../src/cluster/wire/messages.ts'
 import type { Entry } from '../../../src/protocols/raft/types.ts'
 import type { Command, SessionRequest } from '../../../src/registry/types.ts'
 import type { StoryProcess } from './story.ts'

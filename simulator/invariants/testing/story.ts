@@ -2,13 +2,13 @@
  * A history that is written by hand, for the test of one checker. Processes start, campaign, win, write to their disks
  * and send messages, and the checker gets each event as in the simulated world.
  */
-import type { Exclusivity, LossReason } from '../../../src/backends/backend.ts'
-import type { LogRecord, ObservedState, PeerMessage } from '../../../src/cluster/messages.ts'
+import type { Exclusivity, LossReason } from '../../../src/contract/backend.ts'
+import type { LogRecord, ObservedState, PeerMessage } from '../../../src/cluster/wire/messages.ts'
 import { timingPresets } from '../../../src/lease/timing.ts'
 import type { Entry, RaftMessage } from '../../../src/protocols/raft/types.ts'
 import type { SupportMessage } from '../../../src/protocols/support/types.ts'
 import type { Command } from '../../../src/registry/types.ts'
-import type { HistoryEvent } from '../../history.ts'
+import type { HistoryEvent } from '../../history/history.ts'
 import type { Protocol } from '../../sweep/level.ts'
 import type { CheckContext, Checker, Invariant, LiveLeadership } from '../invariant.ts'
 

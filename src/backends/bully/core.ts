@@ -1,7 +1,7 @@
 /** The core of one peer of the bully with a quorum. */
 import type { CoreStart, SessionAddress } from '../../cluster/logless/core.ts'
-import type { Leaderships } from '../../cluster/founding.ts'
-import type { ElectionStatus } from '../../cluster/messages.ts'
+import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { ElectionStatus } from '../../cluster/wire/messages.ts'
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { Timing } from '../../lease/timing.ts'
 import { createBully } from '../../protocols/bully/create.ts'

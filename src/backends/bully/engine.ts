@@ -1,6 +1,6 @@
 /** The parts of the bully in an embedded backend. */
 import type { SessionKey } from '../../protocols/support/types.ts'
-import type { BackendEnv } from '../backend.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
 import { embeddedCapabilities } from '../embedded/embedded-capabilities.ts'
 import type { Engine, Release } from '../logless/engine.ts'
 import { BullyCore } from './core.ts'

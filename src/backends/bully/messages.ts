@@ -1,5 +1,5 @@
 /** The messages between sessions, peers and observers of a bully cluster, and the records of a peer. */
-import { election, exclusivity, host, id, metadata, session } from '../../cluster/fields.ts'
+import { election, exclusivity, host, id, metadata, session } from '../../cluster/wire/fields.ts'
 import type { EngineMessages } from '../../cluster/logless/core.ts'
 import {
   count,
@@ -14,7 +14,7 @@ import {
   union,
   type Read,
   type Shape,
-} from '../../cluster/shapes.ts'
+} from '../../cluster/wire/shapes.ts'
 import { neededRecords } from '../../protocols/bully/records.ts'
 import type {
   Ballot,

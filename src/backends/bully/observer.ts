@@ -1,5 +1,5 @@
 /** The requests of an observer of a bully cluster, and the state that it reads from the answers. */
-import type { ObservedState } from '../../cluster/messages.ts'
+import type { ObservedState } from '../../cluster/wire/messages.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { ObserverCore, ObserverEffect, ObserverOptions } from '../logless/engine.ts'

@@ -10,7 +10,7 @@ import {
   type CoreInput,
   type SessionAddress,
 } from '../../cluster/logless/core.ts'
-import type { ElectionStatus } from '../../cluster/messages.ts'
+import type { ElectionStatus } from '../../cluster/wire/messages.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { BullyReply, BullyRequest, BullyState, SessionRequest } from './messages.ts'

@@ -2,9 +2,9 @@
 import type { SessionInfo } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { duplicateId } from '../../errors.ts'
-import type { BackendEnv, Cancellable } from '../backend.ts'
-import { idInUse } from '../session/failures.ts'
-import { pause, settledOrAborted } from '../settled.ts'
+import type { BackendEnv, Cancellable } from '../../contract/backend.ts'
+import { idInUse } from '../../runtime/session/failures.ts'
+import { pause, settledOrAborted } from '../../waiting/settled.ts'
 import { SharedReads } from './shared-reads.ts'
 
 /** Reads all sessions within the given ms. The candidates of a process share the list, which grows with their number. */

@@ -1,8 +1,8 @@
 /** The newest state of one key, and the wait for the next one. */
 import { isError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { isRefusal } from '../session/failures.ts'
-import { answerWithin, deferred, settledOrAborted } from '../settled.ts'
+import { isRefusal } from '../../runtime/session/failures.ts'
+import { answerWithin, deferred, settledOrAborted } from '../../waiting/settled.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 
 export class FollowedKey {

@@ -3,14 +3,14 @@
  * prefix if there are more. An agent of Consul allows 200 connections for each client, too few for a thousand
  * elections.
  */
-import { allowManyListeners } from '../many-listeners.ts'
+import { allowManyListeners } from '../../waiting/many-listeners.ts'
 import type { KvEntry } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { MandateError } from '../../errors.ts'
 import { between } from '../../seams/random.ts'
-import type { BackendEnv } from '../backend.ts'
-import { isForbidden, isRefusal } from '../session/failures.ts'
-import { pause } from '../settled.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
+import { isForbidden, isRefusal } from '../../runtime/session/failures.ts'
+import { pause } from '../../waiting/settled.ts'
 import { SharedReads } from './shared-reads.ts'
 
 /** The state of one key, by a linearizable read. */

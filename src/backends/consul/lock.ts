@@ -16,13 +16,13 @@ import {
 } from '../../clients/consul/lock-value.ts'
 import { MandateError } from '../../errors.ts'
 import { between } from '../../seams/random.ts'
-import type { BackendEnv, Metadata } from '../backend.ts'
-import { isRefusal, sessionGone } from '../session/failures.ts'
-import type { Claim } from '../session/store-driver.ts'
-import { pause } from '../settled.ts'
+import type { BackendEnv, Metadata } from '../../contract/backend.ts'
+import { isRefusal, sessionGone } from '../../runtime/session/failures.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import { pause } from '../../waiting/settled.ts'
 import { FollowedKey } from './followed-key.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
-import { LeftServerWait } from './left-server.ts'
+import { LeftServerWait } from './departed-server.ts'
 
 export interface LockOptions {
   readonly api: ConsulApi

@@ -1,7 +1,7 @@
 import { consulToken, isConsulToken } from '../../clients/consul/token.ts'
-import { hasLineEnd, checkOptions, COMMON_RULES, isWithin, oneOf } from '../option-problems.ts'
-import { hasPemTexts, PEM_TEXTS } from '../../clients/pem-texts.ts'
-import type { OptionRule, OptionRules, StoreOptions } from '../option-problems.ts'
+import { hasLineEnd, checkOptions, COMMON_RULES, isWithin, oneOf } from '../../contract/option-problems.ts'
+import { hasPemTexts, PEM_TEXTS } from '../../system/tls/pem-texts.ts'
+import type { OptionRule, OptionRules, StoreOptions } from '../../contract/option-problems.ts'
 import { pathProblem } from '../../clients/consul/layout.ts'
 import type { ConsulLayout } from '../../clients/consul/layout.ts'
 

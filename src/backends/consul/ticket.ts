@@ -5,7 +5,7 @@
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { fieldsOf, jsonIn } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
-import type { Cancellable, SessionTicket } from '../backend.ts'
+import type { Cancellable, SessionTicket } from '../../contract/backend.ts'
 
 export interface TicketContents {
   readonly session: string

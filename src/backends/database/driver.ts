@@ -8,10 +8,10 @@ import type {
   ObserveEvents,
   SessionRequest,
   SessionTicket,
-} from '../backend.ts'
-import { idInUse, twoLeases } from '../session/failures.ts'
-import type { SessionDriver, SessionEvents, StoreDriver } from '../session/store-driver.ts'
-import { pause, settledOrAborted } from '../settled.ts'
+} from '../../contract/backend.ts'
+import { idInUse, twoLeases } from '../../runtime/session/failures.ts'
+import type { SessionDriver, SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
+import { pause, settledOrAborted } from '../../waiting/settled.ts'
 import type { LivingSession, SeenElection } from './election-table.ts'
 import { followLeader } from './follow-leader.ts'
 import { clockHint, DatabaseHost, STANDBY_LEASES } from './host.ts'

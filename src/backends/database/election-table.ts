@@ -5,7 +5,7 @@
  * Each process has one session. An election belongs to the session that won it, until that session expires or releases
  * it.
  */
-import type { Exclusivity, LeaderRecord, MemoChange, Metadata } from '../backend.ts'
+import type { Exclusivity, LeaderRecord, MemoChange, Metadata } from '../../contract/backend.ts'
 
 export interface Call {
   /** Ends the wait for the answer. The request may still take effect. */

@@ -1,5 +1,5 @@
-import type { Cancellable, LeaderRecord, ObserveEvents } from '../backend.ts'
-import { LeaderNews } from '../leader-news.ts'
+import type { Cancellable, LeaderRecord, ObserveEvents } from '../../contract/backend.ts'
+import { LeaderNews } from '../../runtime/leader-updates.ts'
 import type { Notices } from './notices.ts'
 
 export interface Readings {

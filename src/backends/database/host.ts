@@ -1,5 +1,5 @@
-import type { BackendEnv, LeaseTiming } from '../backend.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import type { BackendEnv, LeaseTiming } from '../../contract/backend.ts'
+import { deferred, settledOrAborted } from '../../waiting/settled.ts'
 import type { Call, ElectionTable, LivingSession, ReadCall, SeenElection } from './election-table.ts'
 import type { Notices } from './notices.ts'
 import { RequestQueue } from './request-queue.ts'

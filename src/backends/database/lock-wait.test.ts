@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import { withBothNames } from '../clock-option.ts'
+import { withBothNames } from '../../contract/clock-option.ts'
 import { LockWait } from './lock-wait.ts'
 import { Notices } from './notices.ts'
 

@@ -1,6 +1,6 @@
 /** Notices that an election has changed. A notice only wakes readers: what they read or write next decides. */
 import type { Clock } from '../../seams/clock.ts'
-import { pause } from '../settled.ts'
+import { pause } from '../../waiting/settled.ts'
 
 export interface Notice {
   /** The session that changed the election. */

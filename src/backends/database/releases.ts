@@ -2,7 +2,7 @@
  * The releases of one session. A promoted standby may lack them. The session would then renew elections that it does not
  * lead, so it reads them at each new server, and frees those that still name it.
  */
-import type { Claim } from '../session/store-driver.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
 import type { Claimed } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
 

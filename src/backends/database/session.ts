@@ -1,9 +1,9 @@
 /** One session in a database: a row that expires, and the elections that point to it. */
 import { between } from '../../seams/random.ts'
-import type { Cancellable, Metadata, SessionTicket } from '../backend.ts'
+import type { Cancellable, Metadata, SessionTicket } from '../../contract/backend.ts'
 import { otherExclusivity } from '../embedded/refusals.ts'
-import type { Claim, SessionDriver } from '../session/store-driver.ts'
-import { pause } from '../settled.ts'
+import type { Claim, SessionDriver } from '../../runtime/session/store-driver.ts'
+import { pause } from '../../waiting/settled.ts'
 import type {
   Call,
   Claimed,

@@ -1,6 +1,6 @@
 /** Elections in the tables of a database that speaks SQL. */
 import { MandateError } from '../../errors.ts'
-import type { BackendEnv, MemoChange, Metadata } from '../backend.ts'
+import type { BackendEnv, MemoChange, Metadata } from '../../contract/backend.ts'
 import type {
   Bid,
   Call,

@@ -2,8 +2,8 @@
  * Lets a client that stays connected learn of peers that were added, because it may outlive all peers of its list. Only
  * a handshake shows their addresses. So the client opens another connection when a message names an unknown voter.
  */
-import type { ConnectGateway } from '../../cluster/gateway-link.ts'
-import type { GatewayMessage } from '../../cluster/messages.ts'
+import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
+import type { GatewayMessage } from '../../cluster/wire/messages.ts'
 import type { Clock } from '../../seams/clock.ts'
 
 /** The peer that answers may not know the voter yet. The pause before the next question doubles. */

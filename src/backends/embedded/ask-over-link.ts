@@ -1,8 +1,8 @@
 /** Asks an embedded cluster something over a link of its own, through any peer, again and again until it is answered. */
-import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
+import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
-import type { Cancellable } from '../backend.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import type { Cancellable } from '../../contract/backend.ts'
+import { deferred, settledOrAborted } from '../../waiting/settled.ts'
 
 export interface Question<FromHolder, ToHolder, Answer> {
   readonly message: FromHolder

@@ -1,7 +1,7 @@
 /** The sessions of one embedded backend, one for each candidate id. */
 import type { MandateError } from '../../errors.ts'
-import type { Cancellable } from '../backend.ts'
-import { twoLeases } from '../session/failures.ts'
+import type { Cancellable } from '../../contract/backend.ts'
+import { twoLeases } from '../../runtime/session/failures.ts'
 import type { EmbeddedSession } from './session-lifecycle.ts'
 
 interface Asked {

@@ -3,17 +3,17 @@
  * connects sessions, readers and questions for the status to it or, for a client, to any peer.
  */
 import { connectAsClient, type ClientOptions, type PeerRound } from '../../cluster/links/client.ts'
-import type { EmbeddedPeer } from '../../cluster/embedded-peer.ts'
-import type { Leaderships } from '../../cluster/founding.ts'
-import type { MemoField } from '../../cluster/fields.ts'
-import type { AskStatus, TellStatus } from '../../cluster/memos.ts'
-import type { PeerStatus } from '../../cluster/messages.ts'
-import type { ConnectGateway } from '../../cluster/gateway-link.ts'
-import { stoppedError } from '../../cluster/stopped-error.ts'
+import type { EmbeddedPeer } from '../../cluster/peer/embedded-peer.ts'
+import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { MemoField } from '../../cluster/wire/fields.ts'
+import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
+import { stoppedError } from '../../cluster/peer/stopped-error.ts'
 import { MandateError } from '../../errors.ts'
 import type { Role } from '../../seams/connector.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
-import type { BackendEnv } from '../backend.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
 import { AddedPeers } from './added-peers.ts'
 import {
   askPeers,
@@ -25,7 +25,7 @@ import {
 import { PeerQuestions } from './peer-questions.ts'
 import { reportingSlowLink } from './slow-link.ts'
 import { unreachableMessage } from './refusals.ts'
-import { deferred } from '../settled.ts'
+import { deferred } from '../../waiting/settled.ts'
 
 export type { ClusterView, StatusRequest } from './cluster-view.ts'
 

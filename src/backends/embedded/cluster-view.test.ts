@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { PeerStatus } from '../../cluster/messages.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import { askPeers } from './cluster-view.ts'
 
 it('lists a peer as silent if its address is a second one of another peer', async () => {

@@ -1,7 +1,7 @@
 import { messageOf } from '../../errors.ts'
-import { otherPeerAnswers } from '../../cluster/links/refusals.ts'
-import type { PeerStatus } from '../../cluster/messages.ts'
-import type { Backend, Cancellable, Guarantee } from '../backend.ts'
+import { otherPeerAnswers } from '../../cluster/wire/refusals.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import type { Backend, Cancellable, Guarantee } from '../../contract/backend.ts'
 
 /** A backend whose arbiter is made of processes of the user's own. */
 export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends Backend<G> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { PeerStatus } from '../../cluster/messages.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import { closedPort, connectionProblems, wrongAddress } from './connection-problems.ts'
 
 it('a peer that has a wrong address for another one is told the right one', () => {

@@ -1,5 +1,5 @@
 /** Why peers that run cannot reach each other. */
-import { blankReason } from '../../cluster/links/refusals.ts'
+import { blankReason } from '../../cluster/wire/refusals.ts'
 import type { ClusterView } from './cluster-view.ts'
 
 export function connectionProblems(view: ClusterView): readonly string[] {

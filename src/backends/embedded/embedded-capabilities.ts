@@ -1,8 +1,8 @@
 /** The capabilities of every embedded cluster that counts majorities. */
-import { idBytesMax } from '../../cluster/fields.ts'
+import { idBytesMax } from '../../cluster/wire/fields.ts'
 import type { Timing } from '../../lease/timing.ts'
 import { shortestLeaseMs } from '../../lease/timing-rules.ts'
-import type { BackendCapabilities } from '../capabilities.ts'
+import type { BackendCapabilities } from '../../contract/capabilities.ts'
 
 export function embeddedCapabilities(
   timing: Timing,

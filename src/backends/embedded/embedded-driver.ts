@@ -1,8 +1,8 @@
 /** The backend of an embedded cluster, as far as it is the same for every engine. */
-import type { Leaderships } from '../../cluster/founding.ts'
-import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/handover-router.ts'
-import type { ConnectGateway } from '../../cluster/gateway-link.ts'
-import type { AskStatus, TellStatus } from '../../cluster/memos.ts'
+import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/wire/handover-router.ts'
+import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
+import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
 import type { MandateError } from '../../errors.ts'
 import type { Timing } from '../../lease/timing.ts'
 import type {
@@ -16,10 +16,10 @@ import type {
   OperatorRequest,
   SessionRequest,
   SessionTicket,
-} from '../backend.ts'
-import { ManagedSession } from '../session/managed-session.ts'
-import { plainObserver, type Observation } from '../session/observations.ts'
-import type { SessionEvents, StoreDriver } from '../session/store-driver.ts'
+} from '../../contract/backend.ts'
+import { ManagedSession } from '../../runtime/session/managed-session.ts'
+import { plainObserver, type Observation } from '../../runtime/session/observations.ts'
+import type { SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
 import type { Role } from '../../seams/connector.ts'
 import { askOverLink, type Question } from './ask-over-link.ts'
 import { CandidateSessions } from './candidate-sessions.ts'

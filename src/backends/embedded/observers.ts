@@ -1,8 +1,8 @@
 /** The observers on one link. Each gets the present state of its election, and then the changes. */
-import type { ObservedState } from '../../cluster/messages.ts'
-import type { ObserveEvents } from '../backend.ts'
-import type { Observation } from '../session/observations.ts'
-import { tellObserver } from '../tell-observer.ts'
+import type { ObservedState } from '../../cluster/wire/messages.ts'
+import type { ObserveEvents } from '../../contract/backend.ts'
+import type { Observation } from '../../runtime/session/observations.ts'
+import { tellObserver } from './notify-observer.ts'
 
 interface Observed {
   readonly observers: Set<ObserveEvents>

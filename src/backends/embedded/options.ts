@@ -1,12 +1,19 @@
 /** Options that all embedded clusters have. */
 import type { TlsFiles } from '../../cluster/tcp/credentials.ts'
-import { hasStrayLineEnd } from '../../system/stray-line-end.ts'
+import { hasStrayLineEnd } from '../../input/stray-line-end.ts'
 import { MandateError } from '../../errors.ts'
 import type { TimingInput } from '../../lease/timing.ts'
 import type { Random } from '../../seams/random.ts'
-import type { BackgroundFailure } from '../backend.ts'
-import type { ClockOption } from '../clock-option.ts'
-import { anything, checkOptions, COMMON_RULES, isText, oneOf, type OptionRules } from '../option-problems.ts'
+import type { BackgroundFailure } from '../../contract/backend.ts'
+import type { ClockOption } from '../../contract/clock-option.ts'
+import {
+  anything,
+  checkOptions,
+  COMMON_RULES,
+  isText,
+  oneOf,
+  type OptionRules,
+} from '../../contract/option-problems.ts'
 
 export interface EmbeddedOptions {
   /** This process's id among `peers`. Absent: a client of the cluster, without a vote and without data. */

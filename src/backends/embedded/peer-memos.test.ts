@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { Memos, type AskStatus, type TellStatus } from '../../cluster/memos.ts'
-import type { PeerStatus } from '../../cluster/messages.ts'
+import { Memos, type AskStatus, type TellStatus } from '../../cluster/wire/memos.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { PeerMemos } from './peer-memos.ts'
 

@@ -2,15 +2,15 @@
  * The memos that the peers of an embedded cluster keep: for each election a register that a majority reads and writes (Attiya, Bar-Noy
  * and Dolev, "Sharing memory robustly in message-passing systems", 1995). Only leaders write, and their tokens order the versions.
  */
-import type { MemoVersion } from '../../cluster/fields.ts'
-import { newerOf, type Memos, type TellStatus } from '../../cluster/memos.ts'
+import type { MemoVersion } from '../../cluster/wire/fields.ts'
+import { newerOf, type Memos, type TellStatus } from '../../cluster/wire/memos.ts'
 import { MandateError } from '../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { allowManyListeners } from '../many-listeners.ts'
-import type { BackendEnv, Cancellable, Memo, MemoChange } from '../backend.ts'
-import { SHOWN_MEMO } from '../memo.ts'
-import { deferred, pause, settledOrAborted } from '../settled.ts'
+import { allowManyListeners } from '../../waiting/many-listeners.ts'
+import type { BackendEnv, Cancellable, Memo, MemoChange } from '../../contract/backend.ts'
+import { SHOWN_MEMO } from '../../contract/memo.ts'
+import { deferred, pause, settledOrAborted } from '../../waiting/settled.ts'
 import type { ClusterAccess } from './cluster-access.ts'
 
 /** A question may wait for an election among the peers. */

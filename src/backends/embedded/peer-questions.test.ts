@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { GatewayLinkEvents } from '../../cluster/gateway-link.ts'
-import type { AskStatus } from '../../cluster/memos.ts'
+import type { GatewayLinkEvents } from '../../cluster/wire/gateway-link.ts'
+import type { AskStatus } from '../../cluster/wire/memos.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { PeerQuestions } from './peer-questions.ts'
 

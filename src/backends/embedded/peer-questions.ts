@@ -1,10 +1,10 @@
 /** Asks one peer for its status. Questions that overlap can share the link, which closes after the last answer. */
-import type { MemoField } from '../../cluster/fields.ts'
-import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
-import { setPatientTimer } from '../../cluster/links/patience.ts'
-import type { AskStatus, TellStatus } from '../../cluster/memos.ts'
+import type { MemoField } from '../../cluster/wire/fields.ts'
+import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
+import { setPatientTimer } from '../../cluster/links/handshake-timeout.ts'
+import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import { deferred, settledOrAborted } from '../../waiting/settled.ts'
 
 /** So many memos of the largest size fit into the queue of a connection. */
 const OPEN_MAX = 32

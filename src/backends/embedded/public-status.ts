@@ -1,7 +1,7 @@
 /** `status()` as users call it. */
-import type { ElectionStatus } from '../../cluster/messages.ts'
-import { checkElectionName, signalIn, type Backend, type Guarantee } from '../backend.ts'
-import { checkOptions } from '../option-problems.ts'
+import type { ElectionStatus } from '../../cluster/wire/messages.ts'
+import { checkElectionName, signalIn, type Backend, type Guarantee } from '../../contract/backend.ts'
+import { checkOptions } from '../../contract/option-problems.ts'
 import type { ClusterView, EmbeddedBackend, StatusRequest } from './cluster-view.ts'
 
 export function publicStatus(

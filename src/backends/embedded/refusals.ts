@@ -1,7 +1,7 @@
 /** The errors of embedded clusters that all engines share. */
 import type { PeerProblem } from '../../cluster/links/client.ts'
 import { MandateError } from '../../errors.ts'
-import type { CandidacyRequest, Exclusivity } from '../backend.ts'
+import type { CandidacyRequest, Exclusivity } from '../../contract/backend.ts'
 
 export function otherExclusivity(
   { election, exclusivity }: CandidacyRequest,

@@ -1,12 +1,12 @@
 /** How a session of an embedded cluster opens and ends, the same for every engine. */
-import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
-import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/handover-router.ts'
-import type { TellStatus } from '../../cluster/memos.ts'
-import type { ErrorReply } from '../../cluster/messages.ts'
+import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
+import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/wire/handover-router.ts'
+import type { TellStatus } from '../../cluster/wire/memos.ts'
+import type { ErrorReply } from '../../cluster/wire/messages.ts'
 import { MandateError } from '../../errors.ts'
-import type { BackendEnv, Cancellable, LossReason } from '../backend.ts'
-import type { SessionDriver, SessionEvents } from '../session/store-driver.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import type { BackendEnv, Cancellable, LossReason } from '../../contract/backend.ts'
+import type { SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
+import { deferred, settledOrAborted } from '../../waiting/settled.ts'
 import { sessionClosed } from './refusals.ts'
 
 export interface EmbeddedSessionOptions<FromHolder, ToHolder> {

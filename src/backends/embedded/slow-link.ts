@@ -1,7 +1,7 @@
 /** Reports a link that is too slow for the timing. */
 import type { Timing } from '../../lease/timing.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
-import type { BackendEnv } from '../backend.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
 
 type Env = Pick<BackendEnv, 'report'> & { readonly clock: Pick<BackendEnv['clock'], 'monotonicMs'> }
 

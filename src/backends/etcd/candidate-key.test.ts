@@ -1,8 +1,8 @@
 /** When a candidate leads after the key before its own has disappeared. Tests with a real etcd are in `test/servers/etcd`. */
 import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { pause } from '../settled.ts'
-import type { Claim } from '../session/store-driver.ts'
+import { pause } from '../../waiting/settled.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
 import { CandidateKey } from './candidate-key.ts'
 import type { EtcdApi } from './grpc.ts'
 import type { KeyRangeOptions } from './key-range.ts'

@@ -1,16 +1,16 @@
 /** The key of one candidate in the queue of its election. The candidate leads when no key is before its own. */
 import type { MandateError } from '../../errors.ts'
-import type { Metadata } from '../backend.ts'
-import { isForbidden } from '../session/failures.ts'
-import type { Claim } from '../session/store-driver.ts'
-import { answerWithin, deferred, settledOrAborted } from '../settled.ts'
+import type { Metadata } from '../../contract/backend.ts'
+import { isForbidden } from '../../runtime/session/failures.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import { answerWithin, deferred, settledOrAborted } from '../../waiting/settled.ts'
 import { SETTLE_MS } from './cluster.ts'
 import { refuseDuplicate } from './duplicates.ts'
 import { KeyRange, nameOf, type KeyRangeOptions } from './key-range.ts'
 import { encodeValue } from './key-value.ts'
 import { join, replaceValue, withdraw, type Joined } from './requests.ts'
 import type { KeyValue } from './rpc.generated.ts'
-import { isStray, strayKey } from './stray.ts'
+import { isStray, strayKey } from './foreign-key.ts'
 
 /** A longer queue is not watched as a whole, because each change in it would wake every candidate. */
 const WATCHED_MAX = 16

@@ -1,4 +1,4 @@
-import type { BackendCapabilities } from '../backend.ts'
+import type { BackendCapabilities } from '../../contract/backend.ts'
 
 export const etcdCapabilities: BackendCapabilities = {
   guarantee: 'linearizable',

@@ -1,6 +1,6 @@
 /** The value of a candidate's key: the candidate id, as in Go's `concurrency.Election`, and metadata. */
 import { fieldsOf, isMetadata, jsonIn } from '../../clients/foreign-data.ts'
-import type { LeaderRecord, Metadata } from '../backend.ts'
+import type { LeaderRecord, Metadata } from '../../contract/backend.ts'
 import type { KeyValue } from './rpc.generated.ts'
 
 const encoder = new TextEncoder()

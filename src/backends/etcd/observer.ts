@@ -1,9 +1,9 @@
 import { MandateError } from '../../errors.ts'
-import type { ObserveEvents } from '../backend.ts'
-import { LeaderNews } from '../leader-news.ts'
+import type { ObserveEvents } from '../../contract/backend.ts'
+import { LeaderNews } from '../../runtime/leader-updates.ts'
 import { KeyRange, type KeyRangeOptions } from './key-range.ts'
 import { leaderIn } from './key-value.ts'
-import { isStray, strayKey } from './stray.ts'
+import { isStray, strayKey } from './foreign-key.ts'
 
 /**
  * Computes the leader from all keys of the election, never from the last event alone. Go's observer and that of the npm

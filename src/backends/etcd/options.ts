@@ -1,7 +1,14 @@
 import type { LayoutName } from '../../clients/etcd/layout.ts'
-import { hasLineEnd, checkOptions, COMMON_RULES, isText, isWithin, oneOf } from '../option-problems.ts'
-import { hasPemTexts, PEM_TEXTS } from '../../clients/pem-texts.ts'
-import type { OptionRules, StoreOptions } from '../option-problems.ts'
+import {
+  hasLineEnd,
+  checkOptions,
+  COMMON_RULES,
+  isText,
+  isWithin,
+  oneOf,
+} from '../../contract/option-problems.ts'
+import { hasPemTexts, PEM_TEXTS } from '../../system/tls/pem-texts.ts'
+import type { OptionRules, StoreOptions } from '../../contract/option-problems.ts'
 
 /** PEM texts, as Node's `tls.connect` takes them. They are read for each new connection, so assign renewed ones. */
 export interface EtcdTls {

@@ -2,7 +2,7 @@
  * Announces leaderships in the cluster: by a label on the pod, and by events on the Lease. It has a client of its own,
  * so that it never takes a connection from a renewal. Errors are reported as background failures.
  */
-import type { BackendEnv } from '../backend.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { ClusterAccess } from './access/access.ts'
 import { ApiClient } from './api-client.ts'

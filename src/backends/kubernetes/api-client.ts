@@ -4,9 +4,9 @@
  */
 import { messageOf } from '../../errors.ts'
 import { isReset, textOf } from '../../clients/http.ts'
-import { pemOf } from '../../system/pem.ts'
+import { pemOf } from '../../system/tls/pem.ts'
 import { version } from '../../version.ts'
-import { settledOrAborted } from '../settled.ts'
+import { settledOrAborted } from '../../waiting/settled.ts'
 import type { ClusterAccess, Credentials } from './access/access.ts'
 import { unusableCertificate } from './access/client-certificate.ts'
 import { ApiFailure, failureOf } from './api-failure.ts'

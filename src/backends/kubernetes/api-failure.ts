@@ -1,5 +1,5 @@
 import { fieldsOf, jsonIn } from '../../clients/foreign-data.ts'
-import { excerpt } from '../../system/control-characters.ts'
+import { excerpt } from '../../input/control-characters.ts'
 
 interface Details {
   /** The kind of object that was refused (`namespaces`, `leases`), or ''. */

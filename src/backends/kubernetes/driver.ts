@@ -8,15 +8,15 @@ import type {
   ObserveEvents,
   SessionRequest,
   SessionTicket,
-} from '../backend.ts'
+} from '../../contract/backend.ts'
 import { fieldsOf } from '../../clients/foreign-data.ts'
-import { memoIn } from '../memo.ts'
-import type { VersionedValue } from '../memo.ts'
-import { damagedAuthority } from '../option-warnings.ts'
-import { RecordSessions } from '../record-store/record-sessions.ts'
-import { requestWithin } from '../request-within.ts'
-import type { SessionDriver, StoreDriver } from '../session/store-driver.ts'
-import { cancelled, settledOrAborted } from '../settled.ts'
+import { memoIn } from '../../contract/memo.ts'
+import type { VersionedValue } from '../../contract/memo.ts'
+import { damagedAuthority } from '../../runtime/option-warnings.ts'
+import { RecordSessions } from '../../runtime/record-store/record-sessions.ts'
+import { requestWithin } from '../../waiting/request-within.ts'
+import type { SessionDriver, StoreDriver } from '../../runtime/session/store-driver.ts'
+import { cancelled, settledOrAborted } from '../../waiting/settled.ts'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import { intervalsOf, type LeasePace } from '../../lease/pace.ts'
 import type { Identity } from '../../lease/record.ts'

@@ -3,7 +3,7 @@
  * several connections and in any order. So the known state goes back in one case only: the API server returns an older
  * state to a request that was sent after all of them. The cluster was then restored from a backup.
  */
-import type { LeaseSeen } from '../record-store/lease-store.ts'
+import type { LeaseSeen } from '../../runtime/record-store/lease-store.ts'
 import { MandateError } from '../../errors.ts'
 import { acquisitionOf, isBlank, readLease, refilled } from './lease-object.ts'
 import type { KubernetesObject, LeaseVersion, LockFormat } from './lock-format.ts'

@@ -4,8 +4,8 @@
  * they take over.
  */
 import { fieldsOf, isMetadata, jsonIn } from '../../clients/foreign-data.ts'
-import type { Metadata } from '../backend.ts'
-import type { LeaseRecord } from '../record-store/lease-store.ts'
+import type { Metadata } from '../../contract/backend.ts'
+import type { LeaseRecord } from '../../runtime/record-store/lease-store.ts'
 import { annotatedWith, type KubernetesObject, type LeaderFields } from './lock-format.ts'
 
 export const ANNOTATION = 'mandate.dev/leadership'

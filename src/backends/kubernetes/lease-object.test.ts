@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { ANNOTATION } from './leadership-annotation.ts'
 import { readLease, writeLease } from './lease-object.ts'
 import { LEADER_ANNOTATION, lockFormats, microTime, type KubernetesObject } from './lock-format.ts'
-import type { LeaseRecord } from '../record-store/lease-store.ts'
+import type { LeaseRecord } from '../../runtime/record-store/lease-store.ts'
 
 const record: LeaseRecord = {
   holder: 'worker-7',

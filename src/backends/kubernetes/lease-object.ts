@@ -1,5 +1,5 @@
 /** Converts between the record of `lease/` and an object of Kubernetes. These are pure functions. */
-import type { LeaseRecord } from '../record-store/lease-store.ts'
+import type { LeaseRecord } from '../../runtime/record-store/lease-store.ts'
 import { ANNOTATION, annotationOf, withAnnotation } from './leadership-annotation.ts'
 import { lockFormats, microTime, type KubernetesObject, type LockFormat } from './lock-format.ts'
 

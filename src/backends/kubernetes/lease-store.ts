@@ -3,10 +3,15 @@
  * of a record is the `resourceVersion` of its object. Events of a watch are passed on unchecked, because a write is
  * conditional on its version anyway. An outdated watch can delay a takeover, but never cause two leaders.
  */
-import type { BackendEnv } from '../backend.ts'
-import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from '../record-store/lease-store.ts'
-import { answerWithin, deferred, type Deferred } from '../settled.ts'
-import { wentBack } from '../store-history.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
+import type {
+  LeaseRecord,
+  LeaseSeen,
+  LeaseStore,
+  LeaseWrite,
+} from '../../runtime/record-store/lease-store.ts'
+import { answerWithin, deferred, type Deferred } from '../../waiting/settled.ts'
+import { wentBack } from '../../runtime/store-history.ts'
 import { MandateError } from '../../errors.ts'
 import { isOwn, type Identity } from '../../lease/record.ts'
 import { ApiFailure } from './api-failure.ts'

@@ -1,7 +1,7 @@
 /** Follows one Lease through a watch of the API server. Reports once if watching is forbidden. */
 import type { Readable } from 'node:stream'
-import type { BackendEnv } from '../backend.ts'
-import { pause } from '../settled.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
+import { pause } from '../../waiting/settled.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import { ApiFailure } from './api-failure.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { BackgroundFailure } from '../backend.ts'
+import type { BackgroundFailure } from '../../contract/backend.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import type { ApiClient, ApiRequest } from './api-client.ts'

@@ -10,13 +10,13 @@ import type {
   ObserveEvents,
   SessionRequest,
   SessionTicket,
-} from '../backend.ts'
+} from '../../contract/backend.ts'
 import { followLeader } from '../database/follow-leader.ts'
 import { Notices } from '../database/notices.ts'
-import type { SessionEvents, StoreDriver } from '../session/store-driver.ts'
-import { cancelled, pause } from '../settled.ts'
+import type { SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
+import { cancelled, pause } from '../../waiting/settled.ts'
 import { Folder, folderFailure, placeOf } from './folder.ts'
-import { listen, Lives } from './lives.ts'
+import { listen, Lives } from './liveness.ts'
 import { LocalSession } from './session.ts'
 import type { LocalHost } from './session.ts'
 

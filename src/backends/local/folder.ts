@@ -17,10 +17,10 @@ import * as fs from 'node:fs'
 import { hostname } from 'node:os'
 import { dirname, join } from 'node:path'
 import { MandateError } from '../../errors.ts'
-import { withChecksum, withoutChecksum } from '../../system/checksum.ts'
-import { makeFolders, missingFolders, syncFolder } from '../../system/make-folders.ts'
-import type { Metadata } from '../backend.ts'
-import { resetLastStat } from '../../system/last-stat.ts'
+import { withChecksum, withoutChecksum } from '../../system/files/checksum.ts'
+import { makeFolders, missingFolders, syncFolder } from '../../system/files/make-folders.ts'
+import type { Metadata } from '../../contract/backend.ts'
+import { resetLastStat } from '../../system/files/stat-workaround.ts'
 
 /** A leadership, as it is stored. */
 export interface LocalRecord {

@@ -1,8 +1,8 @@
 import type { Timer } from '../../seams/clock.ts'
-import type { BackendEnv, Metadata, SessionTicket } from '../backend.ts'
+import type { BackendEnv, Metadata, SessionTicket } from '../../contract/backend.ts'
 import type { Notices } from '../database/notices.ts'
-import { sessionGone } from '../session/failures.ts'
-import type { Claim, SessionDriver, SessionEvents } from '../session/store-driver.ts'
+import { sessionGone } from '../../runtime/session/failures.ts'
+import type { Claim, SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
 import { placeOf } from './folder.ts'
 import type { Folder } from './folder.ts'
 

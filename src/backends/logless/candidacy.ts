@@ -1,8 +1,8 @@
 /** One candidacy of an engine without a log. It connects the engine's events with the claim of the managed session. */
-import type { Exclusivity, LossReason, Metadata } from '../backend.ts'
+import type { Exclusivity, LossReason, Metadata } from '../../contract/backend.ts'
 import { otherExclusivity } from '../embedded/refusals.ts'
-import type { Claim } from '../session/store-driver.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import { deferred, settledOrAborted } from '../../waiting/settled.ts'
 
 /**
  * The requests that a candidacy sends through its engine. A wait ends after a lease without an answer, or by its

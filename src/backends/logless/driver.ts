@@ -2,7 +2,7 @@
  * The driver of an embedded backend without a log. `paxos()` and `bully()` run it on real sockets and disks, tests on
  * virtual ones.
  */
-import type { ConnectGateway } from '../../cluster/gateway-link.ts'
+import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
 import type { AnswerMessage, AskMessage, CarriedMessage } from '../../cluster/logless/core.ts'
 import { startEnginePeer } from '../../cluster/logless/logless-engine.ts'
 import type { EnginePeerOptions } from '../../cluster/logless/peer-options.ts'
@@ -10,7 +10,13 @@ import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
 import { version } from '../../version.ts'
-import type { BackendEnv, BackendCapabilities, Cancellable, Guarantee, SessionTicket } from '../backend.ts'
+import type {
+  BackendEnv,
+  BackendCapabilities,
+  Cancellable,
+  Guarantee,
+  SessionTicket,
+} from '../../contract/backend.ts'
 import { EmbeddedDriver, type ClusterObserver } from '../embedded/embedded-driver.ts'
 import type { EmbeddedSession, EmbeddedSessionOptions } from '../embedded/session-lifecycle.ts'
 import type { Engine, EngineOptions } from './engine.ts'

@@ -3,7 +3,7 @@
  * and the simulator one without promises.
  */
 import type { AskMessage, Core, CoreStart, EngineMessages } from '../../cluster/logless/core.ts'
-import type { ObservedState } from '../../cluster/messages.ts'
+import type { ObservedState } from '../../cluster/wire/messages.ts'
 import type { Timing } from '../../lease/timing.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
@@ -14,7 +14,7 @@ import type {
   Guarantee,
   LossReason,
   Renewal,
-} from '../backend.ts'
+} from '../../contract/backend.ts'
 import type { CandidacyProtocol, EngineCandidacy } from './candidacy.ts'
 
 export interface Engine<Request, Reply, Written extends object, G extends Guarantee = 'linearizable'> {

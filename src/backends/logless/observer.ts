@@ -2,14 +2,14 @@
  * Observes elections over one link to a cluster without a log. The engine decides which peers it asks, and what the
  * answers mean.
  */
-import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
+import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
 import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
-import type { ObservedState } from '../../cluster/messages.ts'
+import type { ObservedState } from '../../cluster/wire/messages.ts'
 import type { Timer } from '../../seams/clock.ts'
-import type { ObserveEvents } from '../backend.ts'
+import type { ObserveEvents } from '../../contract/backend.ts'
 import type { ClusterObserver } from '../embedded/embedded-driver.ts'
 import { Observers } from '../embedded/observers.ts'
-import type { Observation } from '../session/observations.ts'
+import type { Observation } from '../../runtime/session/observations.ts'
 import type { ObserverCore, ObserverEffect, ObserverOptions } from './engine.ts'
 import { RequestBatcher } from './request-batcher.ts'
 

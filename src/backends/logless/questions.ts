@@ -1,6 +1,6 @@
 /** Questions to the cluster without an answer yet. Each stays open for a lease. After that its subject has expired. */
 import type { Clock } from '../../seams/clock.ts'
-import { answerWithin, deferred } from '../settled.ts'
+import { answerWithin, deferred } from '../../waiting/settled.ts'
 
 interface Question<Answer> {
   readonly number: number

@@ -1,6 +1,6 @@
 /** `releaseSession` of a client, on virtual time. */
 import { expect, it } from 'vitest'
-import { engineWorld } from '../../testing/peer-world.ts'
+import { engineWorld } from '../../../test/support/peer-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { paxosEngine } from '../paxos/engine.ts'
 import { EngineDriver } from './driver.ts'

@@ -1,14 +1,14 @@
 /** One session of an engine without a log. */
-import { mayBeId } from '../../cluster/fields.ts'
+import { mayBeId } from '../../cluster/wire/fields.ts'
 import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
 import { MandateError } from '../../errors.ts'
-import type { Cancellable, Guarantee, Metadata, SessionTicket } from '../backend.ts'
+import type { Cancellable, Guarantee, Metadata, SessionTicket } from '../../contract/backend.ts'
 import {
   SessionLifecycle,
   type EmbeddedSession,
   type EmbeddedSessionOptions,
 } from '../embedded/session-lifecycle.ts'
-import type { Claim } from '../session/store-driver.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
 import { EngineCandidacy } from './candidacy.ts'
 import type { Engine, ProtocolOptions, SessionLife, SessionProtocol } from './engine.ts'
 

@@ -1,4 +1,4 @@
-import type { Exclusivity, LeaderRecord, LossReason, Metadata } from '../backend.ts'
+import type { Exclusivity, LeaderRecord, LossReason, Metadata } from '../../contract/backend.ts'
 import type { Link } from './link.ts'
 
 export type HandoverAnswer = 'told' | 'no-such-candidate'

@@ -1,4 +1,4 @@
-import type { BackendEnv, LeaseTiming } from '../backend.ts'
+import type { BackendEnv, LeaseTiming } from '../../contract/backend.ts'
 import type { Arbiter } from './arbiter.ts'
 import type { Link } from './link.ts'
 

@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../../seams/clock.ts'
-import { deferred } from '../settled.ts'
-import type { Deferred } from '../settled.ts'
+import { deferred } from '../../waiting/settled.ts'
+import type { Deferred } from '../../waiting/settled.ts'
 
 /** The pause before an unanswered question is sent again, in ms. */
 const RETRY_MS = 100

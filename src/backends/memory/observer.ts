@@ -1,4 +1,4 @@
-import type { ObserveEvents } from '../backend.ts'
+import type { ObserveEvents } from '../../contract/backend.ts'
 import type { ElectionState } from './election-record.ts'
 import type { MemoryHost } from './host.ts'
 import { MandateError } from '../../errors.ts'

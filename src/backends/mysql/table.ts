@@ -1,6 +1,6 @@
 /** Elections in tables of MySQL or MariaDB. */
 import { MandateError } from '../../errors.ts'
-import type { Metadata } from '../backend.ts'
+import type { Metadata } from '../../contract/backend.ts'
 import type { Bid, Call, Claimed, LivingSession, SeenElection } from '../database/election-table.ts'
 import type { NewSession, SessionIdentity } from '../database/election-table.ts'
 import { codeOf } from '../database/sql-failure.ts'

@@ -10,7 +10,7 @@ import {
 import { electionInstance } from '../../protocols/paxos/proposer/state.ts'
 import type { Instance } from '../../protocols/paxos/types.ts'
 import type { Clock, Instant, Timer } from '../../seams/clock.ts'
-import type { CandidacyRequest } from '../backend.ts'
+import type { CandidacyRequest } from '../../contract/backend.ts'
 import type { CandidacyProtocol } from '../logless/candidacy.ts'
 import type { SessionLife } from '../logless/engine.ts'
 import { Questions } from '../logless/questions.ts'

@@ -1,8 +1,8 @@
 /** The state of the peers after a session was closed, on virtual time. */
 import { expect, it } from 'vitest'
-import { engineWorld } from '../../testing/peer-world.ts'
+import { engineWorld } from '../../../test/support/peer-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import type { CandidacyEvents } from '../backend.ts'
+import type { CandidacyEvents } from '../../contract/backend.ts'
 import { EngineDriver } from '../logless/driver.ts'
 import { paxosEngine } from './engine.ts'
 

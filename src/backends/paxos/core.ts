@@ -6,9 +6,9 @@ import {
   type CoreInput,
   type CoreStart,
 } from '../../cluster/logless/core.ts'
-import type { Leaderships } from '../../cluster/founding.ts'
-import type { ElectionStatus } from '../../cluster/messages.ts'
-import { CRASHED } from '../../cluster/own-problem.ts'
+import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { ElectionStatus } from '../../cluster/wire/messages.ts'
+import { CRASHED } from '../../cluster/wire/peer-problem.ts'
 import { longestClientLeaseMs } from '../../lease/timing-rules.ts'
 import type { Timing } from '../../lease/timing.ts'
 import {

@@ -1,6 +1,6 @@
 /** A leader whose wall clock is set forward, on virtual time. */
 import { expect, it } from 'vitest'
-import { engineWorld } from '../../testing/peer-world.ts'
+import { engineWorld } from '../../../test/support/peer-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { EngineDriver } from '../logless/driver.ts'
 import { paxosEngine } from './engine.ts'

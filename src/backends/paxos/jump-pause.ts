@@ -5,7 +5,7 @@
  */
 import { holderValidityMs, type ClockBounds } from '../../lease/deadline.ts'
 import type { Clock } from '../../seams/clock.ts'
-import type { Renewal } from '../backend.ts'
+import type { Renewal } from '../../contract/backend.ts'
 
 interface PausedSession {
   leads(): boolean

@@ -1,5 +1,5 @@
 /** The messages between sessions and acceptors of a Paxos cluster, and the record that an acceptor writes. */
-import { exclusivity, host, id, metadata, session } from '../../cluster/fields.ts'
+import { exclusivity, host, id, metadata, session } from '../../cluster/wire/fields.ts'
 import type { EngineMessages } from '../../cluster/logless/core.ts'
 import {
   count,
@@ -13,7 +13,7 @@ import {
   optional,
   text,
   union,
-} from '../../cluster/shapes.ts'
+} from '../../cluster/wire/shapes.ts'
 import type {
   AcceptorRecord,
   CleanStop,

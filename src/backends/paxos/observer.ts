@@ -1,5 +1,5 @@
 /** The requests of an observer of a Paxos cluster, and the state that it reads from the answers. */
-import type { ObservedState } from '../../cluster/messages.ts'
+import type { ObservedState } from '../../cluster/wire/messages.ts'
 import {
   beatObserver,
   createObserver,

@@ -1,10 +1,10 @@
 /** The voters of a running cluster change at the request of an operator, on virtual time. */
 import { afterEach, expect, it } from 'vitest'
-import type { ClusterMembers, PeerStatus } from '../../cluster/messages.ts'
+import type { ClusterMembers, PeerStatus } from '../../cluster/wire/messages.ts'
 import { isMandateError } from '../../errors.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { campaign, raftWorld, type RaftWorld } from '../../testing/raft-world.ts'
-import { withBothNames } from '../clock-option.ts'
+import { campaign, raftWorld, type RaftWorld } from '../../../test/support/raft-world.ts'
+import { withBothNames } from '../../contract/clock-option.ts'
 import { raft } from '../raft.ts'
 import { changeMembers, type MembersAccess } from './change-members.ts'
 import { RaftDriver } from './driver.ts'

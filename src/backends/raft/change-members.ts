@@ -1,15 +1,15 @@
 /** Asks the Raft leader for other members until it has decided. */
-import type { ErrorReply, PeerStatus } from '../../cluster/messages.ts'
+import type { ErrorReply, PeerStatus } from '../../cluster/wire/messages.ts'
 import type { MembersRequest } from '../../cluster/raft/member-changes.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import type { BackgroundFailure, Cancellable } from '../backend.ts'
+import type { BackgroundFailure, Cancellable } from '../../contract/backend.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 import { missingQuorum, quorumFailure, SILENT_MS } from '../embedded/missing-quorum.ts'
 import { isAddress, isPeerId } from '../embedded/options.ts'
-import { checkOptions, isText, type OptionRules } from '../option-problems.ts'
-import { requestWithin } from '../request-within.ts'
-import { pause } from '../settled.ts'
+import { checkOptions, isText, type OptionRules } from '../../contract/option-problems.ts'
+import { requestWithin } from '../../waiting/request-within.ts'
+import { pause } from '../../waiting/settled.ts'
 import type { MembersChange } from './raft-backend.ts'
 
 export interface MembersAccess {

@@ -7,13 +7,13 @@ import {
   replicasIn,
   type ClusterPlan,
   type VoterReplica,
-} from '../../cluster/discovery/shown-replica.ts'
+} from '../../cluster/wire/discovery-messages.ts'
 import { isAt, learnVoters, voterReplica } from '../../cluster/discovery/voter-replicas.ts'
 import { MandateError } from '../../errors.ts'
-import type { BackendEnv, Cancellable, ObserveEvents, Observer } from '../backend.ts'
+import type { BackendEnv, Cancellable, ObserveEvents, Observer } from '../../contract/backend.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
-import type { Observation } from '../session/observations.ts'
-import { deferred, settledOrAborted } from '../settled.ts'
+import type { Observation } from '../../runtime/session/observations.ts'
+import { deferred, settledOrAborted } from '../../waiting/settled.ts'
 import type { RaftDriver } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import type { ReplicaSearch } from './replica-search.ts'

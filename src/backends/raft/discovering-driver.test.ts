@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { Replica } from '../../cluster/discovery/replica.ts'
-import type { ClusterPlan } from '../../cluster/discovery/shown-replica.ts'
+import type { ClusterPlan } from '../../cluster/wire/discovery-messages.ts'
 import { resolveTiming } from '../../lease/timing.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'

@@ -2,7 +2,7 @@
  * Raft without a fixed list of peers. Replicas look for each other, and `expect` of them found a cluster, in which they
  * vote (`cluster-lives.ts`).
  */
-import { replicasIn, votersIn } from '../../cluster/discovery/shown-replica.ts'
+import { replicasIn, votersIn } from '../../cluster/wire/discovery-messages.ts'
 import type { News } from '../../cluster/links/handshake.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import { MandateError } from '../../errors.ts'
@@ -19,15 +19,15 @@ import type {
   OperatorRequest,
   SessionRequest,
   SessionTicket,
-} from '../backend.ts'
+} from '../../contract/backend.ts'
 import type { ClusterView, StatusRequest } from '../embedded/cluster-view.ts'
 import { missingQuorum, quorumFailure } from '../embedded/missing-quorum.ts'
-import type { ManagedSession } from '../session/managed-session.ts'
-import { plainObserver } from '../session/observations.ts'
-import { pause, settledOrAborted } from '../settled.ts'
+import type { ManagedSession } from '../../runtime/session/managed-session.ts'
+import { plainObserver } from '../../runtime/session/observations.ts'
+import { pause, settledOrAborted } from '../../waiting/settled.ts'
 import { ClusterLives, replaceAll, type ClusterLivesOptions, type Life } from './cluster-lives.ts'
 import { raftCapabilities } from './driver.ts'
-import { makeRoom } from './make-room.ts'
+import { makeRoom } from './graceful-leave.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import { ReplicaSearch } from './replica-search.ts'
 import { viewWithoutCluster } from './view-without-cluster.ts'

@@ -17,8 +17,8 @@ import {
 } from '../../protocols/support/holder.ts'
 import type { Keepalive, LeaseBounds, SupportMessage } from '../../protocols/support/types.ts'
 import type { Clock, Instant, Timer } from '../../seams/clock.ts'
-import type { Renewal } from '../backend.ts'
-import { unexpired } from '../session/renewals.ts'
+import type { Renewal } from '../../contract/backend.ts'
+import { unexpired } from '../../runtime/session/renewals.ts'
 import { GatewayTimeout } from '../embedded/gateway-timeout.ts'
 
 export interface RaftLivenessOptions extends LeaseBounds {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { GatewayLinkEvents } from '../../cluster/gateway-link.ts'
-import type { HolderMessage } from '../../cluster/messages.ts'
+import type { GatewayLinkEvents } from '../../cluster/wire/gateway-link.ts'
+import type { HolderMessage } from '../../cluster/wire/messages.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { RaftObserver } from './observer.ts'
 

@@ -1,12 +1,12 @@
 /** Observes elections of a Raft cluster through a gateway that may change. */
-import type { ConnectGateway, GatewayLink } from '../../cluster/gateway-link.ts'
-import { blankReason } from '../../cluster/links/refusals.ts'
-import type { GatewayMessage, HolderMessage, ObservedState } from '../../cluster/messages.ts'
+import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
+import { blankReason } from '../../cluster/wire/refusals.ts'
+import type { GatewayMessage, HolderMessage, ObservedState } from '../../cluster/wire/messages.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
-import type { ObserveEvents } from '../backend.ts'
+import type { ObserveEvents } from '../../contract/backend.ts'
 import type { ClusterObserver } from '../embedded/embedded-driver.ts'
 import { Observers } from '../embedded/observers.ts'
-import type { Observation } from '../session/observations.ts'
+import type { Observation } from '../../runtime/session/observations.ts'
 
 interface Observed {
   readonly election: string

@@ -1,7 +1,7 @@
 /** Options of Raft that the other embedded engines do not have. */
-import type { TuningMode } from '../../cluster/peer-options.ts'
+import type { TuningMode } from '../../cluster/peer/peer-options.ts'
 import { EMBEDDED_RULES, type EmbeddedOptions } from '../embedded/options.ts'
-import { oneOf, type OptionRules } from '../option-problems.ts'
+import { oneOf, type OptionRules } from '../../contract/option-problems.ts'
 
 export interface RaftOptions extends EmbeddedOptions {
   /**

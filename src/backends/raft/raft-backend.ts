@@ -1,4 +1,4 @@
-import type { Cancellable } from '../backend.ts'
+import type { Cancellable } from '../../contract/backend.ts'
 import type { EmbeddedBackend } from '../embedded/cluster-view.ts'
 
 export interface RaftBackend extends EmbeddedBackend {

@@ -1,19 +1,19 @@
 /** A replica as other processes reach it: its port and its data folder, which outlive the cluster that it is in. */
-import { lastingListener, type LastingListener } from '../../cluster/discovery/lasting-listener.ts'
+import { lastingListener, type LastingListener } from '../../cluster/discovery/shared-listener.ts'
 import { ramStorage } from '../../cluster/discovery/ram-storage.ts'
 import { Replica } from '../../cluster/discovery/replica.ts'
 import type { ReplicaOptions } from '../../cluster/discovery/replica-options.ts'
-import type { ClusterPlan } from '../../cluster/discovery/shown-replica.ts'
+import type { ClusterPlan } from '../../cluster/wire/discovery-messages.ts'
 import type { News } from '../../cluster/links/handshake.ts'
 import { mayActAs } from '../../cluster/links/identity.ts'
 import { PeerListener, type AnswerQuestion } from '../../cluster/links/listener.ts'
 import { logStorage } from '../../cluster/log/log-storage.ts'
 import { openReplicaFolder } from '../../cluster/log/replica-folder.ts'
-import type { LogRecord } from '../../cluster/messages.ts'
+import type { LogRecord } from '../../cluster/wire/messages.ts'
 import { MandateError } from '../../errors.ts'
 import type { Connector } from '../../seams/connector.ts'
 import type { Storage } from '../../seams/storage.ts'
-import type { BackendEnv } from '../backend.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
 
 export interface ReplicaProcessOptions extends Omit<
   ReplicaOptions,

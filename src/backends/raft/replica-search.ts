@@ -8,14 +8,14 @@ import {
   type Answer,
   type ClusterPlan,
   type View,
-} from '../../cluster/discovery/shown-replica.ts'
+} from '../../cluster/wire/discovery-messages.ts'
 import { isAt } from '../../cluster/discovery/voter-replicas.ts'
 import type { News } from '../../cluster/links/handshake.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Connector } from '../../seams/connector.ts'
-import { answerWithin, cancelled, settledOrAborted } from '../settled.ts'
+import { answerWithin, cancelled, settledOrAborted } from '../../waiting/settled.ts'
 
 /** A replica that was named for so long without an answer is not just about to start. */
 const START_MS = 60_000

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { GatewayLinkEvents } from '../../cluster/gateway-link.ts'
-import type { GatewayMessage, HolderMessage } from '../../cluster/messages.ts'
+import type { GatewayLinkEvents } from '../../cluster/wire/gateway-link.ts'
+import type { GatewayMessage, HolderMessage } from '../../cluster/wire/messages.ts'
 import type { RequestResult } from '../../registry/types.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import type { Claim, SessionEvents } from '../session/store-driver.ts'
+import type { Claim, SessionEvents } from '../../runtime/session/store-driver.ts'
 import { RaftSession } from './session.ts'
 
 const microtasks = async (): Promise<void> => {

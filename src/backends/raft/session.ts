@@ -2,14 +2,14 @@
  * One session of an embedded Raft cluster: it carries the requests of its claims to the log, and keeps itself supported by a
  * majority of the voters. It outlives the loss of a gateway.
  */
-import { mayBeId } from '../../cluster/fields.ts'
-import type { GatewayMessage, HolderMessage, SessionState } from '../../cluster/messages.ts'
+import { mayBeId } from '../../cluster/wire/fields.ts'
+import type { GatewayMessage, HolderMessage, SessionState } from '../../cluster/wire/messages.ts'
 import { MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
 import { AWAITS_EXPIRY } from '../../registry/registry.ts'
 import type { FreedReason, RequestResult, SessionRequest as Request } from '../../registry/types.ts'
-import type { Metadata, SessionTicket } from '../backend.ts'
+import type { Metadata, SessionTicket } from '../../contract/backend.ts'
 import {
   SessionLifecycle,
   toError,
@@ -17,8 +17,8 @@ import {
   type EmbeddedSessionOptions,
 } from '../embedded/session-lifecycle.ts'
 import { sessionClosed, silentSession } from '../embedded/refusals.ts'
-import type { Claim } from '../session/store-driver.ts'
-import { deferred } from '../settled.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import { deferred } from '../../waiting/settled.ts'
 import { RaftLiveness } from './liveness.ts'
 import { FullLog } from './full-log.ts'
 import {

@@ -1,7 +1,12 @@
 import { afterEach, expect, it } from 'vitest'
 import { resolveTiming } from '../../lease/timing.ts'
-import { campaign, raftWorld, type RaftWorld, type RaftWorldOptions } from '../../testing/raft-world.ts'
-import { withBothNames } from '../clock-option.ts'
+import {
+  campaign,
+  raftWorld,
+  type RaftWorld,
+  type RaftWorldOptions,
+} from '../../../test/support/raft-world.ts'
+import { withBothNames } from '../../contract/clock-option.ts'
 import { RaftDriver } from './driver.ts'
 
 let world: RaftWorld

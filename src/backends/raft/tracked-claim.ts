@@ -1,9 +1,9 @@
 /** The state of one claim of a session, and the meaning of the log's events for its owner. */
 import { MandateError } from '../../errors.ts'
 import type { FreedReason, RequestResult } from '../../registry/types.ts'
-import type { LossReason } from '../backend.ts'
-import type { Claim } from '../session/store-driver.ts'
-import type { Deferred } from '../settled.ts'
+import type { LossReason } from '../../contract/backend.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import type { Deferred } from '../../waiting/settled.ts'
 import type { Pending } from './request-batches.ts'
 
 export interface TrackedClaim {

@@ -1,4 +1,4 @@
-import type { PeerStatus } from '../../cluster/messages.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 
 /** Names each voter by the replica that it is. `replicas`: by the id of the voter. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Answer, ShownReplica } from '../../cluster/discovery/shown-replica.ts'
+import type { Answer, ShownReplica } from '../../cluster/wire/discovery-messages.ts'
 import { missingQuorum } from '../embedded/missing-quorum.ts'
 import { viewWithoutCluster } from './view-without-cluster.ts'
 

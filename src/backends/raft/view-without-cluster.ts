@@ -1,5 +1,5 @@
 /** The `status` of replicas that have not founded a cluster yet. */
-import { replicasIn, type Answer, type View } from '../../cluster/discovery/shown-replica.ts'
+import { replicasIn, type Answer, type View } from '../../cluster/wire/discovery-messages.ts'
 import { version } from '../../version.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 

@@ -1,7 +1,7 @@
 /** Elections in Redis: a hash for each election, one for all sessions, and one for the data that they share. */
 import { createHash } from 'node:crypto'
 import { MandateError } from '../../errors.ts'
-import type { BackendEnv, MemoChange, Metadata } from '../backend.ts'
+import type { BackendEnv, MemoChange, Metadata } from '../../contract/backend.ts'
 import type {
   Bid,
   Call,

@@ -1,6 +1,6 @@
 /** The znode of one candidacy. Every call makes one attempt, and finds what an earlier one has left. */
 import { electionPath, ownPath } from '../../clients/zookeeper/layout.ts'
-import type { Metadata } from '../backend.ts'
+import type { Metadata } from '../../contract/backend.ts'
 import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-codes.ts'
 import { newGuid } from './dialects.ts'
 import type { ZooKeeperHost } from './host.ts'

@@ -1,4 +1,4 @@
-import type { BackendEnv } from '../backend.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
 import type { ZooKeeperClient } from '../../clients/zookeeper/client.ts'
 import type { Acl } from '../../clients/zookeeper/records.ts'
 import type { Dialect } from './dialects.ts'

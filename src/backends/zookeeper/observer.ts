@@ -6,13 +6,13 @@ import { isMetadata, jsonIn } from '../../clients/foreign-data.ts'
 import { electionPath, ownPath } from '../../clients/zookeeper/layout.ts'
 import { MandateError } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
-import type { BackendEnv, LeaderRecord, Metadata, ObserveEvents } from '../backend.ts'
+import type { BackendEnv, LeaderRecord, Metadata, ObserveEvents } from '../../contract/backend.ts'
 import type { ClientEvents, ZooKeeperClient } from '../../clients/zookeeper/client.ts'
 import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-codes.ts'
 import { endError, refusalOf } from '../../clients/zookeeper/refusals.ts'
-import { LeaderNews } from '../leader-news.ts'
+import { LeaderNews } from '../../runtime/leader-updates.ts'
 import { dialectAmong, tagOf, type Dialect } from './dialects.ts'
-import { strayText } from './stray.ts'
+import { strayText } from './foreign-node.ts'
 
 /** Reads one election for one observer. */
 class Observation {

@@ -1,5 +1,5 @@
 import { MandateError } from '../../errors.ts'
-import type { SessionTicket } from '../backend.ts'
+import type { SessionTicket } from '../../contract/backend.ts'
 import type { SessionIdentity } from '../../clients/zookeeper/session-types.ts'
 
 /** The id and the password. A process that has both can close the session. */

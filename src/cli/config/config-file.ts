@@ -1,10 +1,10 @@
 /** The configuration file: YAML or JSON, at the path that `--config` or `MANDATE_CONFIG` names. Paths in it count from the file. */
 import { dirname, resolve } from 'node:path'
-import type { BackendDescription } from '../backends/description.ts'
-import { describeObject, describeUrl } from '../backends/index.ts'
+import type { BackendDescription } from './backends/description.ts'
+import { describeObject, describeUrl } from './backends/index.ts'
 import { backendWarnings } from './backend-warnings.ts'
 import { readStructured } from './config-text.ts'
-import { describe, isRecord } from './file-values.ts'
+import { describe, isRecord } from '../../input/file-values.ts'
 import { settingKeys, settings } from './settings.ts'
 import type { SettingKey, SettingValues } from './settings.ts'
 

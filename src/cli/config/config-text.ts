@@ -1,10 +1,10 @@
 /** Reads YAML or JSON into plain values. */
 import { extname } from 'node:path'
 import type { Document } from 'yaml'
-import { decodeLines, oneDocument, yamlProblem } from '../../system/text-file.ts'
-import { isRecord } from './file-values.ts'
-import { readable } from '../readable.ts'
-import { readFileOrPipe } from '../../system/last-stat.ts'
+import { decodeLines, oneDocument, yamlProblem } from '../../input/text-file.ts'
+import { isRecord } from '../../input/file-values.ts'
+import { readable } from '../terminal/error-text.ts'
+import { readFileOrPipe } from '../../system/files/stat-workaround.ts'
 
 export interface Structured {
   readonly content: Record<string, unknown>

@@ -1,9 +1,9 @@
 /** The description of a setting, and readers for the values. Each problem names the fix. */
-import type { Metadata } from '../../backends/backend.ts'
-import { holdsControl } from '../../system/control-characters.ts'
-import { formatDuration, parseDuration } from './duration.ts'
-import type { Parsed } from './duration.ts'
-import { describe, isRecord } from './file-values.ts'
+import type { Metadata } from '../../contract/backend.ts'
+import { holdsControl } from '../../input/control-characters.ts'
+import { formatDuration, parseDuration } from '../../input/duration.ts'
+import type { Parsed } from '../../input/duration.ts'
+import { describe, isRecord } from '../../input/file-values.ts'
 
 export interface Setting<Value> {
   /** With its value, as `--help` shows it. */

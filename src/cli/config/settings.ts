@@ -2,10 +2,10 @@
  * Every setting, with its flag, its place in the configuration file, its parser and its default. Flags, variables,
  * files and `config print` all use this table.
  */
-import { hidden, isSecretName } from '../secrets.ts'
-import type { Exclusivity, Metadata } from '../../backends/backend.ts'
-import { serveSettings } from '../serve/settings.ts'
-import type { ServeSettingValues } from '../serve/settings.ts'
+import { hidden, isSecretName } from '../../input/secrets.ts'
+import type { Exclusivity, Metadata } from '../../contract/backend.ts'
+import { serveSettings } from './http-settings.ts'
+import type { ServeSettingValues } from './http-settings.ts'
 import {
   boolean,
   count,

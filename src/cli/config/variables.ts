@@ -1,7 +1,7 @@
 /** Environment variables: their names, and the mistakes that files, Secrets and shells make in their values. */
 
-import { secretVariables } from '../secrets.ts'
-import { nearestName } from './nearest-name.ts'
+import { secretVariables } from '../../input/secrets.ts'
+import { nearestName } from '../../input/nearest-name.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 

@@ -1,12 +1,12 @@
 /** The address of a command's HTTP server, and the clients that it accepts. */
 import { dirname } from 'node:path'
 import { MandateError } from '../../errors.ts'
-import type { CommandContext } from '../command.ts'
+import type { CommandContext } from '../config/command.ts'
 import type { Resolved } from '../config/config.ts'
 import { bearerCheck, tokenVariable } from './bearer.ts'
 import type { BearerCheck } from './bearer.ts'
-import { isLocal, showListenAddress } from './listen-address.ts'
-import type { ListenAddress } from './listen-address.ts'
+import { isLocal, showListenAddress } from '../config/listen-address.ts'
+import type { ListenAddress } from '../config/listen-address.ts'
 
 export interface HttpAccess {
   readonly address: ListenAddress

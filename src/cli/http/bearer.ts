@@ -2,9 +2,9 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
-import { decodeText } from '../../system/text-file.ts'
-import { isContent, NOT_A_PATH } from '../../system/file-content.ts'
-import { readFileOrPipe } from '../../system/last-stat.ts'
+import { decodeText } from '../../input/text-file.ts'
+import { isContent, NOT_A_PATH } from '../../input/inline-secret.ts'
+import { readFileOrPipe } from '../../system/files/stat-workaround.ts'
 
 export const tokenVariable = 'MANDATE_HTTP_TOKEN'
 

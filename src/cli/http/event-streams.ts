@@ -3,7 +3,7 @@
  * latest state, and one that does not read is disconnected.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { printableJson } from '../../system/control-characters.ts'
+import { printableJson } from '../../input/control-characters.ts'
 import type { Answer, Takeover } from './http-server.ts'
 import { problem } from './router.ts'
 

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http'
 import { isLoopback } from '../../cluster/tcp/address.ts'
 import { prometheusContentType } from '../../observability/prometheus-text.ts'
-import { printableJson } from '../../system/control-characters.ts'
+import { printableJson } from '../../input/control-characters.ts'
 import { version } from '../../version.ts'
 import { tokenVariable } from './bearer.ts'
 import type { BearerCheck } from './bearer.ts'

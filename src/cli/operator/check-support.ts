@@ -1,7 +1,7 @@
 /** Refuses what a backend cannot do for an operator, and says what helps instead. */
-import type { Backend, Guarantee } from '../../backends/backend.ts'
+import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { MandateError } from '../../errors.ts'
-import { hasTokens } from '../has-tokens.ts'
+import { hasTokens } from '../diagnosis/has-tokens.ts'
 import type { OperatorCommand } from './request.ts'
 
 /** `type`: of the backend, for the message. `leadsHere`: the leader is in this process. @throws UNSUPPORTED */

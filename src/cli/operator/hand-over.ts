@@ -2,15 +2,15 @@
  * A change of leaders from outside: reads who leads, asks that leader to give up, and watches what follows. The leader stops its
  * work and releases the election itself, so no successor leads beside it.
  */
-import type { Backend, OperatorAnswer } from '../../backends/backend.ts'
-import type { PeerStatus } from '../../cluster/messages.ts'
+import type { Backend, OperatorAnswer } from '../../contract/backend.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import { MandateError, createElection, isMandateError } from '../../index.ts'
 import type { Election, ElectionState, Leader } from '../../index.ts'
-import { timeLimit } from '../../system/time-limit.ts'
-import { reportOf } from '../cluster-report.ts'
-import { hasStatus } from '../quorum-watch.ts'
-import { answerLimitOf, readState, leaderJson, silence } from '../reader.ts'
-import type { LeaderJson } from '../reader.ts'
+import { timeLimit } from '../../waiting/time-limit.ts'
+import { reportOf } from '../diagnosis/cluster-report.ts'
+import { hasStatus } from '../diagnosis/quorum-watch.ts'
+import { answerLimitOf, readState, leaderJson, silence } from '../diagnosis/read-only-backend.ts'
+import type { LeaderJson } from '../diagnosis/read-only-backend.ts'
 import type { OperatorCommand } from './request.ts'
 
 export interface HandOver {

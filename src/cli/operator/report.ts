@@ -1,12 +1,12 @@
 /** The result of `mandate resign` and `mandate transfer`, for people and for programs. */
 import { MandateError } from '../../errors.ts'
 import { version } from '../../version.ts'
-import { printable } from '../../system/control-characters.ts'
-import { formatDuration } from '../config/duration.ts'
-import { exitCode } from '../exit-codes.ts'
-import { explain } from '../explain.ts'
-import type { LeaderJson } from '../reader.ts'
-import { print, printError, printJson, tell } from '../streams.ts'
+import { printable } from '../../input/control-characters.ts'
+import { formatDuration } from '../../input/duration.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { explain } from '../diagnosis/explain.ts'
+import type { LeaderJson } from '../diagnosis/read-only-backend.ts'
+import { print, printError, printJson, tell } from '../terminal/streams.ts'
 import type { HandOver } from './hand-over.ts'
 import type { OperatorCommand } from './request.ts'
 

@@ -1,9 +1,9 @@
 /** The arguments of `mandate resign` and `mandate transfer`. */
-import type { CommandContext } from '../command.ts'
+import type { CommandContext } from '../config/command.ts'
 import { invalidConfiguration, resolveConfig } from '../config/config.ts'
-import { checkElectionName } from '../election-name.ts'
-import { UsageError } from '../exit-codes.ts'
-import { flagReader } from '../flag-reader.ts'
+import { checkElectionName } from '../config/election-name.ts'
+import { UsageError } from '../terminal/exit-codes.ts'
+import { flagReader } from '../config/flag-reader.ts'
 
 export interface OperatorCommand {
   readonly command: 'resign' | 'transfer'

@@ -1,6 +1,6 @@
 /** Translates Consul's errors by their status and text, for the backend and the guard. */
 import { MandateError } from '../../errors.ts'
-import { excerpt } from '../../system/control-characters.ts'
+import { excerpt } from '../../input/control-characters.ts'
 
 export interface ConsulRequestFacts {
   /** The address of the agent. */

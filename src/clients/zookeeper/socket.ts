@@ -1,7 +1,7 @@
 import { connect as connectTcp, isIP } from 'node:net'
 import type { Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
-import { pemOf } from '../../system/pem.ts'
+import { pemOf } from '../../system/tls/pem.ts'
 import { anyServerLookup as lookup } from '../../system/store-lookup.ts'
 import { FrameReader } from './frame-reader.ts'
 import type { Frame } from './frame-reader.ts'

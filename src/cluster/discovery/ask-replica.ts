@@ -4,9 +4,9 @@ import type { Clock } from '../../seams/clock.ts'
 import type { Connector } from '../../seams/connector.ts'
 import { dial } from '../links/dial.ts'
 import { questionHello, type Question } from '../links/handshake.ts'
-import { setPatientTimer } from '../links/patience.ts'
-import type { EngineName } from '../links/refusals.ts'
-import type { Answer, View } from './shown-replica.ts'
+import { setPatientTimer } from '../links/handshake-timeout.ts'
+import type { EngineName } from '../wire/refusals.ts'
+import type { Answer, View } from '../wire/discovery-messages.ts'
 
 /** For each round trip. Shorter than the time that a peer allows, so that a slow replica is asked again soon. */
 const ANSWER_MS = 1000

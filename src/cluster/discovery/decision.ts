@@ -18,7 +18,7 @@ import {
   type View,
   type Voter,
   type VoterReplica,
-} from './shown-replica.ts'
+} from '../wire/discovery-messages.ts'
 
 /** A voter that this replica may take over. `rank`: the number of spares that claim it before this one. */
 export interface Vacancy {

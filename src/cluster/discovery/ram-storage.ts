@@ -4,8 +4,8 @@
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Storage } from '../../seams/storage.ts'
-import { logRecords } from '../codec.ts'
-import type { LogRecord } from '../messages.ts'
+import { logRecords } from '../wire/codec.ts'
+import type { LogRecord } from '../wire/messages.ts'
 
 export function ramStorage({
   clock,

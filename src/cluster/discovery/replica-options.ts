@@ -1,8 +1,8 @@
 import type { ClockBounds } from '../../lease/deadline.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
-import type { Leaderships } from '../founding.ts'
-import type { ClusterPlan, ShownReplica, Voter, VoterReplica } from './shown-replica.ts'
+import type { Leaderships } from '../wire/founding.ts'
+import type { ClusterPlan, ShownReplica, Voter, VoterReplica } from '../wire/discovery-messages.ts'
 
 /** What a replica must not forget while it has the same storage id. */
 export interface SavedReplica extends Leaderships {

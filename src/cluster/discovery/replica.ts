@@ -7,7 +7,7 @@
  */
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
-import { credible, type Leaderships } from '../founding.ts'
+import { credible, type Leaderships } from '../wire/founding.ts'
 import { awayWithFolders, decide, hasRunningCluster, type Vacancy } from './decision.ts'
 import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 import {
@@ -18,7 +18,7 @@ import {
   type View,
   type Voter,
   type VoterReplica,
-} from './shown-replica.ts'
+} from '../wire/discovery-messages.ts'
 import { foundersOf, learnVoters } from './voter-replicas.ts'
 import { VoterWatch } from './voter-watch.ts'
 

@@ -9,7 +9,7 @@ import {
   type Member,
   type View,
   type VoterReplica,
-} from './shown-replica.ts'
+} from '../wire/discovery-messages.ts'
 
 export function foundersOf({ members }: ClusterPlan): readonly VoterReplica[] {
   return members.map((member) => ({ ...member, voter: { id: member.id, turn: 0 } }))

@@ -8,7 +8,7 @@ import {
   type ShownReplica,
   type View,
   type Voter,
-} from './shown-replica.ts'
+} from '../wire/discovery-messages.ts'
 import { Voters } from './voters.ts'
 
 /** A member leaves its cluster after this time without a majority, if too few others can come back. */

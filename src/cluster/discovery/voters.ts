@@ -9,7 +9,7 @@ import {
   type View,
   type Voter,
   type VoterReplica,
-} from './shown-replica.ts'
+} from '../wire/discovery-messages.ts'
 
 /** A replica that may come back has so much time, from when it was missed first. */
 const MISSING_MS = 10_000

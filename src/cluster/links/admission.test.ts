@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ProcessIdentity, Start } from '../../seams/storage.ts'
-import type { PeerRecord } from '../messages.ts'
+import type { PeerRecord } from '../wire/messages.ts'
 import { PeerIdentities } from './admission.ts'
 import { ShownStarts } from './starts.ts'
 

@@ -8,7 +8,7 @@
  * folder must show the remembered start itself among its own.
  */
 import type { ProcessIdentity, Start } from '../../seams/storage.ts'
-import type { PeerRecord } from '../messages.ts'
+import type { PeerRecord } from '../wire/messages.ts'
 
 /**
  * A process with a connection counts as running for this time after its last frame. A process may pause for so long at

@@ -6,7 +6,7 @@ import type { Clock } from '../../seams/clock.ts'
 import { dial, type DialFailure } from './dial.ts'
 import { maxGatewayBytes, maxClientBytes } from '../tcp/frame.ts'
 import { clientHello, messageIn } from './handshake.ts'
-import type { Wire } from '../wire.ts'
+import type { Wire } from '../wire/wire.ts'
 
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024
 /** The kernel repeats a lost SYN after 1 s. */

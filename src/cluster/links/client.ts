@@ -8,7 +8,7 @@ import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Role } from '../../seams/connector.ts'
 import type { ClientConnection, ConnectClient, ConnectRequest } from '../../seams/transport.ts'
-import type { GatewayLink, GatewayLinkEvents } from '../gateway-link.ts'
+import type { GatewayLink, GatewayLinkEvents } from '../wire/gateway-link.ts'
 
 export interface ClientOptions<FromHolder, ToHolder> {
   /** id → address. A peer may move, so each attempt reads its address again. */

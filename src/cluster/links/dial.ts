@@ -1,12 +1,12 @@
 /** One attempt to reach a process: connect, send a hello, read the answer. It has exactly one outcome. */
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Connection, Connector, Frame } from '../../seams/connector.ts'
-import type { ErrorReply } from '../messages.ts'
+import type { ErrorReply } from '../wire/messages.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { strangerProblem } from './identity.ts'
 import { readAnswer, type Welcome } from './handshake.ts'
-import { setPatientTimer } from './patience.ts'
-import { BLANK_REASON } from './refusals.ts'
+import { setPatientTimer } from './handshake-timeout.ts'
+import { BLANK_REASON } from '../wire/refusals.ts'
 
 const CONNECT_MS = 1000
 const HANDSHAKE_MS = 2000

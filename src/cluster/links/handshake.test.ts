@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { raft } from '../../backends/raft.ts'
 import { isMandateError } from '../../errors.ts'
-import { originalFounding } from '../founding.ts'
+import { originalFounding } from '../wire/founding.ts'
 import { encodeFrame, FrameReader, maxHandshakeBytes, type Frame } from '../tcp/frame.ts'
 import { peerHelloFrame, readAnswer, readHello, rejectOf, type PeerHello } from './handshake.ts'
-import { isOtherCluster } from './refusals.ts'
+import { isOtherCluster } from '../wire/refusals.ts'
 
 const listener = { self: 'a', cluster: 'test', peers: ['a', 'b'] }
 const hello: Omit<PeerHello, 'protocol'> = {

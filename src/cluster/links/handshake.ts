@@ -14,13 +14,13 @@ import {
   optional,
   text,
   textRecord,
-} from '../shapes.ts'
-import { jsonCodec } from '../codec.ts'
+} from '../wire/shapes.ts'
+import { jsonCodec } from '../wire/codec.ts'
 import { roles, type Role } from '../../seams/connector.ts'
 import { encodeFrame, type Frame } from '../tcp/frame.ts'
-import { clusterPlan, shownReplica, type ClusterPlan, type ShownReplica } from '../discovery/shown-replica.ts'
-import { highestStart, type Founding, type ShownMembership } from '../founding.ts'
-import { errorReply, foundingFields, type ErrorReply } from '../messages.ts'
+import { clusterPlan, shownReplica, type ClusterPlan, type ShownReplica } from '../wire/discovery-messages.ts'
+import { highestStart, type Founding, type ShownMembership } from '../wire/founding.ts'
+import { errorReply, foundingFields, type ErrorReply } from '../wire/messages.ts'
 import {
   PROTOCOL,
   stranger,
@@ -31,7 +31,7 @@ import {
   type EngineName,
   type Listener,
   type Rival,
-} from './refusals.ts'
+} from '../wire/refusals.ts'
 
 /**
  * The largest number of earlier starts. A handshake with them stays well below the size that is accepted from

@@ -1,6 +1,6 @@
 /** Decides what the other end of a connection may do, by its credentials. */
 import { roles, type Connection, type Role } from '../../seams/connector.ts'
-import type { ErrorReply } from '../messages.ts'
+import type { ErrorReply } from '../wire/messages.ts'
 
 /** Why the other end is not the peer `id`; undefined if it is, or if connections are not authenticated. */
 export function strangerProblem(

@@ -1,7 +1,7 @@
 /** Counts what goes wrong on the links of a peer, and reports it without flooding the log. */
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import type { ErrorReply } from '../messages.ts'
+import type { ErrorReply } from '../wire/messages.ts'
 
 /** Failures of the same kind are not reported again sooner. */
 const REPORT_PAUSE_MS = 10_000

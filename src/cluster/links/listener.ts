@@ -4,13 +4,13 @@
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Connector, Listening, Role } from '../../seams/connector.ts'
-import type { ErrorReply } from '../messages.ts'
+import type { ErrorReply } from '../wire/messages.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { forbidden, mayActAs } from './identity.ts'
-import type { ShownReplica } from '../discovery/shown-replica.ts'
+import type { ShownReplica } from '../wire/discovery-messages.ts'
 import { answerOf, readHello, rejectOf, type PeerHello, type Question } from './handshake.ts'
-import { setPatientTimer, STRANGER_MS } from './patience.ts'
-import type { Listener as Greeter, Rival } from './refusals.ts'
+import { setPatientTimer, STRANGER_MS } from './handshake-timeout.ts'
+import type { Listener as Greeter, Rival } from '../wire/refusals.ts'
 
 /** Above this number, the stranger that has waited longest is disconnected. */
 const MAX_STRANGERS = 256

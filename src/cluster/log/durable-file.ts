@@ -3,9 +3,9 @@ import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'nod
 import { rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { StoredFile } from '../../seams/storage.ts'
-import { withChecksum, withoutChecksum } from '../../system/checksum.ts'
-import { flushFolder } from '../../system/flush.ts'
-import { syncFolder } from '../../system/make-folders.ts'
+import { withChecksum, withoutChecksum } from '../../system/files/checksum.ts'
+import { flushFolder } from '../../system/files/flush.ts'
+import { syncFolder } from '../../system/files/make-folders.ts'
 
 const FLUSHED = { mode: 0o600, flush: true }
 

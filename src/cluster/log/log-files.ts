@@ -1,7 +1,7 @@
 /** The steps on the file system that opening a log takes. */
 import { openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { makeFolders, syncFolder } from '../../system/make-folders.ts'
+import { makeFolders, syncFolder } from '../../system/files/make-folders.ts'
 import type { LogContents } from './log-recovery.ts'
 
 export function makeFolder(folder: string): void {

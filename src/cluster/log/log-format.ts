@@ -7,8 +7,8 @@
  *     payload: records, each: length u32 | type u8 | JSON
  */
 import { crc32 } from 'node:zlib'
-import { logRecords } from '../codec.ts'
-import type { LogRecord } from '../messages.ts'
+import { logRecords } from '../wire/codec.ts'
+import type { LogRecord } from '../wire/messages.ts'
 
 const MAGIC = Buffer.from('MANDATE\n')
 /** 2: a start has a random run id. */

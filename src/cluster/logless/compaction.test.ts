@@ -8,7 +8,7 @@ import { paxosMessages } from '../../backends/paxos/messages.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { logStorage } from '../log/log-storage.ts'
-import type { PeerIdentity } from '../peer-options.ts'
+import type { PeerIdentity } from '../peer/peer-options.ts'
 import type { EngineMessages } from './core.ts'
 import { startEnginePeer } from './logless-engine.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ElectionStatus } from '../messages.ts'
+import type { ElectionStatus } from '../wire/messages.ts'
 import { electionRows, isCut } from './core.ts'
 
 /** The rows of 1,200 elections, of which the first ones are not used any more. */

@@ -12,11 +12,11 @@
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { SessionHost } from '../../registry/types.ts'
-import type { Shape } from '../shapes.ts'
-import type { Leaderships } from '../founding.ts'
-import type { AskStatus, TellStatus } from '../memos.ts'
-import type { ElectionStatus, ErrorReply } from '../messages.ts'
-import type { HandoverFromPeer, HandoverMessage, HandoverToPeer } from '../handover-router.ts'
+import type { Shape } from '../wire/shapes.ts'
+import type { Leaderships } from '../wire/founding.ts'
+import type { AskStatus, TellStatus } from '../wire/memos.ts'
+import type { ElectionStatus, ErrorReply } from '../wire/messages.ts'
+import type { HandoverFromPeer, HandoverMessage, HandoverToPeer } from '../wire/handover-router.ts'
 
 export type EngineName = 'paxos' | 'bully' | 'bully-classic'
 

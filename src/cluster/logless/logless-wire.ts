@@ -1,11 +1,11 @@
 /** The wire of an engine with two cores (`core.ts`). */
-import { jsonCodec } from '../codec.ts'
-import { election, host, id, memoField, session } from '../fields.ts'
-import { handoverFromPeer, handoverOfPeers, handoverToPeer } from '../handover-router.ts'
-import { isReading } from '../memos.ts'
-import { errorReply, peerStatus } from '../messages.ts'
-import { count, flag, list, nullable, optional, union } from '../shapes.ts'
-import type { Wire } from '../wire.ts'
+import { jsonCodec } from '../wire/codec.ts'
+import { election, host, id, memoField, session } from '../wire/fields.ts'
+import { handoverFromPeer, handoverOfPeers, handoverToPeer } from '../wire/handover-router.ts'
+import { isReading } from '../wire/memos.ts'
+import { errorReply, peerStatus } from '../wire/messages.ts'
+import { count, flag, list, nullable, optional, union } from '../wire/shapes.ts'
+import type { Wire } from '../wire/wire.ts'
 import {
   carriedAtOnce,
   type AnswerMessage,

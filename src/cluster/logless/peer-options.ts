@@ -3,10 +3,10 @@ import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Storage } from '../../seams/storage.ts'
 import type { Transport } from '../../seams/transport.ts'
-import type { Shape } from '../shapes.ts'
-import type { FoundingOptions } from '../membership-options.ts'
-import type { LogRecord } from '../messages.ts'
-import type { PeerIdentity } from '../peer-options.ts'
+import type { Shape } from '../wire/shapes.ts'
+import type { FoundingOptions } from '../membership/membership-options.ts'
+import type { LogRecord } from '../wire/messages.ts'
+import type { PeerIdentity } from '../peer/peer-options.ts'
 import type {
   AnswerMessage,
   AskMessage,

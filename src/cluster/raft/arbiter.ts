@@ -30,7 +30,7 @@ import {
   type Registry,
 } from '../../registry/registry.ts'
 import type { Command, SessionHost, SessionRequest } from '../../registry/types.ts'
-import type { ErrorReply, OpenRequest, Proposal } from '../messages.ts'
+import type { ErrorReply, OpenRequest, Proposal } from '../wire/messages.ts'
 import type { SilentSession } from './expiry-first.ts'
 import type { Members } from './members.ts'
 

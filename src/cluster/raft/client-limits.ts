@@ -1,7 +1,7 @@
 /** What a client must not ask of a peer. Sessions in the process of the peer may. */
 import { clientLeaseRefusal, longestClientLeaseMs } from '../../lease/timing-rules.ts'
-import type { GatewayMessage, HolderMessage } from '../messages.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import type { GatewayMessage, HolderMessage } from '../wire/messages.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 
 /** Undefined: the client may send this message. */
 export function clientRefusal(

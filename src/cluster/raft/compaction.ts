@@ -4,8 +4,8 @@ import type { SnapshotBase } from '../../protocols/raft/types.ts'
 import type { Withdrawal } from '../../protocols/support/types.ts'
 import { snapshotOf, type Registry } from '../../registry/registry.ts'
 import type { Storage } from '../../seams/storage.ts'
-import { GROWTH, LOG_BYTES_MIN, STAGGER } from '../compaction-rules.ts'
-import type { LogRecord } from '../messages.ts'
+import { GROWTH, LOG_BYTES_MIN, STAGGER } from '../peer/compaction-rules.ts'
+import type { LogRecord } from '../wire/messages.ts'
 import type { RaftRunner } from './raft-runner.ts'
 
 const GROWTH_MIN = 1.2

@@ -4,7 +4,7 @@
  */
 import type { Registry } from '../../registry/registry.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
-import type { EngineHost } from '../peer-engine.ts'
+import type { EngineHost } from '../peer/peer-engine.ts'
 
 /** A cluster with more sessions is crowded. */
 export const CROWD_SESSIONS = 100

@@ -2,7 +2,7 @@
 import { lastHeardMs, type Voter } from '../../protocols/support/voter.ts'
 import type { ElectionState, Registry } from '../../registry/registry.ts'
 import type { FreedReason } from '../../registry/types.ts'
-import type { ElectionStatus, PeerStatus } from '../messages.ts'
+import type { ElectionStatus, PeerStatus } from '../wire/messages.ts'
 
 interface ElectionStatusSource {
   readonly registry: Registry

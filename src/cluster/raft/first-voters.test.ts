@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Command } from '../../registry/types.ts'
-import type { LogRecord } from '../messages.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import type { LogRecord } from '../wire/messages.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 import { firstVoters } from './first-voters.ts'
 
 /** The cluster began with a, b and c, and `self` is a. */

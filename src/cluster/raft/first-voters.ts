@@ -2,9 +2,9 @@
 import { MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { isMembersChange } from '../../protocols/raft/log.ts'
-import { newestOfEach } from '../folder-records.ts'
-import type { LogRecord } from '../messages.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import { newestOfEach } from '../wire/folder-records.ts'
+import type { LogRecord } from '../wire/messages.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 import type { RecoveredPeer } from './recovery.ts'
 
 /**

@@ -3,7 +3,7 @@
  * leave in one write. A peer without a leader uses a timer.
  */
 import type { Clock } from '../../seams/clock.ts'
-import type { NamedTimers } from '../timers.ts'
+import type { NamedTimers } from '../peer/timers.ts'
 
 /**
  * The leader sends its heartbeat by this share sooner than the timer of any peer would fire. Keepalives, answers and

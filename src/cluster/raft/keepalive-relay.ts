@@ -1,7 +1,7 @@
 /** Sends the keepalives of the sessions at this peer to every voter. */
 import { lastIndex } from '../../protocols/raft/log.ts'
 import type { Keepalive } from '../../protocols/support/types.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 import type { LeaderContact } from './leader-contact.ts'
 import type { RaftRunner } from './raft-runner.ts'
 import type { StateMachine } from './state-machine.ts'

@@ -1,8 +1,8 @@
 /** The work of a peer while it leads the Raft cluster, and the hand-over at its end. */
 import { lastHeardMs } from '../../protocols/support/voter.ts'
-import type { GatewayMessage, PeerMessage } from '../messages.ts'
-import type { EngineHost } from '../peer-engine.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import type { GatewayMessage, PeerMessage } from '../wire/messages.ts'
+import type { EngineHost } from '../peer/peer-engine.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 import { Arbiter } from './arbiter.ts'
 import type { LogLimit } from './log-limit.ts'
 import type { Members } from './members.ts'

@@ -2,8 +2,8 @@
  * The limit for the size of the Raft log. If the log is too long although it was compacted, new campaigns are refused.
  */
 import { MandateError } from '../../errors.ts'
-import type { ErrorReply } from '../messages.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import type { ErrorReply } from '../wire/messages.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 
 /** The shares of the limit at which a warning is reported. */
 const WARNINGS = [0.5, 0.75, 0.9] as const

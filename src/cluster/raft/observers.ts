@@ -1,7 +1,7 @@
 /** The observers at this peer, with the elections that each one follows and the states that it knows. */
 import { electionState, type Registry } from '../../registry/registry.ts'
 import type { RegistryEvent } from '../../registry/types.ts'
-import type { ObservedState } from '../messages.ts'
+import type { ObservedState } from '../wire/messages.ts'
 import type { Link } from './session-gateway.ts'
 
 /** The largest number of elections for one link, because each one is checked with every heartbeat. */

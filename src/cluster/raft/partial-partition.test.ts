@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { campaign, raftWorld, type RaftWorld } from '../../testing/raft-world.ts'
+import { campaign, raftWorld, type RaftWorld } from '../../../test/support/raft-world.ts'
 
 /** The Raft leader, according to the peer b. */
 async function leaderOf(world: RaftWorld): Promise<string> {

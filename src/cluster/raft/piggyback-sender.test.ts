@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { PiggybackSender } from './piggyback-sender.ts'
-import type { PeerMessage } from '../messages.ts'
+import type { PeerMessage } from '../wire/messages.ts'
 
 const read = (id: number): PeerMessage => ({ kind: 'read-index', id })
 

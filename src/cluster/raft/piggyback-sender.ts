@@ -4,7 +4,7 @@
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Lane } from '../../seams/transport.ts'
-import type { PeerMessage } from '../messages.ts'
+import type { PeerMessage } from '../wire/messages.ts'
 
 export class PiggybackSender {
   readonly #send: (to: PeerId, message: PeerMessage, lane: Lane) => void

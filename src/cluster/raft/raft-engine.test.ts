@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { raftWorld, campaign, type RaftWorld, type Recorded } from '../../testing/raft-world.ts'
+import { raftWorld, campaign, type RaftWorld, type Recorded } from '../../../test/support/raft-world.ts'
 
 let world: RaftWorld
 afterEach(() => world.close())

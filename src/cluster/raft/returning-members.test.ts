@@ -4,7 +4,7 @@ import { createRaft, newProgress } from '../../protocols/raft/state.ts'
 import type { Members } from '../../protocols/raft/types.ts'
 import { createRegistry } from '../../registry/registry.ts'
 import type { Command } from '../../registry/types.ts'
-import { PeerContacts } from '../peer-contacts.ts'
+import { PeerContacts } from '../peer/peer-contacts.ts'
 import type { RaftRunner } from './raft-runner.ts'
 import { ReturningMembers } from './returning-members.ts'
 

@@ -4,8 +4,8 @@
  */
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { Registry } from '../../registry/registry.ts'
-import type { ErrorReply, GatewayMessage } from '../messages.ts'
-import type { Link as HolderLink } from '../peer-engine.ts'
+import type { ErrorReply, GatewayMessage } from '../wire/messages.ts'
+import type { Link as HolderLink } from '../peer/peer-engine.ts'
 
 type Link = HolderLink<GatewayMessage>
 

@@ -5,8 +5,8 @@
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { LogBase, SnapshotBase } from '../../protocols/raft/types.ts'
 import type { RegistrySnapshot } from '../../registry/registry.ts'
-import { registrySnapshots } from '../codec.ts'
-import type { PeerMessage } from '../messages.ts'
+import { registrySnapshots } from '../wire/codec.ts'
+import type { PeerMessage } from '../wire/messages.ts'
 
 export type SnapshotPart = Extract<PeerMessage, { kind: 'snapshot-part' }>
 export type SnapshotPartReceived = Extract<PeerMessage, { kind: 'snapshot-part-received' }>

@@ -2,7 +2,7 @@
 import type { Entry, LogBase } from '../../protocols/raft/types.ts'
 import { apply, restoreRegistry, type Registry, type RegistrySnapshot } from '../../registry/registry.ts'
 import type { Command, FreedReason, RegistryEvent } from '../../registry/types.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 import type { VoterRunner } from './voter-runner.ts'
 
 /** Is told the changes of sessions and elections. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { memoryDisk } from '../../testing/memory-storage.ts'
-import { raftWorld } from '../../testing/raft-world.ts'
-import type { LogRecord } from '../messages.ts'
+import { raftWorld } from '../../../test/support/raft-world.ts'
+import type { LogRecord } from '../wire/messages.ts'
 import { startPeer } from './raft-engine.ts'
 
 it('a peer that takes over from another process votes once the cluster has let it in', async () => {

@@ -7,7 +7,7 @@ import { LocalHealth } from '../../protocols/detector/local-health.ts'
 import { HeartbeatTuner, type HeartbeatTuning } from '../../protocols/detector/heartbeat-tuner.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { RaftMessage } from '../../protocols/raft/types.ts'
-import type { PeerOptions } from '../peer-options.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
 import { LEADER_INTERVAL_FACTOR } from './heartbeat-schedule.ts'
 
 type Heartbeat = Extract<RaftMessage<never>, { type: 'heartbeat' }>

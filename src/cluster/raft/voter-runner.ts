@@ -3,7 +3,7 @@ import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey, SupportMessage, VoterEffect, VoterInput } from '../../protocols/support/types.ts'
 import { createVoter, stepVoter, type Voter, type VoterOptions } from '../../protocols/support/voter.ts'
 import type { Clock } from '../../seams/clock.ts'
-import type { EngineHost } from '../peer-engine.ts'
+import type { EngineHost } from '../peer/peer-engine.ts'
 import type { Members } from './members.ts'
 import type { PiggybackSender } from './piggyback-sender.ts'
 

@@ -7,10 +7,16 @@ import { isIP } from 'node:net'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
-import { beginsWithCertificate, damageIn, pemOf } from '../../system/pem.ts'
+import { beginsWithCertificate, damageIn, pemOf } from '../../system/tls/pem.ts'
 import { addressIn } from './address.ts'
-import { expiryCheck } from './certificate-expiry.ts'
-import { fresh, NO_ROOT, SECRET_LENGTH_MIN, unusable, type ReportUnusable } from './credential-files.ts'
+import { expiryCheck } from '../../system/tls/certificate-expiry.ts'
+import {
+  fresh,
+  NO_ROOT,
+  SECRET_LENGTH_MIN,
+  unusable,
+  type ReportUnusable,
+} from '../../system/tls/credential-files.ts'
 
 /** Paths of PEM files. */
 export interface TlsFiles {

@@ -7,7 +7,7 @@ import type { Socket } from 'node:net'
 import { isMandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Frame, Identity } from '../../seams/connector.ts'
-import { NO_ROOT } from './credential-files.ts'
+import { NO_ROOT } from '../../system/tls/credential-files.ts'
 import { encodeFrame, FrameReader, maxClientBytes, maxHandshakeBytes } from './frame.ts'
 
 /** The time limit for sending the rest when a connection is closed. */

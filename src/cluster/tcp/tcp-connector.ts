@@ -4,7 +4,7 @@ import { connect as connectTls, createServer as createTlsServer, TLSSocket } fro
 import { MandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../seams/connector.ts'
-import { setPatientTimer, STRANGER_MS } from '../links/patience.ts'
+import { setPatientTimer, STRANGER_MS } from '../links/handshake-timeout.ts'
 import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import type { Lookup } from './resolver.ts'

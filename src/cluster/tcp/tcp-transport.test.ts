@@ -6,11 +6,11 @@ import type { ProcessIdentity, Start } from '../../seams/storage.ts'
 import type { TransportEvents } from '../../seams/transport.ts'
 import { systemClock } from '../../system/clock.ts'
 import { systemRandom } from '../../system/random.ts'
-import type { HolderMessage, PeerMessage, GatewayMessage } from '../messages.ts'
+import type { HolderMessage, PeerMessage, GatewayMessage } from '../wire/messages.ts'
 import { encodeFrame } from './frame.ts'
 import { clientHelloFrame, peerHelloFrame } from '../links/handshake.ts'
 import { tcpClient, tcpTransport, type TcpTransportOptions } from './tcp-transport.ts'
-import { raftWire } from '../wire.ts'
+import { raftWire } from '../wire/wire.ts'
 import type { PeerTransport } from '../links/transport.ts'
 
 const connectClient = tcpClient(raftWire, systemClock())

@@ -1,7 +1,7 @@
 /** Faults that the list of the paper does not have: duplicate ids, lost messages, and memory that a restart loses. */
 import { describe, expect, it } from 'vitest'
-import { SinglePeer, factsOf, leaseMs, nothing, standOf } from './testing/single-peer.ts'
-import { SmallWorld } from './testing/small-world.ts'
+import { SinglePeer, factsOf, leaseMs, nothing, standOf } from '../../../test/support/bully/single-peer.ts'
+import { SmallWorld } from '../../../test/support/bully/small-world.ts'
 import { compareCandidates } from './ranking.ts'
 import type { BullyMessage, SessionFacts, Candidate } from './types.ts'
 

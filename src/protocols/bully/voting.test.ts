@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { factsOf, leaseMs, nothing, SinglePeer, standOf } from './testing/single-peer.ts'
+import { factsOf, leaseMs, nothing, SinglePeer, standOf } from '../../../test/support/bully/single-peer.ts'
 import type { Exclusivity } from './types.ts'
 
 const withdrawn = [{ session: 'p2.1', epoch: 1 }]

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import type { Detector, SilenceBounds } from './detector.ts'
 import { Ewma, ewmaDetector } from './ewma.ts'
-import { fixedDetector } from './fixed.ts'
+import { fixedDetector } from '../../../test/support/fixed-detector.ts'
 import { phiDetector, phiOf } from './phi.ts'
 
 const bounds: SilenceBounds = { leastMs: 20, mostMs: 2000 }

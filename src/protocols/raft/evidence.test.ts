@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { isSticky } from './state.ts'
 import { step } from './step.ts'
-import { fire, follower, leader, preCandidate, receive, sentTo } from './testing/one-peer.ts'
+import { fire, follower, leader, preCandidate, receive, sentTo } from '../../../test/support/raft/one-peer.ts'
 import type { RaftMessage } from './types.ts'
 
 const heartbeatOf = (term: number, successors: readonly string[] = ['a', 'c']): RaftMessage<string> => ({

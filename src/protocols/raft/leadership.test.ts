@@ -1,7 +1,15 @@
 /** The duties of a leader besides replication: repetition, reads and hand-over. */
 import { describe, expect, it } from 'vitest'
 import { step } from './step.ts'
-import { acknowledge, fire, follower, leader, persisted, receive, sentTo } from './testing/one-peer.ts'
+import {
+  acknowledge,
+  fire,
+  follower,
+  leader,
+  persisted,
+  receive,
+  sentTo,
+} from '../../../test/support/raft/one-peer.ts'
 import type { RaftMessage } from './types.ts'
 
 const heartbeatOf = (term: number, successors: readonly string[] = ['a', 'c']): RaftMessage<string> => ({

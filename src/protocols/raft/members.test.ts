@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import { changeObstacle, mayCampaign } from './members.ts'
 import { leaderOf, membersOf } from './state.ts'
-import { ScriptedCluster } from './testing/scenario-cluster.ts'
-import type { Letter } from './testing/scenario-cluster.ts'
+import { ScriptedCluster } from '../../../test/support/raft/scenario-cluster.ts'
+import type { Letter } from '../../../test/support/raft/scenario-cluster.ts'
 import type { Members } from './types.ts'
 
 const ids = ['a', 'b', 'c', 'd', 'e']

@@ -19,8 +19,8 @@ import {
   sentTo,
   stickyFollower,
   termsOf,
-} from './testing/one-peer.ts'
-import { ScriptedCluster } from './testing/scenario-cluster.ts'
+} from '../../../test/support/raft/one-peer.ts'
+import { ScriptedCluster } from '../../../test/support/raft/scenario-cluster.ts'
 import type { RaftMessage } from './types.ts'
 
 const heartbeat = (term: number, commit = 0): RaftMessage<string> => ({

@@ -10,7 +10,7 @@ import {
   sentTo,
   stickyFollower,
   type Effects,
-} from './testing/one-peer.ts'
+} from '../../../test/support/raft/one-peer.ts'
 import type { RaftMessage } from './types.ts'
 
 const timing = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leastSilenceMs: 110 } as const

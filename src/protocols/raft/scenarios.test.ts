@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { runScenario } from './testing/scenario.ts'
+import { runScenario } from '../../../test/support/raft/scenario.ts'
 
 const folder = new URL('../../../scenarios/', import.meta.url)
 const files = readdirSync(folder).filter((name) => name.endsWith('.txt'))

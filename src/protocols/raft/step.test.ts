@@ -13,8 +13,8 @@ import {
   preCandidate,
   receive,
   stickyFollower,
-} from './testing/one-peer.ts'
-import { scriptedTiming } from './testing/scenario-cluster.ts'
+} from '../../../test/support/raft/one-peer.ts'
+import { scriptedTiming } from '../../../test/support/raft/scenario-cluster.ts'
 import type { RaftMessage, RaftOptions } from './types.ts'
 
 const options: RaftOptions = { ...scriptedTiming, self: 'a', configuration: { voters: ['a', 'b', 'c'] } }

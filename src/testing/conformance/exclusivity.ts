@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-import type { Exclusivity } from '../../backends/backend.ts'
+import type { Exclusivity } from '../../contract/backend.ts'
 import { isMandateError } from '../../errors.ts'
 import { refusalOf } from './refusal.ts'
 import { theme } from './theme.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-import type { CandidacyRequest } from '../../backends/backend.ts'
+import type { CandidacyRequest } from '../../contract/backend.ts'
 import { isMandateError } from '../../errors.ts'
 import type { MandateErrorCode } from '../../errors.ts'
 import type { Member } from './member.ts'

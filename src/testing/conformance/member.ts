@@ -1,4 +1,4 @@
-import type { Backend, CandidacyRequest, Exclusivity, Session, SessionShare } from '../../backends/backend.ts'
+import type { Backend, CandidacyRequest, Exclusivity, Session, SessionShare } from '../../contract/backend.ts'
 import { RecordedCandidacy } from './recorded-candidacy.ts'
 import type { Stage } from './recorded-candidacy.ts'
 import { RecordedObservation } from './recorded-observation.ts'

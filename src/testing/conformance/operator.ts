@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-import type { BackendCapabilities } from '../../backends/backend.ts'
+import type { BackendCapabilities } from '../../contract/backend.ts'
 import type { Leadership } from '../../election/leadership.ts'
 import { ELECTION } from './member.ts'
 import { begun } from './scene.ts'

@@ -9,7 +9,7 @@ import type {
   Metadata,
   Renewal,
   Session,
-} from '../../backends/backend.ts'
+} from '../../contract/backend.ts'
 
 /** The part of the scene that a recorded candidacy needs. */
 export interface Stage {

@@ -1,4 +1,4 @@
-import type { LeaderRecord, Session } from '../../backends/backend.ts'
+import type { LeaderRecord, Session } from '../../contract/backend.ts'
 import type { Stage } from './recorded-candidacy.ts'
 
 type Observation =

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-import type { CandidacyRequest } from '../../backends/backend.ts'
+import type { CandidacyRequest } from '../../contract/backend.ts'
 import type { Member } from './member.ts'
 import type { RecordedCandidacy } from './recorded-candidacy.ts'
 import type { Scene } from './scene.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 
-import { capabilitiesOf } from '../../backends/capabilities.ts'
-import type { Backend, BackendCapabilities, Exclusivity, OperatorAnswer } from '../../backends/backend.ts'
+import { capabilitiesOf } from '../../contract/capabilities.ts'
+import type { Backend, BackendCapabilities, Exclusivity, OperatorAnswer } from '../../contract/backend.ts'
 import { isMandateError } from '../../errors.ts'
 import type { MandateErrorCode } from '../../errors.ts'
 import { createElection } from '../../election/election.ts'

@@ -1,5 +1,5 @@
-import type { Backend, Guarantee } from '../../backends/backend.ts'
-import type { HasCapabilities } from '../../backends/capabilities.ts'
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import type { HasCapabilities } from '../../contract/capabilities.ts'
 
 /**
  * A method of `ConformanceWorld` that causes a fault or looks for leaks. `cut` is the former name of `disconnect`.

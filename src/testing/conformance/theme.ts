@@ -1,4 +1,4 @@
-import type { BackendCapabilities, Exclusivity } from '../../backends/backend.ts'
+import type { BackendCapabilities, Exclusivity } from '../../contract/backend.ts'
 import type { Scene } from './scene.ts'
 import type { FaultHook } from './setup.ts'
 

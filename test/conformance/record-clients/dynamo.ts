@@ -1,7 +1,7 @@
 import { ConditionalCheckFailedException, GetItemCommand, PutItemCommand } from '@aws-sdk/client-dynamodb'
 import type { DynamoDBClient } from '@aws-sdk/client-dynamodb'
 import type { Clock } from '../../../src/seams/clock.ts'
-import type { FaultyLink } from '../../../src/testing/faulty-link.ts'
+import type { FaultyLink } from '../../support/faulty-link.ts'
 import { send } from './texts.ts'
 import type { Texts } from './texts.ts'
 

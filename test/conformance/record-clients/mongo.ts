@@ -1,6 +1,6 @@
 import { MongoServerError } from 'mongodb'
 import type { Db } from 'mongodb'
-import type { FaultyLink } from '../../../src/testing/faulty-link.ts'
+import type { FaultyLink } from '../../support/faulty-link.ts'
 import { send } from './texts.ts'
 import type { Texts } from './texts.ts'
 

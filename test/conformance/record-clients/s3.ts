@@ -1,6 +1,6 @@
 import { GetObjectCommand, NoSuchKey, PutObjectCommand, S3ServiceException } from '@aws-sdk/client-s3'
 import type { S3Client } from '@aws-sdk/client-s3'
-import type { FaultyLink } from '../../../src/testing/faulty-link.ts'
+import type { FaultyLink } from '../../support/faulty-link.ts'
 import type { Texts } from './texts.ts'
 
 interface SendOptions {

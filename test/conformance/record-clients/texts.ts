@@ -1,4 +1,4 @@
-import type { FaultyLink } from '../../../src/testing/faulty-link.ts'
+import type { FaultyLink } from '../../support/faulty-link.ts'
 
 interface Stored {
   readonly text: string

@@ -1,6 +1,6 @@
 /** The core of one peer of the bully without a quorum. */
 import type { CoreStart, SessionAddress } from '../../../cluster/logless/core.ts'
-import type { ElectionStatus } from '../../../cluster/messages.ts'
+import type { ElectionStatus } from '../../../cluster/wire/messages.ts'
 import type { Timing } from '../../../lease/timing.ts'
 import { isDead, linkedUntil } from '../../../protocols/bully/classic/links.ts'
 import { knows } from '../../../protocols/bully/classic/sessions.ts'
@@ -14,7 +14,7 @@ import type {
   Leadership,
 } from '../../../protocols/bully/classic/types.ts'
 import type { SessionKey } from '../../../protocols/support/types.ts'
-import { orderOf } from '../../advisory-rank.ts'
+import { orderOf } from '../../../contract/advisory-rank.ts'
 import type { BullyReply } from '../messages.ts'
 import {
   PeerCore,

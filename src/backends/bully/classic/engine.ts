@@ -2,12 +2,12 @@
  * The parts of the classic bully in an embedded backend. Its sessions are those of the bully, with one voter: their own
  * peer.
  */
-import { idBytesMax } from '../../../cluster/fields.ts'
+import { idBytesMax } from '../../../cluster/wire/fields.ts'
 import { shortestLeaseMs } from '../../../lease/timing-rules.ts'
 import type { Engine } from '../../logless/engine.ts'
 import { bullyEngine, release } from '../engine.ts'
 import { BullyObserver } from '../observer.ts'
-import { onlyPeersStand } from '../only-peers-stand.ts'
+import { onlyPeersStand } from '../peers-only.ts'
 import { BullySession } from '../session.ts'
 import type { BullyReply } from '../messages.ts'
 import { ClassicCore } from './core.ts'

@@ -2,7 +2,7 @@
  * The messages between sessions, peers and observers of a classic bully cluster, and the records of a peer. Epochs in
  * replies are ranks as one number (`advisory-rank.ts`), so that a session need not know its slot.
  */
-import { election, id, metadata, session } from '../../../cluster/fields.ts'
+import { election, id, metadata, session } from '../../../cluster/wire/fields.ts'
 import type { EngineMessages } from '../../../cluster/logless/core.ts'
 import {
   count,
@@ -14,7 +14,7 @@ import {
   object,
   union,
   type Read,
-} from '../../../cluster/shapes.ts'
+} from '../../../cluster/wire/shapes.ts'
 import type {
   ClassicBody,
   ClassicMessage,

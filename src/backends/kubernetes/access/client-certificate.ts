@@ -1,6 +1,6 @@
 import { createSecureContext } from 'node:tls'
 import { messageOf } from '../../../errors.ts'
-import { pemOf } from '../../../system/pem.ts'
+import { pemOf } from '../../../system/tls/pem.ts'
 import type { Credentials } from './access.ts'
 
 /** Why no connection can be made with this certificate and key. OpenSSL's own message names neither. */

@@ -1,5 +1,5 @@
-import { encodingOf } from '../../../system/text-file.ts'
-import { readFileOrPipe } from '../../../system/last-stat.ts'
+import { encodingOf } from '../../../input/text-file.ts'
+import { readFileOrPipe } from '../../../system/files/stat-workaround.ts'
 
 /** Far below the hour after which Kubernetes replaces a token. */
 const MAX_AGE_MS = 10_000

@@ -3,14 +3,14 @@ import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreign-data.ts'
 import { MandateError } from '../../../errors.ts'
-import { isContent } from '../../../system/file-content.ts'
+import { isContent } from '../../../input/inline-secret.ts'
 import { namedExports } from '../../../system/named-exports.ts'
-import { decodeLines, oneDocument, yamlProblem } from '../../../system/text-file.ts'
+import { decodeLines, oneDocument, yamlProblem } from '../../../input/text-file.ts'
 import { ApiFailure } from '../api-failure.ts'
 import type { ClusterAccess } from './access.ts'
 import { execCredentials, type ExecEntry, type ExecSurroundings } from './exec-credential.ts'
 import { freshFile } from './fresh-file.ts'
-import { readFileOrPipe } from '../../../system/last-stat.ts'
+import { readFileOrPipe } from '../../../system/files/stat-workaround.ts'
 
 export interface KubeconfigSurroundings extends ExecSurroundings {
   readonly env: Readonly<Record<string, string | undefined>>

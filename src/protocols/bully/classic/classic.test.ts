@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { ClassicMessage, Leadership } from './types.ts'
-import { ClassicWorld } from './testing/classic-world.ts'
+import { ClassicWorld } from '../../../../test/support/bully/classic-world.ts'
 
 const settledMs = 2_000
 

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { Acceptors, acceptorNames, instance, leaseMs, overLeaseMs, prepareOf } from '../testing/acceptors.ts'
+import {
+  Acceptors,
+  acceptorNames,
+  instance,
+  leaseMs,
+  overLeaseMs,
+  prepareOf,
+} from '../../../../test/support/paxos/acceptors.ts'
 import type { PaxosReply } from '../types.ts'
 
 const HIGH_BALLOT = 2 ** 22

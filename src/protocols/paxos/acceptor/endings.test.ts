@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { instance, leaseMs, overLeaseMs, prepareOf, Acceptors } from '../testing/acceptors.ts'
+import {
+  instance,
+  leaseMs,
+  overLeaseMs,
+  prepareOf,
+  Acceptors,
+} from '../../../../test/support/paxos/acceptors.ts'
 import type { Ending, PaxosRequest } from '../types.ts'
 
 const release: PaxosRequest = { type: 'release', instance, ballot: 9, to: null, stays: false }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { leaseMs, overLeaseMs, Acceptors } from '../testing/acceptors.ts'
+import { leaseMs, overLeaseMs, Acceptors } from '../../../../test/support/paxos/acceptors.ts'
 
 const longLeaseMs = 600 * leaseMs
 

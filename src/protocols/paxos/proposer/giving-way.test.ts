@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { Acceptors, acceptorNames, heartbeatMs, leaseMs } from '../testing/acceptors.ts'
+import { Acceptors, acceptorNames, heartbeatMs, leaseMs } from '../../../../test/support/paxos/acceptors.ts'
 import { beat, campaign, createProposer, leave, received, wake, type ProposerEffect } from './proposer.ts'
 
 const instance = 'e:x'

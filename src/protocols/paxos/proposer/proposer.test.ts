@@ -7,8 +7,8 @@ import {
   leaseMs,
   prepareOf,
   type AcceptorName,
-} from '../testing/acceptors.ts'
-import { PaxosCluster } from '../testing/paxos-cluster.ts'
+} from '../../../../test/support/paxos/acceptors.ts'
+import { PaxosCluster } from '../../../../test/support/paxos/paxos-cluster.ts'
 
 const promise = { type: 'promise', instance, ballot: 1 } as const
 const accepted = { type: 'accepted', instance, ballot: 1, revision: 0, sequence: 1, life: 1, tie: 1 } as const

@@ -1,7 +1,13 @@
 /** A leader whose successor has already led must not continue: its token is lower than one that was in use. */
 import { describe, expect, it } from 'vitest'
-import { acceptorNames, heartbeatMs, instance, leaseMs, type AcceptorName } from '../testing/acceptors.ts'
-import { PaxosCluster } from '../testing/paxos-cluster.ts'
+import {
+  acceptorNames,
+  heartbeatMs,
+  instance,
+  leaseMs,
+  type AcceptorName,
+} from '../../../../test/support/paxos/acceptors.ts'
+import { PaxosCluster } from '../../../../test/support/paxos/paxos-cluster.ts'
 
 const waysOf = (session: string): string[] =>
   acceptorNames.flatMap((name) => [`${session}>${name}`, `${name}>${session}`])

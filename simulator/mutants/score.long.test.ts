@@ -1,0 +1,56 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { groupGone } from '../../src/cli/commands/run/process-group.ts'
+import { isMandateError } from '../../src/errors.ts'
+import { cloneRoot } from './mutant.ts'
+import { runNode } from './run-node.ts'
+import { scoreMutants } from './score.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'mandate-planted-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+const line = '  return leaseMs * (1 - bounds.maxClockDrift) - bounds.tickMs'
+const bugs = {
+  harmless: `${line} // as it was`,
+  harmful: '  return leaseMs * 2',
+  fatal: "  return leaseMs\n+}\n+throw new Error('not today')\n+{",
+}
+for (const [name, replacement] of Object.entries(bugs)) {
+  const head = 'claim: Nothing is broken.\nsource: this test\ntest: src/lease/deadline.test.ts\n'
+  writeFileSync(
+    join(folder, `${name}.diff`),
+    `${head}\n--- src/lease/deadline.ts\n-${line}\n+${replacement}\n`,
+  )
+}
+
+it('reports which planted bugs are detected, and by which test or seed', async () => {
+  const lines: string[] = []
+  const report = await scoreMutants({ folder, seeds: 1, progress: (one) => lines.push(one) })
+  expect(report).toMatchObject({ total: 3, caught: 2, missed: ['harmless'], cleanPasses: true })
+  const [fatal, harmful, harmless] = report.mutants
+  expect(fatal).toMatchObject({ caught: true, message: expect.stringContaining('not today') })
+  expect(harmful).toMatchObject({ caught: true, by: 'test:src/lease/deadline.test.ts' })
+  expect(harmless).toMatchObject({ caught: false, by: null, invariant: null, seedsTried: 1, firstSeed: null })
+  expect(lines).toHaveLength(3)
+})
+
+it('refuses a name that no planted bug has', async () => {
+  await expect(scoreMutants({ only: ['no-such-bug'] })).rejects.toThrow(/no planted bug 'no-such-bug'/)
+})
+
+it('needs a clone with its development tools', () => {
+  expect(() => cloneRoot('/')).toThrow(/need a clone/)
+  expect(() => cloneRoot('/')).toThrow(expect.toSatisfy((error) => isMandateError(error, 'UNSUPPORTED')))
+})
+
+it('kills a program that runs for too long, with the processes that it has started', async () => {
+  const program = `
+    require('node:child_process').spawn(process.execPath, ['-e', 'for (;;);'])
+    process.stdout.write(String(process.pid), () => { for (;;); })`
+  const run = await runNode(['-e', program], { cwd: folder, env: process.env, limitMs: 2000 })
+  expect(run.end).toBe('late')
+  // The group has the id of its first process.
+  await groupGone(Number(run.stdout))
+})

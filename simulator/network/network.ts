@@ -1,0 +1,182 @@
+/**
+ * Hosts, the routes between them, and their kernels. A kernel answers connection requests: it refuses them if no process
+ * listens, and is silent if its host is down or cut off. It closes the connections of a process that dies.
+ */
+import type { Connection, ConnectOutcome } from '../../src/seams/connector.ts'
+import { End, type Kernels } from './connection-end.ts'
+import { Input, type Incarnation } from '../world/incarnation.ts'
+import { Route, type RouteQuality, type Tally } from './route.ts'
+import type { Scheduler } from '../time/scheduler.ts'
+import { Stream } from '../plan/random-streams.ts'
+
+/** A machine on the network. */
+export interface Host {
+  readonly name: string
+  /** True if its kernel answers. */
+  readonly up: boolean
+}
+
+export interface Listener {
+  readonly process: Incarnation
+  /** Called for a new connection with its first frame. */
+  accept(end: Connection): void
+}
+
+export interface NetworkOptions {
+  readonly scheduler: Scheduler
+  readonly seed: string
+  readonly tally: Tally
+  readonly quality: (from: string, to: string) => RouteQuality
+  /** The share of connections on which data that is sent at one instant arrives in one read. */
+  readonly coalescing: number
+}
+
+export class Network implements Kernels {
+  readonly scheduler: Scheduler
+  readonly #options: NetworkOptions
+  readonly #routes = new Map<string, Map<string, Route>>()
+  readonly #listeners = new Map<string, Listener>()
+  readonly #hosts = new Map<string, Host>()
+  /** By process, its ends of connections. */
+  readonly #ends = new Map<Incarnation, Set<End>>()
+  readonly #chance: Stream
+  readonly tally: Tally
+
+  constructor(options: NetworkOptions) {
+    this.scheduler = options.scheduler
+    this.tally = options.tally
+    this.#options = options
+    this.#chance = new Stream(`${options.seed} network`)
+  }
+
+  coalesces(): boolean {
+    return this.#chance.chance(this.#options.coalescing)
+  }
+
+  add(host: Host): void {
+    this.#hosts.set(host.name, host)
+  }
+
+  route(from: string, to: string): Route {
+    let routes = this.#routes.get(from)
+    if (routes === undefined) this.#routes.set(from, (routes = new Map()))
+    let route = routes.get(to)
+    if (route === undefined) {
+      const { scheduler, seed, tally, quality } = this.#options
+      const chance = new Stream(`${seed} route ${from}>${to}`)
+      routes.set(to, (route = new Route(scheduler, quality(from, to), chance, tally)))
+    }
+    return route
+  }
+
+  /** Returns false if another process listens there. */
+  listen(listener: Listener): boolean {
+    const { process } = listener
+    if (this.#listeners.has(process.process)) return false
+    this.#listeners.set(process.process, listener)
+    process.atDeath(() => this.unlisten(listener))
+    return true
+  }
+
+  unlisten(listener: Listener): void {
+    const { process } = listener.process
+    if (this.#listeners.get(process) === listener) this.#listeners.delete(process)
+  }
+
+  dial(from: Incarnation, to: string, outcome: Omit<ConnectOutcome, 'connecting'>): { cancel(): void } {
+    const attempt = { cancelled: false }
+    from.act(() => this.#dial(from, to, outcome, attempt))
+    return { cancel: () => void (attempt.cancelled = true) }
+  }
+
+  /** A lost request is not repeated, because the caller gives up before TCP would repeat it. */
+  #dial(
+    from: Incarnation,
+    to: string,
+    outcome: Omit<ConnectOutcome, 'connecting'>,
+    attempt: { readonly cancelled: boolean },
+  ): void {
+    const { scheduler } = this
+    const back = this.route(to, from.process)
+    const forthMs = this.route(from.process, to).aloneMs()
+    if (forthMs === null) return
+    scheduler.after(forthMs, () => {
+      if (!this.answers(to) || !from.alive) return
+      const listener = this.#listeners.get(to)
+      const backMs = back.aloneMs()
+      if (backMs === null) return
+      const answer = (act: () => void): void => scheduler.put(new Input(from, act), scheduler.now + backMs)
+      if (listener === undefined) {
+        answer(() => {
+          if (!attempt.cancelled) outcome.failed('connection refused', 'refused')
+        })
+        return
+      }
+      const near = new End(this, from, to)
+      const far = new End(this, listener.process, from.process)
+      near.join(far, (end) => listener.accept(end))
+      answer(() => {
+        if (attempt.cancelled) near.destroy()
+        else outcome.connected(near)
+      })
+    })
+  }
+
+  answers(host: string): boolean {
+    return this.#hosts.get(host)?.up === true
+  }
+
+  opened(end: End): void {
+    const { process } = end
+    let ends = this.#ends.get(process)
+    if (ends === undefined) {
+      this.#ends.set(process, (ends = new Set()))
+      process.atDeath(() => this.#died(process))
+    }
+    ends.add(end)
+  }
+
+  closed(end: End): void {
+    this.#ends.get(end.process)?.delete(end)
+  }
+
+  /** The kernel closes the connections of the process. A machine without power sends nothing. */
+  #died(process: Incarnation): void {
+    const speaks = this.answers(process.process)
+    for (const end of this.#ends.get(process) ?? []) {
+      if (!speaks) end.vanish()
+      // Unread data turns the close into a reset, which overtakes the data under way.
+      else if (this.#chance.chance(0.5)) end.end()
+      else end.destroy()
+    }
+    this.#ends.delete(process)
+  }
+
+  /**
+   * Ends connections that TCP would resume only after a while, so that both sides open new ones. The network is then
+   * whole at once, and not some seconds later.
+   */
+  unstick(hosts: readonly string[]): void {
+    for (const ends of this.#ends.values()) {
+      for (const end of [...ends]) {
+        if (end.stuck && hosts.includes(end.process.process) && hosts.includes(end.to)) {
+          end.breakBoth('connection reset')
+        }
+      }
+    }
+  }
+
+  /** Breaks every connection that `from` opened to `to`, as a middlebox may do. Both ends notice it. */
+  reset(from: string, to: string): boolean {
+    let any = false
+    for (const [process, ends] of this.#ends) {
+      if (process.process !== from) continue
+      for (const end of [...ends]) {
+        if (end.to !== to) continue
+        any = true
+        end.breakBoth('connection reset')
+      }
+    }
+    return any
+  }
+}

@@ -1,0 +1,165 @@
+/** Creates the backend of each engine on the seams of the simulated world. */
+import type { BackendDriver, BackendEnv } from '../../src/contract/backend.ts'
+import { bullyEngine } from '../../src/backends/bully/engine.ts'
+import { EngineDriver } from '../../src/backends/logless/driver.ts'
+import type { Engine, EngineOptions } from '../../src/backends/logless/engine.ts'
+import { paxosEngine } from '../../src/backends/paxos/engine.ts'
+import { discoveringDriver } from '../../src/backends/raft/discovery.ts'
+import { RaftDriver } from '../../src/backends/raft/driver.ts'
+import type { EngineTap } from '../../src/cluster/logless/peer-options.ts'
+import { engineWire } from '../../src/cluster/logless/logless-wire.ts'
+import type { LogRecord } from '../../src/cluster/wire/messages.ts'
+import type { PeerIdentity, PeerTap } from '../../src/cluster/peer/peer-options.ts'
+import { raftWire, type Wire } from '../../src/cluster/wire/wire.ts'
+import type { Storage } from '../../src/seams/storage.ts'
+import type { Transport } from '../../src/seams/transport.ts'
+import { longestLeaseMs } from '../plan/draw-lease.ts'
+import type { AnyPeerMessage, EngineReply, EngineRequest } from '../history/history.ts'
+import type { Incarnation } from './incarnation.ts'
+import type { Told } from '../history/judge.ts'
+import type { Network } from '../network/network.ts'
+import { makeHandshakeOlder, OLDER_LOG_BYTES_MAX, olderWire } from '../variants/older-peers.ts'
+import type { Plan, ProcessPlan } from '../plan/plan.ts'
+import type { ProcessClock } from '../time/process-clock.ts'
+import type { Stream } from '../plan/random-streams.ts'
+import {
+  clientConnector,
+  connectorOver,
+  simulatedTransport,
+  wireOver,
+  type TransportTap,
+} from '../network/transport.ts'
+import type { WholeLog } from '../disk/whole-log.ts'
+
+export const CLUSTER = 'simulated'
+
+/** The part of the world that a process uses. */
+export interface Seams {
+  readonly plan: Plan
+  readonly machine: ProcessPlan
+  readonly process: Incarnation
+  /** It runs as a peer of release 0.1.0. */
+  readonly isOlder: boolean
+  readonly clock: ProcessClock
+  readonly network: Network
+  /** Only a peer has it. */
+  readonly storage: Storage<LogRecord> | null
+  /** The links of a peer. */
+  readonly chance: Stream
+  readonly tap: TransportTap
+  readonly wholeLog: WholeLog
+  tell(told: Told): void
+}
+
+export function driverOver(seams: Seams, env: BackendEnv): BackendDriver {
+  const { plan, machine, tell, wholeLog } = seams
+  const { timing, tokenBase } = plan
+  const logBytesMax = seams.isOlder ? OLDER_LOG_BYTES_MAX : plan.logBytesMax
+  const peers = Object.fromEntries(peersOf(plan).map((name) => [name, name]))
+  const common = { peers, cluster: CLUSTER, timing, tokenBase }
+  switch (plan.protocol) {
+    case 'raft': {
+      const tap: PeerTap = {
+        committed: (entries) => {
+          wholeLog.learned(entries)
+          tell({ type: 'committed', entries })
+        },
+        restored: (index, applied) =>
+          tell({ type: 'committed', entries: wholeLog.broughtBy(index, applied) }),
+        led: (term) => tell({ type: 'led', term }),
+        steppedDown: (term) => tell({ type: 'stepped-down', term }),
+      }
+      if (plan.expect !== undefined) return discovering(seams, plan.expect, tap, env)
+      return new RaftDriver(
+        { ...common, listed: { ...peers }, tuning: machine.tuning, logBytesMax },
+        edgesOver(seams, raftWire, tap, peers),
+        env,
+      )
+    }
+    case 'paxos':
+      return logless(paxosEngine, common, seams, env)
+    case 'bully':
+      return logless(bullyEngine, common, seams, env)
+    default:
+      return plan.protocol satisfies never
+  }
+}
+
+/** Without disks. A process that is started again has another id, as the pods of a Deployment do. */
+function discovering(seams: Seams, expect: number, tap: PeerTap, env: BackendEnv): BackendDriver {
+  const { plan, machine, process, network } = seams
+  const { timing, logBytesMax } = plan
+  const id = `${machine.name}-${process.run}`
+  return discoveringDriver(
+    {
+      ...{ cluster: CLUSTER, timing, tuning: machine.tuning, logBytesMax },
+      ...{ leaseMaxMs: longestLeaseMs(timing), peers: {} },
+    },
+    {
+      lookUp: () => Promise.resolve(peersOf(plan)),
+      connector: connectorOver(network, process),
+      replica: machine.isPeer
+        ? { id, expect, highestToken: 0, isManual: false, dataDir: undefined, listen: machine.name }
+        : null,
+      tap,
+    },
+    env,
+  )
+}
+
+function logless<Request extends EngineRequest, Reply extends EngineReply, Written extends object>(
+  engine: Engine<Request, Reply, Written>,
+  options: EngineOptions,
+  seams: Seams,
+  env: BackendEnv,
+): BackendDriver {
+  const tap = engineTap<Request, Reply>(seams.tell)
+  const edges = edgesOver(seams, engineWire(engine.messages), tap, options.peers)
+  // With the small limit, a log is compacted after about a dozen writes.
+  const logBytesMin = seams.plan.logBytesMax / 16
+  return new EngineDriver(engine, { ...options, logBytesMin }, { edges, env })
+}
+
+export function peersOf({ processes }: Plan): string[] {
+  return processes.filter(({ isPeer }) => isPeer).map(({ name }) => name)
+}
+
+function engineTap<Request extends EngineRequest, Reply extends EngineReply>(
+  tell: (told: Told) => void,
+): EngineTap<Request, Reply> {
+  return {
+    asked: (from, request) => tell({ type: 'asked', from, request }),
+    answers: (to, reply) => tell({ type: 'answers', to, reply }),
+    asks: (to, request) => tell({ type: 'asks', to, request }),
+  }
+}
+
+function edgesOver<ToPeer extends AnyPeerMessage, FromHolder, ToHolder, Tap>(
+  { plan, machine, process, isOlder, clock, network, storage, chance, tap: transportTap }: Seams,
+  wireOfEngine: Wire<ToPeer, FromHolder, ToHolder>,
+  tap: Tap,
+  peers: Readonly<Record<string, string>>,
+) {
+  const wire = wireOver(wireOfEngine, plan.encoded)
+  const transport = (identity: PeerIdentity): Transport<ToPeer, FromHolder, ToHolder> => {
+    if (isOlder && identity.membership !== undefined) makeHandshakeOlder(identity.membership)
+    return simulatedTransport({
+      network,
+      process,
+      clock,
+      chance,
+      peers,
+      identity,
+      cluster: CLUSTER,
+      heartbeatMs: plan.timing.heartbeatMs,
+      wire: isOlder ? olderWire(wire) : wire,
+      tap: transportTap,
+    })
+  }
+  const { name, isPeer } = machine
+  if (isPeer && storage === null) throw new Error(`${name} is a peer without a disk`)
+  return {
+    peer: storage === null ? null : { self: name, storage, transport, tap },
+    connectClient: clientConnector<FromHolder, ToHolder>({ network, process, clock, cluster: CLUSTER, wire }),
+  }
+}

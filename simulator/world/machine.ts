@@ -1,0 +1,236 @@
+/** One machine, and the runs of one process on it. */
+import { ClockJumps } from '../time/clock-jumps.ts'
+import { Disk } from '../disk/disk.ts'
+import { DiskFaults, type DiskOwner } from '../disk/disk-faults.ts'
+import { CLUSTER } from './engines.ts'
+import { longestLeaseMs } from '../plan/draw-lease.ts'
+import { Incarnation, type SeamCall } from './incarnation.ts'
+import type { Judge, Told } from '../history/judge.ts'
+import { MachineClock } from '../time/machine-clock.ts'
+import type { Host, Network } from '../network/network.ts'
+import type { PlaceWorld } from './place-world.ts'
+import type { Plan, ProcessPlan } from '../plan/plan.ts'
+import { ProcessClock } from '../time/process-clock.ts'
+import { Program } from './program.ts'
+import type { Scheduler } from '../time/scheduler.ts'
+import { Stream } from '../plan/random-streams.ts'
+import { TimeFaults, type ClockOwner } from '../time/time-faults.ts'
+
+export interface MachineOptions {
+  readonly plan: Plan
+  readonly machine: ProcessPlan
+  readonly mark: number
+  readonly scheduler: Scheduler
+  readonly network: Network
+  readonly judge: Judge
+  readonly tally: (fault: string) => void
+  /** The part of this run that its candidates use. */
+  readonly worldOf: (process: Incarnation) => PlaceWorld
+  /** Removes the leaderships of a run that has ended. */
+  readonly forget: (process: Incarnation) => void
+}
+
+/** A program whose peer stopped by itself is restarted after this time, in ms. */
+const RESTART_MS = [100, 1500] as const
+
+export class Machine implements Host, DiskOwner, ClockOwner {
+  readonly name: string
+  readonly clock: MachineClock
+  /** Only a peer has one. */
+  readonly disk: Disk | null
+  readonly diskFaults: DiskFaults | null
+  readonly timeFaults: TimeFaults
+  readonly #options: MachineOptions
+  readonly #chance: Stream
+  #up = true
+  #runs = 0
+  /** The last run was one of release 0.1.0. */
+  #isOlder = false
+  #process: Incarnation | null = null
+  #program: Program | null = null
+  /** The folder was refused, so the process stays off. */
+  #ruined = false
+  /** A start that is under way counts only if nothing else happens to the machine. */
+  #fate = 0
+
+  constructor(options: MachineOptions) {
+    const { plan, machine, scheduler, tally } = options
+    this.#options = options
+    this.name = machine.name
+    this.#chance = new Stream(`${plan.seed} machine ${machine.name}`)
+    this.clock = new MachineClock(
+      {
+        rate: machine.clockRate,
+        isSynchronized: machine.isSynchronized,
+        tickMs: machine.clockTickMs,
+        monotonicMs: 5_000 + options.mark * 1_000,
+        wallMs: 1_700_000_000_000 + machine.wallOffsetMs,
+        bootMs: 90_000,
+      },
+      () => scheduler.now,
+    )
+    this.disk = machine.isPeer
+      ? new Disk({
+          scheduler,
+          tally,
+          chance: new Stream(`${plan.seed} disk ${machine.name}`),
+          peer: machine.name,
+          cluster: CLUSTER,
+          writeMs: machine.writeMs,
+        })
+      : null
+    this.diskFaults = this.disk && new DiskFaults(this.disk, scheduler, this)
+    const jumps = new ClockJumps(3 * longestLeaseMs(plan.timing))
+    this.timeFaults = new TimeFaults(this, scheduler, jumps, machine.onClockStep === 'ignore')
+  }
+
+  get hasPower(): boolean {
+    return this.#up
+  }
+
+  get up(): boolean {
+    return this.#up && !this.timeFaults.asleep
+  }
+
+  get process(): Incarnation | null {
+    return this.#process
+  }
+
+  get program(): Program | null {
+    return this.#process?.alive === true ? this.#program : null
+  }
+
+  get ruined(): boolean {
+    return this.#ruined
+  }
+
+  get runs(): boolean {
+    return this.#process?.alive === true
+  }
+
+  // ---- life and death -----------------------------------------------------------------------------------------------
+
+  start(): void {
+    if (this.runs || this.#ruined || !this.#up) return
+    this.#fate++
+    const { plan, machine, mark, scheduler, network, judge, tally, worldOf } = this.#options
+    const run = ++this.#runs
+    const process = (this.#process = new Incarnation(scheduler, this.name, run, mark))
+    const clock = new ProcessClock({
+      scheduler,
+      machine: this.clock,
+      process,
+      onClockStep: machine.onClockStep,
+      lateMs: machine.timerLateMs,
+      chance: new Stream(`${plan.seed} timers ${this.name} ${run}`),
+    })
+    const isOlder = scheduler.now < (machine.olderUntilMs ?? 0)
+    if (isOlder) tally('start as 0.1.0')
+    else if (this.#isOlder) tally('upgrade')
+    this.#isOlder = isOlder
+    this.tell({ type: 'started', ...(isOlder && { isOlder }) })
+    const program = (this.#program = new Program({
+      plan,
+      machine,
+      process,
+      isOlder,
+      clock,
+      network,
+      disk: this.disk,
+      judge,
+      world: worldOf(process),
+      tally,
+      over: (why) => process.act(() => this.#over(process, why)),
+    }))
+    program.start()
+  }
+
+  /** Kills the process (kill -9), or turns the machine off. */
+  crash(fault: string, backAfterMs: number | null): void {
+    if (!this.runs) return
+    this.#options.tally(fault)
+    this.tell({ type: 'fault', fault })
+    this.#end('crashed')
+    if (backAfterMs !== null) this.startAfter(backAfterMs)
+  }
+
+  crashAt(call: SeamCall | 'any', count: number, backAfterMs: number | null): void {
+    this.#process?.arm(call, count, () => this.crash(`crash at ${call}`, backAfterMs))
+  }
+
+  losePower(backAfterMs: number | null): void {
+    if (!this.#up) return
+    this.#up = false
+    if (this.runs) this.crash('power loss', null)
+    this.clock.reboot()
+    if (backAfterMs === null) return
+    const fate = ++this.#fate
+    this.#options.scheduler.after(backAfterMs, () => {
+      if (this.#fate !== fate) return
+      this.#up = true
+      this.start()
+    })
+  }
+
+  stop(backAfterMs: number | null): void {
+    const { program } = this
+    const process = this.#process
+    if (program === null || process === null || process.frozen) return
+    this.#options.tally('stop')
+    this.tell({ type: 'fault', fault: 'stop' })
+    const stopped = (): void => {
+      if (!process.alive) return
+      this.#end('stopped')
+      if (backAfterMs !== null) this.startAfter(backAfterMs)
+    }
+    void program.stop().then(() => process.act(stopped))
+  }
+
+  #over(process: Incarnation, why: 'failed' | 'refused'): void {
+    if (why === 'refused') this.#ruined = true
+    // Exits after the present event, not inside it.
+    this.#options.scheduler.after(1, () => {
+      if (!process.alive) return
+      this.#end('stopped')
+      this.startAfter(this.#chance.between(...RESTART_MS))
+    })
+  }
+
+  #end(how: 'crashed' | 'stopped'): void {
+    const process = this.#process
+    if (process === null || !process.alive) return
+    this.tell({ type: how })
+    this.#options.forget(process)
+    process.die()
+    this.#program = null
+    this.timeFaults.wake()
+  }
+
+  startAfter(ms: number): void {
+    const fate = ++this.#fate
+    this.#options.scheduler.after(ms, () => {
+      if (this.#fate === fate) this.start()
+    })
+  }
+
+  /** Undoes all faults of the machine, and starts the process. */
+  heal(): void {
+    this.#up = true
+    this.timeFaults.wake()
+    this.disk?.release()
+    if (!this.runs) return this.start()
+    this.#process?.disarm()
+    this.#process?.unfreeze()
+  }
+
+  did(fault: string): void {
+    this.#options.tally(fault)
+    this.tell({ type: 'fault', fault })
+  }
+
+  tell(told: Told): void {
+    const process = this.#process
+    if (process?.alive !== true && told.type !== 'fault') return
+    this.#options.judge.tell(this.#options.scheduler.now, this.name, process?.run ?? 0, told)
+  }
+}

@@ -1,0 +1,286 @@
+/**
+ * One candidate in one election in one run of a process. It acts as an application of the public API, and reports its
+ * events.
+ */
+import { createElection, type Election } from '../../src/election/election.ts'
+import type { Leadership } from '../../src/election/leadership.ts'
+import type { ElectionState } from '../../src/election/observe.ts'
+import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { Timer } from '../../src/seams/clock.ts'
+import type { Told } from '../history/judge.ts'
+import { codeOf, LeadershipInUse, reportEnd } from './leadership-in-use.ts'
+import type { PlaceOptions } from './place-world.ts'
+import type { PlacePlan } from '../plan/plan.ts'
+
+/** Frequent enough to matter within a run. */
+const HEALTH = { intervalMs: 150, timeoutMs: 100, failures: 2, successes: 2 } as const
+
+export class Place {
+  readonly #options: PlaceOptions
+  readonly #plan: PlacePlan
+  #election: Election
+  /** The present campaign, `lead` or leadership. A `lead` that pauses has no number. */
+  #attempt: { number: number | null; readonly stop: AbortController } | null = null
+  #held: LeadershipInUse | null = null
+  #observing: AbortController | null = null
+  #again: Timer | null = null
+  /** The election is closed, so nothing is called until there is another one. */
+  #closed = false
+  #over = false
+  #ill = false
+
+  constructor(options: PlaceOptions) {
+    this.#options = options
+    this.#plan = options.plan
+    this.#election = this.#create()
+  }
+
+  get name(): { readonly candidate: string; readonly election: string } {
+    return this.#plan
+  }
+
+  start(): void {
+    if (this.#plan.observes) this.observe()
+    if (this.#plan.campaigns !== null) this.#later(0.2)
+  }
+
+  /** The process stops, so nothing new begins. */
+  end(): void {
+    this.#over = true
+    this.#again?.cancel()
+  }
+
+  // ---- what the application calls --------------------------------------------------------------------------------
+
+  campaign(): void {
+    if (this.#attempt !== null || this.#rests) return
+    this.#again?.cancel()
+    const stop = new AbortController()
+    const number = this.#begin()
+    this.#attempt = { number, stop }
+    this.#election.campaign({ signal: stop.signal }).then(
+      (leadership) => this.#elected(number, leadership),
+      (error: unknown) => this.#ended(number, codeOf(error)),
+    )
+  }
+
+  lead(): void {
+    if (this.#attempt !== null || this.#rests) return
+    this.#again?.cancel()
+    const { chance } = this.#options
+    const stop = new AbortController()
+    const attempt: { number: number | null; readonly stop: AbortController } = { number: this.#begin(), stop }
+    this.#attempt = attempt
+    const work = (leadership: Leadership): Promise<string> => {
+      this.#elected(attempt.number ?? this.#begin(), leadership, () => (attempt.number = null))
+      return this.#workUntilStopped(leadership)
+    }
+    const onError = (): 'retry' | 'stop' => (chance.chance(0.5) ? 'retry' : 'stop')
+    const ended = (code: string): void => {
+      if (attempt.number !== null) this.#ended(attempt.number, code)
+      else if (this.#attempt === attempt) this.#rest()
+    }
+    this.#election.lead(work, { signal: stop.signal, onError }).then(
+      (value) => {
+        if (value === undefined && !this.#rests && this.#attempt === attempt && !stop.signal.aborted) {
+          this.#tell({ type: 'failed', during: 'lead()', error: 'it resolved without a result of the work' })
+        }
+        ended('DONE')
+      },
+      (error: unknown) => ended(codeOf(error)),
+    )
+  }
+
+  /** A candidacy begins, perhaps that of a `lead` after its pause. */
+  stands(): void {
+    if (this.#attempt !== null && this.#attempt.number === null) this.#attempt.number = this.#begin()
+  }
+
+  /** The work. It usually obeys its signal. It may also end by itself, or with an error. */
+  #workUntilStopped(leadership: Leadership): Promise<string> {
+    const { chance, clock } = this.#options
+    const { holdsMs } = this.#plan
+    return new Promise((resolve, reject) => {
+      const obedient = chance.chance(0.8)
+      const settle = (): void => {
+        if (chance.chance(0.3)) reject(new Error('the work failed'))
+        else resolve('done')
+      }
+      leadership.signal.addEventListener('abort', () => obedient && resolve('stopped'), { once: true })
+      if (holdsMs !== null || !obedient) clock.setTimer(chance.between(...(holdsMs ?? [1000, 5000])), settle)
+    })
+  }
+
+  cancel(): void {
+    const attempt = this.#attempt
+    if (attempt === null) return
+    if (this.#held === null && attempt.number !== null)
+      this.#tell({ type: 'cancel', attempt: attempt.number })
+    this.#options.world.tally('cancel')
+    attempt.stop.abort(new Error('the application thought better of it'))
+  }
+
+  resign(): void {
+    this.#held?.resign()
+  }
+
+  transfer(to: string): void {
+    this.#held?.transfer(to)
+  }
+
+  proclaim(): void {
+    this.#held?.proclaim()
+  }
+
+  observe(): void {
+    if (this.#observing !== null || this.#rests) return
+    this.#options.world.tally('observe')
+    const stop = (this.#observing = new AbortController())
+    const observer = this.#options.world.nextObserver()
+    void this.#read(observer, stop.signal).finally(() => {
+      if (this.#observing === stop) this.#observing = null
+    })
+  }
+
+  unobserve(): void {
+    this.#observing?.abort()
+  }
+
+  /** Another `Election` object replaces this one, which may still be closing. */
+  recreate(): void {
+    if (this.#over) return
+    this.#options.world.tally('recreate')
+    if (!this.#closed) this.#closeElection()
+    this.#closed = false
+    this.#election = this.#create()
+    this.start()
+  }
+
+  close(): void {
+    if (this.#over || this.#closed) return
+    this.#options.world.tally('close')
+    this.#closeElection()
+  }
+
+  #closeElection(): void {
+    const election = this.#options.world.nextAttempt()
+    this.#closed = true
+    this.#again?.cancel()
+    this.#attempt = null
+    this.#held = null
+    this.#observing = null
+    this.#tell({ type: 'close-election', election })
+    reportEnd(this.#election.close(), { type: 'election-closed', election }, this.#options.world)
+  }
+
+  get #rests(): boolean {
+    return this.#over || this.#closed
+  }
+
+  // ---- what comes of it -------------------------------------------------------------------------------------------
+
+  #create(): Election {
+    const { plan, backend } = this.#options
+    return createElection({
+      name: plan.election,
+      backend,
+      exclusivity: plan.exclusivity,
+      leaseMs: plan.leaseMs,
+      logger: false,
+      candidate: {
+        id: plan.candidate,
+        priority: plan.priority,
+        metadata: { process: plan.process },
+        health: plan.ails ? { check: () => this.#check(), ...HEALTH } : undefined,
+      },
+    })
+  }
+
+  /** Becomes unhealthy one time in ten, and healthy again one time in four. */
+  #check(): void {
+    const { chance, world } = this.#options
+    const wasIll = this.#ill
+    this.#ill = world.afflicts() && chance.chance(this.#ill ? 0.75 : 0.1)
+    if (this.#ill && !wasIll) world.tally('illness')
+    if (this.#ill) throw new Error('the application is ill')
+  }
+
+  #begin(): number {
+    const { candidate, election, exclusivity } = this.#plan
+    const attempt = this.#options.world.nextAttempt()
+    this.#options.world.tally('campaign')
+    this.#tell({ type: 'campaign', attempt, candidate, election, exclusivity })
+    return attempt
+  }
+
+  /** `lost` is called after the loss was reported. */
+  #elected(attempt: number, leadership: Leadership, lost?: () => void): void {
+    const { process, clock, chance } = this.#options
+    if (!process.alive) return
+    const held = new LeadershipInUse(attempt, leadership, this.#options)
+    if (this.#attempt?.number === attempt) this.#held = held
+    held.begin(() => {
+      if (this.#held === held) this.#held = null
+      if (lost !== undefined) lost()
+      else this.#ended(attempt, null)
+    })
+    if (this.#plan.holdsMs !== null && lost === undefined) {
+      clock.setTimer(chance.between(...this.#plan.holdsMs), () => {
+        if (this.#held === held) held.resign()
+      })
+    }
+  }
+
+  /** The campaign is over. `code` null: it was won, and the leadership is over as well. */
+  #ended(attempt: number, code: string | null): void {
+    if (!this.#options.process.alive) return
+    if (code !== null) this.#tell({ type: 'not-elected', attempt, code })
+    if (this.#attempt?.number === attempt) this.#rest()
+  }
+
+  #rest(): void {
+    this.#attempt = null
+    if (this.#plan.campaigns !== null) this.#later(1)
+  }
+
+  #later(part: number): void {
+    const { clock, chance } = this.#options
+    if (this.#rests) return
+    this.#again?.cancel()
+    this.#again = clock.setTimer(chance.between(...this.#plan.restsMs) * part, () => {
+      if (this.#plan.campaigns === 'lead') this.lead()
+      else this.campaign()
+    })
+  }
+
+  async #read(observer: number, signal: AbortSignal): Promise<void> {
+    try {
+      for await (const state of this.#election.observe({ signal })) {
+        this.#tell({ type: 'observed', observer, election: this.#plan.election, state: observed(state) })
+      }
+    } catch (error) {
+      if (codeOf(error) !== 'CLOSED') throw error
+    } finally {
+      this.#tell({ type: 'unobserved', observer })
+    }
+  }
+
+  #tell(told: Told): void {
+    this.#options.world.tell(told)
+  }
+}
+
+function observed(state: ElectionState): ObservedState {
+  switch (state.type) {
+    case 'led': {
+      const { id, token, metadata } = state.leader
+      return { is: 'led', id, token, metadata }
+    }
+    case 'vacant':
+      return { is: 'vacant' }
+    case 'unknown':
+      return { is: 'unknown', reason: String(state.cause) }
+    default:
+      return state satisfies never
+  }
+}

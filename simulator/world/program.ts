@@ -1,0 +1,175 @@
+/** The program of a process: a backend on the simulated seams, and the candidates that use it. */
+import { defineBackend } from '../../src/runtime/define-backend.ts'
+import type { Backend, BackendDriver, BackgroundFailure } from '../../src/contract/backend.ts'
+import { RaftDriver } from '../../src/backends/raft/driver.ts'
+import { MandateError } from '../../src/errors.ts'
+import type { Disk } from '../disk/disk.ts'
+import { storageOn } from '../disk/disk-storage.ts'
+import { driverOver, peersOf, type Seams } from './engines.ts'
+import type { Incarnation } from './incarnation.ts'
+import type { Judge, Told } from '../history/judge.ts'
+import type { Network } from '../network/network.ts'
+import { Place } from './place.ts'
+import type { PlaceWorld } from './place-world.ts'
+import type { Plan, PlacePlan, ProcessPlan } from '../plan/plan.ts'
+import type { ProcessClock } from '../time/process-clock.ts'
+import { Stream } from '../plan/random-streams.ts'
+
+export interface ProgramOptions {
+  readonly plan: Plan
+  readonly machine: ProcessPlan
+  readonly process: Incarnation
+  /** It runs as a peer of release 0.1.0. */
+  readonly isOlder: boolean
+  readonly clock: ProcessClock
+  readonly network: Network
+  /** Only peers have it. */
+  readonly disk: Disk | null
+  readonly judge: Judge
+  readonly world: PlaceWorld
+  readonly tally: (fault: string) => void
+  /** The program cannot go on, because its peer stopped by itself, or its folder was refused for good. */
+  over(why: 'failed' | 'refused'): void
+}
+
+/** An operator gives up after this time. */
+const PATIENCE_LEASES = 20
+/** Failures that no fault explains. */
+const neverDuring = /step of the protocol|delivery|message of peer|onBackgroundFailure/
+
+export class Program {
+  readonly backend: Backend
+  readonly #options: ProgramOptions
+  /** By their index in the plan. */
+  readonly #places = new Map<number, Place>()
+  #driver: BackendDriver | undefined
+  #stopping = false
+
+  constructor(options: ProgramOptions) {
+    const { plan, process, clock } = options
+    this.#options = options
+    const random = new Stream(`${plan.seed} process ${process.process} ${process.run}`)
+    const seams = this.#seams()
+    const { timing } = plan
+    this.backend = defineBackend((env) => (this.#driver = driverOver(seams, env)), {
+      timing,
+      clock,
+      random,
+      defaultCandidateId: process.process,
+      onBackgroundFailure: (failure) => this.#failed(failure),
+    })
+    plan.places.forEach((place, index) => {
+      if (place.process === process.process) this.#places.set(index, this.#place(index, place))
+    })
+  }
+
+  place(index: number): Place | undefined {
+    return this.#places.get(index)
+  }
+
+  /** A candidacy of this process begins. */
+  stands(candidate: string, election: string): void {
+    for (const place of this.#places.values()) {
+      if (place.name.candidate === candidate && place.name.election === election) place.stands()
+    }
+  }
+
+  /** An operator at this process asks for these voters, until it is done or takes too long. */
+  changeMembers(voters: readonly string[]): void {
+    const { plan, clock, tally } = this.#options
+    if (!(this.#driver instanceof RaftDriver) || this.#stopping) return
+    const patience = new AbortController()
+    clock.setTimer(PATIENCE_LEASES * plan.timing.leaseMs, () => patience.abort())
+    const add = Object.fromEntries(voters.map((name) => [name, name]))
+    const remove = peersOf(plan).filter((name) => !voters.includes(name))
+    this.#driver.changeMembers({ add, remove }, { signal: patience.signal }).then(
+      () => tally('changed members'),
+      () => undefined,
+    )
+  }
+
+  start(): void {
+    const { process } = this.#options
+    this.backend.start().then(
+      () => {
+        if (process.alive && !this.#stopping) for (const place of this.#places.values()) place.start()
+      },
+      (error: unknown) => {
+        if (!process.alive || this.#stopping) return
+        const code = error instanceof MandateError ? error.code : String(error)
+        this.#tell({ type: 'refused', code })
+        this.#options.over(code === 'DATA_CORRUPT' ? 'refused' : 'failed')
+      },
+    )
+  }
+
+  /** Stops the program as SIGTERM does. Resolves when everything is closed. */
+  async stop(): Promise<void> {
+    this.#stopping = true
+    const candidates = new Set<string>()
+    for (const [index, place] of this.#places) {
+      place.end()
+      candidates.add(this.#options.plan.places[index]?.candidate ?? '')
+    }
+    for (const candidate of candidates) this.#tell({ type: 'close', candidate })
+    await this.backend.close()
+    for (const candidate of candidates) this.#tell({ type: 'closed', candidate })
+  }
+
+  #place(index: number, plan: PlacePlan): Place {
+    const { process, clock, world, plan: whole } = this.#options
+    const chance = new Stream(`${whole.seed} place ${index} ${process.run}`)
+    return new Place({ plan, process, clock, chance, backend: this.backend, world })
+  }
+
+  #seams(): Seams {
+    const { plan, machine, process, isOlder, clock, network, judge, disk, tally } = this.#options
+    const { process: name, run } = process
+    const { wholeLog } = judge
+    // Messages are the most frequent events, and nearly all of them are reported at once.
+    const act = (tell: () => void): void => {
+      if (process.isHalfWay) process.act(() => process.alive && tell())
+      else if (process.alive) tell()
+    }
+    return {
+      plan,
+      machine,
+      process,
+      isOlder,
+      clock,
+      network,
+      chance: new Stream(`${plan.seed} links ${name} ${run}`),
+      storage:
+        disk &&
+        storageOn(disk, process, {
+          appended: (batch, records) =>
+            this.#tell({ type: 'appended', batch, records: wholeLog.restored(records) }),
+          durable: (batch) => this.#tell({ type: 'durable', batch }),
+          recovered: (incarnation, records) =>
+            this.#tell({ type: 'recovered', incarnation, records: wholeLog.restored(records) }),
+        }),
+      tap: {
+        sent: (to, message) => act(() => judge.sent(network.scheduler.now, name, run, to, message)),
+        received: (from, message) =>
+          act(() => {
+            if (message.kind === 'snapshot-part') tally('snapshot sent')
+            judge.received(network.scheduler.now, name, run, from, message)
+          }),
+        rejected: () => tally('peer turned away'),
+        refused: (peer) => this.#tell({ type: 'evidence', against: peer }),
+      },
+      wholeLog,
+      tell: (told) => this.#tell(told),
+    }
+  }
+
+  #failed({ during, error }: BackgroundFailure): void {
+    if (neverDuring.test(during)) this.#tell({ type: 'failed', during, error })
+    // The peer of this process has stopped for good. A supervisor would restart the program.
+    if (during === 'writing the log' || during === 'a step of the protocol') this.#options.over('failed')
+  }
+
+  #tell(told: Told): void {
+    this.#options.world.tell(told)
+  }
+}

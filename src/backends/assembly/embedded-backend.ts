@@ -1,0 +1,87 @@
+/**
+ * The common part of `raft()`, `paxos()` and `bully()`: sockets, the data folder, and the check that peers belong to
+ * one cluster.
+ */
+import type { Wire } from '../../cluster/wire/wire.ts'
+import { MandateError } from '../../errors.ts'
+import { resolveTiming } from '../../lease/timing.ts'
+import { systemClock } from '../../system/clock.ts'
+import type { BackendEnv, Guarantee } from '../../contract/backend.ts'
+import { defineBackend } from '../../runtime/define-backend.ts'
+import type { EngineOptions } from '../logless/engine.ts'
+import { clusterIdOf } from '../embedded/cluster-id.ts'
+import { absolutePaths } from '../embedded/absolute-paths.ts'
+import { publicStatus } from '../embedded/public-status.ts'
+import type { EmbeddedBackend } from '../embedded/cluster-view.ts'
+import type { EmbeddedDriver } from '../embedded/embedded-driver.ts'
+import type { EmbeddedOptions } from '../embedded/options.ts'
+import { peerEdges, type PeerEdges } from '../embedded/peer-io.ts'
+import { oddDataDir } from '../../input/suspicious-names.ts'
+import { warningOnce } from '../../runtime/option-warnings.ts'
+
+interface Typed {
+  readonly type: string
+}
+
+export interface EngineParts<
+  Name,
+  ToPeer,
+  FromHolder extends Typed,
+  ToHolder extends Typed,
+  G extends Guarantee,
+> {
+  readonly name: Name
+  readonly wire: Wire<ToPeer, FromHolder, ToHolder>
+  createDriver(
+    options: EngineOptions,
+    edges: PeerEdges<ToPeer, FromHolder, ToHolder>,
+    env: BackendEnv,
+  ): EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
+}
+
+/** `options` are checked. */
+export function embeddedBackend<
+  Name extends EmbeddedBackend['engine'],
+  ToPeer,
+  FromHolder extends Typed,
+  ToHolder extends Typed,
+  G extends Guarantee,
+>(
+  options: EmbeddedOptions,
+  { name, wire, createDriver }: EngineParts<Name, ToPeer, FromHolder, ToHolder, G>,
+): EmbeddedBackend<G> & { readonly engine: Name; readonly clusterId: string } {
+  const { self, tokenBase = 0n } = options
+  // The members of a Raft cluster may change, and are noted here.
+  const peers = { ...options.peers }
+  const timing = resolveTiming(options.timing ?? 'default')
+  const engine = wire.engine === 'raft' ? [] : [wire.engine]
+  const { name: cluster, ...id } = clusterIdOf(options.cluster, { engine, peers: options.peers, tokenBase })
+  const ids = Object.keys(peers)
+  if (name !== 'raft' && id.firstAmong(ids)?.length !== ids.length) throw fixedPeers(name)
+  const paths = absolutePaths(options)
+  let driver!: EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
+  const backend = defineBackend<G>(
+    warningOnce(oddDataDir(options.dataDir), (env) => {
+      const edgeEnv = { cluster: id.whole, heartbeatMs: timing.heartbeatMs, env }
+      const edges = peerEdges({ ...options, ...paths, peers }, wire, edgeEnv)
+      const { firstAmong } = id
+      const common = { peers, listed: options.peers, firstAmong, cluster, timing, tokenBase }
+      driver = createDriver(common, edges, env)
+      return driver
+    }),
+    {
+      timing,
+      defaultCandidateId: self,
+      clock: options.clock ?? systemClock({ onClockStep: options.onClockStep ?? 'lose' }),
+      random: options.random,
+      onBackgroundFailure: options.onBackgroundFailure,
+    },
+  )
+  const status = publicStatus(backend, (request) => driver.status(request))
+  return Object.assign(backend, { engine: name, peers, cluster, clusterId: id.option, status })
+}
+
+function fixedPeers(engine: string): MandateError<'UNSUPPORTED'> {
+  const message = `the peers of ${engine} are a fixed list: give \`peers\` as the cluster began, or begin another cluster`
+  return new MandateError('UNSUPPORTED', message, { feature: 'members' })
+}

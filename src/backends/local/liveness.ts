@@ -1,0 +1,133 @@
+/**
+ * Tells which sessions are alive. Each session listens on a Unix socket, which the kernel closes when the process dies.
+ * Other sessions stay connected to it, so they notice the death at once.
+ */
+import { readFileSync, renameSync } from 'node:fs'
+import { connect, createServer } from 'node:net'
+import type { Socket } from 'node:net'
+import { join } from 'node:path'
+import type { Clock } from '../../seams/clock.ts'
+import { allowManyListeners } from '../../waiting/many-listeners.ts'
+import { pause } from '../../waiting/settled.ts'
+import { isFailedRead, type Folder } from './folder.ts'
+
+/** `ending`: the process is dead, and its guard may still have to stop what it started. */
+type Life = 'alive' | 'ending' | 'gone'
+
+/** The pause between the end of a connection and the next attempt. */
+const RETRY_MS = 100
+
+/** Makes the session visible to other processes. `close` ends it, and frees all that it holds. */
+export async function listen(folder: Folder, session: string): Promise<{ close(): Promise<void> }> {
+  const sockets = new Set<Socket>()
+  const server = createServer((socket) => {
+    sockets.add(socket.resume().unref())
+    socket.on('error', () => undefined).on('close', () => sockets.delete(socket))
+    socket.write('.')
+  })
+  // The folder has another name until the socket listens, because a socket that does not listen looks dead.
+  const draft = folder.at('sessions', `.${session}`)
+  folder.make(draft)
+  await new Promise<void>((resolve, reject) => {
+    server.once('error', reject)
+    // `exclusive`: workers of node:cluster would share one socket. `writableAll`: connecting needs the right to write.
+    server.listen({ path: join(draft, 'socket'), exclusive: true, writableAll: true }, resolve)
+  })
+  try {
+    renameSync(draft, folder.at('sessions', session))
+  } catch (error) {
+    server.close()
+    throw error
+  }
+  const close = (): Promise<void> =>
+    new Promise((resolve) => {
+      server.close(() => resolve())
+      for (const socket of sockets) socket.destroy()
+      folder.remove(session)
+    })
+  return { close }
+}
+
+export class Lives {
+  readonly #folder: Folder
+  readonly #clock: Clock
+  readonly #changed: () => void
+  readonly #known = new Map<string, Promise<Life>>()
+  /** Sessions that answered this process, until they are dead. */
+  readonly #answered = new Set<string>()
+  readonly #sockets = new Set<Socket>()
+  readonly #closed = new AbortController()
+
+  /** `changed` is called when a session has ended, or may have. */
+  constructor(folder: Folder, clock: Clock, changed: () => void) {
+    this.#folder = folder
+    this.#clock = clock
+    this.#changed = changed
+    allowManyListeners(this.#closed.signal)
+  }
+
+  of(session: string): Promise<Life> {
+    const life = this.#known.get(session) ?? this.#ask(session)
+    this.#known.set(session, life)
+    return life
+  }
+
+  close(): void {
+    this.#closed.abort()
+    for (const socket of this.#sockets) socket.destroy()
+  }
+
+  #ask(session: string): Promise<Life> {
+    const socket = connect(this.#folder.at('sessions', session, 'socket'))
+    this.#sockets.add(socket.resume().unref())
+    let isDead = false
+    // A connection is refused only if the process is dead. A busy or stopped process accepts it.
+    socket.on('error', ({ code = '' }: NodeJS.ErrnoException) => {
+      isDead = ['ECONNREFUSED', 'ENOENT'].includes(code)
+    })
+    // A session writes on its connections just before it ends. If a connection closes without that, the session may
+    // live.
+    socket.once('data', () => socket.once('end', () => (isDead = true)))
+    return new Promise((resolve) => {
+      socket.once('connect', () => {
+        this.#answered.add(session)
+        resolve('alive')
+      })
+      socket.once('close', () => {
+        this.#sockets.delete(socket)
+        const guardMs = isDead ? this.#guardMsOf(session) : 0
+        // The guard's file could not be read. The session counts as alive until the next check.
+        if (guardMs === undefined) isDead = false
+        if (isDead) this.#answered.delete(session)
+        const life = (guardMs ?? 0) > 0 ? 'ending' : isDead ? 'gone' : 'alive'
+        resolve(life)
+        this.#known.set(session, Promise.resolve(life))
+        if (life === 'gone') this.#changed()
+        // The session is checked again, because the kernel closes the listening socket of a dead process last, and a
+        // process without free descriptors closes each connection.
+        pause(this.#clock, guardMs || RETRY_MS, this.#closed.signal)
+          .then(() => {
+            this.#known.delete(session)
+            try {
+              if (life === 'ending') this.#folder.remove(session)
+            } finally {
+              this.#changed()
+            }
+          })
+          .catch(() => undefined)
+      })
+    })
+  }
+
+  /** How long the guard of a dead process may take, in ms; 0: it has no guard, or its lease is over; undefined: unknown. */
+  #guardMsOf(session: string): number | undefined {
+    try {
+      const leaseMs = Number(readFileSync(this.#folder.at('sessions', session, 'guard'), 'utf8'))
+      if (this.#answered.has(session)) return leaseMs
+      // Without this, a process that waits less than a lease would never win.
+      return this.#clock.wallMs() - this.#folder.renewedAtMs(session) > leaseMs ? 0 : leaseMs
+    } catch (error) {
+      return isFailedRead(error) ? undefined : 0
+    }
+  }
+}

@@ -1,0 +1,99 @@
+/** `mandate bootstrap`: founds a cluster with the replicas that run, although an address may be silent. */
+import { noReplicaAnswers } from '../../backends/raft/view-without-cluster.ts'
+import { setTimeout as pause } from 'node:timers/promises'
+import { askReplicas, orderReplica } from '../../cluster/discovery/ask-replica.ts'
+import { isReady, tooFew } from '../../cluster/discovery/decision.ts'
+import { plansIn, replicasIn, type ClusterPlan, type Located } from '../../cluster/wire/discovery-messages.ts'
+import { credentialsOf } from '../../cluster/tcp/credentials.ts'
+import { lookUpOf } from '../../cluster/tcp/look-up.ts'
+import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
+import { MandateError } from '../../errors.ts'
+import { systemClock } from '../../system/clock.ts'
+import { version } from '../../version.ts'
+import { isEmbedded } from '../config/backends/description.ts'
+import type { CommandContext } from '../config/command.ts'
+import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { print, printJson, tell } from '../terminal/streams.ts'
+
+const LIMIT_MS = 10_000
+const PAUSE_MS = 500
+
+interface Result {
+  readonly founded: boolean
+  /** The voters of the cluster that runs. Null: none does. */
+  readonly members: readonly string[] | null
+  /** Why no cluster was founded. */
+  readonly problem: string | null
+}
+
+export async function bootstrap(context: CommandContext): Promise<number> {
+  const isJson = wantsJson(context)
+  const { replicas, ...result } = await found(context, isJson ? () => undefined : print)
+  const { founded, members, problem } = result
+  if (isJson) {
+    const seen = replicas.map(({ address, replica: { id } }) => ({ id, address }))
+    printJson('bootstrap', version, { ...result, replicas: seen })
+  } else if (founded) print(`founded the cluster of ${members?.join(', ')}`)
+  if (problem !== null) tell(problem)
+  return founded ? exitCode.done : exitCode.negative
+}
+
+export async function found(
+  context: CommandContext,
+  say: (line: string) => unknown,
+): Promise<Result & { readonly replicas: readonly Located[] }> {
+  const description = requireBackend(await resolveConfig(context))
+  if (!isEmbedded(description) || description.discover === undefined) {
+    const message =
+      'only replicas that find each other need it: name them, as in raft://?discover=dns:billing-peers:7401&expect=3'
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'backend' })
+  }
+  const clock = systemClock()
+  const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
+  const lookUp = lookUpOf(description.discover)
+  const look = async () => {
+    const asking = { connector, clock, question: { proposal: null, bootstrap: false } }
+    return askReplicas(await lookUp(), asking)
+  }
+  const view = await look()
+  const replicas = replicasIn(view)
+  const not = (problem: string, members: readonly string[] | null = null) => {
+    return { founded: false, members, problem, replicas }
+  }
+  if (replicas.length === 0) return not(noReplicaAnswers(view))
+  const [running] = plansIn(replicas)
+  if (running !== undefined)
+    return not(`the cluster of ${idsOf(running).join(', ')} runs already`, idsOf(running))
+  for (const { address, replica } of replicas) say(`${replica.id} at ${address} is in no cluster`)
+  const byAge = replicas.toSorted((a, b) => a.replica.startedAt - b.replica.startedAt)
+  const founder = byAge.find(isReady) ?? byAge[0]
+  const expect = founder?.replica.expect ?? 1
+  if (founder === undefined || replicas.length < expect)
+    return not(
+      `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number. Then run \`mandate bootstrap\` if they wait for it`,
+    )
+  await orderReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
+  // A new cluster begins only when the leases of an earlier one are over.
+  let waitMs = 0
+  let seen = replicas
+  for (const since = clock.monotonicMs(); clock.monotonicMs() - since < LIMIT_MS + waitMs;) {
+    await pause(PAUSE_MS)
+    seen = replicasIn(await look())
+    const [plan] = plansIn(seen)
+    if (plan !== undefined) return { founded: true, members: idsOf(plan), problem: null, replicas }
+    const planned = Math.max(0, ...seen.map(({ replica }) => replica.plan?.waitMs ?? 0))
+    if (planned > Math.max(waitMs, LIMIT_MS))
+      tell(`the cluster begins in about ${Math.ceil(planned / 1000)} s, when all earlier leases are over`)
+    waitMs = Math.max(waitMs, planned)
+  }
+  const unable = seen.flatMap(({ replica }) => (replica.isStopping === true ? replica.id : []))
+  const next =
+    unable.length === 0
+      ? 'see `mandate status`'
+      : (tooFew(seen, expect) ??
+        `${unable.join(' and ')} cannot take a vote. Run this again, which leaves such replicas out`)
+  return not(`no cluster after ${Math.round((LIMIT_MS + waitMs) / 1000)} s: ${next}`)
+}
+
+const idsOf = ({ members }: ClusterPlan): readonly string[] => members.map(({ id }) => id)

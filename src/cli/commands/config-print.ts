@@ -1,0 +1,103 @@
+/** `mandate config print`: every setting with its value and its source. Secrets are printed as ***. */
+import { version } from '../../version.ts'
+import type { CommandContext } from '../config/command.ts'
+import { resolveConfig, wantsJson } from '../config/config.ts'
+import type { Resolved, Source } from '../config/config.ts'
+import type { BackendDescription } from '../config/backends/description.ts'
+import { formatDuration } from '../../input/duration.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { misspeltKeys } from '../config/backends/database.ts'
+import { defaultLeaseMs, leaseTimes } from '../config/backends/index.ts'
+import { hidden, hideSecrets, hideSecretsOfUrl, isSecretName, secretVariables } from '../../input/secrets.ts'
+import { settingKeys, settings } from '../config/settings.ts'
+import type { Setting } from '../config/setting.ts'
+import type { SettingKey } from '../config/settings.ts'
+import { print, printJson, tell } from '../terminal/streams.ts'
+import { table } from '../terminal/table.ts'
+
+interface Row {
+  /** Its place in a configuration file. */
+  readonly key: string
+  readonly value: string | null
+  readonly source: Source | 'derived'
+}
+
+export async function configPrint(context: CommandContext): Promise<number> {
+  const resolved = await resolveConfig(context)
+  const rows = rowsOf(resolved, context.env)
+  const { value: backend } = resolved.backend
+  if (backend !== undefined && 'url' in backend) for (const warning of misspeltKeys(backend)) tell(warning)
+  if (wantsJson(context)) printJson('config print', version, { settings: rows })
+  else
+    print(
+      table(
+        ['SETTING', 'VALUE', 'FROM'],
+        rows.map(({ key, value, source }) => [key, value ?? '-', source]),
+      ),
+    )
+  return exitCode.done
+}
+
+function rowsOf(resolved: Resolved, env: CommandContext['env']): readonly Row[] {
+  const { value: backend, source, identity } = resolved.backend
+  const rows: Row[] =
+    backend === undefined
+      ? [{ key: 'backend', value: null, source }]
+      : backendRows(backend, source).map((row) => {
+          const name = row.key.slice('backend.'.length)
+          return {
+            ...row,
+            source: (name === 'self' || name === 'dataDir' ? identity[name] : undefined) ?? source,
+          }
+        })
+  for (const key of settingKeys) rows.push(settingRow(key, resolved))
+  if (backend !== undefined) rows.push(...figureRows(backend, resolved.lease.value))
+  for (const name of secretVariables) {
+    if ((env[name] ?? '') !== '') rows.push({ key: name, value: hidden, source: `variable ${name}` })
+  }
+  return rows
+}
+
+function settingRow<Key extends SettingKey>(key: Key, resolved: Resolved): Row {
+  const setting = settings[key] as Setting<unknown>
+  const { value, source } = resolved[key]
+  const shown = value === undefined ? null : hideSecrets(setting.show(value))
+  return { key: setting.path, value: shown, source }
+}
+
+/** The consequences of the settings for the timing of the backend. */
+function figureRows(backend: BackendDescription, leaseMs = defaultLeaseMs(backend) ?? 0): Row[] {
+  return Object.entries(leaseTimes(backend, leaseMs).figures).map(([name, value]) => ({
+    key: `timing.${name}`,
+    value: name.endsWith('Ms') ? formatDuration(Math.round(value)) : String(Number(value.toPrecision(3))),
+    source: 'derived',
+  }))
+}
+
+/** One row for each value of the description. A list of plain values is one value. */
+function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
+  // In the options of a module, `pfx` and each name that ends in `key` may hold a secret.
+  if (isSecretName(key.split('.').at(-1) ?? '') || /^backend\.options\..*(key|pfx)$/i.test(key))
+    return [{ key, value: hidden, source }]
+  if (key === 'backend.url') return [{ key, value: hideSecretsOfUrl(String(value)), source }]
+  const isLeaf = Array.isArray(value) ? !value.some(isObject) : !isObject(value)
+  if (isLeaf) return [{ key, value: show(key, [value].flat()), source }]
+  return Object.entries(value as BackendDescription).flatMap(([name, child]) =>
+    backendRows(child, source, `${key}.${name}`),
+  )
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && value !== null
+}
+
+function show(key: string, values: readonly unknown[]): string {
+  if (key.endsWith('Ms')) return values.map((ms) => formatDuration(Number(ms))).join('-')
+  if (!key.startsWith('backend.options.')) return hideSecrets(values.join(','))
+  const texts = values.map(String)
+  const list = texts.map((text) => (isUrl(text) ? hideSecretsOfUrl(text) : text)).join(',')
+  // YAML also splits a list at a comma within a password. So only whole URLs are safe one by one.
+  return texts.every(isUrl) ? list : hideSecrets(list)
+}
+
+const isUrl = (text: string): boolean => /^[\w+.-]+:\/\//.test(text)

@@ -1,0 +1,82 @@
+import { once } from 'node:events'
+import { createServer, type AddressInfo, type Socket } from 'node:net'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import type { BackgroundFailure } from '../../../contract/backend.ts'
+import { memory, memorySpace } from '../../../backends/memory.ts'
+import { createElection } from '../../../election/election.ts'
+import { MandateError } from '../../../errors.ts'
+import { elects, storeChecks, versionCheck } from './backend.ts'
+import { TEST_ELECTION } from './test-election.ts'
+
+/** The messages AuthenticationOk and ReadyForQuery of PostgreSQL. */
+const LOGGED_IN = Buffer.from('5200000008000000005a0000000549', 'hex')
+
+it('does not wait beyond its time limit for the facts of a store', async () => {
+  const server = createServer()
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const limit = new AbortController()
+  const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(limit.signal)
+  onTestFinished(() => limits.mockRestore())
+  const url = `postgres://app@127.0.0.1:${(server.address() as AddressInfo).port}/app`
+  const checks = storeChecks({ type: 'postgres', url })
+  const [socket] = (await once(server, 'connection')) as [Socket]
+  socket
+    .on('error', () => undefined)
+    .once('data', () => socket.once('data', () => limit.abort()).write(LOGGED_IN))
+  expect(await checks).toEqual([])
+  socket.destroy()
+  server.close()
+})
+
+it('a release that was refused is a problem', async () => {
+  const error = new MandateError('FORBIDDEN', 'no update', { reason: 'no update' })
+  const failure: BackgroundFailure = { during: `release of election '${TEST_ELECTION}'`, error }
+  const check = await elects(memory({ space: memorySpace() }), undefined, '', () => failure)
+  expect(check).toMatchObject({ ok: false, found: expect.stringContaining('no update') })
+})
+
+it('shows the warning of a store that elects all the same', async () => {
+  const failure = { during: 'listening', error: new Error('behind a pooler') }
+  const check = await elects(memory({ space: memorySpace() }), undefined, '', () => failure)
+  expect(check).toMatchObject({ ok: true, found: expect.stringContaining('behind a pooler') })
+})
+
+it('waits for the lease of an earlier test election', async () => {
+  const space = memorySpace()
+  const earlier = createElection({ name: TEST_ELECTION, backend: memory({ space }), candidate: { id: 'a' } })
+  await earlier.campaign()
+  const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
+  onTestFinished(() => limits.mockRestore())
+  const checking = elects(memory({ space }), undefined, '', () => undefined)
+  // One limit for each campaign, and one for the question between them.
+  await expect.poll(() => limits.mock.calls, { timeout: 30_000 }).toHaveLength(3)
+  await earlier.close()
+  expect(await checking).toMatchObject({ ok: true })
+})
+
+it.each([
+  ['etcd', ['3.3.25', '3.4.3', '3.4.30', '3.5.1', '3.5.12'], ['3.4.31', '3.5.13', '3.5.20', '3.6.0']],
+  ['postgres', ['9.6.24', '12.3'], ['13.0', '15.8 (Debian 15.8-0+deb12u1)']],
+  ['mysql', ['5.5.62', '5.7.20'], ['8.0.33', '10.11.18-MariaDB', '5.5.5-10.6.4-MariaDB']],
+])('tells the versions of %s that are too old', (store, old, recent) => {
+  expect([...old, ...recent].filter((told) => !versionCheck(store, told).ok)).toEqual(old)
+})
+
+it('waits for a store that lets nobody win after its start', async () => {
+  const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
+  onTestFinished(() => limits.mockRestore())
+  const failure = { during: 'waiting for a lease to end', error: new Error('just started') }
+  expect(await elects(memory({ space: memorySpace() }), undefined, '', () => failure)).toMatchObject({
+    ok: true,
+  })
+})
+
+it.each([
+  ['etcd denies it', 'mandate doctor NAME'],
+  [`no right to ${TEST_ELECTION}`, 'mandate doctor NAME'],
+  ['no right to the table', 'give these credentials the rights'],
+])('answers the refusal "%s" with "%s"', async (reason, fix) => {
+  const backend = memory({ space: memorySpace() })
+  backend.share = () => Promise.reject(new MandateError('FORBIDDEN', reason, { reason }))
+  expect((await elects(backend, undefined, '', () => undefined)).fix).toContain(fix)
+})

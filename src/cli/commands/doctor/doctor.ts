@@ -1,0 +1,124 @@
+/** `mandate doctor [NAME]`: what is wrong with this machine and its backend, and what to do. */
+import type { BackgroundFailure } from '../../../contract/backend.ts'
+import { timingPresets } from '../../../lease/timing.ts'
+import { printable } from '../../../input/control-characters.ts'
+import { version } from '../../../version.ts'
+import type { CommandContext } from '../../config/command.ts'
+import { backendFrom } from '../../config/backends/index.ts'
+import { isEmbedded } from '../../config/backends/description.ts'
+import type { BackendDescription } from '../../config/backends/description.ts'
+import { MODULE_LIMIT_MS } from '../../config/backends/module.ts'
+import { requireBackend, resolveConfig, wantsJson, type Resolved } from '../../config/config.ts'
+import { checkElectionName } from '../../config/election-name.ts'
+import { exitCode } from '../../terminal/exit-codes.ts'
+import { hasStatus } from '../../diagnosis/quorum-watch.ts'
+import { readable } from '../../terminal/error-text.ts'
+import { askedServers, tellMistake } from '../../diagnosis/read-only-backend.ts'
+import { checkTimes } from '../run/times.ts'
+import { hideSecrets } from '../../../input/secrets.ts'
+import { print, printJson, tell } from '../../terminal/streams.ts'
+import { table } from '../../terminal/table.ts'
+import { clusterChecks, elects, storeChecks } from './backend.ts'
+import { certificates } from './certificates.ts'
+import { failed, good } from '../../diagnosis/check.ts'
+import type { Check } from '../../diagnosis/check.ts'
+import { endpoints } from './endpoints.ts'
+import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
+import { electionToRead, forDoctor, termsOf, type Terms } from './test-election.ts'
+
+const REFUSED_TERMS_FIX =
+  'give candidates another lease or mode; `mandate config print` shows where they are set'
+
+export async function doctor(context: CommandContext): Promise<number> {
+  const [name] = context.operands
+  if (name !== undefined) checkElectionName(name)
+  const resolved = await resolveConfig(context)
+  const description = requireBackend(resolved)
+  const found = await Promise.all([
+    clock(),
+    descriptors(),
+    certificates(description),
+    storeChecks(description),
+    endpoints(description),
+    backendChecks(context, description, name, termsOf(resolved, description)),
+  ])
+  // A check may quote the error of another program.
+  const checks = [drained(context.env), ...found.flat(), timesOfRun(resolved, description)]
+    .filter((check) => check !== undefined)
+    .map((check) => ({ ...check, found: hideSecrets(check.found) }))
+  const ok = checks.every((check) => check.ok)
+  if (wantsJson(context)) printJson('doctor', version, { at: Date.now(), ok, checks })
+  else printChecks(checks)
+  return ok ? exitCode.done : exitCode.negative
+}
+
+/** Only a warning, because the settings may be those of `serve` or `peer`. */
+function timesOfRun(resolved: Resolved, description: BackendDescription): Check | undefined {
+  try {
+    checkTimes(resolved, description)
+    return undefined
+  } catch (error) {
+    return good('run', `warning: \`mandate run\` refuses these settings\n${readable(error)}`)
+  }
+}
+
+/** A Role or SQL statements stand below the table, so that they can be copied. */
+function printChecks(checks: readonly Check[]): void {
+  const rows = checks.map(({ name, ok, found, fix }) => [
+    ...[name, ok ? 'ok' : 'PROBLEM'],
+    ...[found.split('\n')[0] ?? '', fix ?? ''],
+  ])
+  print(table(['CHECK', 'RESULT', 'FOUND', 'FIX'], rows))
+  for (const line of checks.flatMap(({ found }) => found.split('\n').slice(1))) print(`  ${printable(line)}`)
+}
+
+async function backendChecks(
+  context: CommandContext,
+  description: BackendDescription,
+  name: string | undefined,
+  terms: Terms,
+): Promise<readonly Check[]> {
+  try {
+    const client = forDoctor(description)
+    let last: BackgroundFailure | undefined
+    const onBackgroundFailure = (failure: BackgroundFailure): void => tellMistake((last = failure))
+    const backend = await backendFrom(client, {
+      onBackgroundFailure,
+      warn: tell,
+      leaseMs: terms.leaseMs,
+      moduleLimitMs: MODULE_LIMIT_MS,
+    })
+    try {
+      const { heartbeatMs } = { ...timingPresets.default, ...backend.timing }
+      // Before the test election, whose end closes the connections.
+      const ofCluster =
+        isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : undefined
+      const checks = [
+        await elects(
+          backend,
+          name ?? electionToRead(description),
+          await askedServers(context),
+          () => last,
+          terms,
+        ).catch((error: unknown) => failed('settings', error, REFUSED_TERMS_FIX)),
+        ...(ofCluster?.checks ?? []),
+      ]
+      const dataDir = isEmbedded(description) ? description.dataDir : undefined
+      if (dataDir === undefined) return checks
+      const peer =
+        isEmbedded(description) && description.discover === undefined ? description.self : undefined
+      // The id of an unnamed cluster begins with `~`. The log leaves that out.
+      const cluster = String(Reflect.get(backend, 'clusterId')).replace(/^~/, '')
+      const disk = [
+        await diskSpace(dataDir),
+        await fsyncTime(dataDir, heartbeatMs),
+        await storedLog(dataDir, peer === undefined ? undefined : { cluster, peer }, ofCluster?.running),
+      ]
+      return [...checks, ...disk.filter((check) => check !== undefined)]
+    } finally {
+      await backend.close()
+    }
+  } catch (error) {
+    return [failed('settings', error)]
+  }
+}

@@ -1,0 +1,193 @@
+/** Checks of this machine. */
+import { existsSync } from 'node:fs'
+import { access, constants, mkdtemp, open, readdir, readFile, rm, statfs } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { flush } from '../../../system/files/flush.ts'
+import { durableFile } from '../../../cluster/log/durable-file.ts'
+import { missingBytes, readMark } from '../../../cluster/log/durable-mark.ts'
+import { foreignFolder, type FolderOwner } from '../../../cluster/log/foreign-folder.ts'
+import { readLog } from '../../../cluster/log/log-recovery.ts'
+import { checkNoReplicaIn, readReplicaFile } from '../../../cluster/log/replica-folder.ts'
+import { readMemos } from '../../../cluster/wire/memos.ts'
+import { isMandateError, messageOf } from '../../../errors.ts'
+import { drainFolder, isMachineDrained } from '../../../system/drain-folder.ts'
+import type { Environment } from '../../config/config.ts'
+import { bad, failed, good } from '../../diagnosis/check.ts'
+import type { Check } from '../../diagnosis/check.ts'
+
+/** Slewing moves a clock by at most 0.5 ms a second. */
+const CLOCK_STEP_MS = 5
+const WATCH_MS = 1000
+const READINGS = 20
+const lostDisk = 'check the disk; see "A lost disk" in docs/raft.md'
+/** Each connection takes one, and a process may have thousands of clients. */
+const DESCRIPTORS_MIN = 1024
+/** For a log at its default limit, while it is replaced by a snapshot. */
+const FREE_MIN_MIB = 512
+const WRITES = 20
+
+/** Whether another program sets the wall clock while this one looks. */
+export async function clock(): Promise<Check> {
+  const before = clockOffsetMs()
+  await pause(WATCH_MS)
+  const movedMs = Math.round(clockOffsetMs() - before)
+  if (Math.abs(movedMs) <= CLOCK_STEP_MS) return good('clock', 'it runs evenly')
+  const fix = 'let one time service set the clock, in small steps: a jump forward ends leaderships'
+  return bad('clock', `it was set by ${movedMs} ms within a second`, fix)
+}
+
+/** By how much the wall clock is ahead of the steady one. A pause between two readings must not look like a step. */
+export function clockOffsetMs(wallMs = () => Date.now(), steadyMs = () => performance.now()): number {
+  let best = { offsetMs: 0, tookMs: Infinity }
+  for (let reading = 0; reading < READINGS; reading++) {
+    const startMs = steadyMs()
+    const offsetMs = wallMs() - startMs
+    const tookMs = steadyMs() - startMs
+    if (tookMs < best.tookMs) best = { offsetMs, tookMs }
+  }
+  return best.offsetMs
+}
+
+export async function descriptors(): Promise<Check | undefined> {
+  // Only Linux has this file.
+  const limits = await readFile('/proc/self/limits', 'utf8').catch(() => '')
+  const limit = /^Max open files\s+(\d+)/m.exec(limits)?.[1]
+  if (limit === undefined) return undefined
+  const found = `a process may open ${limit} files`
+  if (Number(limit) >= DESCRIPTORS_MIN) return good('descriptors', found)
+  return bad('descriptors', found, 'raise the limit to 4096 or more: ulimit -n, or LimitNOFILE= in a unit')
+}
+
+export function drained(env: Environment): Check {
+  try {
+    if (!isMachineDrained(drainFolder(env))) return good('drain', 'this machine is not drained')
+  } catch (error) {
+    const fix = isMandateError(error)
+      ? 'set MANDATE_DRAIN_FOLDER to an absolute path, here and for every candidate'
+      : 'let this user, and that of every candidate, enter the folders above that one'
+    return failed('drain', error, fix)
+  }
+  return bad('drain', 'this machine is drained, so its candidates wait', 'when you are done: mandate undrain')
+}
+
+export async function diskSpace(dataDir: string): Promise<Check> {
+  const { bavail, bsize } = await statfs(existing(dataDir))
+  const freeMib = Math.floor((bavail * bsize) / 1024 / 1024)
+  const found = `${freeMib} MiB are free for ${dataDir}`
+  if (freeMib >= FREE_MIN_MIB) return good('disk', found)
+  return bad('disk', found, `free ${FREE_MIN_MIB} MiB or more: a peer stops when its disk is full`)
+}
+
+/**
+ * Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. `owner` is absent for a
+ * replica with `discover`.
+ */
+export async function storedLog(
+  dataDir: string,
+  owner?: FolderOwner,
+  running: readonly string[] = [],
+): Promise<Check | undefined> {
+  let hadLog = false
+  try {
+    if (owner === undefined) hadLog = readReplicaFile(dataDir)?.hasLog === true
+    else checkNoReplicaIn(dataDir)
+  } catch (error) {
+    return failed('data', error)
+  }
+  // A replica with `discover` has a folder for the log of its cluster.
+  const names = await readdir(dataDir).catch((error: unknown) =>
+    (error as NodeJS.ErrnoException).code === 'EACCES' ? undefined : [],
+  )
+  if (names === undefined)
+    return bad('data', `${dataDir} cannot be read (EACCES)`, 'run this as the user of the peer')
+  const logs = ['', ...names.filter((name) => name.startsWith('cluster-'))].map((name) =>
+    join(dataDir, name, 'log'),
+  )
+  const path = logs.find((each) => existsSync(each) || readMark(each) !== undefined) ?? ''
+  if (path === '' && owner !== undefined && running.includes(owner.peer)) {
+    const fix = 'give the folder with which that peer was started; if it was deleted, restart the peer'
+    return bad('data', `${dataDir} has no log, although peer '${owner.peer}' runs`, fix)
+  }
+  if (path === '' && hadLog) return bad('data', `the log in ${dataDir} was deleted`, lostDisk)
+  if (path === '')
+    return good('data', `${dataDir} has no log: that is right only before the first start of its peer`)
+  const mark = readMark(path)
+  if (mark !== undefined && !existsSync(path)) return bad('data', `${path} was deleted`, lostDisk)
+  const file = await open(path).catch(() => undefined)
+  if (file === undefined) return undefined
+  try {
+    const contents = await readLog(file.fd, path)
+    // A peer that runs may have compacted its log since the mark was read.
+    const missing = Math.min(missingBytes(mark, contents), missingBytes(readMark(path), contents))
+    if (missing > 0) return bad('data', `${path} was cut back: its last ${missing} bytes are lost`, lostDisk)
+    const [first] = contents.records
+    if (first?.type !== 'identity') return bad('data', `${path} is not the log of a peer`, lostDisk)
+    if (owner !== undefined && (first.peer !== owner.peer || first.cluster !== owner.cluster))
+      return failed('data', foreignFolder(dataDir, first, owner))
+    return damagedMemos(join(dirname(path), 'memos')) ?? good('data', `${path} is intact`)
+  } catch (error) {
+    return failed('data', error)
+  } finally {
+    await file.close()
+  }
+}
+
+function damagedMemos(path: string): Check | undefined {
+  try {
+    readMemos(durableFile(path))
+    return undefined
+  } catch (error) {
+    const fix = 'check the disk; you may delete the file, or the next tick of a schedule replaces it'
+    return bad('data', `${path} cannot be read: ${messageOf(error)}`, fix)
+  }
+}
+
+/** A peer answers after its write is durable, so a heartbeat must be longer. */
+export async function fsyncTime(dataDir: string, heartbeatMs: number): Promise<Check> {
+  let durations: readonly number[]
+  try {
+    // After one start with sudo the log belongs to root.
+    const log = join(dataDir, 'log')
+    if (existsSync(log)) await access(log, constants.R_OK | constants.W_OK)
+    durations = await timeWrites(existing(dataDir))
+  } catch (error) {
+    const isFull = (error as NodeJS.ErrnoException).code === 'ENOSPC'
+    return failed(
+      'fsync',
+      error,
+      isFull ? 'free some space' : `let this user write to ${dataDir} and its files`,
+    )
+  }
+  const medianMs = durations.toSorted((a, b) => a - b)[WRITES / 2] ?? 0
+  const longest = Math.max(...durations).toFixed(1)
+  const found = `a write takes ${medianMs.toFixed(1)} ms, ${longest} ms at most; the heartbeat is ${heartbeatMs} ms`
+  if (medianMs < heartbeatMs / 2) return good('fsync', found)
+  return bad('fsync', found, 'use a faster disk, or timing=calm on all peers')
+}
+
+async function timeWrites(folder: string): Promise<readonly number[]> {
+  const own = await mkdtemp(join(folder, '.mandate-doctor-'))
+  try {
+    const file = await open(join(own, 'log'), 'w')
+    try {
+      const durations: number[] = []
+      while (durations.length < WRITES) {
+        const startMs = performance.now()
+        await file.write(Buffer.alloc(512))
+        await flush(file, 'datasync')
+        durations.push(performance.now() - startMs)
+      }
+      return durations
+    } finally {
+      await file.close()
+    }
+  } finally {
+    await rm(own, { recursive: true, force: true })
+  }
+}
+
+/** The folder itself, or the one in which it will be created. */
+function existing(path: string): string {
+  return existsSync(path) ? path : existing(dirname(path))
+}

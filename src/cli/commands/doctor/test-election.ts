@@ -1,0 +1,41 @@
+import { existsSync } from 'node:fs'
+import type { ElectionOptions } from '../../../election/options.ts'
+import { CLIENT_LEASE_MAX_MS } from '../../../lease/timing-rules.ts'
+import { asClient, isEmbedded } from '../../config/backends/description.ts'
+import type { BackendDescription } from '../../config/backends/description.ts'
+import type { Resolved } from '../../config/config.ts'
+
+export const TEST_ELECTION = 'mandate-doctor'
+
+export type Terms = Pick<ElectionOptions, 'leaseMs' | 'exclusivity'>
+
+/** The lease and the mode that the user has set. A backend that refuses them to the job refuses the test, too. */
+export function termsOf({ lease, exclusivity }: Resolved, description: BackendDescription): Terms {
+  const isListedPeer =
+    isEmbedded(description) && description.self !== undefined && description.discover === undefined
+  return {
+    // The test campaigns as a client, and the limit for clients does not apply to such a peer.
+    leaseMs:
+      isListedPeer && lease.value !== undefined ? Math.min(lease.value, CLIENT_LEASE_MAX_MS) : lease.value,
+    exclusivity: exclusivity.source === 'default' ? undefined : exclusivity.value,
+  }
+}
+
+/** The backend without what a test election must not touch, such as the label of the leader's pod. */
+export function forDoctor(description: BackendDescription): BackendDescription {
+  if (description.type !== 'kubernetes') return asClient(description)
+  const { leaderLabel: _label, pod: _pod, events: _events, ...quiet } = description
+  return quiet
+}
+
+/** The election to read, where winning one would disturb the job. */
+export function electionToRead(
+  description: BackendDescription,
+  isRoot = process.geteuid?.() === 0,
+): string | undefined {
+  // All elections share this Lease.
+  if (description.type === 'kubernetes') return description.lease
+  if (description.type !== 'local' || !isRoot) return undefined
+  // A folder that root creates would lock the job's user out.
+  return existsSync(decodeURIComponent(new URL(description.url).pathname)) ? undefined : TEST_ELECTION
+}

@@ -1,0 +1,129 @@
+/**
+ * `mandate drain` and `mandate undrain`: no candidate of this machine leads in between. The candidates look for a folder
+ * (`system/drain-folder.ts`), so this works with every backend, and for processes that start later.
+ */
+import { setTimeout as pause } from 'node:timers/promises'
+import { MandateError } from '../../errors.ts'
+import {
+  closedParents,
+  drainFolder,
+  drainMachine,
+  isMachineDrained,
+  NOTICE_MS,
+  stillLed,
+  undrainMachine,
+} from '../../system/drain-folder.ts'
+import type { StillLed } from '../../system/drain-folder.ts'
+import { version } from '../../version.ts'
+import type { CommandContext } from '../config/command.ts'
+import { resolveConfig, wantsJson } from '../config/config.ts'
+import { formatDuration } from '../../input/duration.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { Interrupted, interruption } from '../terminal/interruption.ts'
+import { print, printJson, tell } from '../terminal/streams.ts'
+
+const DEFAULT_WAIT_MS = 60_000
+const PAUSE_MS = 100
+
+export async function drain(context: CommandContext): Promise<number> {
+  const { signal, dispose } = interruption()
+  return drainUnless(signal, context).finally(dispose)
+}
+
+async function drainUnless(signal: AbortSignal, context: CommandContext): Promise<number> {
+  const folder = folderOf(context)
+  const waitMs = await waitOf(context)
+  withRights(folder, () => drainMachine(folder))
+  const closed = closedParents(folder)
+  if (closed.length > 0)
+    tell(
+      `candidates of other users may go on leading, because they cannot enter ${closed.join(', ')}: chmod o+x`,
+    )
+  const left = await untilNothingLeads(folder, waitMs, signal)
+  if (left instanceof Interrupted) {
+    tell(`${left.message}: this machine stays drained until \`mandate undrain\``)
+    return left.exitCode
+  }
+  if (left === 'undrained') {
+    tell('`mandate undrain` was called meanwhile: the candidates of this machine may lead again')
+    return exitCode.notElected
+  }
+  const elections = left.flatMap((process) => process.elections)
+  if (wantsJson(context))
+    printJson('drain', version, {
+      at: Date.now(),
+      folder,
+      outcome: left.length === 0 ? 'done' : 'late',
+      left,
+    })
+  if (left.length > 0) {
+    const where = left.map(({ pid, host }) => `process ${pid} on ${host}`).join(', ')
+    tell(
+      `after ${formatDuration(waitMs)} this machine still leads ${elections.join(', ') || 'something'} (${where})`,
+    )
+    return exitCode.notElected
+  }
+  if (!wantsJson(context)) print('drained: nothing on this machine leads until `mandate undrain`')
+  return exitCode.done
+}
+
+export async function undrain(context: CommandContext): Promise<number> {
+  const folder = folderOf(context)
+  const wasDrained = withRights(folder, () => undrainMachine(folder))
+  if (wantsJson(context)) printJson('undrain', version, { at: Date.now(), folder, wasDrained })
+  else
+    print(
+      wasDrained ? 'undrained: candidates of this machine may lead again' : 'this machine was not drained',
+    )
+  return exitCode.done
+}
+
+function folderOf({ flags, env }: CommandContext): string {
+  const flag = flags['drainFolder']
+  return drainFolder(typeof flag === 'string' ? { MANDATE_DRAIN_FOLDER: flag } : env)
+}
+
+async function waitOf(context: CommandContext): Promise<number> {
+  const { value, source } = (await resolveConfig(context)).wait
+  // In a file, `wait` is a setting of `run`.
+  return source.startsWith('file') || value === undefined ? DEFAULT_WAIT_MS : value
+}
+
+const otherFolder = 'set MANDATE_DRAIN_FOLDER to another folder, for this command and for every candidate'
+const asRoot = `run this as root, or ${otherFolder}`
+const fixes: Readonly<Record<string, string>> = {
+  EACCES: asRoot,
+  EPERM: asRoot,
+  ENOTEMPTY: 'it holds files that are not of `mandate drain`: move them, or name the folder that it created',
+}
+
+/** @throws INVALID_OPTIONS */
+function withRights<T>(folder: string, action: () => T): T {
+  try {
+    return action()
+  } catch (cause) {
+    const fix = fixes[(cause as NodeJS.ErrnoException).code ?? ''] ?? otherFolder
+    const message = `the folder ${folder} cannot be changed: ${fix}`
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'drain-folder', value: folder }, { cause })
+  }
+}
+
+/** Gives what still leads when the time is over, or what ended the command before. */
+async function untilNothingLeads(
+  folder: string,
+  waitMs: number,
+  signal: AbortSignal,
+): Promise<readonly StillLed[] | Interrupted | 'undrained'> {
+  const startMs = performance.now()
+  let left: readonly StillLed[] = []
+  for (;;) {
+    if (!isMachineDrained(folder)) return 'undrained'
+    left = stillLed(folder, left)
+    const passedMs = performance.now() - startMs
+    // A process that has not looked for the drain yet may still lead until then.
+    if (left.length === 0 && passedMs > NOTICE_MS) return left
+    if (left.length > 0 && passedMs > waitMs) return left
+    await pause(PAUSE_MS)
+    if (signal.aborted) return signal.reason as Interrupted
+  }
+}

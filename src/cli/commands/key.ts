@@ -1,0 +1,32 @@
+/** `mandate key ROLE`: a key for a process that is not a peer, made of the secret of the cluster. */
+import { resolve } from 'node:path'
+import { limitedKey } from '../../cluster/tcp/credentials.ts'
+import { MandateError } from '../../errors.ts'
+import { roles } from '../../seams/connector.ts'
+import type { CommandContext } from '../config/command.ts'
+import { isContent, NOT_A_PATH } from '../../input/inline-secret.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { print } from '../terminal/streams.ts'
+
+export async function key({ operands, flags, env, cwd }: CommandContext): Promise<number> {
+  const [given = ''] = operands
+  const role = roles.find((each) => each === given)
+  if (role === undefined || role === 'peer') {
+    const message = `'${given}' is not a role of a client: write observer, candidate or operator. Peers need the secret itself.`
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'role', value: given })
+  }
+  const { name = env['MANDATE_NAME'] ?? '', secretFile = env['MANDATE_SECRET_FILE'] || undefined } = flags
+  if (typeof secretFile !== 'string') {
+    throw new MandateError(
+      'INVALID_OPTIONS',
+      'Name the file with the secret of the cluster: --secret-file secret',
+      {
+        option: 'secret-file',
+      },
+    )
+  }
+  if (isContent(secretFile, cwd))
+    throw new MandateError('INVALID_OPTIONS', `--secret-file ${NOT_A_PATH}`, { option: 'secret-file' })
+  print(limitedKey(resolve(cwd, secretFile), role, String(name)))
+  return exitCode.done
+}

@@ -1,0 +1,123 @@
+/** The Deployment, with the program under `mandate run` or beside `mandate serve`. */
+import { yamlName } from '../../../backends/kubernetes/role.ts'
+import type { ManifestPlan } from './plan.ts'
+
+export function deployment(plan: ManifestPlan): string {
+  const { namespace, replicas } = plan
+  const name = yamlName(plan.name)
+  return `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name}, namespace: ${yamlName(namespace)}, labels: { app: ${name} } }
+spec:
+  replicas: ${replicas}
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec:
+      serviceAccountName: ${plan.name}-election
+      # Longer than the program's grace and the 7 s that resigning may take.
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        # A number, because the kubelet cannot check the name that an image may give.
+        runAsUser: 65532
+        runAsGroup: 65532
+        seccompProfile: { type: RuntimeDefault }
+      volumes:
+        # The root file systems are read-only.
+        - { name: tmp, emptyDir: {} }
+${plan.shape === 'run' ? runContainers(plan) : sidecarContainers(plan)}
+`
+}
+
+function runContainers(plan: ManifestPlan): string {
+  const { name, image, command, preset, probes } = plan
+  // The default grace of `run` is as long as the lease of this preset.
+  const grace = preset === 'fast' ? ['--grace', '200ms'] : []
+  const http = probes ? ['--http', ':4040'] : []
+  const args = ['run', name, ...http, ...grace, '--', ...command.map(keepDollars)].map(quoted).join(', ')
+  return `      containers:
+        - name: ${yamlName(name)}
+          # Holds your program and mandate: see docs/kubernetes.md.
+          image: ${yamlName(image)}
+          # The first process of the container: it passes signals on, and collects orphans.
+          command: ['mandate']
+          args: [${args}]
+          env:
+${candidateEnv(plan)}
+${probes ? `${tokenEnv(plan)}\n${readiness}\n` : ''}${programMounts}
+${hardening}`
+}
+
+function sidecarContainers(plan: ManifestPlan): string {
+  const { name, image, mandateImage } = plan
+  return `      # A sidecar that starts before the program and stops after it (Kubernetes 1.29).
+      initContainers:
+        - name: mandate
+          image: ${yamlName(mandateImage)}
+          restartPolicy: Always
+          args: ['serve', '${name}', '--http', ':4040']
+          env:
+${candidateEnv(plan)}
+${tokenEnv(plan)}
+${readiness}
+          livenessProbe: { httpGet: { path: /livez, port: election }, periodSeconds: 10, failureThreshold: 3 }
+          resources:
+            requests: { cpu: 10m, memory: 64Mi }
+            limits: { memory: 192Mi }
+${hardening}
+      containers:
+        - name: ${name === 'mandate' ? 'program' : yamlName(name)}
+          # Asks http://127.0.0.1:4040/leader, with the token, before it does what only the leader does.
+          # Its root file system is read-only but for /tmp: mount an emptyDir where else it writes.
+          image: ${yamlName(image)}
+          env:
+${tokenEnv(plan)}
+${programMounts}
+${hardening}`
+}
+
+function candidateEnv({ namespace, preset, name, service, events }: ManifestPlan): string {
+  const keys = [
+    ...(preset === 'default' ? [] : [`preset=${preset}`]),
+    ...(service ? [`leader-label=mandate.dev/leader=${name}`] : []),
+    ...(events ? ['events=true'] : []),
+  ]
+  const url = `k8s://${namespace}${keys.length === 0 ? '' : `?${keys.join('&')}`}`
+  return `            - name: MANDATE_BACKEND
+              value: '${url}'
+            - { name: MANDATE_LOG_FORMAT, value: json }
+            - { name: MANDATE_CANDIDATE_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }`
+}
+
+function tokenEnv({ name, namespace }: ManifestPlan): string {
+  return `            # kubectl create secret generic -n ${namespace} ${name}-election-http --from-literal=token="$(openssl rand -hex 32)"
+            - name: MANDATE_HTTP_TOKEN
+              valueFrom: { secretKeyRef: { name: ${name}-election-http, key: token } }`
+}
+
+const readiness = `          ports:
+            - { name: election, containerPort: 4040 }
+          # Probes need no token. Readiness never depends on who leads, or a rolling update would wait for itself.
+          readinessProbe: { httpGet: { path: /readyz, port: election }, periodSeconds: 5 }`
+
+const programMounts = `          volumeMounts:
+            - { name: tmp, mountPath: /tmp }`
+
+const hardening = `          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: ['ALL'] }`
+
+/** In single quotes of YAML, only the quote itself is special. */
+function quoted(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`
+}
+
+/** Kubernetes reads `$$` as `$`. The forms `$$(NAME)`, `$$NAME` and `$$$$` are already written for Kubernetes, and stay. */
+function keepDollars(word: string): string {
+  return word.replaceAll(/(?<!\$)\$\$(?![$({\w])/g, (dollars) => dollars + dollars)
+}

@@ -1,0 +1,162 @@
+import { existsSync, readFileSync, readdirSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { kustomizationFor, objectsFor } from './documents.ts'
+import { isForShell, planOf } from './manifests.ts'
+
+const deployed = fileURLToPath(new URL('../../../../deploy', import.meta.url))
+const asked = (flags: Record<string, string | boolean> = {}, name = 'billing') =>
+  planOf({ flags, operands: [name], wrapped: [], env: {}, cwd: '/', inbox: undefined })
+
+/** The options with which `deploy/` was written. A change at either place shows in the other. */
+const folders = {
+  run: { probes: true, service: true, events: true, 'flow-schema': true },
+  sidecar: { service: true, events: true, 'flow-schema': true, sidecar: true },
+}
+
+describe('deploy/kubernetes', () => {
+  it.each(Object.entries(folders))('%s is what the command prints', (folder, given) => {
+    const flags = Object.fromEntries(
+      Object.entries(given).map(([flag, value]) => [flag === 'flow-schema' ? 'flowSchema' : flag, value]),
+    )
+    const plan = asked(flags)
+    const files = [...objectsFor(plan), kustomizationFor(plan)]
+    const path = `${deployed}/kubernetes/${folder}`
+    expect(readdirSync(path).toSorted()).toEqual(files.map(({ file }) => file).toSorted())
+    for (const { file, text } of files) expect(readFileSync(`${path}/${file}`, 'utf8'), file).toBe(text)
+  })
+})
+
+describe('the objects', () => {
+  const objects = (flags: Record<string, string | boolean>) =>
+    objectsFor(asked(flags)).map(({ text }) => parse(text) as Record<string, never>)
+
+  it('name the election, the namespace and each other', () => {
+    const all = objects({
+      namespace: 'jobs',
+      image: 'r.example:5000/billing:1.4',
+      replicas: '3',
+      preset: 'fast',
+    })
+    expect(all.map(({ kind }) => kind)).toEqual(['ServiceAccount', 'Role', 'RoleBinding', 'Deployment'])
+    for (const { metadata } of all) expect(metadata).toMatchObject({ namespace: 'jobs' })
+    expect(all[1]).toMatchObject({ rules: [{ verbs: ['create'] }, { resourceNames: ['billing'] }] })
+    expect(all[2]).toMatchObject({
+      roleRef: { name: 'billing-election' },
+      subjects: [{ kind: 'ServiceAccount', name: 'billing-election', namespace: 'jobs' }],
+    })
+    expect(all[3]).toMatchObject({
+      spec: { replicas: 3, template: { spec: { serviceAccountName: 'billing-election' } } },
+    })
+    expect(JSON.stringify(all[3])).toContain('k8s://jobs?preset=fast')
+  })
+
+  it('name what YAML 1.1 reads as something else, such as a number, a truth value or nothing', () => {
+    for (const [name, namespace] of [
+      ['no', '2024'],
+      ['null', '0x1f'],
+      ['y', '1e3'],
+    ] as const)
+      for (const { text } of objectsFor(asked({ namespace, image: '1.4', service: true }, name))) {
+        const object = parse(text, { version: '1.1' }) as { metadata: object; spec?: { template?: object } }
+        expect(object.metadata).toMatchObject({ name: expect.stringContaining(name), namespace })
+        if (object.spec?.template === undefined) continue
+        const containers = [{ name, image: '1.4' }]
+        expect(object.spec.template).toMatchObject({
+          metadata: { labels: { app: name } },
+          spec: { containers },
+        })
+      }
+  })
+
+  it.each([{}, { sidecar: true }])(
+    'run %o as a user that the kubelet can check, with a writable /tmp',
+    (flags) => {
+      const pod = {
+        securityContext: { runAsNonRoot: true, runAsUser: 65_532 },
+        volumes: [{ name: 'tmp', emptyDir: {} }],
+        containers: [{ volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }] }],
+      }
+      expect(objects(flags).at(-1)).toMatchObject({ spec: { template: { spec: pod } } })
+    },
+  )
+
+  it('grant nothing that was not asked for', () => {
+    const plain = JSON.stringify(objects({}))
+    for (const right of ['pods/status', 'events', 'FlowSchema']) expect(plain).not.toContain(right)
+    const all = JSON.stringify(objects({ service: true, events: true, flowSchema: true }))
+    for (const right of ['pods/status', 'events', 'FlowSchema', 'leader-label=mandate.dev/leader=billing']) {
+      expect(all).toContain(right)
+    }
+  })
+
+  it('escape the process id of a shell, and keep the syntax of Kubernetes', () => {
+    const all = objects({ command: `sh -c 'echo $$ $HOME $(POD_NAME) $$(date) $$HOME $$$$'` })
+    expect(JSON.stringify(all)).toContain('"echo $$$$ $HOME $(POD_NAME) $$(date) $$HOME $$$$"')
+  })
+
+  it('keep a command exactly as it is', () => {
+    const all = objects({ command: `node -e 'x: "#1"' {a} --to="b c" ""` })
+    expect(JSON.stringify(all)).toContain(
+      JSON.stringify(['run', 'billing', '--', 'node', '-e', 'x: "#1"', '{a}', '--to=b c', '']),
+    )
+  })
+})
+
+it.each([
+  [{}, 'Billing', 'INVALID_NAME'],
+  [{}, 'x'.repeat(51), 'INVALID_NAME'],
+  [{ namespace: 'a.b' }, 'billing', 'INVALID_OPTIONS'],
+  [{ image: 'x }\nkind: Pod' }, 'billing', 'INVALID_OPTIONS'],
+  [{ image: 'billing:' }, 'billing', 'INVALID_OPTIONS'],
+  [{ replicas: '-1' }, 'billing', 'INVALID_OPTIONS'],
+  [{ preset: 'slow' }, 'billing', 'INVALID_OPTIONS'],
+  [{ command: ' ' }, 'billing', 'INVALID_OPTIONS'],
+  [{ command: 'node my\\ job.js' }, 'billing', 'INVALID_OPTIONS'],
+  [{ command: 'sh -c "echo \\"a\\""' }, 'billing', 'INVALID_OPTIONS'],
+  [{ command: "sh -c 'node main.js" }, 'billing', 'INVALID_OPTIONS'],
+  [{ sidecar: 'maybe' }, 'billing', 'INVALID_OPTIONS'],
+])('%o for %s is refused with %s', (flags, name, code) => {
+  expect(() => asked(flags, name)).toThrow(expect.objectContaining({ code }))
+})
+
+describe('deploy/Dockerfile', () => {
+  const lines = readFileSync(`${deployed}/Dockerfile`, 'utf8').split('\n')
+
+  it('copies the existing files, runs as an unprivileged user, and starts the command', () => {
+    const root = fileURLToPath(new URL('../../../..', import.meta.url))
+    const copies = lines
+      .filter((line) => /^COPY (?!--from)/.test(line))
+      .flatMap((line) => line.split(' ').slice(1, -1))
+    expect(copies.filter((path) => !existsSync(`${root}/${path}`))).toEqual([])
+    expect(lines).toContain('USER 65532:65532')
+    expect(lines.at(-2)).toBe('ENTRYPOINT ["mandate"]')
+    const allowed = readFileSync(`${deployed}/Dockerfile.dockerignore`, 'utf8')
+    expect(copies.filter((path) => !allowed.includes(`!${path}`))).toEqual([])
+  })
+
+  it('is built with a Node that lets `mandate run` be the first process of a container', () => {
+    const majors = lines.flatMap((line) => /^FROM node:(\d+)/.exec(line)?.[1] ?? [])
+    expect(majors.map(Number).every((major) => major >= 24)).toBe(true)
+  })
+})
+
+it('takes a command in the form of a Dockerfile', () => {
+  expect(asked({ command: '["node","my job.js", "-v"]' }).command).toEqual(['node', 'my job.js', '-v'])
+})
+
+it.each([
+  ['node migrate.js && node main.js', true],
+  ['node migrate.js; node main.js', true],
+  ['node main.js --port=$PORT', true],
+  ['node main.js --port=$(PORT)', false],
+  ["['node', 'main.js']", true],
+  ['node main.js --port $PORT', true],
+  ['DEBUG=1 node main.js', true],
+  ['node main.js 2>log', true],
+  ['node main.js --port=$(PORT)', false],
+  ["sh -c 'node migrate.js && node main.js'", false],
+])('%s needs a shell: %s', (command, expected) => {
+  expect(isForShell(asked({ command }).command)).toBe(expected)
+})

@@ -1,0 +1,139 @@
+/** `mandate manifests NAME`: what an election needs on Kubernetes, as YAML for `kubectl apply -f -`. */
+import { existsSync } from 'node:fs'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import { version } from '../../../version.ts'
+import { MandateError } from '../../../errors.ts'
+import type { CommandContext } from '../../config/command.ts'
+import { wantsJson } from '../../config/config.ts'
+import { holdsControl } from '../../../input/control-characters.ts'
+import { jsonIn } from '../../../clients/foreign-data.ts'
+import { makeFolders } from '../../../system/files/make-folders.ts'
+import { exitCode } from '../../terminal/exit-codes.ts'
+import { parseBoolean } from '../../config/setting.ts'
+import { flagKey, variableOf } from '../../config/variables.ts'
+import { print, printError, printJson } from '../../terminal/streams.ts'
+import { kustomizationFor, objectsFor } from './documents.ts'
+import type { ManifestFile } from './documents.ts'
+import { checkedImage, checkedName, checkedNamespace, invalid } from './plan.ts'
+import type { ManifestPlan, Preset } from './plan.ts'
+
+const presets: readonly Preset[] = ['fast', 'default', 'calm']
+const replicasMax = 1000
+
+export async function manifests(context: CommandContext): Promise<number> {
+  const plan = planOf(context)
+  if (plan.shape === 'sidecar' && context.flags['command'] !== undefined)
+    printError('mandate: --command has no effect with --sidecar: the image starts its own command')
+  else if (isForShell(plan.command))
+    printError(
+      `mandate: --command is split at blanks, and started without a shell: if it is a line for one, write "sh -c '…'"`,
+    )
+  // A variable of the shell may not have been set.
+  for (const flag of ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset'])
+    if (context.flags[flagKey(flag)] === '') printError(`mandate: --${flag} is empty, so its default is used`)
+  if (plan.shape !== 'sidecar' && context.flags['mandateImage'] !== undefined)
+    printError('mandate: --mandate-image has no effect without --sidecar')
+  const objects = objectsFor(plan)
+  const out = context.flags['out'] ?? (context.env['MANDATE_OUT'] || undefined)
+  if (out !== undefined) {
+    const files = [...objects, kustomizationFor(plan)]
+    const folder = resolve(context.cwd, String(out))
+    await writeAll(folder, files)
+    if (wantsJson(context)) printJson('manifests', version, { folder, files: files.map(({ file }) => file) })
+    else printError(`mandate: wrote ${files.length} files; apply them with: kubectl apply -k ${folder}`)
+  } else if (wantsJson(context)) printJson('manifests', version, { folder: null, files: objects })
+  else
+    print(
+      objects
+        .map(({ text }) => text)
+        .join('---\n')
+        .trimEnd(),
+    )
+  return exitCode.done
+}
+
+/** @throws INVALID_NAME, INVALID_OPTIONS */
+export function planOf({ flags, operands, env }: CommandContext): ManifestPlan {
+  const name = checkedName(operands[0] ?? '')
+  const given = (flag: string): string => String(flags[flagKey(flag)] ?? env[variableOf(flag)] ?? '')
+  const text = (flag: string, fallback: string): string => given(flag) || fallback
+  const isOn = (flag: string): boolean => {
+    const parsed = parseBoolean(given(flag) || 'false')
+    if (!parsed.ok) throw invalid(flag, given(flag), 'true or false')
+    return parsed.value
+  }
+  const preset = presets.find((known) => known === text('preset', 'default'))
+  if (preset === undefined) throw invalid('preset', given('preset'), 'fast, default or calm')
+  return {
+    name,
+    namespace: checkedNamespace(text('namespace', 'default')),
+    shape: isOn('sidecar') ? 'sidecar' : 'run',
+    image: checkedImage('image', text('image', `${name}:latest`)),
+    mandateImage: checkedImage('mandate-image', text('mandate-image', `mandate:${version}`)),
+    command: commandOf(text('command', 'node main.js')),
+    replicas: replicasOf(text('replicas', '2')),
+    preset,
+    probes: isOn('probes'),
+    service: isOn('service'),
+    events: isOn('events'),
+    flowSchema: isOn('flow-schema'),
+  }
+}
+
+/** Quotes keep blanks together, as in a shell. A list in JSON is taken word by word, as in a Dockerfile. */
+function commandOf(text: string): readonly string[] {
+  const list = jsonIn(text)
+  const isWord = (word: unknown): word is string => typeof word === 'string' && !holdsControl(word)
+  if (Array.isArray(list) && list.length > 0 && list.every(isWord)) return list
+  const quotes = /"([^"]*)"|'([^']*)'/g
+  const words = text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
+  // A shell would take this backslash for an escape.
+  if (/\\["' $]/.test(text.replace(quotes, (quoted) => (/^".*\\["$]/.test(quoted) ? quoted : '"'))))
+    throw invalid('command', text, `'a "b"' or "a b", because a backslash escapes nothing here`)
+  // A control character cannot be written in YAML like this.
+  if (words.length === 0 || holdsControl(text) || /["']/.test(text.replace(quotes, ''))) {
+    throw invalid('command', text, 'the program and its arguments, such as: node main.js')
+  }
+  return words.map((word) =>
+    word.replace(quotes, (_, double?: string, single?: string) => double ?? single ?? ''),
+  )
+}
+
+/** Also true for a list that is not valid JSON. A word with blanks was quoted, and may be a script. */
+export function isForShell(words: readonly string[]): boolean {
+  const unquoted = words.filter((word, index) => !word.includes(' ') && words[index - 1] !== '-c')
+  return (
+    /^(\w+=|\[)/.test(words[0] ?? '') ||
+    unquoted.some((word) => /^([&|]$|\d?[<>])|&&|\|\||;$|\$\{?\w/.test(word))
+  )
+}
+
+function replicasOf(text: string): number {
+  const count = /^\d{1,4}$/.test(text) ? Number(text) : 0
+  if (count >= 1 && count <= replicasMax) return count
+  throw invalid('replicas', text, `a whole number from 1 to ${replicasMax}`)
+}
+
+async function writeAll(folder: string, files: readonly ManifestFile[]): Promise<void> {
+  try {
+    makeFolders(folder)
+    for (const { file, text } of files) await replace(join(folder, file), text)
+  } catch (cause) {
+    const reason = cause instanceof Error ? cause.message : String(cause)
+    const message = `--out: nothing can be written to '${folder}': ${reason}`
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'out', value: folder }, { cause })
+  }
+}
+
+/** A file with this name may be the user's own. */
+async function replace(path: string, text: string): Promise<void> {
+  const before = await readFile(path).catch(() => undefined)
+  if (before !== undefined && !before.equals(Buffer.from(text))) {
+    let kept = `${path}.old`
+    for (let number = 2; existsSync(kept); number++) kept = `${path}.old${number}`
+    await writeFile(kept, before)
+    printError(`mandate: replaced ${path}, and kept its content as ${kept}`)
+  }
+  await writeFile(path, text)
+}

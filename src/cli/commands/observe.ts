@@ -1,0 +1,74 @@
+/** `mandate observe NAME`: prints the leader, at first and at every change. */
+import { isatty } from 'node:tty'
+import { createElection } from '../../index.ts'
+import { version } from '../../version.ts'
+import type { CommandContext } from '../config/command.ts'
+import { wantsJson } from '../config/config.ts'
+import { printable } from '../../input/control-characters.ts'
+import { checkElectionName } from '../config/election-name.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { readable } from '../terminal/error-text.ts'
+import { withoutIgnored } from '../terminal/hangup.ts'
+import { leaderJson, markOf, openReader } from '../diagnosis/read-only-backend.ts'
+import type { LeaderJson } from '../diagnosis/read-only-backend.ts'
+import { print, printJson } from '../terminal/streams.ts'
+
+interface Line {
+  readonly at: number
+  readonly type: 'led' | 'vacant' | 'unknown'
+  readonly election: string
+  readonly leader: LeaderJson | null
+  readonly reason: string | null
+}
+
+/** A script waits for the first line, so that says `unknown` if no answer comes. */
+const firstLineAfterMs = 2000
+
+export async function observe(context: CommandContext): Promise<number> {
+  const [name = ''] = context.operands
+  checkElectionName(name)
+  const stop = stopper()
+  const backend = await openReader(context, Infinity)
+  const election = createElection({ name, backend })
+  let told = false
+  const tell = (type: Line['type'], leader: LeaderJson | null, reason: string | null): void => {
+    told = true
+    const line: Line = { at: Date.now(), type, election: name, leader, reason }
+    // NDJSON, or lines for people on a terminal without --json.
+    const pretty = !wantsJson(context) && isatty(1)
+    const result = pretty ? print(printable(sentence(line))) : printJson('observe', version, line)
+    if (result === 'closed') stop.abort()
+  }
+  const first = setTimeout(() => {
+    if (!told) tell('unknown', null, 'no answer yet')
+  }, firstLineAfterMs)
+  try {
+    for await (const state of election.observe({ signal: stop.signal })) {
+      const reason = state.type === 'unknown' ? readable(state.cause) : null
+      tell(state.type, state.type === 'led' ? leaderJson(state.leader) : null, reason)
+    }
+  } catch (error) {
+    if (!stop.signal.aborted) throw error
+  } finally {
+    clearTimeout(first)
+    await election.close()
+    await backend.close()
+  }
+  return exitCode.done
+}
+
+/** Ends the command in order, also when its output is closed. */
+function stopper(): AbortController {
+  const controller = new AbortController()
+  for (const signal of withoutIgnored(['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGPIPE']))
+    process.once(signal, () => controller.abort())
+  return controller
+}
+
+function sentence({ at, type, election, leader, reason }: Line): string {
+  const time = new Date(at).toTimeString().slice(0, 8)
+  if (type === 'unknown') return `${time}  ${election}: unknown (${reason})`
+  if (leader === null) return `${time}  ${election}: vacant`
+  const metadata = Object.entries(leader.metadata).map(([key, value]) => `${key}=${value}`)
+  return `${time}  ${election}: ${[leader.id, leader.rank === null ? `token ${leader.token}` : markOf(leader), ...metadata].join('  ')}`
+}

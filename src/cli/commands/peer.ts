@@ -1,0 +1,120 @@
+/** `mandate peer`: a peer that votes, and does not campaign. */
+import { ownPlace } from '../../backends/raft/replica-identity.ts'
+import { MandateError } from '../../errors.ts'
+import { version } from '../../version.ts'
+import { backendFrom } from '../config/backends/index.ts'
+import type { CommandContext } from '../config/command.ts'
+import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
+import { isEmbedded, type BackendDescription } from '../config/backends/description.ts'
+import { ClusterOverview } from '../http/dashboard/cluster-overview.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { httpAccessIfAsked } from '../http/access.ts'
+import { startHttp } from '../http/start-http.ts'
+import { PeerHealth } from '../diagnosis/peer-health.ts'
+import { pitfallsOf } from '../config/pitfalls.ts'
+import { hasStatus, watchQuorum } from '../diagnosis/quorum-watch.ts'
+import { readable } from '../terminal/error-text.ts'
+import { reportSparingly } from '../diagnosis/throttled-report.ts'
+import { print, printJson, tell } from '../terminal/streams.ts'
+import { untilStopped } from '../terminal/until-stopped.ts'
+
+export async function peer(context: CommandContext): Promise<number> {
+  const resolved = await resolveConfig(context)
+  const description = requireBackend(resolved)
+  const identity = identityOf(description)
+  const access = httpAccessIfAsked(resolved, context, tell)
+  const stopped = untilStopped()
+  const health = new PeerHealth(identity.id, identity.expect)
+  const dashboard = new ClusterOverview()
+  const report = reportSparingly(tell)
+  const failure = new AbortController()
+  const backend = await backendFrom(description, {
+    onBackgroundFailure: (each) => {
+      health.backendFailed()
+      if (each.stopped === true) failure.abort(each.error)
+      else report(each)
+    },
+    warn: tell,
+    leaseMs: resolved.lease.value,
+    onlyVotes: true,
+  })
+  for (const text of pitfallsOf(description)) tell(text)
+  const server =
+    access &&
+    (await startHttp(access, {
+      ...{ command: 'peer', leaseMs: backend.timing.leaseMs },
+      live: () => undefined,
+      ready: () => health.notReady(),
+      metrics: () => health.metrics(),
+      overview: () => dashboard.overview,
+      operated: { backend, election: null },
+      failed: (error) => tell(`http: ${readable(error)}`),
+    }))
+  try {
+    await backend.start()
+    try {
+      if (wantsJson(context)) printJson('peer', version, { ...identity, url: server?.url ?? null })
+      else print(readyLine(identity, server?.url))
+    } catch (error) {
+      // A full disk for logs must not cost a vote.
+      tell(readable(error))
+    }
+    const watch = hasStatus(backend)
+      ? watchQuorum(backend, tell, undefined, (view) => {
+          health.update(view)
+          if (access !== undefined) dashboard.update(backend, view)
+          server?.refresh()
+        })
+      : undefined
+    watch?.start()
+    // Without its peer this process has no vote. Its supervisor can start it again, once there is room on the disk.
+    await Promise.race([stopped, aborted(failure.signal)])
+    health.stop()
+    watch?.stop()
+    await backend.close()
+  } finally {
+    await server?.close()
+  }
+  failure.signal.throwIfAborted()
+  return exitCode.done
+}
+
+interface Identity {
+  readonly id: string
+  readonly address: string
+  readonly dataDir: string
+  readonly expect?: number
+}
+
+function readyLine({ id, address, dataDir }: Identity, url: string | undefined): string {
+  const http = url === undefined ? '' : `, metrics on ${url}/metrics`
+  return `peer ${id} is ready on ${address}, data in ${dataDir || 'memory'}${http}`
+}
+
+function aborted(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    if (signal.aborted) resolve()
+    else signal.addEventListener('abort', () => resolve(), { once: true })
+  })
+}
+
+function identityOf(description: BackendDescription): Identity {
+  if (!isEmbedded(description)) {
+    const message = `'mandate peer' runs a peer of an embedded cluster; ${description.type} has none. Use raft:// or paxos://`
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'backend', value: description.type })
+  }
+  const { self, peers, listen, dataDir, discover, expect } = description
+  if (discover !== undefined) {
+    if (expect !== undefined) {
+      const place = ownPlace({ discover, self, listen })
+      return { id: place.self, address: place.listen ?? '', dataDir: dataDir ?? '', expect }
+    }
+    const message = 'How many replicas vote? Add the number to the URL, such as expect=3.'
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'expect' })
+  }
+  if (self === undefined) {
+    const message = `Which peer is this one? Give --self ${Object.keys(peers).join(' or ')}.`
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'self' })
+  }
+  return { id: self, address: listen ?? peers[self] ?? '', dataDir: dataDir ?? '' }
+}

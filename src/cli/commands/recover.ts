@@ -1,0 +1,164 @@
+/** `mandate recover`: the voters that are left give up those that never return, and begin anew. */
+import { setTimeout as pause } from 'node:timers/promises'
+import { clusterIdOf, type ClusterId } from '../../backends/embedded/cluster-id.ts'
+import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
+import { orderReplica } from '../../cluster/discovery/ask-replica.ts'
+import { BLANK_REASON } from '../../cluster/wire/refusals.ts'
+import { credentialsOf } from '../../cluster/tcp/credentials.ts'
+import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
+import { MandateError } from '../../errors.ts'
+import { systemClock } from '../../system/clock.ts'
+import { version } from '../../version.ts'
+import {
+  isEmbedded,
+  type BackendDescription,
+  type EmbeddedDescription,
+} from '../config/backends/description.ts'
+import { found } from './bootstrap.ts'
+import type { CommandContext } from '../config/command.ts'
+import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
+import { outages } from '../diagnosis/peers.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { engineOf, statusOf } from '../diagnosis/peer-lists.ts'
+import { hasStatus } from '../diagnosis/quorum-watch.ts'
+import { readerOf } from '../diagnosis/read-only-backend.ts'
+import { printJson, tell } from '../terminal/streams.ts'
+
+/** Until the voters have left their cluster, and the leases that they knew are over. */
+const LIMIT_MS = 15_000
+const PAUSE_MS = 500
+
+export async function recover({ flags: { yes, ...flags }, ...rest }: CommandContext): Promise<number> {
+  const context = { ...rest, flags }
+  return recoverWith(requireBackend(await resolveConfig(context)), context, yes === true)
+}
+
+async function recoverWith(
+  description: BackendDescription,
+  context: CommandContext,
+  isConfirmed: boolean,
+): Promise<number> {
+  const backend = await readerOf(description)
+  try {
+    if (!isEmbedded(description) || !hasStatus(backend)) {
+      const message = `only an embedded cluster has voters of its own, and ${description.type} has none`
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'backend' })
+    }
+    const { answers, silent, noCluster } = await statusOf(backend, {})
+    const lost = silent.map(({ peer }) => peer)
+    const left = answers.map(({ peer }) => peer)
+    const end = (recovered: boolean, text: string, code: number = exitCode.negative): number => {
+      if (wantsJson(context)) printJson('recover', version, { recovered, lost, left })
+      tell(text)
+      return code
+    }
+    if (noCluster !== undefined)
+      return end(
+        false,
+        answers.length === 0 ? noCluster : `there is nothing to recover: no cluster yet: ${noCluster}`,
+      )
+    if (answers.some(({ quorum }) => quorum))
+      return end(false, 'there is nothing to recover: the cluster has a quorum')
+    if (left.length === 0)
+      return end(false, `no voter answers this command: ${outages(silent).join('; ')}`, exitCode.unreachable)
+    const whole = withAwaitedPeers(description, answers)
+    if (whole !== undefined) return await recoverWith(whole, context, isConfirmed)
+    if (lost.length === 0)
+      return end(false, 'there is nothing to recover: all peers answer, so wait for their quorum')
+    const gone = silent.map(({ peer, address }) => `${peer} at ${address}`).join(' and ')
+    // The replicas that are left may not have seen the last ones that took over a vote.
+    const unseen =
+      description.discover === undefined ? '' : ', nor any other replica that has one of their votes'
+    const loss = `${lost.join(' and ')} ${lost.length === 1 ? 'is' : 'are'} given up`
+    const more = description.discover === undefined ? tooFewLeft(description, lost) : ''
+    // A peer that refuses this process, or has no data, still runs.
+    for (const outage of outages(silent)) tell(outage)
+    if (!isConfirmed)
+      return end(
+        false,
+        `${loss}, and ${left.join(' and ')} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}${more}`,
+      )
+    const clock = systemClock()
+    const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
+    const question = { proposal: null, bootstrap: false, recover: true }
+    const asking = { connector, clock, question, engine: engineOf(backend) }
+    const giveUp = (peers: readonly string[]) =>
+      Promise.all(peers.map((peer) => orderReplica(backend.peers[peer] ?? '', asking)))
+    await giveUp(left)
+    tell(`waiting up to ${LIMIT_MS / 1000} s for the others to found a new cluster`)
+    const founded = `${loss}, and the others have founded a new cluster`
+    for (const limit = clock.monotonicMs() + LIMIT_MS; ;) {
+      await pause(PAUSE_MS)
+      const isLast = clock.monotonicMs() >= limit
+      if (description.discover !== undefined) {
+        const result = await found(context, () => undefined)
+        if (result.founded) return end(true, founded, exitCode.done)
+        // Spares would wait for the lost voters, also when enough replicas run later.
+        const spares = result.replicas.filter(({ replica }) => replica.plan === null)
+        await Promise.all(spares.map(({ address }) => orderReplica(address, asking)))
+        if (isLast) return end(true, `${loss}. ${result.problem}`)
+        continue
+      }
+      const view = await statusOf(backend, {})
+      if (view.answers.some(({ quorum }) => quorum)) {
+        tellOfAbsent(view, lost, description.type === 'raft')
+        return end(true, founded, exitCode.done)
+      }
+      const next = `The others will start a new cluster once a majority of the first peers runs: see \`mandate status\``
+      if (isLast) return end(true, `${loss}. ${next}${more}`, exitCode.done)
+      // Peers without data waited for a member until now. Those of a new cluster must not leave it.
+      if (description.type === 'raft')
+        await giveUp(view.answers.flatMap(({ peer, members }) => (members === undefined ? peer : [])))
+    }
+  } finally {
+    await backend.close()
+  }
+}
+
+/** A peer that was given up may run already, and its new folder must stay. */
+function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemove: boolean): void {
+  const absent = silent
+    .filter(({ peer, reason }) => lost.includes(peer) && !BLANK_REASON.test(reason))
+    .map(({ peer }) => peer)
+  if (absent.length === 0) return
+  const remove = canRemove ? `, or run: mandate members remove ${absent.join(' ')}` : ''
+  tell(
+    `the list of peers still has ${absent.join(' and ')}: start ${absent.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
+  )
+}
+
+type Listed = Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>
+
+const idOf = ({ type, cluster, peers, tokenBase = '0' }: Listed): ClusterId =>
+  clusterIdOf(cluster, { engine: type === 'raft' ? [] : [type], peers, tokenBase: BigInt(tokenBase) })
+
+/** A member waits for its voters, and a peer without data for its whole list. Undefined: this command lists them all. */
+function withAwaitedPeers(
+  description: EmbeddedDescription,
+  answers: ClusterView['answers'],
+): EmbeddedDescription | undefined {
+  if (description.type !== 'raft' || description.discover !== undefined) return undefined
+  const unlisted = answers
+    .flatMap(({ members, peers }) => peers.filter(({ id }) => members?.voters.includes(id) !== false))
+    .filter(({ id, address }) => address !== '' && !Object.hasOwn(description.peers, id))
+    .map(({ id, address }) => [id, address] as const)
+  if (unlisted.length === 0) return undefined
+  const peers = { ...description.peers, ...Object.fromEntries(unlisted) }
+  return { ...description, peers, cluster: idOf(description).option }
+}
+
+/** A majority of the first peers founds the next cluster. Empty: enough are left. */
+export function tooFewLeft(description: Listed, lost: readonly string[]): string {
+  const listed = Object.keys(description.peers)
+  const first = idOf(description).firstAmong(listed)
+  if (first === undefined)
+    return (
+      '. This list lacks a peer with which the cluster began, or has more than 12. Peers with such a list begin no new one: ' +
+      'if a first peer was removed, add it to all lists, start it with an empty folder, and run this again. See "Adding and removing peers" in docs/raft.md'
+    )
+  const missing = lost.filter((peer) => first.includes(peer))
+  if (first.length > 2 * missing.length) return ''
+  // With a longer list, a peer without data waits for all peers until it is told to give them up.
+  const again = first.length < listed.length ? ` of ${first.join(', ')} runs. Then run this again` : ' runs'
+  return `. Too few are left to begin: start ${missing.join(' or ')} with an empty folder, until a majority${again}`
+}

@@ -1,0 +1,92 @@
+/** How `run` gets elected: it campaigns only while healthy, gives up after `--wait`, and waits for a store that is away. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { newFailures } from '../../../runtime/session/failures.ts'
+import type { HealthWatch } from '../../../election/health.ts'
+import { isTransient } from '../../../waiting/waiting.ts'
+import { messageOf } from '../../../errors.ts'
+import { systemClock } from '../../../system/clock.ts'
+import type { QuorumWatch } from '../../diagnosis/quorum-watch.ts'
+import type { HeldLeadership } from './command-run.ts'
+import { reportLeader } from './leader-watch.ts'
+import type { RunLog } from './run-log.ts'
+
+/** Between two attempts to reach a store. */
+const WHILE_AWAY_MS = 1000
+
+export interface Candidacy {
+  readonly election: string
+  readonly id: string
+  readonly backend: Backend<Guarantee>
+  readonly log: RunLog
+  /** Says why no candidate is elected. */
+  readonly quorum: QuorumWatch
+  /** Null: this candidate is always healthy. */
+  readonly health: HealthWatch | null
+  /** Undefined: for ever. */
+  readonly waitMs: number | undefined
+  /** Whether to wait for a store that cannot be reached yet, as after the boot of a machine. */
+  readonly waitsForStore: boolean
+  readonly stop: AbortSignal
+  campaign(signal: AbortSignal): Promise<HeldLeadership>
+  /** Called for each failure that is waited out. */
+  failed?(message: string): void
+}
+
+export async function untilElected(
+  candidacy: Candidacy,
+): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
+  const { waitMs, quorum, stop } = candidacy
+  const late = new AbortController()
+  const limit = waitMs === undefined ? undefined : setTimeout(() => late.abort(), waitMs)
+  quorum.start()
+  const unwatch = reportLeader(candidacy)
+  try {
+    return await whileHealthy(candidacy, AbortSignal.any([stop, late.signal]))
+  } catch (error) {
+    if (stop.aborted) return 'stopped'
+    if (late.signal.aborted) return 'not-elected'
+    throw error
+  } finally {
+    clearTimeout(limit)
+    unwatch()
+    quorum.stop()
+  }
+}
+
+async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<HeldLeadership> {
+  const { health } = candidacy
+  if (health === null) return whenReachable(candidacy, stop)
+  for (;;) {
+    await health.untilHealthy(stop)
+    const unhealthy = new AbortController()
+    const unwatch = health.onceUnhealthy(() => unhealthy.abort())
+    try {
+      return await whenReachable(candidacy, AbortSignal.any([stop, unhealthy.signal]))
+    } catch (error) {
+      if (stop.aborted || !unhealthy.signal.aborted) throw error
+    } finally {
+      unwatch()
+    }
+  }
+}
+
+async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise<HeldLeadership> {
+  const isNews = newFailures(systemClock())
+  for (;;) {
+    try {
+      return await candidacy.campaign(signal)
+    } catch (error) {
+      const isAway = isTransient(error) && candidacy.waitsForStore
+      if (signal.aborted || !isAway) throw error
+      candidacy.failed?.(messageOf(error))
+      if (isNews(error)) candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
+      await pauseUnless(signal, WHILE_AWAY_MS)
+    }
+  }
+}
+
+/** Ends early when `stop` aborts. */
+export function pauseUnless(stop: AbortSignal, ms: number): Promise<undefined> {
+  return sleep(ms, undefined, { signal: stop }).catch(() => undefined)
+}

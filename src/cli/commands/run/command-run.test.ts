@@ -1,0 +1,157 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { testCluster } from '../../../testing/test-cluster.ts'
+import { remainingUntil } from './guard-protocol.ts'
+import type { FromGuard, ToGuard } from './guard-protocol.ts'
+import type { GuardEvents } from './guard-link.ts'
+import { CommandRun } from './command-run.ts'
+
+const leaseMs = 60_000
+const marginMs = 200
+
+/** Blocks the event loop, like a process that gets no CPU time. */
+function stall(ms: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
+}
+
+/** Starts every command, and keeps the messages that it received. */
+class Guard {
+  readonly heard: ToGuard[] = []
+  #events: GuardEvents | undefined
+  attach(events: GuardEvents): void {
+    this.#events = events
+  }
+  detach(): void {
+    this.#events = undefined
+  }
+  send(message: ToGuard): void {
+    this.heard.push(message)
+  }
+  tell(message: FromGuard): void {
+    this.#events?.message(message)
+  }
+  silentMs = (): number => 0
+  kill = (): void => undefined
+}
+
+test('a pause while the rest of the lease is read makes the command die earlier, never later', async () => {
+  const guard = new Guard()
+  const endsAt = performance.now() + leaseMs
+  /** Correct when it is read, and old when it is used, because the process was paused in between. */
+  const remainingMs = (): number => {
+    const left = endsAt - performance.now()
+    stall(50)
+    return left
+  }
+  const run = new CommandRun({
+    leadership: { token: 1n, remainingMs, lost: new Promise(() => undefined), resign, transfer },
+    guard,
+    command: { file: 'true', args: [], env: {} },
+    exclusivity: 'time',
+    leaseMs,
+    graceMs: 1000,
+    marginMs,
+    killSignal: 'SIGTERM',
+    log: { event: () => undefined, lost: () => undefined },
+  })
+  const offsetMs = Number(process.hrtime.bigint()) / 1e6 - performance.now()
+  const ended = run.run()
+  guard.tell({ type: 'started', pid: 1 })
+  await expect.poll(() => guard.heard.filter(({ type }) => type === 'deadline').length).toBeGreaterThan(1)
+  guard.tell({ type: 'exited', code: 0, signal: null, leftover: false })
+  guard.tell({ type: 'gone' })
+  expect(await ended).toMatchObject({ is: 'ended', exitCode: 0 })
+  for (const message of guard.heard) {
+    if (!('deadline' in message)) continue
+    const killsAt = Number(message.deadline.monotonicNs) / 1e6 - offsetMs
+    expect(killsAt).toBeLessThanOrEqual(endsAt - marginMs + 1)
+  }
+})
+
+test.each([
+  ['is renewed', leaseMs, 'start'],
+  ['ends', 0, 'too little of the lease was left'],
+  ['is interrupted by a stop', 500, 'stopped'],
+])('a command waits if it was elected on the rest of a lease, which %s', async (_, laterMs, outcome) => {
+  const guard = new Guard()
+  let leftMs = 500
+  const run = new CommandRun({
+    leadership: {
+      token: 1n,
+      remainingMs: () => leftMs,
+      lost: new Promise(() => undefined),
+      resign,
+      transfer,
+    },
+    command: { file: 'true', args: [], env: {} },
+    ...{ guard, exclusivity: 'time', leaseMs, graceMs: 1000, marginMs, killSignal: 'SIGTERM' },
+    log: { event: () => undefined, lost: () => undefined },
+  })
+  let reason: string | undefined
+  const ended = run.run().then((end) => (reason = 'reason' in end ? end.reason : end.is))
+  expect(guard.heard).toEqual([])
+  leftMs = laterMs
+  if (outcome === 'stopped') run.stop('SIGTERM')
+  await expect.poll(() => reason ?? guard.heard[0]?.type, { timeout: 30_000 }).toBe(outcome)
+  guard.tell({ type: 'gone' })
+  await ended
+})
+
+test.each([
+  { stepMs: 200, hasGrace: true },
+  { stepMs: 3_600_000, hasGrace: false },
+])(
+  'after a clock step of $stepMs ms, the next leader waits for the command',
+  async ({ stepMs, hasGrace }) => {
+    const cluster = testCluster({ leaseMs })
+    const [a, b] = [cluster.process('a'), cluster.process('b')]
+    const leadership = await cluster.run(a.election('job').campaign())
+    const elected = vi.fn<() => void>()
+    void b.election('job').campaign().then(elected)
+    const guard = new Guard()
+    const ended = new CommandRun({
+      ...{
+        leadership,
+        guard,
+        exclusivity: 'time',
+        leaseMs,
+        graceMs: 50_000,
+        marginMs,
+        killSignal: 'SIGTERM',
+      },
+      command: { file: 'true', args: [], env: {} },
+      log: { event: () => undefined, lost: () => undefined },
+    }).run()
+    guard.tell({ type: 'started', pid: 1 })
+    a.clock.stepWall(stepMs)
+    vi.setSystemTime(Date.now() + stepMs)
+    onTestFinished(() => void vi.useRealTimers())
+    await cluster.advance(leaseMs / 2)
+    expect(elected).not.toHaveBeenCalled()
+    const { deadline } = guard.heard.findLast((message) => message.type === 'deadline')!
+    expect(remainingUntil(deadline) > 0).toBe(hasGrace)
+    guard.tell({ type: 'gone' })
+    expect(await ended).toEqual({ is: 'lost', reason: 'suspended' })
+    await cluster.advance(100)
+    expect(elected).toHaveBeenCalled()
+  },
+)
+
+test('keeps the exit code if `run` is asked to stop while the command stops for a loss', async () => {
+  const guard = new Guard()
+  const run = new CommandRun({
+    leadership: { remainingMs: () => leaseMs, lost: new Promise(() => undefined), resign, transfer },
+    command: { file: 'true', args: [], env: {} },
+    ...{ guard, exclusivity: 'time', leaseMs, graceMs: 1000, marginMs, killSignal: 'SIGTERM' },
+    log: { event: () => undefined, lost: () => undefined },
+  })
+  const ended = run.run()
+  guard.tell({ type: 'started', pid: 1 })
+  run.giveUp('unhealthy')
+  run.stop('SIGTERM')
+  guard.tell({ type: 'exited', code: 3, signal: null, leftover: false })
+  guard.tell({ type: 'gone' })
+  expect(await ended).toMatchObject({ is: 'lost', exit: { exitCode: 3 } })
+})
+
+const resign = (): Promise<unknown> => Promise.resolve()
+const transfer = (): Promise<'done'> => Promise.resolve('done')

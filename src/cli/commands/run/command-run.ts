@@ -1,0 +1,317 @@
+/**
+ * One run of the command under a leadership: started by the guard, kept alive by new deadlines, and stopped in order.
+ *
+ * The guard kills the command at a deadline `marginMs` before the leadership ends. If the lease is not renewed, the command is
+ * asked to stop `graceMs + marginMs` before that end, so that it has its grace and is dead in time.
+ */
+import { setTimeout as delay } from 'node:timers/promises'
+import type { AdvisoryRank } from '../../../contract/advisory-rank.ts'
+import type { Exclusivity, LossReason } from '../../../contract/backend.ts'
+import { unkillableWarning } from './command-warnings.ts'
+import { startFailure } from './start-failure.ts'
+import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
+import type { GuardLink } from './guard-link.ts'
+import { readClocks, remainingUntil } from './guard-protocol.ts'
+import type { CommandLine, FromGuard } from './guard-protocol.ts'
+import { KillInstant } from './kill-instant.ts'
+import { NOT_RENEWED, TOO_LITTLE_LEFT } from './restart.ts'
+import type { RunLog } from './run-log.ts'
+
+/** The part of a leadership that `run` uses. An advisory one has a rank instead of a token. */
+export interface HeldLeadership {
+  readonly token?: bigint
+  readonly tokenScope?: string
+  readonly rank?: AdvisoryRank
+  remainingMs(): number
+  readonly lost: Promise<LossReason>
+  // Leaderships have the next three members, and their public type does not: see `HeldLeadershipBase`.
+  readonly reason?: LossReason | undefined
+  end?(reason: LossReason): void
+  drainFirst?(drained: Promise<void> | undefined): void
+  resign(): Promise<unknown>
+  transfer(to: string): Promise<'done' | 'refused' | 'unknown'>
+}
+
+/** `none`: the backend is advisory. */
+export type RunExclusivity = Exclusivity | 'none'
+
+export interface CommandRunOptions {
+  readonly leadership: HeldLeadership
+  readonly guard: Pick<GuardLink, 'attach' | 'detach' | 'send' | 'silentMs' | 'kill'>
+  readonly command: CommandLine
+  readonly exclusivity: RunExclusivity
+  readonly leaseMs: number
+  readonly graceMs: number
+  readonly marginMs: number
+  readonly killSignal: NodeJS.Signals
+  readonly log: Pick<RunLog, 'event' | 'lost'>
+}
+
+export type CommandEnd =
+  /** `byItself`: the command was not asked to stop. */
+  | { readonly is: 'ended'; readonly exitCode: number; readonly why: string; readonly byItself: boolean }
+  /** `run` was asked to stop before the command was started. */
+  | { readonly is: 'stopped' }
+  | { readonly is: 'cannot-run'; readonly exitCode: number; readonly why: string }
+  /** `exit`: how the command ended, if `run` was asked to stop while it still ran. */
+  | { readonly is: 'lost' | 'guard-lost'; readonly reason: string; readonly exit?: CommandEnd | undefined }
+
+/** After these, another candidate may lead already, so there is no time for a grace. */
+const alreadyReplaced: readonly LossReason[] = ['transferred', 'superseded', 'revoked', 'health-check']
+
+export class CommandRun {
+  readonly #options: CommandRunOptions
+  readonly #kill: KillInstant
+  #state: 'starting' | 'running' | 'over' = 'starting'
+  /** Why the command is asked to stop. */
+  #stopping: { readonly for: 'shutdown' | 'loss' | 'leftover'; readonly signal: NodeJS.Signals } | undefined
+  #lossReason: string | undefined
+  #hasGrace = true
+  #isShutdown = false
+  #killAtWallMs = 0
+  #exit: Extract<CommandEnd, { is: 'ended' }> | undefined
+  #renewal: NodeJS.Timeout | undefined
+  #strays: NodeJS.Timeout | undefined
+  #resolve: (end: CommandEnd) => void = () => undefined
+
+  constructor(options: CommandRunOptions) {
+    this.#options = options
+    this.#kill = new KillInstant(options.marginMs)
+  }
+
+  /** Resolves when no process of the command runs any more. */
+  async run(): Promise<CommandEnd> {
+    const { guard, command, leadership } = this.#options
+    const ended = new Promise<CommandEnd>((resolve) => (this.#resolve = resolve))
+    // A leadership may end long before its lease, as after a step of the clock.
+    leadership.drainFirst?.(ended.then(() => undefined))
+    guard.attach({
+      message: (message) => this.#receive(message),
+      lost: (reason) => this.#end({ is: 'guard-lost', reason }),
+    })
+    if (this.#renew() <= this.#stepDownMs && !(await this.#isRenewedSoon())) {
+      if (this.#stopping?.for === 'shutdown') this.#end({ is: 'stopped' })
+      else this.#loseUnstarted(TOO_LITTLE_LEFT)
+    } else if (this.#state === 'starting') {
+      guard.send({ type: 'start', command, deadline: this.#kill.at(readClocks()) })
+      this.#scheduleRenewal()
+      void leadership.lost.then((reason) => this.#lost(reason))
+    }
+    const end = await ended
+    clearTimeout(this.#renewal)
+    clearTimeout(this.#strays)
+    guard.detach()
+    leadership.drainFirst?.(undefined)
+    return end
+  }
+
+  /** A candidate far back in ZooKeeper's queue proves no renewals, so it may win on the rest of an old lease. */
+  async #isRenewedSoon(): Promise<boolean> {
+    const { leadership, leaseMs } = this.#options
+    const untilMs = performance.now() + leaseMs / 2
+    const mayStart = (): boolean => this.#state === 'starting' && this.#stopping === undefined
+    while (leadership.remainingMs() > 0 && mayStart() && performance.now() < untilMs) {
+      await delay(10)
+      if (this.#renew() > this.#stepDownMs) return mayStart()
+    }
+    return false
+  }
+
+  /** Called when `run` was asked to stop. */
+  stop(signal: NodeJS.Signals): void {
+    const { killSignal, graceMs } = this.#options
+    this.#isShutdown = true
+    this.#askToStop('shutdown', signal === 'SIGTERM' ? killSignal : signal, graceMs)
+  }
+
+  /** Stops the command, because the leadership is to be given up for this reason. */
+  giveUp(reason: string, why?: string, graceMs = this.#options.graceMs): void {
+    if (this.#lossReason !== undefined || this.#state === 'over') return
+    this.#logLoss(reason, why)
+    this.#askToStop('loss', this.#options.killSignal, graceMs)
+  }
+
+  forward(signal: NodeJS.Signals): void {
+    if (this.#state === 'running') this.#options.guard.send({ type: 'signal', signal })
+  }
+
+  /** Kills the command. */
+  hurry(): void {
+    this.#grantGrace(0)
+  }
+
+  get #stepDownMs(): number {
+    return this.#options.graceMs + this.#options.marginMs
+  }
+
+  #receive(message: FromGuard): void {
+    const { log, leadership, guard } = this.#options
+    switch (message.type) {
+      case 'started': {
+        this.#state = 'running'
+        const msg = `started the command, pid ${message.pid}`
+        log.event({ event: 'started', token: leadership.token, msg })
+        // `run` was asked to stop while the guard started the command.
+        if (this.#stopping !== undefined) guard.send({ type: 'signal', signal: this.#stopping.signal })
+        break
+      }
+      case 'failed':
+        this.#failed(message.code, message.message)
+        break
+      case 'killed':
+        this.#killed(message.survivor)
+        break
+      case 'unkillable':
+        log.event({ event: 'guard', level: 'warn', reason: 'rights', msg: unkillableWarning(message.pid) })
+        break
+      case 'exited':
+        this.#exited(message)
+        break
+      case 'gone':
+        this.#end(this.#outcome())
+        break
+      case 'alive':
+      case 'ready':
+        break
+      default:
+        message satisfies never
+    }
+  }
+
+  #failed(code: string, message: string): void {
+    if (code === 'LATE') return this.#loseUnstarted(message)
+    this.#end({ is: 'cannot-run', ...startFailure(this.#options.command.file, code, message) })
+  }
+
+  #killed(survivor: number | undefined): void {
+    const { graceEnd } = this.#kill
+    const isGraceOver = graceEnd !== undefined && remainingUntil(graceEnd) <= 0
+    const reason = isGraceOver ? 'grace' : 'deadline'
+    const afterGrace = this.#hasGrace ? 'it did not stop within its grace' : 'there was no time for a grace'
+    const why = isGraceOver ? afterGrace : 'no new deadline came in time'
+    const { log, leadership } = this.#options
+    const msg =
+      survivor === undefined
+        ? `the guard killed the command: ${why}`
+        : `the guard could not kill the command, and waits for its end. ${unkillableWarning(survivor)}`
+    log.event({ event: 'guard', level: 'warn', token: leadership.token, reason, msg })
+    if (!isGraceOver) this.giveUp(NOT_RENEWED, undefined, 0)
+  }
+
+  #exited({ code, signal, leftover }: Extract<FromGuard, { type: 'exited' }>): void {
+    const { log, leadership, killSignal, graceMs } = this.#options
+    const value = signal === null ? (code ?? exitCode.internal) : exitCodeOfSignal(signal)
+    const why = signal === null ? `the command exited with ${value}` : `the command was ended by ${signal}`
+    this.#exit = { is: 'ended', exitCode: value, why, byItself: this.#stopping === undefined }
+    const reason = signal ?? undefined
+    log.event({ event: 'exited', token: leadership.token, reason, exitCode: value, msg: why })
+    // Processes that the command has started must not outlive the leadership either.
+    if (!leftover) return
+    if (this.#stopping !== undefined) this.#askStraysLate(this.#stopping.signal)
+    this.#askToStop('leftover', killSignal, graceMs)
+  }
+
+  /** Waits, because the command may have signalled them already. Many programs end at once at a second signal. */
+  #askStraysLate(signal: NodeJS.Signals): void {
+    const ask = (): void => this.#options.guard.send({ type: 'signal-strays', signal })
+    clearTimeout(this.#strays)
+    this.#strays = setTimeout(ask, Math.max(0, remainingUntil(this.#kill.at(readClocks())) / 2))
+  }
+
+  #lost(reason: LossReason): void {
+    if (this.#state === 'over') return
+    this.giveUp(reason)
+    if (this.#options.exclusivity !== 'time') return
+    // Also if the leadership is being given up already, with a grace.
+    if (alreadyReplaced.includes(reason)) this.#grantGrace(0)
+    // The clocks of the guard stand still in a paused virtual machine. Only the wall clock shows that time.
+    if (reason === 'suspended') this.#grantGrace(Math.max(0, this.#killAtWallMs - Date.now()))
+  }
+
+  #loseUnstarted(reason: string): void {
+    if (this.#state === 'over') return
+    if (this.#lossReason === undefined) this.#logLoss(reason)
+    this.#end({ is: 'lost', reason: this.#lossReason ?? reason })
+  }
+
+  #logLoss(reason: string, why?: string): void {
+    this.#lossReason = reason
+    const { log, leadership } = this.#options
+    log.lost(leadership.token, reason, why)
+  }
+
+  /** Only the first reason counts. A later call can shorten the grace. */
+  #askToStop(reason: 'shutdown' | 'loss' | 'leftover', signal: NodeJS.Signals, graceMs: number): void {
+    if (this.#state === 'over') return
+    const isFirst = this.#stopping === undefined
+    if (isFirst) {
+      // The successor waits for the end of the command, so everything else comes later.
+      this.forward(signal)
+      this.#stopping = { for: reason, signal }
+      const { log, leadership } = this.#options
+      const msg = `stopping the command with ${signal} (${reason})`
+      log.event({ event: 'stopping', token: leadership.token, reason, msg })
+    }
+    this.#grantGrace(graceMs)
+    if (isFirst && reason !== 'leftover') this.#askStraysLate(signal)
+  }
+
+  #grantGrace(graceMs: number): void {
+    if (graceMs === 0) this.#hasGrace = false
+    this.#kill.grant(readClocks(), graceMs)
+    this.#sendDeadline()
+  }
+
+  /** Reads how much of the lease remains, and returns it. If nothing remains, the leadership ends with its own reason. */
+  #renew(): number {
+    // The clocks are read first, so that a pause of this process makes the deadline too early, and never too late.
+    const [clocks, wallMs] = [readClocks(), Date.now()]
+    const { leadership, marginMs } = this.#options
+    const remainingMs = leadership.remainingMs()
+    if (remainingMs > 0) this.#killAtWallMs = wallMs + remainingMs - marginMs
+    else leadership.end?.('expired')
+    this.#kill.renew(clocks, remainingMs)
+    return remainingMs
+  }
+
+  #sendDeadline(): void {
+    this.#options.guard.send({ type: 'deadline', deadline: this.#kill.at(readClocks()) })
+  }
+
+  #scheduleRenewal(): void {
+    const { leaseMs, leadership } = this.#options
+    const everyMs = Math.min(250, Math.max(10, leaseMs / 12))
+    const untilStepDownMs = leadership.remainingMs() - this.#stepDownMs
+    const delayMs = this.#stopping === undefined ? Math.max(1, Math.min(everyMs, untilStepDownMs)) : everyMs
+    this.#renewal = setTimeout(() => {
+      if (this.#state === 'over') return
+      // `#lost` reports a jump of the clock under its own name.
+      if (this.#renew() <= this.#stepDownMs && leadership.reason !== 'suspended') this.giveUp(NOT_RENEWED)
+      this.#sendDeadline()
+      this.#checkGuard()
+      this.#scheduleRenewal()
+    }, delayMs)
+  }
+
+  /** Kills a guard that hangs. If this process was paused, the answers of its guard may wait unread, and are read first. */
+  #checkGuard(): void {
+    const { guard, leaseMs } = this.#options
+    if (guard.silentMs() <= leaseMs) return
+    setImmediate(() => {
+      if (guard.silentMs() > leaseMs) guard.kill()
+    })
+  }
+
+  #outcome(): CommandEnd {
+    const isLost = this.#stopping?.for === 'loss' && this.#exit?.byItself !== true
+    const exit = this.#isShutdown ? this.#exit : undefined
+    if (isLost) return { is: 'lost', reason: this.#lossReason ?? 'expired', exit }
+    const unseen = { exitCode: exitCode.internal, why: 'the command ended unseen', byItself: false }
+    return this.#exit ?? { is: 'ended', ...unseen }
+  }
+
+  #end(end: CommandEnd): void {
+    this.#state = 'over'
+    this.#resolve(end)
+  }
+}

@@ -1,0 +1,196 @@
+/**
+ * The guard of `run`: a process that starts the command, and outlives the supervisor.
+ *
+ * It receives each new deadline over a channel. If the channel closes, the supervisor is dead. If a deadline passes, the
+ * supervisor is stopped or hangs. In both cases the guard kills the command and all that it has started, so that it never
+ * runs beside its successor. If the supervisor is dead, the guard then releases the session, so that a takeover need not wait
+ * for the lease.
+ *
+ * The command leads a process group of its own, because the guard must not be a member of the group that it kills. The guard is
+ * its parent, so that a supervisor that dies while the command starts loses nothing. The guard starts before the election is won,
+ * and imports little, so that it is ready for the first command and stays small.
+ */
+import { spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
+import { closeSync, openSync } from 'node:fs'
+import { devNull } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { replaceProcessStreams } from '../../terminal/streams.ts'
+import { remainingUntil } from './guard-protocol.ts'
+import type { CommandLine, Deadline, FromGuard, ReleasePlan, ToGuard } from './guard-protocol.ts'
+import { unkillableMember } from './process-group.ts'
+import { ProcessTree } from './process-tree.ts'
+import { Watchdog } from './watchdog.ts'
+
+/** How often the deadline is compared with the clock that counts a suspend. No timer fires at the end of a suspend. */
+const CHECK_EVERY_MS = 200
+/** The import of the backend blocks for about 50 ms, so it waits until the command has started. */
+const PRELOAD_AFTER_MS = 300
+/** The pause of `checkRights`. It doubles, because commands rarely change their user late. */
+const CHECK_RIGHTS_MS = { first: 1000, longest: 3_600_000 }
+/** `checkRights` blocks the guard, so it is skipped if the deadline is nearer than this. */
+const NEAR_DEADLINE_MS = 500
+
+const supervisorPid = Number(process.argv[2])
+/** Kills the command if this process is killed while the supervisor is stopped, or together with it. */
+const watchdog = new Watchdog()
+let command: { readonly tree: ProcessTree; readonly gone: Promise<void>; isRunning: boolean } | undefined
+let deadline: Deadline | undefined
+let deadlineTimer: NodeJS.Timeout | undefined
+/** Releases the session. */
+let release: (() => Promise<unknown>) | undefined
+let isEnding = false
+
+/** Written before this returns, so the supervisor gets it even if this process is killed next. */
+function send(message: FromGuard): void {
+  // Without a callback, a message to a dead supervisor would end this process.
+  process.send?.(message, undefined, undefined, () => undefined)
+}
+
+function receive(message: ToGuard): void {
+  switch (message.type) {
+    case 'start':
+      setDeadline(message.deadline)
+      start(message.command)
+      break
+    case 'deadline':
+      setDeadline(message.deadline)
+      send({ type: 'alive' })
+      break
+    case 'signal':
+      // While the command runs, it decides about what has left its group.
+      if (command?.isRunning === true) command.tree.signalGroup(message.signal)
+      else command?.tree.signalAll(message.signal)
+      break
+    case 'signal-strays':
+      if (command?.isRunning === true) command.tree.signalTimeouts(message.signal)
+      else command?.tree.signalStrays(message.signal)
+      break
+    case 'plan':
+      release = preparedRelease(message.plan)
+      break
+    case 'end':
+      isEnding = true
+      // Node.js still uses the channel while it delivers messages that came before the listener was added.
+      process.nextTick(() => process.disconnect())
+      break
+    default:
+      message satisfies never
+  }
+}
+
+function setDeadline(next: Deadline): void {
+  deadline = next
+  clearTimeout(deadlineTimer)
+  const remainingMs = remainingUntil(next)
+  if (remainingMs > 0)
+    deadlineTimer = setTimeout(() => setDeadline(next), Math.min(remainingMs, CHECK_EVERY_MS))
+  else if (command !== undefined) {
+    const { isKilled, pgid } = command.tree
+    command.tree.kill()
+    if (!isKilled) send({ type: 'killed', survivor: unkillableMember(pgid) })
+  }
+}
+
+function start({ file, args, env }: CommandLine): void {
+  if (deadline === undefined || remainingUntil(deadline) <= 0) {
+    const message = 'the deadline was past before the command could start'
+    return send({ type: 'failed', code: 'LATE', message })
+  }
+  let child: ChildProcess
+  try {
+    child = spawn(file, args, { stdio: 'inherit', detached: true, env })
+  } catch (error) {
+    return failed(error)
+  }
+  child.once('error', (error) => {
+    if (child.pid === undefined) failed(error)
+  })
+  const { pid } = child
+  if (pid === undefined) return
+  send({ type: 'started', pid })
+  watchdog.watch([pid])
+  const tree = new ProcessTree(pid, env)
+  command = { tree, gone: watch(child, tree), isRunning: true }
+  void checkRights(tree)
+}
+
+/** Reports the first process of the command that could not be killed. */
+async function checkRights(tree: ProcessTree): Promise<void> {
+  for (let ms = CHECK_RIGHTS_MS.first; ; ms = Math.min(2 * ms, CHECK_RIGHTS_MS.longest)) {
+    await sleep(ms, undefined, { ref: false })
+    if (command?.tree !== tree || deadline === undefined) return
+    const pid = remainingUntil(deadline) > NEAR_DEADLINE_MS ? unkillableMember(tree.pgid) : undefined
+    if (pid !== undefined) return send({ type: 'unkillable', pid })
+  }
+}
+
+function failed(error: unknown): void {
+  const { code = 'UNKNOWN', message } = error as NodeJS.ErrnoException
+  send({ type: 'failed', code, message })
+}
+
+async function watch(child: ChildProcess, tree: ProcessTree): Promise<void> {
+  const isGone = await new Promise<boolean>((resolve) => {
+    child.once('exit', (code, signal) => {
+      if (command !== undefined) command.isRunning = false
+      const isLast = tree.isGone()
+      send({ type: 'exited', code, signal, leftover: !isLast })
+      resolve(isLast)
+    })
+  })
+  if (!isGone) await tree.gone()
+  command = undefined
+  watchdog.watch([])
+  clearTimeout(deadlineTimer)
+  send({ type: 'gone' })
+}
+
+/** Prepares it when the command has started, or when it is called. */
+function preparedRelease(plan: ReleasePlan): () => Promise<unknown> {
+  let prepared: Promise<() => Promise<unknown>> | undefined
+  const prepare = (): Promise<() => Promise<unknown>> =>
+    (prepared ??= import('./guard-release.ts').then((module) => module.prepareRelease(plan)))
+  setTimeout(() => void prepare().catch(() => undefined), PRELOAD_AFTER_MS).unref()
+  return async () => (await prepare())()
+}
+
+async function supervisorLost(): Promise<void> {
+  command?.tree.kill()
+  await command?.gone
+  watchdog.end()
+  closeOutput()
+  // If releasing fails, the lease ends the session.
+  if (!isEnding && release !== undefined && (await isSupervisorDead())) await release().catch(() => undefined)
+}
+
+/** The command has ended, so a program that reads its output to the end must not wait for the guard. */
+function closeOutput(): void {
+  for (const descriptor of [0, 1, 2]) {
+    closeSync(descriptor)
+    // This takes the lowest free number, the one just closed, so that no other file gets it.
+    openSync(devNull, 'r+')
+  }
+}
+
+/**
+ * The channel also closes if the supervisor closes it by mistake, and the session of a living supervisor must not be released.
+ * When a process dies, its children get another parent right after its files are closed.
+ */
+async function isSupervisorDead(): Promise<boolean> {
+  for (let round = 0; round < 500; round++) {
+    if (process.ppid !== supervisorPid) return true
+    await sleep(2)
+  }
+  return false
+}
+
+// A service manager may signal every process of a service, but the guard must end after its supervisor.
+for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGPIPE'] as const) {
+  process.on(signal, () => undefined)
+}
+replaceProcessStreams()
+process.title = 'mandate guard'
+process.on('message', (message) => receive(message as ToGuard))
+process.once('disconnect', () => void supervisorLost().finally(() => process.exit(0)))
+send({ type: 'ready' })

@@ -1,0 +1,50 @@
+/** `--health 'cmd'`: a shell command whose exit code says whether this process can do the work. */
+import { spawn } from 'node:child_process'
+import type { Readable } from 'node:stream'
+import type { HealthCheck } from '../../../election/health.ts'
+import { signalGroup } from './process-group.ts'
+
+/** How much of the end of its stderr is repeated in the log. */
+const tailBytes = 400
+const NOT_FOUND = 127
+
+/** After a check, its whole process group is killed, so that no processes pile up. */
+export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCheck {
+  return (signal) =>
+    new Promise<void>((resolve, reject) => {
+      if (signal.aborted) return reject(new Error('the health command was not started'))
+      const child = spawn('/bin/sh', ['-c', command], {
+        stdio: ['ignore', 'ignore', 'pipe'],
+        detached: true,
+        env,
+      })
+      // Undefined if no file descriptor is free. Then 'error' follows.
+      const stderr: Readable | undefined = child.stderr
+      let tail = ''
+      stderr?.setEncoding('utf8').on('data', (text: string) => {
+        tail = (tail + text).slice(-tailBytes)
+      })
+      const kill = (): void => {
+        if (child.pid !== undefined) signalGroup(child.pid, 'SIGKILL')
+      }
+      signal.addEventListener('abort', kill, { once: true })
+      child.once('error', (error) => {
+        signal.removeEventListener('abort', kill)
+        reject(error)
+      })
+      // Not 'close', because a daemon that the command has started may keep the pipe open.
+      child.once('exit', (code, killedBy) => {
+        signal.removeEventListener('abort', kill)
+        kill()
+        stderr?.destroy()
+        if (code === 0) return resolve()
+        const how = killedBy === null ? `exited with ${code}` : `was ended by ${killedBy}`
+        const isOneWord = code === NOT_FOUND && /^("[^"]*"|'[^']*')$/.test(command)
+        const said = isOneWord
+          ? 'its quotes make it one word, and there is no such program'
+          : (tail.trim().split('\n').at(-1) ?? '')
+        // The command is not repeated, because it may hold a password.
+        reject(new Error(`the health command ${how}${said === '' ? '' : `: ${said}`}`))
+      })
+    })
+}

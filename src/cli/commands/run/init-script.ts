@@ -1,0 +1,69 @@
+/**
+ * The first process of a container: it collects orphans, which Node.js cannot do, and passes signals on to `run`.
+ * It outlives a supervisor that was killed, so that the guard can release the session. When the first process of a
+ * container ends, all others are killed.
+ */
+import { existsSync } from 'node:fs'
+import type { Environment } from '../../config/config.ts'
+
+/** In tenths of a second: the limit of the guard, and some more. */
+const afterKillTenths = 200
+
+/**
+ * For `/bin/sh -c SCRIPT sh command args…`. A job in the background gets its stdin only if it is given one. The `kill` of
+ * BusyBox does not know `--`.
+ */
+export const initScript = `child= early=
+pass() { if [ -n "$child" ]; then kill -s "$1" "$child"; else early=$1; fi; }
+for signal in HUP INT QUIT TERM USR1 USR2 WINCH CONT; do trap "pass $signal" $signal; done
+exec 3<&0
+"$@" <&3 3<&- &
+child=$!
+if [ -n "$early" ]; then kill -s "$early" "$child"; fi
+while :; do
+  wait "$child"; code=$?
+  kill -0 "$child" 2>/dev/null || break
+done
+tenths=0
+while [ "$code" -eq 137 ] && [ $tenths -lt ${afterKillTenths} ] && kill -0 -1 2>/dev/null; do
+  sleep 0.1; tenths=$((tenths + 1))
+done
+exit "$code"`
+
+/** From Node.js 22.15 on. */
+type Execve = (file: string, args: readonly string[], env: Environment) => never
+
+/** The first process becomes the script above, which runs the same command line as its child. */
+export function becomeInit(): void {
+  const { execve } = process as { execve?: Execve }
+  if (process.ppid === 1) unpackVariables(process.env)
+  if (!isFirstProcess() || execve === undefined || !existsSync('/bin/sh')) return
+  const again = [process.execPath, ...process.execArgv, ...process.argv.slice(1)]
+  execve.call(process, '/bin/sh', ['/bin/sh', '-c', initScript, 'sh', ...again], packVariables(process.env))
+}
+
+const PACKED = '_MANDATE_PACKED_'
+/** Names that a shell drops, such as `db.host`, and names that the shell or the script overwrites. */
+const UNSAFE_NAME = /\W|^\d|^(IFS|OPTIND|PPID|PS[124]|child|early|signal)$/
+
+/** Gives a plain name to each variable that would not pass the script. */
+export function packVariables(env: Environment): Environment {
+  return Object.fromEntries(
+    Object.entries(env).map(([name, value], index) =>
+      UNSAFE_NAME.test(name) ? [`${PACKED}${index}`, `${name}=${value}`] : [name, value],
+    ),
+  )
+}
+
+function unpackVariables(env: NodeJS.ProcessEnv): void {
+  for (const [key, pair = ''] of Object.entries(env)) {
+    if (!key.startsWith(PACKED)) continue
+    const end = pair.indexOf('=')
+    env[pair.slice(0, end)] = pair.slice(end + 1)
+    Reflect.deleteProperty(env, key)
+  }
+}
+
+export function isFirstProcess(): boolean {
+  return process.pid === 1 && process.platform === 'linux'
+}

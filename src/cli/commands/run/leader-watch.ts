@@ -1,0 +1,76 @@
+/** Logs the leader while this candidate waits. */
+import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { isMandateError } from '../../../errors.ts'
+import { createElection } from '../../../index.ts'
+import { formatDuration } from '../../../input/duration.ts'
+import { readable } from '../../terminal/error-text.ts'
+import type { RunLog } from './run-log.ts'
+
+/** A candidate that is elected at once does not need it. */
+const FIRST_LOOK_AFTER_MS = 1000
+/** An elected candidate starts its command first. */
+const LAST_LOOK_AFTER_MS = 100
+/** For one last question before giving up. */
+const ANSWER_LIMIT_MS = 1000
+
+export interface LeaderWatch {
+  readonly backend: Backend<Guarantee>
+  readonly election: string
+  /** This candidate, which is not logged. */
+  readonly id: string
+  readonly log: Pick<RunLog, 'event'>
+}
+
+/** Gives the function that ends it. Errors are logged by the campaign, which uses the same backend. */
+export function reportLeader({ backend, election: name, id, log }: LeaderWatch): () => void {
+  const stopped = new AbortController()
+  let isWaiting = true
+  const watch = async (): Promise<void> => {
+    const election = createElection({ name, backend })
+    let told = id
+    try {
+      for await (const state of election.observe({ signal: stopped.signal })) {
+        if (!isWaiting || state.type !== 'led' || state.leader.id === told) continue
+        told = state.leader.id
+        if (told !== id)
+          log.event({ event: 'campaigning', reason: 'waiting', msg: `'${told}' leads; waiting` })
+      }
+    } catch {
+      // Some credentials may campaign, but not read.
+    } finally {
+      await election.close()
+    }
+  }
+  const timer = setTimeout(() => void watch(), FIRST_LOOK_AFTER_MS)
+  return () => {
+    isWaiting = false
+    clearTimeout(timer)
+    setTimeout(() => stopped.abort(), LAST_LOOK_AFTER_MS).unref()
+  }
+}
+
+/**
+ * The reason why this candidate was not elected: the present leader, or servers that do not answer. Empty if neither is
+ * known.
+ */
+export async function whyNotElected(
+  { backend, election: name }: Pick<LeaderWatch, 'backend' | 'election'>,
+  stop: AbortSignal,
+  lastFailure?: string,
+): Promise<string> {
+  const election = createElection({ name, backend })
+  const limit = AbortSignal.timeout(ANSWER_LIMIT_MS)
+  try {
+    const state = await election.current({ signal: AbortSignal.any([stop, limit]) })
+    // A full store still answers reads.
+    if (state.type === 'vacant')
+      return `nobody leads${lastFailure === undefined ? '' : `; the last failure: ${lastFailure}`}`
+    return state.type === 'led' ? `'${state.leader.id}' leads` : ''
+  } catch (error) {
+    if (isMandateError(error, 'BACKEND_UNAVAILABLE')) return readable(error.cause ?? error)
+    if (!limit.aborted) return ''
+    return `no server has answered a last request within ${formatDuration(ANSWER_LIMIT_MS)}; \`mandate doctor\` checks the address, TLS and the login`
+  } finally {
+    void election.close()
+  }
+}

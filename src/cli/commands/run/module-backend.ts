@@ -1,0 +1,43 @@
+/** What `run` has to check of a backend that a module of the user's own makes. */
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { formatDuration } from '../../../input/duration.ts'
+import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
+import type { Ending } from './run-log.ts'
+import type { RunPlan } from './run-plan.ts'
+import type { SignalInbox } from '../../terminal/signals.ts'
+
+/** Most stores renew after a third of the lease, and a renewal takes time. */
+const LEFT_IN_A_STORE = 0.6
+
+/** Resolves if `run` has to end before `createBackend` has returned, which may wait for a server. */
+export function endBeforeBackend(inbox: SignalInbox, waitMs: number | undefined): Promise<Ending> {
+  const during = 'while createBackend of the module had not returned'
+  const ending = (code: number, why: string): Ending => ({ code, whose: 'mandate', why: `${why}, ${during}` })
+  const stopped = inbox.stoppedEarly.then((signal) =>
+    ending(exitCodeOfSignal(signal), `stopped by ${signal}`),
+  )
+  if (waitMs === undefined) return stopped
+  const tooLate = ending(exitCode.notElected, `not elected within ${formatDuration(waitMs)}`)
+  return Promise.race([stopped, pause(waitMs, tooLate, { ref: false })])
+}
+
+/** `run` chooses its times before the module is loaded. `isLeaseChosen`: by the user. */
+export function moduleWarnings(
+  { leaseMs, graceMs, marginMs }: RunPlan,
+  { timing }: Backend<Guarantee>,
+  isLeaseChosen: boolean,
+): readonly string[] {
+  const warnings: string[] = []
+  const lease = formatDuration(leaseMs)
+  if (!isLeaseChosen && timing.leaseMs > leaseMs)
+    warnings.push(
+      `the lease is ${lease}, and not the ${formatDuration(timing.leaseMs)} of the module: set --lease`,
+    )
+  const graceMaxMs = Math.floor(LEFT_IN_A_STORE * leaseMs - marginMs)
+  if (graceMs > graceMaxMs && graceMaxMs > 0)
+    warnings.push(
+      `with most stores, a grace above ${formatDuration(graceMaxMs)} stops the command before each renewal of a lease of ${lease}`,
+    )
+  return warnings
+}

@@ -1,0 +1,61 @@
+/** Whether a command that has ended is started again, and after which pause. */
+import type { RestartPolicy } from '../../config/settings.ts'
+
+const firstPauseMs = 100
+const longestPauseMs = 10_000
+/** After a run of this length, the next pause is the first one again. */
+const soundAfterMs = 10_000
+
+export const KEEPS_FAILING =
+  'and its last seven runs were short. This replica keeps the leadership: without --restart, the next one would try'
+
+export function startsAgain(policy: RestartPolicy, commandExitCode: number): boolean {
+  switch (policy) {
+    case 'always':
+      return true
+    case 'on-failure':
+      return commandExitCode !== 0
+    case 'never':
+      return false
+    default:
+      return policy satisfies never
+  }
+}
+
+/** Doubles from 100 ms to 10 s, so that a command that cannot work does not take all CPU time. */
+export class RestartPause {
+  #nextMs = firstPauseMs
+  /** True after the last pause that is shorter than the longest. */
+  hasJustPeaked = false
+
+  /** `ranMs`: how long the command ran. */
+  after(ranMs: number): number {
+    if (ranMs >= soundAfterMs) this.#nextMs = firstPauseMs
+    const pauseMs = this.#nextMs
+    this.#nextMs = Math.min(longestPauseMs, pauseMs * 2)
+    this.hasJustPeaked = pauseMs < longestPauseMs && this.#nextMs === longestPauseMs
+    return pauseMs
+  }
+}
+
+/** The reasons for which `run` itself gives up a leadership, because the grace would not fit into its rest. */
+export const TOO_LITTLE_LEFT = 'too little of the lease was left'
+export const NOT_RENEWED = 'not renewed in time'
+const SHORT_IN_A_ROW = 3
+
+/** Notices a grace that never fits, because the store grants a shorter lease than was asked for, or renews it slowly. */
+export class ShortLeaderships {
+  #inARow = 0
+
+  get isLasting(): boolean {
+    return this.#inARow >= SHORT_IN_A_ROW
+  }
+
+  /** Returns a warning at the third short leadership in a row. */
+  ended(reason: string, ledMs: number, leaseMs: number): string | undefined {
+    const isShort = ledMs < leaseMs && [TOO_LITTLE_LEFT, NOT_RENEWED].includes(reason)
+    this.#inARow = isShort ? this.#inARow + 1 : 0
+    if (this.#inARow !== SHORT_IN_A_ROW) return undefined
+    return `${SHORT_IN_A_ROW} leaderships in a row had no room for the grace: the backend grants a shorter lease than was asked for, or renews it slowly. Choose a shorter --grace, or a longer --lease`
+  }
+}

@@ -1,0 +1,122 @@
+/** `run --http`: what the process that runs the command answers about its election. */
+import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { MandateError } from '../../../errors.ts'
+import type { Election, Leadership } from '../../../index.ts'
+import { listen } from '../../../observability/channels.ts'
+import { gauge } from '../../../observability/prometheus-text.ts'
+import type { MetricFamily } from '../../../observability/prometheus-text.ts'
+import type { BackendDescription } from '../../config/backends/description.ts'
+import { reportOf } from '../../diagnosis/cluster-report.ts'
+import type { StatusReport } from '../../diagnosis/cluster-report.ts'
+import type { SettingValues } from '../../config/settings.ts'
+import { hasTokens } from '../../diagnosis/has-tokens.ts'
+import type { HttpAccess } from '../../http/access.ts'
+import { healthOfPeer } from '../../diagnosis/peer-health.ts'
+import { hasStatus, watchQuorum } from '../../diagnosis/quorum-watch.ts'
+import { ElectionAnswers } from '../serve/election-answers.ts'
+import type { ViewedCandidate } from '../serve/election-view.ts'
+import type { RunLog } from './run-log.ts'
+
+export interface RunAnswersOptions {
+  readonly access: HttpAccess
+  readonly settings: SettingValues
+  readonly leaseMs: number
+  readonly backend: Backend<Guarantee>
+  readonly election: Election<Guarantee>
+  readonly log: RunLog
+  /** Aborts when `run` is asked to stop. */
+  readonly stop: AbortSignal
+  readonly description: BackendDescription
+  /** How often the command was started, and whether it runs now. */
+  readonly command: () => CommandCounts
+}
+
+export interface CommandCounts {
+  readonly starts: number
+  readonly isRunning: boolean
+}
+
+export interface RunAnswers {
+  backendFailed(): void
+  close(): Promise<void>
+}
+
+/** @throws ADDRESS_IN_USE, UNSUPPORTED for an advisory election */
+export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswers> {
+  const { access, settings, leaseMs, backend, log, stop, description, command } = options
+  if (!hasTokens(backend)) {
+    const message =
+      '--http answers with a fencing token, and with quorum=false there is none. Use a quorum, or leave out --http.'
+    throw new MandateError('UNSUPPORTED', message, { feature: 'an advisory election' })
+  }
+  const election = options.election as unknown as Election
+  const labels = { election: election.name }
+  const peer = healthOfPeer(description, backend)
+  let report: StatusReport | null = null
+  const watch = watchQuorum(
+    backend,
+    () => undefined,
+    undefined,
+    (view) => {
+      peer?.update(view)
+      if (hasStatus(backend)) report = reportOf(backend, view, election.name, Date.now())
+      answers.refresh()
+    },
+  )
+  const answers = new ElectionAnswers({
+    ...{ ...settings, command: 'run', compat: undefined, election: election.name },
+    ...{ access, leaseMs, backend, log, stop, candidate: candidateOf(election) },
+    report: () => report,
+    peerProblem: () => peer?.notReadyYet(),
+    metrics: () => [...commandMetrics(labels, command()), ...(peer?.peerMetrics() ?? [])],
+  })
+  const { url } = await answers.listen()
+  log.event({ event: 'campaigning', msg: `answering on ${url}` })
+  if (peer !== undefined) watch.start()
+  const publish = (): void => answers.publish()
+  const unsubscribe = [listen('mandate:elected', publish), listen('mandate:lost', publish)]
+  const observing = answers.observe(election)
+  return {
+    backendFailed: () => answers.backendFailed(),
+    close: async () => {
+      for (const end of unsubscribe) end()
+      watch.stop()
+      peer?.stop()
+      await observing
+      await answers.close()
+    },
+  }
+}
+
+function candidateOf(election: Election): ViewedCandidate {
+  let latest: Leadership | undefined
+  return {
+    id: election.candidateId,
+    leads: () => {
+      const { leadership } = election
+      latest = leadership ?? latest
+      return leadership?.token
+    },
+    get tokenScope() {
+      return latest?.tokenScope ?? ''
+    },
+    remainingMs: () => election.leadership?.remainingMs() ?? 0,
+  }
+}
+
+export function commandMetrics(
+  labels: { readonly election: string },
+  { starts, isRunning }: CommandCounts,
+): readonly MetricFamily[] {
+  return [
+    gauge('mandate_command_running', 'Whether the command runs in this process.', [
+      { labels, value: isRunning ? 1 : 0 },
+    ]),
+    {
+      name: 'mandate_command_starts_total',
+      help: 'How often the command was started here.',
+      type: 'counter',
+      samples: [{ labels, value: starts }],
+    },
+  ]
+}

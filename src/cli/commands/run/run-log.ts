@@ -1,0 +1,171 @@
+/** The log of `run` and `serve` on stderr, as lines for people or as NDJSON. It is written in the background. */
+import { paletteFor } from '../../terminal/colour.ts'
+import { printable, printableJson } from '../../../input/control-characters.ts'
+import { flushLogs, stderrQueue } from '../../terminal/log-queue.ts'
+import { hideSecrets } from '../../../input/secrets.ts'
+import type { LogFormat, LogLevel } from '../../config/settings.ts'
+
+export type RunEventName =
+  | 'campaigning'
+  | 'elected'
+  | 'started'
+  | 'stopping'
+  | 'exited'
+  | 'lost'
+  | 'resigned'
+  | 'guard'
+
+export interface RunEvent {
+  readonly event: RunEventName
+  readonly level?: LogLevel
+  readonly token?: bigint | undefined
+  readonly reason?: string | undefined
+  readonly exitCode?: number | undefined
+  readonly msg: string
+}
+
+/** The exit code of `run`, and whether it is that of the command. */
+export interface Ending {
+  readonly code: number
+  readonly whose: 'command' | 'mandate'
+  readonly why: string
+  /** Several lines with the cause of an error, and the fix. */
+  readonly details?: string
+}
+
+export interface RunLogOptions {
+  readonly election: string
+  readonly id: string
+  readonly format: LogFormat
+  readonly level: LogLevel
+  readonly env: NodeJS.ProcessEnv
+}
+
+const order: readonly LogLevel[] = ['info', 'warn', 'error']
+
+/** Three losses within this time have another cause than a fault. */
+const FLAPPING_MS = 10_000
+
+export class RunLog {
+  #supersededAt: readonly number[] = []
+  #hasToldFlapping = false
+  #options: RunLogOptions
+  #format: (event: RunEvent) => string
+  /** The token of the loss that was logged last. An advisory leadership has none. */
+  #lostToken: bigint | 'none' | undefined
+
+  constructor(options: RunLogOptions) {
+    this.#options = options
+    this.#format = formatFor(options)
+    stderrQueue.formatWarning = (msg) => this.#format({ event: 'guard', level: 'warn', msg })
+  }
+
+  event(event: RunEvent): void {
+    if (event.event === 'elected') this.#lostToken = undefined
+    if (order.indexOf(event.level ?? 'info') < order.indexOf(this.#options.level)) return
+    stderrQueue.add(this.#format(event))
+  }
+
+  /** The id may come from the backend. */
+  identify(id: string): void {
+    this.#options = { ...this.#options, id }
+    this.#format = formatFor(this.#options)
+  }
+
+  /** Explanations for people, which are left out of NDJSON. */
+  note(text: string): void {
+    if (this.#options.format === 'pretty' && this.#options.level === 'info') {
+      stderrQueue.add(`${paletteFor(2, this.#options.env).dim(`mandate: ${printable(text)}`)}\n`)
+    }
+  }
+
+  /** Logs the loss of a leadership once, also if it is reported twice. */
+  lost(token: bigint | undefined, reason: string, why = `leadership lost: ${reason}`): void {
+    if (this.#lostToken === (token ?? 'none')) return
+    this.#lostToken = token ?? 'none'
+    this.event({ event: 'lost', level: 'warn', token, reason, msg: why })
+    if (reason !== 'superseded') return
+    this.#supersededAt = [...this.#supersededAt.slice(-2), performance.now()]
+    const [first = 0, , third = Infinity] = this.#supersededAt
+    if (third - first > FLAPPING_MS || this.#hasToldFlapping) return
+    this.#hasToldFlapping = true
+    this.warn(
+      'settings',
+      'this leader is taken for dead again and again: use time mode, or give all peers and clients of a cluster the same `timing`',
+    )
+  }
+
+  /** For problems that may pass, such as a missing quorum. */
+  warn(reason: string, msg: string): void {
+    this.event({ event: 'campaigning', level: 'warn', reason, msg })
+  }
+
+  /** Logs the warnings of Node and of libraries, which would be lines of text within NDJSON. */
+  takeWarnings(): void {
+    const { format, env } = this.#options
+    const printer = process.listeners('warning').find(({ name }) => name === 'onWarning')
+    const isConfigured = /-warning/.test(`${env['NODE_OPTIONS']} ${process.execArgv.join(' ')}`)
+    if (format !== 'json' || printer === undefined || isConfigured) return
+    process.off('warning', printer).on('warning', ({ message }) => this.warn('background', message))
+  }
+
+  /** The last line names the process whose exit code it is. */
+  end({ code, whose, why, details }: Ending): void {
+    const level = whose === 'command' || code === 0 ? 'info' : 'error'
+    const owner = whose === 'command' ? "the command's own" : "mandate's own"
+    if (details !== undefined && this.#options.format === 'pretty') stderrQueue.add(`${details}\n`)
+    const msg = `exit ${code} is ${owner}: ${why}`
+    const full = details === undefined || this.#options.format === 'pretty' ? msg : `${msg}\n${details}`
+    // Scripts read this line, so it is written at every log level.
+    stderrQueue.add(this.#format({ event: 'exited', level, exitCode: code, reason: whose, msg: full }))
+  }
+}
+
+function formatFor(options: RunLogOptions): (event: RunEvent) => string {
+  return options.format === 'json' ? jsonFormat(options) : prettyFormat(options.env)
+}
+
+function jsonFormat({ election, id }: RunLogOptions): (event: RunEvent) => string {
+  return ({ event, level = 'info', token, reason, exitCode, msg }) =>
+    `${printableJson({
+      at: Date.now(),
+      level,
+      event,
+      election,
+      id,
+      token: token?.toString() ?? null,
+      reason: reason ?? null,
+      exitCode: exitCode ?? null,
+      msg: hideSecrets(msg),
+    })}\n`
+}
+
+function prettyFormat(env: NodeJS.ProcessEnv): (event: RunEvent) => string {
+  const palette = paletteFor(2, env)
+  return ({ level = 'info', msg }) => {
+    const paint = { info: (text: string) => text, warn: palette.yellow, error: palette.red }[level]
+    return `${palette.dim('mandate:')} ${paint(printable(hideSecrets(msg)))}\n`
+  }
+}
+
+/** The log format that `--log-format` or its variable names. */
+export function formatIn(args: readonly string[], env: NodeJS.ProcessEnv): LogFormat {
+  const flagAt = args.findIndex((arg) => arg === '--log-format' || arg.startsWith('--log-format='))
+  const flag =
+    args[flagAt] === '--log-format' ? args[flagAt + 1] : args[flagAt]?.slice('--log-format='.length)
+  return (flag ?? env['MANDATE_LOG_FORMAT'])?.toLowerCase() === 'json' ? 'json' : 'pretty'
+}
+
+/** Logs an error that occurs before the settings are known. */
+export async function endBeforeStart(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  code: number,
+  details: string,
+): Promise<void> {
+  const format = formatIn(args, env)
+  const election = args[0]?.startsWith('-') === false ? args[0] : ''
+  const log = new RunLog({ election, id: '', format, level: 'info', env })
+  log.end({ code, whose: 'mandate', why: 'see the error', details })
+  await flushLogs(1000)
+}

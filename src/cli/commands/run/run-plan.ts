@@ -1,0 +1,18 @@
+import type { BackendDescription } from '../../config/backends/description.ts'
+import type { SettingValues } from '../../config/settings.ts'
+import type { RunExclusivity } from './command-run.ts'
+import type { CommandLine } from './guard-protocol.ts'
+
+/** The settings, and what follows from them. */
+export interface RunPlan extends Omit<SettingValues, 'exclusivity'> {
+  readonly election: string
+  readonly id: string
+  readonly exclusivity: RunExclusivity
+  readonly leaseMs: number
+  readonly graceMs: number
+  readonly marginMs: number
+  /** The part of `wait` that has passed before the first campaign. */
+  readonly waitedMs: number
+  readonly command: CommandLine
+  readonly backend: BackendDescription
+}

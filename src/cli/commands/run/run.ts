@@ -1,0 +1,239 @@
+/** `mandate run NAME -- command`: reads settings, starts the guard and the backend, and then the supervisor. */
+import { accessSync, constants, statSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { createElection } from '../../../index.ts'
+import { closingMs, isEmbedded } from '../../config/backends/description.ts'
+import { backendFrom, leaseTimes } from '../../config/backends/index.ts'
+import type { CommandContext } from '../../config/command.ts'
+import { requireBackend, resolveConfig, valuesOf } from '../../config/config.ts'
+import type { Resolved } from '../../config/config.ts'
+import { formatDuration } from '../../../input/duration.ts'
+import { checkElectionName } from '../../config/election-name.ts'
+import { exitCode, exitCodeOf, UsageError } from '../../terminal/exit-codes.ts'
+import { httpAccessIfAsked } from '../../http/access.ts'
+import { explain } from '../../diagnosis/explain.ts'
+import { clientHint, isOnlyPeer, isVoterOfSeveral, pitfallsOf } from '../../config/pitfalls.ts'
+import { watchQuorum } from '../../diagnosis/quorum-watch.ts'
+import { readable } from '../../terminal/error-text.ts'
+import { reportSparingly, storeAnswers } from '../../diagnosis/throttled-report.ts'
+import { commandWarnings, lostQuotes } from './command-warnings.ts'
+import { GuardLink } from './guard-link.ts'
+import type { CommandLine } from './guard-protocol.ts'
+import { healthWatch } from './health-watch.ts'
+import { isFirstProcess } from './init-script.ts'
+import { endBeforeBackend, moduleWarnings } from './module-backend.ts'
+import type { RunAnswers } from './run-answers.ts'
+import { flushLogs } from '../../terminal/log-queue.ts'
+import { RunLog } from './run-log.ts'
+import type { Ending } from './run-log.ts'
+import type { RunPlan } from './run-plan.ts'
+import { SignalInbox } from '../../terminal/signals.ts'
+import { Supervisor, type Delay } from './supervisor.ts'
+import { checkTimes, refusalOfGrant } from './times.ts'
+
+const advisoryWarning =
+  'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
+  'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
+const shortWaitWarning =
+  'wait is not longer than the lease, so this process cannot replace a dead leader: it must see nothing renewed for that long'
+const leavingVoterWarning =
+  'with wait this peer ends if it is not elected, and the leader stops its command when too few peers are left: ' +
+  'for a job of cron, let `mandate peer` vote, and run this as a client'
+const firstProcessWarning =
+  'this is the first process of its container, and before Node 22.15 it cannot collect orphans: ' +
+  'they stay as zombies until it ends. Put an init before it, such as docker run --init or tini'
+
+export async function run(context: CommandContext): Promise<number> {
+  const [name = ''] = context.operands
+  checkElectionName(name)
+  const resolved = await resolveConfig(context)
+  const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
+  const log = new RunLog({ election: name, id, format, level, env: process.env })
+  log.takeWarnings()
+  for (const text of context.warnings ?? []) log.warn('settings', text)
+  const ending = await start(context, name, resolved, log).catch((error: unknown): Ending => ({
+    ...{ code: exitCodeOf(error), whose: 'mandate', why: 'see the error' },
+    details: explain(error),
+  }))
+  log.end(ending)
+  // Node does not exit while a write waits for a full pipe.
+  if (!(await flushLogs())) context.inbox?.stopCatching()
+  return ending.code
+}
+
+async function start(
+  context: CommandContext,
+  name: string,
+  resolved: Resolved,
+  log: RunLog,
+): Promise<Ending> {
+  const misplaced = context.wrapped.find((word) => /^--(backend|config)(=|$)/.test(word))
+  if (resolved.backend.value === undefined && misplaced !== undefined)
+    throw new UsageError(
+      `No backend is named. What stands behind '--' belongs to the command: write ${misplaced} before it.`,
+    )
+  const description = requireBackend(resolved)
+  const times = checkTimes(resolved, description)
+  const command = commandLine(context, resolved.shell.value)
+  const problem = whyNotRunnable(command)
+  if (problem !== undefined) return problem
+  const access = httpAccessIfAsked(resolved, context, (text) => log.warn('settings', text))
+  // The guard starts while this process campaigns, so that no takeover waits for it.
+  const guard = new GuardLink(process.env)
+  // The quorum watch does it for embedded clusters.
+  const isBack = isEmbedded(description) ? undefined : () => storeAnswers(backend, name)
+  const report = reportSparingly((text) => log.warn('background', text), isBack)
+  let answers: RunAnswers | undefined
+  const delay: Delay = {}
+  const peerFailure = new AbortController()
+  const inbox = context.inbox ?? new SignalInbox()
+  const isModule = description.type === 'module'
+  const startMs = performance.now()
+  const creating = backendFrom(description, {
+    onBackgroundFailure: (failure) => {
+      answers?.backendFailed()
+      if (/^(opening a session|waiting for a lease to end)$/.test(failure.during))
+        delay.reason = readable(failure.error)
+      if (failure.stopped === true) peerFailure.abort(failure.error)
+      const refusal = refusalOfGrant(failure, times, description)
+      if (refusal === undefined) report(failure)
+      else peerFailure.abort(refusal)
+    },
+    warn: (text) => log.warn('backend', text),
+    leaseMs: resolved.lease.value,
+  })
+  const created = await Promise.race([
+    creating,
+    ...(isModule ? [endBeforeBackend(inbox, resolved.wait.value)] : []),
+  ])
+  if ('whose' in created) return created
+  const backend = created
+  const id = resolved.id.value ?? backend.defaultCandidateId ?? ''
+  log.identify(id)
+  // If somebody asks an advisory backend for a mode, `createElection` refuses it and says why.
+  const isAdvisory =
+    backend.capabilities.guarantee === 'advisory' && resolved.exclusivity.source === 'default'
+  const plan: RunPlan = {
+    ...valuesOf(resolved),
+    ...{ election: name, id, exclusivity: isAdvisory ? 'none' : resolved.exclusivity.value },
+    ...{ ...times, command, backend: description },
+    waitedMs: isModule ? performance.now() - startMs : 0,
+  }
+  announce(plan, log, !isModule || backend.releaseSession !== undefined)
+  if (isModule)
+    for (const text of moduleWarnings(plan, backend, resolved.lease.value !== undefined))
+      log.warn('settings', text)
+  for (const text of pitfallsOf(description, plan.leaseMs)) log.warn('settings', text)
+  const startsWatchAnew = description.type === 'kubernetes' || isOnlyPeer(description)
+  if (startsWatchAnew && (plan.wait ?? Infinity) <= times.leaseMs) log.warn('settings', shortWaitWarning)
+  if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))
+    log.warn('settings', leavingVoterWarning)
+  const { healthInterval, healthTimeout, healthFailures, healthSuccesses } = resolved
+  for (const { source } of [healthInterval, healthTimeout, healthFailures, healthSuccesses])
+    if (plan.health === undefined && source.startsWith('flag '))
+      log.warn('settings', `the ${source} has no effect: add --health COMMAND`)
+  for (const text of commandWarnings(command)) log.warn('settings', text)
+  if (resolved.shell.value) for (const text of lostQuotes(context.wrapped)) log.warn('settings', text)
+  if (isAdvisory) log.warn('advisory', advisoryWarning)
+  if (isFirstProcess()) log.warn('first-process', firstProcessWarning)
+  const quorum = watchQuorum(backend, (text) => log.warn('no-quorum', text), clientHint(description))
+  try {
+    const health = healthWatch(plan, backend, log)
+    // Until `backend.close()`. A peer without data must know the lease before the first check has passed.
+    if (health !== null) await backend.standBy?.(times.leaseMs, {})
+    const election = createElection({
+      ...{ name, backend, leaseMs: times.leaseMs, logger: false },
+      ...(plan.exclusivity === 'none' ? {} : { exclusivity: plan.exclusivity }),
+      candidate: { id, priority: plan.priority, metadata: plan.metadata },
+    })
+    const parts = { backend, election, guard, inbox, log, env: process.env, quorum, health }
+    const supervisor = new Supervisor(plan, { ...parts, delay, peerFailed: peerFailure.signal })
+    if (access !== undefined) {
+      const { startAnswers } = await import('./run-answers.ts')
+      answers = await startAnswers({
+        ...{ access, backend, election, log, leaseMs: times.leaseMs, stop: supervisor.stopping },
+        settings: valuesOf(resolved),
+        description,
+        command: () => supervisor.command,
+      })
+    }
+    const ending = await supervisor.run()
+    if (ending.whose === 'command' && ending.code === 0 && !inbox.wasStopped)
+      log.note('the next replica that waits runs the command again; for a job of cron, see docs/run.md')
+    return ending
+  } finally {
+    quorum.stop()
+    const limit = new Promise<void>((resolve) => setTimeout(resolve, closingMs(description)))
+    const closed = Promise.all([backend.close(), answers?.close()])
+    await Promise.race([closed, limit, inbox.hurried])
+  }
+}
+
+function announce(
+  { leaseMs, graceMs, marginMs, exclusivity, backend }: RunPlan,
+  log: RunLog,
+  canRelease: boolean,
+): void {
+  const { usedMs, takeoverMs, leastRemainingMs } = leaseTimes(backend, leaseMs)
+  const stop = formatDuration(usedMs - graceMs - marginMs)
+  const kill = formatDuration(usedMs - marginMs)
+  const mode = exclusivity === 'none' ? 'no exclusivity' : `${exclusivity} mode`
+  log.note(
+    `${mode}, lease ${formatDuration(leaseMs)}: without contact for ${stop} the command is asked to stop, after ${kill} it is dead`,
+  )
+  if (leastRemainingMs < 0.8 * usedMs) {
+    const least = formatDuration(Math.floor(leastRemainingMs - graceMs - marginMs))
+    log.note(
+      `that counts from the last renewal, so an outage of more than ${least} may stop the command; a longer lease allows more`,
+    )
+  }
+  const when = canRelease
+    ? 'a whole machine dies; when only this process dies, as soon as its command is dead'
+    : 'this process or its machine dies'
+  log.note(`worst takeover: about ${formatDuration(takeoverMs)} when ${when}`)
+}
+
+function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
+  const line = wrapped.join(' ')
+  // A shell exits with 0 for an empty command, as if the job were done.
+  const [file = '', ...args] = shell && line.trim() !== '' ? ['/bin/sh', '-c', line] : wrapped
+  return { file, args, env: process.env as Record<string, string> }
+}
+
+/** Checked first, because each replica would win the election in turn with a command that cannot run. */
+function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
+  if (file.trim() === '') {
+    const why = "the command after '--' is empty: check that its variable is set"
+    return { code: exitCode.notFound, whose: 'mandate', why }
+  }
+  const paths = file.includes('/')
+    ? [file]
+    : (env['PATH'] ?? '/usr/bin:/bin')
+        .split(delimiter)
+        .map((folder) => join(folder === '' ? '.' : folder, file))
+  const files = paths.filter((path) => holds(() => statSync(path).isFile()))
+  if (files.some((path) => holds(() => accessSync(path, constants.X_OK) === undefined))) return undefined
+  if (files.length > 0)
+    return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is not an executable file` }
+  if (file.includes('/') && holds(() => statSync(file).isDirectory()))
+    return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is a folder: name a program in it` }
+  const [variable] = /^\w+=/.exec(file) ?? []
+  if (variable !== undefined) {
+    const why = `there is no command '${variable}…': to set a variable, write env before it, or add --shell`
+    return { code: exitCode.notFound, whose: 'mandate', why }
+  }
+  const where = file.includes('/') ? '' : ' in PATH'
+  const shell = /[\s;&|<>$`]/.test(file) ? '; if it is a line for a shell, add --shell' : ''
+  // The options of a whole command line may hold a password.
+  const shown = file.replace(/ -\S.*/s, ' …')
+  return { code: exitCode.notFound, whose: 'mandate', why: `there is no command '${shown}'${where}${shell}` }
+}
+
+/** False if the file cannot be looked at. */
+function holds(check: () => boolean): boolean {
+  try {
+    return check()
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,29 @@
+/** Explains why the kernel did not start the command. */
+import { existsSync, statSync } from 'node:fs'
+import { exitCode } from '../../terminal/exit-codes.ts'
+
+export function startFailure(
+  file: string,
+  code: string,
+  message: string,
+): { readonly exitCode: number; readonly why: string } {
+  // Not 126, because a service manager gives up after that, and these errors pass.
+  if (['EAGAIN', 'ENOMEM', 'EMFILE', 'ENFILE'].includes(code))
+    return {
+      exitCode: exitCode.internal,
+      why: `the command could not start (${message}): raise the limit on processes, files or memory`,
+    }
+  if (code !== 'ENOENT') return { exitCode: exitCode.cannotRun, why: `the command cannot be run: ${message}` }
+  // Not 127, because a service manager gives up after that, and here a restart helps.
+  if (statSync('.', { throwIfNoEntry: false })?.nlink === 0)
+    return {
+      exitCode: exitCode.internal,
+      why: 'the working folder was deleted or replaced: start this process again',
+    }
+  // The kernel gives the same error for a script whose interpreter is missing.
+  const why =
+    file.includes('/') && existsSync(file)
+      ? `the interpreter of ${file} was not found: check its first line, and that its lines do not end in CRLF as on Windows`
+      : 'the command was not found'
+  return { exitCode: exitCode.notFound, why }
+}

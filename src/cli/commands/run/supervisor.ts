@@ -1,0 +1,320 @@
+/**
+ * The supervisor of `run`. It campaigns, runs the command while it leads, and ends with a code that names its origin. A
+ * pause of this process must do no harm, so everything with a deadline is done by the guard.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Backend, Guarantee, HandoverRequest, LossReason } from '../../../contract/backend.ts'
+import type { HealthWatch } from '../../../election/health.ts'
+import type { Election } from '../../../index.ts'
+import { machineDrain } from '../../../system/drain-folder.ts'
+import { formatDuration } from '../../../input/duration.ts'
+import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
+import type { QuorumWatch } from '../../diagnosis/quorum-watch.ts'
+import { pauseUnless, untilElected } from './candidacy.ts'
+import { withLeadership } from './command-environment.ts'
+import { CommandRun } from './command-run.ts'
+import type { CommandEnd, HeldLeadership } from './command-run.ts'
+import { GuardLink } from './guard-link.ts'
+import { whyNotElected } from './leader-watch.ts'
+import { KEEPS_FAILING, RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
+import type { CommandCounts } from './run-answers.ts'
+import type { Ending, RunLog } from './run-log.ts'
+import type { RunPlan } from './run-plan.ts'
+import type { SignalInbox } from '../../terminal/signals.ts'
+
+export interface RunParts {
+  readonly backend: Backend<Guarantee>
+  /** Closed at the end. */
+  readonly election: Election<Guarantee>
+  readonly guard: GuardLink
+  readonly inbox: SignalInbox
+  readonly log: RunLog
+  readonly env: NodeJS.ProcessEnv
+  /** Says why no candidate is elected. */
+  readonly quorum: QuorumWatch
+  /**
+   * Not given to the election, which would release a leadership at once, while the command must be dead first. Null: this
+   * candidate is always healthy.
+   */
+  readonly health: HealthWatch | null
+  /** Aborts with the error that has stopped the peer of this process. */
+  readonly peerFailed: AbortSignal
+  readonly delay: Delay
+}
+
+/** A guard that dies more often has a cause that starting it again does not remove, such as a limit of memory. */
+const GUARD_RESTARTS_MAX = 3
+/** Between a loss and the next campaign, because its cause may still be there. */
+const AFTER_LOSS_MS = 100
+/** The same after an operator's request, so that another candidate leads first. */
+const AFTER_REQUEST_MS = 1000
+/** For releasing: without it, the successor waits for the lease. */
+const RESIGN_MAX_MS = 5000
+
+/** The last failure that has held up the present campaign, for the last line of `--wait`. */
+export interface Delay {
+  reason?: string | undefined
+}
+
+export class Supervisor {
+  readonly #plan: RunPlan
+  readonly #parts: RunParts
+  readonly #stop = new AbortController()
+  /** Aborts when `run` begins to stop. */
+  readonly stopping: AbortSignal = this.#stop.signal
+  readonly #stopOrFailure: AbortSignal
+  #stopSignal: NodeJS.Signals = 'SIGTERM'
+  readonly #short = new ShortLeaderships()
+  #guard: GuardLink
+  #guardsLost = 0
+  #commandRun: CommandRun | undefined
+  #starts = 0
+  /** The time that the resignation took, if no campaign followed it. Closing gets only the rest. */
+  #resignMs = 0
+  /** Also between two runs of the command. */
+  #leads = false
+  /** Aborted with an operator's request to end this leadership, or this candidacy. */
+  #handover = new AbortController()
+  /** The guard that knows how to release this leadership. */
+  #informed: GuardLink | undefined
+
+  constructor(plan: RunPlan, parts: RunParts) {
+    this.#plan = plan
+    this.#parts = parts
+    this.#guard = parts.guard
+    this.#stopOrFailure = AbortSignal.any([this.stopping, parts.peerFailed])
+  }
+
+  /** For metrics. */
+  get command(): CommandCounts {
+    return { starts: this.#starts, isRunning: this.#commandRun !== undefined }
+  }
+
+  async run(): Promise<Ending> {
+    const { election, health, inbox } = this.#parts
+    inbox.attach({
+      hasCommand: () => this.#leads,
+      forward: (signal) => this.#commandRun?.forward(signal),
+      hurry: () => this.#commandRun?.hurry(),
+      stop: (signal) => {
+        this.#stopSignal = signal
+        this.#stop.abort()
+        this.#commandRun?.stop(signal)
+      },
+    })
+    const endChecks = health?.use()
+    try {
+      for (let { waitedMs } = this.#plan; ; waitedMs = 0) {
+        const ending = await this.#campaignOnce(waitedMs)
+        if (ending !== undefined) return ending
+        const pauseMs =
+          this.#request === undefined && !this.#short.isLasting ? AFTER_LOSS_MS : AFTER_REQUEST_MS
+        await pauseUnless(this.#stop.signal, pauseMs)
+      }
+    } finally {
+      this.#stop.abort()
+      endChecks?.()
+      await this.#within(Math.max(0, RESIGN_MAX_MS - this.#resignMs), election.close())
+      await this.#guard.end()
+    }
+  }
+
+  get #request(): HandoverRequest | undefined {
+    const { signal } = this.#handover
+    return signal.aborted ? (signal.reason as HandoverRequest) : undefined
+  }
+
+  #whyNotCampaigning(): string | undefined {
+    if (machineDrain().isDrained) return 'this machine is drained until `mandate undrain`'
+    return this.#parts.health?.isHealthy === false ? 'the health check has not passed' : undefined
+  }
+
+  /** Undefined: campaign again. */
+  async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
+    const { backend, log, health, delay } = this.#parts
+    const { election, id, wait: waitMs = 0 } = this.#plan
+    this.#handover = new AbortController()
+    this.#resignMs = 0
+    log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
+    delay.reason = undefined
+    const leadership = await this.#campaign(waitedMs, (message) => (delay.reason = message))
+    if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
+    if (leadership === 'stopped') return this.#stoppedEnding()
+    if (leadership === 'not-elected') {
+      const reason =
+        this.#whyNotCampaigning() ??
+        (await whyNotElected({ backend, election }, this.#stop.signal, delay.reason))
+      const why = `not elected within ${formatDuration(waitMs)}${reason === '' ? '' : `: ${reason}`}`
+      return { code: exitCode.notElected, whose: 'mandate', why }
+    }
+    const { token, rank } = leadership
+    const mark =
+      rank === undefined ? `token ${token}` : `rank ${rank.epoch}.${rank.slot}, which guards nothing`
+    log.event({ event: 'elected', token, msg: `elected, ${mark}` })
+    this.#informed = undefined
+    this.#leads = true
+    const unwatch = health?.onceUnhealthy(() => {
+      if (this.#commandRun === undefined) leadership.end?.('unhealthy')
+      else this.#commandRun.giveUp('unhealthy')
+    })
+    const electedAtMs = performance.now()
+    const end = await this.#lead(leadership)
+    const warning = this.#short.ended(
+      end.is === 'lost' ? end.reason : '',
+      performance.now() - electedAtMs,
+      this.#plan.leaseMs,
+    )
+    if (warning !== undefined) log.warn('settings', warning)
+    unwatch?.()
+    this.#leads = false
+    if (end.is === 'guard-lost') {
+      const msg = `the guard ${end.reason}; its command was killed`
+      log.event({ event: 'guard', level: 'error', token, reason: 'guard-lost', msg })
+    }
+    const resigningAtMs = performance.now()
+    await this.#resign(leadership, end)
+    this.#resignMs = performance.now() - resigningAtMs
+    return this.#endingOf(end)
+  }
+
+  #campaign(
+    waitedMs: number,
+    failed: (message: string) => void,
+  ): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
+    const { wait, election, id, backend: description } = this.#plan
+    const waitMs = wait === undefined ? undefined : Math.max(0, wait - waitedMs)
+    return untilElected({
+      ...{ ...this.#parts, election, id, waitMs, failed, stop: this.#stopOrFailure },
+      // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
+      waitsForStore: description.type !== 'module' || this.#parts.backend.reconnects === true,
+      campaign: (signal) =>
+        this.#parts.election.campaign({ signal, onHandoverRequest: (request) => this.#requested(request) }),
+    })
+  }
+
+  #requested(request: HandoverRequest): void {
+    this.#handover.abort(request)
+    this.#commandRun?.giveUp(lossReasonOf(request), sentenceOf(request))
+  }
+
+  /** Runs the command once, or again according to `--restart`. */
+  async #lead(leadership: HeldLeadership): Promise<CommandEnd> {
+    const pause = new RestartPause()
+    for (;;) {
+      const startedAtMs = performance.now()
+      const end = await this.#runCommand(leadership)
+      if (end.is !== 'ended' || !end.byItself || this.#stop.signal.aborted) return end
+      if (!startsAgain(this.#plan.restart, end.exitCode)) return end
+      const pauseMs = pause.after(performance.now() - startedAtMs)
+      this.#parts.log.note(`starting the command again in ${formatDuration(pauseMs)}`)
+      if (pause.hasJustPeaked && end.exitCode !== 0)
+        this.#parts.log.warn('restart', `${end.why}, ${KEEPS_FAILING}`)
+      const interrupted = AbortSignal.any([this.#stop.signal, this.#handover.signal])
+      const reason = await Promise.race([leadership.lost, pauseUnless(interrupted, pauseMs)])
+      if (this.#stop.signal.aborted) return { is: 'stopped' }
+      if (reason !== undefined) return this.#lost(leadership, reason)
+    }
+  }
+
+  #mustGiveUp(leadership: HeldLeadership): CommandEnd | undefined {
+    if (this.#parts.health?.isHealthy === false) return this.#lost(leadership, 'unhealthy')
+    return this.#request && this.#lost(leadership, lossReasonOf(this.#request))
+  }
+
+  #lost({ token }: HeldLeadership, reason: LossReason): CommandEnd {
+    this.#parts.log.lost(token, reason, this.#request && sentenceOf(this.#request))
+    return { is: 'lost', reason }
+  }
+
+  async #runCommand(leadership: HeldLeadership): Promise<CommandEnd> {
+    const { env, log } = this.#parts
+    if (this.#guard.lost) this.#guard = new GuardLink(env)
+    const guard = this.#guard
+    await guard.ready()
+    if (this.#stop.signal.aborted) return { is: 'stopped' }
+    const lost = this.#mustGiveUp(leadership)
+    if (lost !== undefined) return lost
+    const command = withLeadership(this.#plan, leadership)
+    this.#commandRun = new CommandRun({ ...this.#plan, leadership, guard, command, log })
+    this.#starts++
+    const running = this.#commandRun.run()
+    if (this.#informed !== guard) void this.#planRelease(guard)
+    this.#informed = guard
+    const end = await running
+    this.#commandRun = undefined
+    return end
+  }
+
+  /** Tells the guard how to release the session if this process dies. */
+  async #planRelease(guard: GuardLink): Promise<void> {
+    const { backend } = this.#parts
+    const { id, leaseMs, backend: description } = this.#plan
+    if (description.type === 'memory' || backend.releaseSession === undefined) return
+    // The same id and lease give the session that has won.
+    const share = await backend
+      .share({ candidateId: id, leaseMs }, { signal: this.#stop.signal })
+      .catch(() => undefined)
+    const ticket = share?.session.ticket?.()
+    if (ticket !== undefined) guard.send({ type: 'plan', plan: { backend: description, ticket, leaseMs } })
+    await share?.leave({})
+  }
+
+  async #resign(leadership: HeldLeadership, end: CommandEnd): Promise<void> {
+    // Metrics count the reason.
+    if (end.is === 'lost' && this.#request === undefined)
+      leadership.end?.(end.reason === 'unhealthy' ? 'unhealthy' : 'expired')
+    const to = this.#request?.to ?? null
+    const answer = to === null ? undefined : await this.#within(RESIGN_MAX_MS, leadership.transfer(to))
+    await this.#within(RESIGN_MAX_MS, leadership.resign())
+    if (end.is === 'lost' && this.#request === undefined) return
+    const transferred = answer === 'done' ? `handed over to '${to}'` : `resigned: '${to}' did not take over`
+    const msg = to === null ? 'resigned' : transferred
+    this.#parts.log.event({ event: 'resigned', token: leadership.token, msg })
+  }
+
+  #endingOf(end: CommandEnd): Ending | undefined {
+    switch (end.is) {
+      case 'ended':
+        return { code: end.exitCode, whose: 'command', why: end.why }
+      case 'stopped':
+        return this.#stoppedEnding()
+      case 'cannot-run':
+        return { code: end.exitCode, whose: 'mandate', why: end.why }
+      case 'lost':
+        if (this.#stop.signal.aborted) return this.#endingOf(end.exit ?? { is: 'stopped' })
+        if (this.#plan.onLoss === 'campaign') return undefined
+        return { code: exitCode.leadershipLost, whose: 'mandate', why: `leadership lost (${end.reason})` }
+      case 'guard-lost': {
+        if (this.#stop.signal.aborted) return this.#stoppedEnding()
+        if (++this.#guardsLost <= GUARD_RESTARTS_MAX) return undefined
+        const why = `the guard died ${this.#guardsLost} times (${end.reason})`
+        return { code: exitCode.internal, whose: 'mandate', why }
+      }
+      default:
+        return end satisfies never
+    }
+  }
+
+  #stoppedEnding(): Ending {
+    const signal = this.#stopSignal
+    return { code: exitCodeOfSignal(signal), whose: 'mandate', why: `${signal} while no command ran` }
+  }
+
+  /** Undefined if the promise rejects, takes longer, or the user is in a hurry. */
+  async #within<T>(limitMs: number, promise: Promise<T>): Promise<T | undefined> {
+    const { hurried } = this.#parts.inbox
+    return Promise.race([
+      promise.catch(() => undefined),
+      sleep(limitMs, undefined),
+      hurried.then(() => undefined),
+    ])
+  }
+}
+
+function lossReasonOf({ to }: HandoverRequest): LossReason {
+  return to === null ? 'resigned' : 'transferred'
+}
+
+function sentenceOf({ to }: HandoverRequest): string {
+  return to === null ? 'an operator asks for another leader' : `an operator asks for '${to}' as leader`
+}

@@ -1,0 +1,187 @@
+/** What `serve` and `run` answer over HTTP about their election: who leads, whether this process is healthy, and metrics. */
+import type { Backend } from '../../../contract/backend.ts'
+import { pause } from '../../../waiting/waiting.ts'
+import type { Election } from '../../../index.ts'
+import { ElectionMetrics } from '../../../observability/election-metrics.ts'
+import { Counter } from '../../../observability/prometheus-text.ts'
+import type { MetricFamily } from '../../../observability/prometheus-text.ts'
+import type { StatusReport } from '../../diagnosis/cluster-report.ts'
+import type { SettingValues } from '../../config/settings.ts'
+import { LeaderHistory } from '../../http/dashboard/leader-history.ts'
+import type { Overview } from '../../http/dashboard/overview.ts'
+import type { HttpAccess } from '../../http/access.ts'
+import { EventStreams } from '../../http/event-streams.ts'
+import { startHttp } from '../../http/start-http.ts'
+import type { HttpServer } from '../../http/start-http.ts'
+import type { OwnLeadership } from '../../http/http-changes.ts'
+import { hasStatus } from '../../diagnosis/quorum-watch.ts'
+import { readable } from '../../terminal/error-text.ts'
+import type { RunLog } from '../run/run-log.ts'
+import { ElectionView } from './election-view.ts'
+import type { ElectionJson, ViewedCandidate } from './election-view.ts'
+import { Liveness } from './liveness.ts'
+import type { LivenessFacts } from './liveness.ts'
+import { electionRoutes, newsOf } from './routes.ts'
+import { serveMetrics } from './serve-metrics.ts'
+
+export interface ElectionAnswersOptions extends Pick<
+  SettingValues,
+  'exclusivity' | 'metadata' | 'livezTolerance' | 'compat'
+> {
+  /** The name of the command, for its answers. */
+  readonly command: string
+  readonly access: HttpAccess
+  readonly election: string
+  readonly leaseMs: number
+  /** Null: this process only observes. */
+  readonly candidate: ViewedCandidate | null
+  readonly backend: Backend
+  readonly log: RunLog
+  /** Aborts when this process begins to stop. */
+  readonly stop: AbortSignal
+  /** Called after each change of the leader. */
+  readonly changed?: (state: ElectionJson['state']) => void
+  /** Why the embedded peer of this process is not ready yet. */
+  readonly peerProblem?: () => string | undefined
+  /** What the peers of an embedded cluster answer, for `/ui`. */
+  readonly report?: () => StatusReport | null
+  /** Further metrics. */
+  readonly metrics?: () => readonly MetricFamily[]
+}
+
+const STREAMS = { max: 64, keepAliveMs: 15_000 }
+/** Before the next attempt, if the backend refuses to be observed. */
+const OBSERVE_AGAIN_MS = 5000
+
+export class ElectionAnswers {
+  readonly #options: ElectionAnswersOptions
+  readonly #view: ElectionView
+  readonly #streams = new EventStreams(STREAMS)
+  readonly #liveness: Liveness
+  readonly #counts: ElectionMetrics
+  readonly #failures = new Counter()
+  readonly #history = new LeaderHistory()
+  #failedAtMs = Number.NEGATIVE_INFINITY
+  #server: HttpServer | undefined
+  #election: Election | undefined
+
+  constructor(options: ElectionAnswersOptions) {
+    const { election, leaseMs, livezTolerance: toleranceMs, candidate } = options
+    this.#options = options
+    this.#view = new ElectionView(options)
+    this.#liveness = new Liveness({ leaseMs, toleranceMs })
+    const nowMs = (): number => performance.now()
+    this.#counts = new ElectionMetrics({ election, candidateId: candidate?.id ?? '', leaseMs, nowMs })
+  }
+
+  backendFailed(): void {
+    this.#failedAtMs = performance.now()
+    this.#failures.add({})
+  }
+
+  /** @throws ADDRESS_IN_USE, INVALID_OPTIONS */
+  async listen(): Promise<HttpServer> {
+    const { command, access, election, backend, leaseMs, compat, log } = this.#options
+    this.#server = await startHttp(access, {
+      ...{ command, leaseMs },
+      routes: electionRoutes({ command, view: this.#view, streams: this.#streams, compat }),
+      live: () => this.#notLive(),
+      ready: () => this.#notReady(),
+      metrics: () => this.#metrics(),
+      overview: () => this.#overview(),
+      // Every leadership of the library takes such requests, but its type for programs does not say so.
+      operated: { backend, election, own: () => this.#election?.leadership as OwnLeadership | undefined },
+      failed: (error) => log.warn('http', error instanceof Error ? String(error.stack) : String(error)),
+    })
+    return this.#server
+  }
+
+  /** Follows the election until `stop` aborts. A leadership goes on even if the backend refuses to be observed. */
+  async observe(election: Election): Promise<void> {
+    const { stop: signal, log, backend, candidate, election: name } = this.#options
+    this.#election = election
+    while (!signal.aborted) {
+      try {
+        for await (const state of election.observe({ signal })) {
+          this.#view.observe(state)
+          this.publish()
+          // A candidate reports its own failures, and the quorum watch those of peers.
+          if (state.type === 'unknown' && candidate === null && !hasStatus(backend))
+            backend.env.report({ during: `observing '${name}'`, error: state.cause })
+        }
+      } catch (cause) {
+        log.warn('observe', readable(cause))
+        this.#view.observe({ type: 'unknown', since: Date.now(), cause })
+        this.publish()
+        await pause(backend.env.clock, OBSERVE_AGAIN_MS, signal)
+      }
+    }
+  }
+
+  /** Call it when the candidate starts or stops leading. */
+  publish(): void {
+    const { command, changed } = this.#options
+    this.#liveness.update(this.#facts())
+    this.#record()
+    changed?.(this.#view.observedState)
+    this.#streams.send(newsOf(command, this.#view))
+    this.refresh()
+  }
+
+  /** Call it when the peers have answered. */
+  refresh(): void {
+    this.#server?.refresh()
+  }
+
+  async close(): Promise<void> {
+    this.#streams.close()
+    await this.#server?.close()
+    this.#counts.stop()
+  }
+
+  #facts(): LivenessFacts {
+    return {
+      nowMs: performance.now(),
+      leads: this.#options.candidate?.leads() !== undefined,
+      isNamed: this.#view.namesCandidate,
+      failedAtMs: this.#failedAtMs,
+    }
+  }
+
+  #record(): void {
+    const { at, election: name, state, leader, candidate } = this.#view.news()
+    // This candidate calls `publish` when it starts to lead.
+    const heldMs = candidate?.leads === true ? 0 : null
+    this.#history.update([{ name, state, leader, heldMs }], at)
+  }
+
+  #overview(): Overview {
+    const { at, election: name, state, leader, reason } = this.#view.news()
+    const { cluster = null, elections = [] } = this.#options.report?.() ?? {}
+    const waiting = elections.find((each) => each.name === name)?.waiting.map(({ id }) => id) ?? []
+    return {
+      ...{ at, cluster, elections: [{ name, state, leader, reason, waiting }] },
+      leaderships: this.#history.leaderships(at),
+    }
+  }
+
+  #metrics(): readonly MetricFamily[] {
+    const { candidate, metrics } = this.#options
+    const ofElection = serveMetrics({
+      ...{ view: this.#view, candidate, election: this.#counts },
+      ...{ failures: this.#failures, streams: this.#streams.count },
+    })
+    return metrics === undefined ? ofElection : [...ofElection, ...metrics()]
+  }
+
+  #notLive(): string | undefined {
+    const problem = this.#liveness.problem(this.#facts())
+    return problem && `election '${this.#options.election}': ${problem}`
+  }
+
+  /** It does not depend on who leads. Otherwise a rolling update would wait for itself. */
+  #notReady(): string | undefined {
+    if (this.#options.stop.aborted) return 'it is stopping'
+    return this.#view.isKnown ? this.#options.peerProblem?.() : 'the backend has not answered yet'
+  }
+}

@@ -1,0 +1,46 @@
+/** Who leads, over HTTP. */
+import { printableJson } from '../../../input/control-characters.ts'
+import type { EventStreams } from '../../http/event-streams.ts'
+import type { Answer } from '../../http/http-server.ts'
+import { envelope, json } from '../../http/router.ts'
+import type { Route } from '../../http/router.ts'
+import type { ElectionView } from './election-view.ts'
+import type { Compat } from '../../config/http-settings.ts'
+
+export interface ElectionRoutesOptions {
+  readonly view: ElectionView
+  readonly streams: EventStreams
+  readonly compat?: Compat | undefined
+  /** The name of the command, for its answers. */
+  readonly command: string
+}
+
+export function electionRoutes(options: ElectionRoutesOptions): ReadonlyMap<string, Route> {
+  const { command, view, streams, compat } = options
+  const path = `/v1/elections/${encodeURIComponent(view.election)}`
+  const routes = new Map<string, Route>([
+    ['/leader', () => leader(options)],
+    [path, () => json(command, 200, view.answer())],
+    [`${path}/events`, (request) => streams.answer(request, command, () => newsOf(command, view))],
+  ])
+  if (compat !== undefined) {
+    // As the old sidecar answered, and programs expect: always 200, and '' if no leader is known.
+    routes.set('/', () => ({ status: 200, body: printableJson({ name: view.answer().leader?.id ?? '' }) }))
+    routes.set('/isLeader', () => ({
+      status: 200,
+      body: `{"isLeader": ${view.answer().candidate?.leads === true}}`,
+    }))
+  }
+  return routes
+}
+
+/** The status says it as well, for load balancers, probes and `curl -f`. */
+function leader({ command, view }: ElectionRoutesOptions): Answer {
+  const answer = view.answer()
+  return json(command, answer.candidate?.leads === true ? 200 : 503, answer)
+}
+
+/** An event of the stream. */
+export function newsOf(command: string, view: ElectionView): object {
+  return envelope(command, view.news())
+}

@@ -1,0 +1,61 @@
+/** The metrics of an election. `leader_election_master_status` is the metric of client-go, which existing alerts read. */
+import { gauge } from '../../../observability/prometheus-text.ts'
+import type { Counter, MetricFamily } from '../../../observability/prometheus-text.ts'
+import type { ElectionMetrics } from '../../../observability/election-metrics.ts'
+import type { ElectionView, ViewedCandidate } from './election-view.ts'
+
+export interface MetricsSources {
+  readonly view: ElectionView
+  readonly candidate: ViewedCandidate | null
+  readonly election: ElectionMetrics
+  readonly failures: Counter
+  readonly streams: number
+}
+
+export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
+  const { view, candidate, election, failures, streams } = sources
+  const labels = { election: view.election }
+  return [
+    ...(candidate === null ? [] : candidateMetrics(candidate, election, labels)),
+    gauge(
+      'mandate_election_state',
+      'What the backend reports: 1 for the state that holds.',
+      ['led', 'vacant', 'unknown'].map((state) => ({
+        labels: { ...labels, state },
+        value: view.observedState === state ? 1 : 0,
+      })),
+    ),
+    failures.family(
+      'mandate_background_failures_total',
+      'Failures that belong to no call: lost connections, refused renewals.',
+      [{}],
+    ),
+    gauge('mandate_http_streams', 'Open event streams.', streams),
+  ]
+}
+
+function candidateMetrics(
+  candidate: ViewedCandidate,
+  election: ElectionMetrics,
+  labels: { readonly election: string },
+): readonly MetricFamily[] {
+  const token = candidate.leads()
+  return [
+    gauge(
+      'leader_election_master_status',
+      'Whether this candidate leads at the instant of this answer. name is the election.',
+      [{ labels: { name: labels.election }, value: token === undefined ? 0 : 1 }],
+    ),
+    ...election.families(),
+    gauge(
+      'mandate_lease_remaining_seconds',
+      'How long this candidate leads without another renewal; 0: it does not lead.',
+      [{ labels, value: candidate.remainingMs() / 1000 }],
+    ),
+    gauge(
+      'mandate_token',
+      "This candidate's fencing token while it leads. Exact up to 2^53, as every number of Prometheus.",
+      token === undefined ? [] : [{ labels, value: token }],
+    ),
+  ]
+}

@@ -1,0 +1,105 @@
+/** `mandate serve NAME`: a candidate that answers over HTTP whether it leads, for programs in any language. */
+import { oddName } from '../../../input/suspicious-names.ts'
+import { MandateError } from '../../../errors.ts'
+import { closingMs, isEmbedded } from '../../config/backends/description.ts'
+import { backendFrom } from '../../config/backends/index.ts'
+import type { CommandContext } from '../../config/command.ts'
+import { fileOf, requireBackend, resolveConfig, valuesOf, wantsJson } from '../../config/config.ts'
+import type { Resolved } from '../../config/config.ts'
+import { checkElectionName } from '../../config/election-name.ts'
+import { exitCode, exitCodeOf } from '../../terminal/exit-codes.ts'
+import { explain } from '../../diagnosis/explain.ts'
+import { hasTokens } from '../../diagnosis/has-tokens.ts'
+import { httpAccess } from '../../http/access.ts'
+import type { HttpAccess } from '../../http/access.ts'
+import { healthOfPeer } from '../../diagnosis/peer-health.ts'
+import { clientHint, pitfallsOf } from '../../config/pitfalls.ts'
+import { reportSparingly, storeAnswers } from '../../diagnosis/throttled-report.ts'
+import { RunLog } from '../run/run-log.ts'
+import { untilStopped } from '../../terminal/until-stopped.ts'
+import { translateOldFlags } from './old-flags.ts'
+import { Service } from './service.ts'
+
+export async function serve(given: CommandContext): Promise<number> {
+  const stopped = untilStopped()
+  const read = await fileOf(given)
+  // A faulty file may be the one that allows the old flags.
+  if (read.problems.length > 0) await resolveConfig(given, read)
+  const context = translateOldFlags(given, read.file?.values)
+  const [election = ''] = context.operands
+  checkElectionName(election)
+  const resolved = await resolveConfig(context, read)
+  const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
+  const log = new RunLog({ election, id, format, level, env: process.env })
+  log.takeWarnings()
+  try {
+    const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
+    for (const text of context.warnings ?? []) log.warn('settings', text)
+    // An election reports its name only when it campaigns.
+    const odd = resolved.observe.value ? oddName(election) : undefined
+    if (odd !== undefined) log.warn('settings', odd.message)
+    const starting = startService(context, resolved, access, log)
+    // The `createBackend` of a module may wait for its server for ever.
+    const isModule = resolved.backend.value?.type === 'module'
+    const service = await (isModule ? Promise.race([starting, stopped]) : starting)
+    const signal = service instanceof Service ? await service.run(stopped) : service
+    log.end({ code: exitCode.done, whose: 'mandate', why: `asked to stop by ${signal}` })
+    return exitCode.done
+  } catch (error) {
+    if (format !== 'json') throw error
+    const code = exitCodeOf(error)
+    log.end({ code, whose: 'mandate', why: 'see the error', details: explain(error) })
+    return code
+  }
+}
+
+async function startService(
+  context: CommandContext,
+  resolved: Resolved,
+  access: HttpAccess,
+  log: RunLog,
+): Promise<Service> {
+  const { validFor } = resolved
+  if (validFor.value === 0) {
+    const message = `valid-for is 0 (${validFor.source}): nobody could act upon an answer. Write at least 100ms.`
+    throw new MandateError('INVALID_OPTIONS', message, { option: 'valid-for', value: 0 })
+  }
+  const description = requireBackend(resolved)
+  const [election = ''] = context.operands
+  // The quorum watch does it for embedded clusters.
+  const isBack = isEmbedded(description) ? undefined : () => storeAnswers(backend, election)
+  const report = reportSparingly((text) => log.warn('background', text), isBack)
+  let service: Service | undefined
+  const backend = await backendFrom(description, {
+    onBackgroundFailure: (failure) => {
+      service?.backendFailed(failure)
+      report(failure)
+    },
+    warn: (text) => log.warn('backend', text),
+    leaseMs: resolved.lease.value,
+    onlyVotes: resolved.observe.value,
+  })
+  if (!hasTokens(backend)) {
+    const message =
+      'mandate serve answers with a fencing token, and with quorum=false there is none: each part of a split network has a ' +
+      'leader. Use a quorum, or mandate run.'
+    throw new MandateError('UNSUPPORTED', message, { feature: 'an advisory election' })
+  }
+  const id = resolved.id.value ?? backend.defaultCandidateId ?? `candidate-${backend.env.random.id()}`
+  log.identify(id)
+  for (const text of pitfallsOf(description)) log.warn('settings', text)
+  if (resolved.health.value !== undefined && !resolved.observe.value)
+    log.warn(
+      'settings',
+      `the health command (${resolved.health.source}) has no effect: only \`mandate run\` checks it`,
+    )
+  const plan = {
+    ...{ ...valuesOf(resolved), id, election, access },
+    leaseMs: resolved.lease.value ?? backend.timing.leaseMs,
+    closingMs: closingMs(description),
+    json: wantsJson(context),
+    hint: clientHint(description),
+    peer: healthOfPeer(description, backend),
+  }
+  return (service = new Service(plan, backend, log))
+}

@@ -1,0 +1,204 @@
+/** One `serve`: its candidate, its answers, and the order in which they begin and end. */
+import type { Backend, BackgroundFailure } from '../../../contract/backend.ts'
+import { deferred } from '../../../waiting/settled.ts'
+import { within } from '../../../waiting/waiting.ts'
+import type { Leadership } from '../../../election/leadership.ts'
+import { createElection } from '../../../index.ts'
+import type { Election } from '../../../index.ts'
+import { version } from '../../../version.ts'
+import type { SettingValues } from '../../config/settings.ts'
+import { PeerWatch } from '../../http/dashboard/peer-watch.ts'
+import { exitCode, exitCodeOf } from '../../terminal/exit-codes.ts'
+import type { HttpAccess } from '../../http/access.ts'
+import { showListenAddress } from '../../config/listen-address.ts'
+import type { HttpServer } from '../../http/start-http.ts'
+import type { PeerHealth } from '../../diagnosis/peer-health.ts'
+import { hasStatus, watchQuorum } from '../../diagnosis/quorum-watch.ts'
+import type { QuorumWatch } from '../../diagnosis/quorum-watch.ts'
+import type { RunLog } from '../run/run-log.ts'
+import { quote } from '../run/separator.ts'
+import { printJson } from '../../terminal/streams.ts'
+import { ServedCandidate } from './candidate.ts'
+import type { LeadershipEvent } from './candidate.ts'
+import { ElectionAnswers } from './election-answers.ts'
+
+export interface ServePlan extends SettingValues {
+  readonly election: string
+  readonly id: string
+  readonly leaseMs: number
+  /** The time limit for closing the backend. */
+  readonly closingMs: number
+  readonly access: HttpAccess
+  /** Print on stdout, as JSON, where it answers. */
+  readonly json: boolean
+  /** Added to a warning about a missing quorum. */
+  readonly hint: string | undefined
+  /** The embedded peer in this process. */
+  readonly peer: PeerHealth | undefined
+}
+
+const command = 'serve'
+/** A resignation may take this much longer than the last permit. */
+const DRAIN_SLACK_MS = 1000
+/** For releasing: without it, the successor waits for the lease. */
+const RELEASE_MAX_MS = 5000
+const CLOSE_MAX_MS = 2000
+
+export class Service {
+  readonly #plan: ServePlan
+  readonly #backend: Backend
+  readonly #log: RunLog
+  readonly #candidate: ServedCandidate
+  readonly #answers: ElectionAnswers
+  readonly #stop = new AbortController()
+  /** Says why the leader is unknown. It asks every peer, so it runs only then. */
+  readonly #quorum: QuorumWatch
+  readonly #peers: PeerWatch
+  /** Asks the peers each second, for the readiness and the metrics of the own peer. */
+  readonly #ownPeer: QuorumWatch
+  /** Without its peer this process has no vote, so it ends, and its supervisor can start it again. */
+  readonly #peerFailure = deferred<BackgroundFailure>()
+  #isLeaderUnknown = false
+
+  constructor(plan: ServePlan, backend: Backend, log: RunLog) {
+    const { id, validFor: validForMs, observe, peer } = plan
+    this.#plan = plan
+    this.#backend = backend
+    this.#log = log
+    this.#candidate = new ServedCandidate({
+      ...{ id, validForMs, maxClockDrift: backend.timing.maxClockDrift, clock: backend.env.clock },
+      changed: (event) => this.#changed(event),
+    })
+    this.#peers = new PeerWatch(backend, () => this.#answers.refresh())
+    const warn = (text: string): void => log.warn('no-quorum', text)
+    this.#quorum = watchQuorum(backend, warn, plan.hint, (view) => this.#peers.update(view))
+    const silently = (): void => undefined
+    this.#ownPeer = watchQuorum(backend, silently, undefined, (view) => peer?.update(view))
+    this.#answers = new ElectionAnswers({
+      ...{ ...plan, command, backend, log, stop: this.#stop.signal },
+      candidate: observe ? null : this.#candidate,
+      report: () => this.#peers.look(),
+      peerProblem: () => peer?.notReadyYet(),
+      metrics: () => peer?.peerMetrics() ?? [],
+      changed: (state) => {
+        const isRunning = !this.#stop.signal.aborted
+        this.#watchQuorum(state === 'unknown' && isRunning)
+        if (state !== 'unknown' && isRunning && peer?.notReadyYet() !== undefined) this.#ownPeer.start(0)
+      },
+    })
+  }
+
+  backendFailed(failure: BackgroundFailure): void {
+    this.#answers.backendFailed()
+    if (failure.stopped === true) this.#peerFailure.resolve(failure)
+  }
+
+  /**
+   * Resolves with the signal that stopped it, after everything was released.
+   * @throws ADDRESS_IN_USE, INVALID_OPTIONS, what refuses the candidate, and what stops the peer
+   */
+  async run(stopped: Promise<NodeJS.Signals>): Promise<NodeJS.Signals> {
+    const { election: name, id, priority, metadata, exclusivity, leaseMs, validFor, observe } = this.#plan
+    // It checks the name and the options before anything is opened.
+    const election = createElection({
+      ...{ name, backend: this.#backend, exclusivity, leaseMs },
+      ...{ candidate: { id, priority, metadata }, logger: false },
+    })
+    try {
+      this.#announce(await this.#answers.listen())
+      this.#watchQuorum(true)
+      if (this.#plan.peer !== undefined) this.#ownPeer.start()
+      const observing = this.#answers.observe(election)
+      const drainMs = validFor + DRAIN_SLACK_MS
+      const leading = observe
+        ? this.#startPeer()
+        : election.lead(this.#work, { signal: this.#stop.signal, drainMs })
+      const end = await Promise.race([stopped, leading.then(() => stopped), this.#peerFailure.promise])
+      this.#stopAnswering()
+      this.#answers.publish()
+      if (!observe)
+        await this.#within(
+          drainMs + RELEASE_MAX_MS,
+          leading.catch(() => undefined),
+        )
+      await observing
+      if (typeof end !== 'string') throw end.error
+      return end
+    } finally {
+      await this.#close(election)
+    }
+  }
+
+  /** An observer would try a taken folder or port for ever, and take it from its owner at the next restart. */
+  async #startPeer(): Promise<void> {
+    if (!hasStatus(this.#backend)) return
+    await this.#backend.start().catch((error: unknown) => {
+      if (exitCodeOf(error) === exitCode.configuration) throw error
+    })
+  }
+
+  /** Where the death of a process frees its elections, a ticket makes the successor wait. Permits outlive this process. */
+  readonly #work = async (leadership: Leadership): Promise<never> => {
+    if (this.#backend.capabilities.heldBy === 'process') {
+      const share = await this.#backend.share({ candidateId: this.#plan.id, leaseMs: this.#plan.leaseMs }, {})
+      try {
+        share.session.ticket?.()
+      } finally {
+        await share.leave({})
+      }
+    }
+    return this.#candidate.work(leadership)
+  }
+
+  #announce({ url, address }: HttpServer): void {
+    const { election, id, json, observe } = this.#plan
+    const log = (msg: string): void => this.#log.event({ event: 'campaigning', msg })
+    if (observe) log(`answering on ${url}, only observing`)
+    else {
+      log(`answering on ${url}, campaigning as ${id}`)
+      log(
+        `while this candidate leads, the command of \`mandate run ${quote(election)}\` runs nowhere; ` +
+          'to watch without campaigning, add --observe',
+      )
+    }
+    if (json)
+      printJson(command, version, { at: Date.now(), election, id, url, address: showListenAddress(address) })
+  }
+
+  #changed(event: LeadershipEvent): void {
+    const { token } = event
+    if (event.is === 'elected') this.#log.event({ event: 'elected', token, msg: `leads with token ${token}` })
+    else if (event.reason === 'resigned') this.#log.event({ event: 'resigned', token, msg: 'resigning' })
+    else this.#log.lost(token, event.reason)
+    this.#answers.publish()
+  }
+
+  #watchQuorum(isLeaderUnknown: boolean): void {
+    if (isLeaderUnknown === this.#isLeaderUnknown) return
+    this.#isLeaderUnknown = isLeaderUnknown
+    if (isLeaderUnknown) this.#quorum.start()
+    else this.#quorum.stop()
+  }
+
+  /** From here on it answers that it does not lead. The leadership ends when the last permit has expired. */
+  #stopAnswering(): void {
+    this.#candidate.stopAnswering()
+    this.#stop.abort()
+  }
+
+  async #close(election: Election): Promise<void> {
+    this.#stopAnswering()
+    this.#watchQuorum(false)
+    this.#ownPeer.stop()
+    this.#plan.peer?.stop()
+    await this.#within(CLOSE_MAX_MS, election.close())
+    await this.#within(this.#plan.closingMs, this.#backend.close())
+    await this.#answers.close()
+    // After the last request, which would start it again.
+    this.#peers.stop()
+  }
+
+  async #within(limitMs: number, promise: Promise<unknown>): Promise<void> {
+    await within(promise, this.#backend.env.clock, limitMs)
+  }
+}

@@ -1,0 +1,44 @@
+import type { Backend, BackgroundFailure, Guarantee } from '../../../contract/backend.ts'
+import type { BackendDescription } from './description.ts'
+import type { Fields } from './fields.ts'
+import type { BackendUrl } from './url-grammar.ts'
+
+export interface BackendContext {
+  /** Gets failures that belong to no call, such as a lost connection. */
+  readonly onBackgroundFailure: (failure: BackgroundFailure) => void
+  /** Gets a sentence for the user, once, at the start. */
+  readonly warn: (message: string) => void
+  /** The lease of this process, if the user chose it. */
+  readonly leaseMs?: number | undefined
+  /** This process has no session from which its peer could learn `leaseMs`. */
+  readonly onlyVotes?: boolean
+  /** How long a module may take to make its backend. @default Infinity */
+  readonly moduleLimitMs?: number
+}
+
+/** The consequences of a lease for a leader, in ms. */
+export interface LeaseTimes {
+  /** Without contact for this time, a leader gives up. @default the lease */
+  readonly usedMs: number
+  /** The rest of the lease just before a renewal that comes in time. @default nine tenths of the lease */
+  readonly leastRemainingMs: number
+  /** From the death of a leader's machine to its successor, at most. @default the lease */
+  readonly takeoverMs: number
+  /** More figures for `mandate config print`, in ms if their name ends in `Ms`. @default none */
+  readonly figures: Readonly<Record<string, number>>
+}
+
+/** One kind of backend: how users name it, and how it is made. */
+export interface BackendKind<Description extends BackendDescription = BackendDescription> {
+  readonly type: Description['type']
+  /** Schemes of its URLs, and words for `type` in a configuration file. */
+  readonly schemes: readonly string[]
+  /** The fields that its URL holds before the keys. Problems are added to the list. */
+  fieldsOf(url: BackendUrl, problems: string[]): Readonly<Record<string, unknown>>
+  describe(fields: Fields): Description
+  /** The lease of `run` without `--lease`. @default that of `run` */
+  leaseMs?(description: Description): number
+  times?(description: Description, leaseMs: number): Partial<LeaseTimes>
+  /** Imports the backend only now. @throws what its own checks throw */
+  create(description: Description, context: BackendContext): Promise<Backend<Guarantee>>
+}

@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest'
+import { backendFrom } from './index.ts'
+import { fromObject, parse } from '../../../../test/support/backend-descriptions.ts'
+
+test('the example of the outside grammar is read correctly', () => {
+  expect(parse('consul://127.0.0.1:8500/prefix')).toEqual({
+    type: 'consul',
+    address: '127.0.0.1:8500',
+    prefix: 'prefix',
+  })
+})
+
+test('every key has its place', () => {
+  const url =
+    'consul://agent/a/b?ttl=15s&check=3s&lock-delay=500ms&serf-health=false&dc=eu&ns=team&layout=key&scope=blue&token-base=9'
+  expect(parse(url)).toEqual({
+    type: 'consul',
+    address: 'agent',
+    prefix: 'a/b',
+    ttlMs: 15_000,
+    checkMs: 3000,
+    lockDelayMs: 500,
+    serfHealth: false,
+    datacenter: 'eu',
+    namespace: 'team',
+    layout: 'key',
+    scope: 'blue',
+    tokenBase: '9',
+  })
+})
+
+test('takes the paths of certificates from the base', () => {
+  expect(parse('consul://agent?tls-ca=ca.pem')).toEqual({
+    type: 'consul',
+    address: 'agent',
+    tls: { caFile: '/base/ca.pem' },
+  })
+  expect(parse('consul://[::1]:9?tls=true')).toMatchObject({ address: '[::1]:9', tls: true })
+})
+
+test.each([
+  ['consul://a,b', /one agent/],
+  ['consul://a/team&token=x', /a key stands in the path/],
+  ['consul://x@a', /have ids before addresses/],
+  ['consul://a?ttl=10', /has no unit/],
+  ['consul://a?layout=deep', /use lock or key/],
+  ['consul://a?token=s3cret', /is a secret/],
+  ['consul://a?wait=1s', /no key 'wait' \(known: ttl, check/],
+])('%s is refused', (url, message) => {
+  expect(() => parse(url)).toThrow(message)
+})
+
+test('an object in a file has the same result as the URL', () => {
+  const value = {
+    type: 'consul',
+    address: 'agent:8500',
+    prefix: 'p',
+    ttl: '10s',
+    check: '3s',
+    tls: { caFile: 'ca.pem' },
+  }
+  expect(fromObject(value)).toEqual({
+    problems: [],
+    description: parse('consul://agent:8500/p?ttl=10s&check=3s&tls-ca=ca.pem'),
+  })
+})
+
+test('all problems of an object are reported together', () => {
+  const value = { type: 'consul', ttl: 5, serfHealth: 'maybe', namespace: 7, color: 'red', tls: true }
+  expect(fromObject(value).problems).toEqual([
+    expect.stringContaining("ttl: '5' has no unit"),
+    expect.stringContaining("serfHealth: 'maybe' is neither true nor false"),
+    expect.stringContaining('namespace is 7 where a text is expected: put it in quotes'),
+    expect.stringContaining("no key 'color'"),
+  ])
+})
+
+test('a certificate is read from its file, and the message names a file that is not there', async () => {
+  const description = parse('consul://agent?tls-ca=none.pem')
+  const context = { warn: () => undefined, onBackgroundFailure: () => undefined }
+  await expect(backendFrom(description, context)).rejects.toThrow(
+    "the TLS file '/base/none.pem' cannot be read",
+  )
+})
+
+test('the address may be copied from a browser, and a truth value stand in quotes', () => {
+  expect(fromObject({ type: 'consul', address: ' http://agent:8500/ ', serfHealth: 'true' })).toEqual({
+    problems: [],
+    description: { type: 'consul', address: 'http://agent:8500/', serfHealth: true },
+  })
+})

@@ -1,0 +1,60 @@
+/** `consul://127.0.0.1:8500/prefix?ttl=10s`, and `{ type: consul, … }`. The ACL token comes from CONSUL_HTTP_TOKEN. */
+import { defaultLockDelayMs } from '../../../backends/consul/options.ts'
+import type { BackendKind } from './backend-kind.ts'
+import type { ConsulDescription } from './description.ts'
+import { bigIntOf, present } from './fields.ts'
+import { renewedTls } from './tls-files.ts'
+import { serversOf, splitAddress } from './url-grammar.ts'
+
+const TTL_MS = 10_000
+
+export const consulKind: BackendKind<ConsulDescription> = {
+  type: 'consul',
+  schemes: ['consul'],
+  fieldsOf: (url, problems) => {
+    const [address, ...more] = serversOf(url, problems) ?? []
+    if (more.length > 0) problems.push('name one agent, best the one on this machine: it knows the servers')
+    return { address, prefix: url.path || undefined }
+  },
+  describe: (fields) => {
+    const address = fields.text('address')?.trim()
+    const split = splitAddress(address?.replace(/^https?:\/\/|\/$/g, '') ?? 'localhost')
+    if (typeof split === 'string') fields.problem(`address: ${split}`)
+    return {
+      type: 'consul',
+      ...present({
+        address,
+        prefix: fields.text('prefix'),
+        ttlMs: fields.duration('ttl'),
+        checkMs: fields.duration('check'),
+        lockDelayMs: fields.duration('lockDelay'),
+        serfHealth: fields.flag('serfHealth'),
+        datacenter: fields.text('datacenter'),
+        namespace: fields.text('namespace'),
+        layout: fields.choice('layout', ['lock', 'key']),
+        scope: fields.text('scope'),
+        tls: fields.tls(),
+        tokenBase: fields.tokenBase(),
+      }),
+    }
+  },
+  leaseMs: ({ checkMs, ttlMs = TTL_MS }) => checkMs ?? ttlMs,
+  times: ({ checkMs, ttlMs = TTL_MS, serfHealth = false, lockDelayMs }, leaseMs) => {
+    // The agent dies with its machine. Then nobody reports that the check fails, and the session ends after twice its TTL.
+    const sessionMs = checkMs === undefined ? leaseMs : Math.max(ttlMs, leaseMs)
+    return {
+      // A third passes between two renewals.
+      leastRemainingMs: 0.6 * leaseMs,
+      takeoverMs: 2 * sessionMs + (lockDelayMs ?? defaultLockDelayMs({ ttlMs, checkMs, serfHealth })),
+    }
+  },
+  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
+    const { consul } = await import('../../../backends/consul.ts')
+    return consul({
+      ...options,
+      tls: tls === true ? {} : await renewedTls(tls, onBackgroundFailure),
+      tokenBase: bigIntOf(tokenBase),
+      onBackgroundFailure,
+    })
+  },
+}

@@ -1,0 +1,192 @@
+/**
+ * `raft://a@h1:7401,b@h2:7401,…?self=a&data=./data/a`, also `paxos://` and `bully://`, and `{ type: raft, … }`. With Raft
+ * `raft://?discover=dns:billing-peers:7401&expect=3`, too.
+ */
+import { MandateError } from '../../../errors.ts'
+import { shortestLeaseMs } from '../../../lease/timing-rules.ts'
+import { timingPresets } from '../../../lease/timing.ts'
+import type { Timing } from '../../../lease/timing.ts'
+import { describe, isRecord } from '../../../input/file-values.ts'
+import type { BackendKind } from './backend-kind.ts'
+import type { EmbeddedDescription, EmbeddedEngine } from './description.ts'
+import { bigIntOf, present } from './fields.ts'
+import type { Fields } from './fields.ts'
+import { joinAddress, splitAddress } from './url-grammar.ts'
+
+export const embeddedKinds: readonly BackendKind<EmbeddedDescription>[] = [
+  embeddedKind('raft'),
+  embeddedKind('paxos'),
+  embeddedKind('bully'),
+]
+
+function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
+  return {
+    type,
+    schemes: [type],
+    fieldsOf: (url, problems) => {
+      if (url.path !== '') problems.push(`${type}:// has no path, but '/${url.path}' is given`)
+      const peers = new Map<string, string>()
+      for (const [index, { id, text }] of url.peers.entries()) {
+        const example = String.fromCharCode('a'.charCodeAt(0) + (index % 26))
+        if (id === undefined) problems.push(`the peer '${text}' has no id: write ${example}@${text}`)
+        else if (peers.has(id)) problems.push(`the peer id '${id}' is given twice`)
+        else peers.set(id, text)
+      }
+      return { peers: url.namesPeers ? Object.fromEntries(peers) : undefined }
+    },
+    describe: (fields) => describeEmbedded(type, fields),
+    // The lease is renewed once per heartbeat. A fifth of a heartbeat is allowed for the answer.
+    times: (description, leaseMs) => ({
+      leastRemainingMs: Math.min(0.9 * leaseMs, leaseMs - 1.2 * timingIn(description).heartbeatMs),
+    }),
+    create: async (description, { onBackgroundFailure, leaseMs = 0, onlyVotes = false }) => {
+      const { self, peers, dataDir, listen, tokenBase, tuning, ...given } = checked(description)
+      const { tls, secretFile, insecure, cluster, discover, expect, bootstrap } = given
+      const timing = { ...timingIn(description) }
+      // A peer without data waits for its own lease, and replicas grant no longer one.
+      if (onlyVotes || discover !== undefined) timing.leaseMs = Math.max(timing.leaseMs, leaseMs)
+      const common = {
+        ...{ self, tls, secretFile, insecure, cluster, onBackgroundFailure, timing },
+        tokenBase: bigIntOf(tokenBase),
+      }
+      if (discover !== undefined) {
+        const { raft } = await import('../../../backends/raft.ts')
+        return raft({ ...common, discover, expect, bootstrap, dataDir, listen, tuning })
+      }
+      const options = { ...common, peers, ...(self !== undefined && { dataDir, listen }) }
+      switch (type) {
+        case 'raft':
+          return (await import('../../../backends/raft.ts')).raft({ ...options, tuning })
+        case 'paxos':
+          return (await import('../../../backends/paxos.ts')).paxos(options)
+        case 'bully': {
+          const { bully } = await import('../../../backends/bully.ts')
+          return description.quorum === false ? bully({ ...options, quorum: false }) : bully(options)
+        }
+        default:
+          return type satisfies never
+      }
+    },
+  }
+}
+
+function describeEmbedded(type: EmbeddedEngine, fields: Fields): EmbeddedDescription {
+  const self = fields.text('self')
+  const listen = fields.text('listen')
+  const address = listen === undefined ? undefined : splitAddress(listen)
+  if (typeof address === 'string') fields.problem(`listen: ${address}`)
+  else if (address !== undefined && address.port === undefined)
+    fields.problem(`listen '${listen}' has no port: write host:port`)
+  const own = present({ self, dataDir: fields.path('dataDir'), listen, timing: timingOf(fields) })
+  const discovery = discoveryOf(type, fields)
+  const isDiscovered = discovery.discover !== undefined
+  const peers = isDiscovered ? {} : peersOf(type, fields)
+  if (self !== undefined && !isDiscovered && !Object.hasOwn(peers, self))
+    fields.problem(notAPeer(self, peers))
+  const description = {
+    ...{ type, peers, ...own, ...discovery },
+    ...present({
+      tuning: fields.choice('tuning', ['fixed', 'adaptive']),
+      quorum: fields.flag('quorum'),
+      tls: certificatesOf(fields),
+      secretFile: fields.file('secretFile'),
+      insecure: fields.flag('insecure'),
+      cluster: fields.text('cluster'),
+      tokenBase: fields.tokenBase(),
+    }),
+  }
+  const { quorum, ...others } = description
+  if (others.tuning !== undefined && type !== 'raft') fields.problem(`tuning belongs to raft, not to ${type}`)
+  if (quorum !== undefined && type !== 'bully') fields.problem(`quorum belongs to bully, not to ${type}`)
+  if (quorum === false && others.tokenBase !== undefined)
+    fields.problem('a base for tokens needs a quorum: without one there are no tokens')
+  return quorum === false ? { ...others, quorum } : others
+}
+
+/** The options that replace a list of peers. */
+function discoveryOf(type: EmbeddedEngine, fields: Fields) {
+  const discovery = present({
+    discover: fields.text('discover'),
+    expect: fields.number('expect'),
+    bootstrap: fields.choice('bootstrap', ['auto', 'manual']),
+  })
+  const [given] = Object.keys(discovery)
+  if (given === undefined) return discovery
+  if (type !== 'raft')
+    fields.problem(`${given} belongs to raft://, not to ${type}://, whose peers are listed`)
+  else if (discovery.discover === undefined)
+    fields.problem(`${given} needs discover=…, which says where the replicas are`)
+  else if (fields.value('peers') !== undefined)
+    fields.problem('discover takes the place of the peers: leave out one of the two')
+  return discovery
+}
+
+export function notAPeer(self: string, peers: Readonly<Record<string, string>>): string {
+  return `self is '${self}', which is none of the peers. Known: ${Object.keys(peers).join(', ') || 'none'}`
+}
+
+function peersOf(type: EmbeddedEngine, fields: Fields): Record<string, string> {
+  const given = fields.value('peers')
+  if (!isRecord(given)) {
+    fields.problem(
+      `it names no peer: write ${type}://a@127.0.0.1:7401,… or, in a file, a map of id to host:port`,
+    )
+    return {}
+  }
+  const peers = new Map<string, string>()
+  for (const [id, text] of Object.entries(given)) {
+    const address = typeof text === 'string' ? splitAddress(text) : `${describe(text)} is not an address`
+    if (typeof address === 'string') fields.problem(`peers.${id}: ${address}`)
+    else if (address.port === undefined)
+      fields.problem(
+        `peers.${id}: '${String(text)}' has no port: write host:port, such as ${String(text)}:7401`,
+      )
+    else {
+      const joined = joinAddress(address.host, address.port)
+      const twin = [...peers].find(([, other]) => other === joined)
+      if (twin !== undefined)
+        fields.problem(`the peers '${twin[0]}' and '${id}' have the same address ${joined}`)
+      peers.set(id, joined)
+    }
+  }
+  return Object.fromEntries(peers)
+}
+
+function certificatesOf(fields: Fields): EmbeddedDescription['tls'] {
+  const files = fields.tls()
+  if (files === undefined) return undefined
+  const { certFile, keyFile, caFile } = files === true ? {} : files
+  if (certFile !== undefined && keyFile !== undefined && caFile !== undefined)
+    return { certFile, keyFile, caFile }
+  fields.problem('TLS between peers needs three files: a certificate, its key and the authority')
+  return undefined
+}
+
+/** Users cannot set the peers' lease in a URL. So it is raised if it is too short for their heartbeat. */
+export function timingIn(description: EmbeddedDescription): Timing {
+  const { preset = 'default', ...numbers } = description.timing ?? {}
+  const timing = { ...timingPresets[preset], ...numbers }
+  return timing.leaseMs >= shortestLeaseMs(timing) ? timing : { ...timing, leaseMs: 10 * timing.heartbeatMs }
+}
+
+function timingOf(fields: Fields): EmbeddedDescription['timing'] {
+  const timing = present({
+    preset: fields.choice('timing.preset', ['fast', 'default', 'calm']),
+    heartbeatMs: fields.duration('timing.heartbeat'),
+    electionTimeoutMs: fields.durationRange('timing.electionTimeout'),
+  })
+  return Object.keys(timing).length === 0 ? undefined : timing
+}
+
+/** @throws INVALID_OPTIONS */
+function checked(description: EmbeddedDescription): EmbeddedDescription {
+  const { self, dataDir, discover } = description
+  if (self !== undefined && dataDir === undefined && discover === undefined) {
+    throw new MandateError(
+      'INVALID_OPTIONS',
+      `The peer '${self}' needs a data folder of its own: add data=./data/${self} to the URL, or --data ./data/${self}.`,
+      { option: 'data' },
+    )
+  }
+  return description
+}

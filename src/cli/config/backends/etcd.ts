@@ -1,0 +1,57 @@
+/** `etcd://h1,h2,h3/prefix?ttl=5s`, and `{ type: etcd, … }`. The password comes from MANDATE_ETCD_PASSWORD. */
+import { MandateError } from '../../../errors.ts'
+import { cleanSettings } from '../variables.ts'
+import type { BackendKind } from './backend-kind.ts'
+import type { EtcdDescription } from './description.ts'
+import { bigIntOf, present } from './fields.ts'
+import { renewedTls } from './tls-files.ts'
+import { serversOf } from './url-grammar.ts'
+
+const passwordVariable = 'MANDATE_ETCD_PASSWORD'
+
+export const etcdKind: BackendKind<EtcdDescription> = {
+  type: 'etcd',
+  schemes: ['etcd'],
+  fieldsOf: (url, problems) => ({ endpoints: serversOf(url, problems), prefix: url.path || undefined }),
+  describe: (fields) => {
+    const ttlMs = fields.duration('ttl')
+    if (ttlMs !== undefined && ttlMs < 1000)
+      fields.problem(`ttl is ${ttlMs}ms: etcd counts whole seconds, so write at least 1s`)
+    const prefix = fields.text('prefix')
+    if (prefix?.endsWith('/') === true)
+      fields.problem(`the prefix '${prefix}' ends in a slash: leave it out, because it is added`)
+    const user = fields.text('user')
+    // `etcdctl --user` takes this form.
+    if (user?.includes(':') === true)
+      fields.problem(`user:password is refused: give the user alone, and set ${passwordVariable}`)
+    return {
+      type: 'etcd',
+      endpoints: fields.addresses('endpoints', 2379),
+      ...present({
+        prefix,
+        ttlMs,
+        user,
+        layout: fields.choice('layout', ['go', 'etcd3']),
+      }),
+      ...present({ tls: fields.tls(), tokenBase: fields.tokenBase() }),
+    }
+  },
+  leaseMs: ({ ttlMs = 5000 }) => ttlMs,
+  // A third passes between two renewals.
+  times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
+  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
+    const password = cleanSettings(process.env)[passwordVariable]
+    if (options.user !== undefined && password === undefined) {
+      const message = `the etcd user '${options.user}' needs a password: set ${passwordVariable}`
+      throw new MandateError('INVALID_OPTIONS', message, { option: passwordVariable })
+    }
+    const { etcd } = await import('../../../backends/etcd.ts')
+    return etcd({
+      ...options,
+      password: options.user === undefined ? undefined : password,
+      tokenBase: bigIntOf(tokenBase),
+      tls: await renewedTls(tls, onBackgroundFailure),
+      onBackgroundFailure,
+    })
+  },
+}

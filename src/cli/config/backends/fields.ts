@@ -1,0 +1,196 @@
+/** The settings of a backend, read in the same way from a URL and from a configuration file. */
+import { resolve } from 'node:path'
+import { parseDuration, parseDurationRange } from '../../../input/duration.ts'
+import type { Parsed } from '../../../input/duration.ts'
+import { describe, isRecord, notText } from '../../../input/file-values.ts'
+import { parseBoolean } from '../setting.ts'
+import { isContent, NOT_A_PATH } from '../../../input/inline-secret.ts'
+import type { TlsFiles } from './description.ts'
+import { joinAddress, splitAddress } from './url-grammar.ts'
+import type { BackendUrl } from './url-grammar.ts'
+
+interface FieldSource {
+  /** By the names that the user wrote. Maps in a map are flat, as in `tls.caFile`. */
+  readonly values: ReadonlyMap<string, unknown>
+  /** Fields that have no such name, because a URL holds them before its keys. */
+  readonly others: Readonly<Record<string, unknown>>
+  /** How the user writes the name that a configuration file has. */
+  spell(name: string): string
+  /** Relative paths count from here. */
+  readonly baseDir: string
+  readonly problems: string[]
+}
+
+/** Keys of URLs that are not the name with dashes. */
+const urlKeys: Readonly<Record<string, string>> = {
+  ...{ dataDir: 'data', 'timing.preset': 'timing', 'timing.heartbeat': 'heartbeat' },
+  ...{ 'timing.electionTimeout': 'election-timeout', datacenter: 'dc', namespace: 'ns', serverTick: 'tick' },
+  ...{ 'tls.caFile': 'tls-ca', 'tls.certFile': 'tls-cert', 'tls.keyFile': 'tls-key' },
+}
+
+export class Fields {
+  readonly #source: FieldSource
+  readonly #known: string[] = []
+
+  constructor(source: FieldSource) {
+    this.#source = source
+  }
+
+  /** `others`: what the URL holds before its keys. */
+  static ofUrl(
+    { keys }: BackendUrl,
+    others: Readonly<Record<string, unknown>>,
+    baseDir: string,
+    problems: string[],
+  ): Fields {
+    const spell = (name: string): string =>
+      urlKeys[name] ?? name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+    return new Fields({ values: keys, others, spell, baseDir, problems })
+  }
+
+  static ofObject(record: Readonly<Record<string, unknown>>, baseDir: string, problems: string[]): Fields {
+    const values = Object.entries(record).flatMap(([name, value]): (readonly [string, unknown])[] => {
+      if (isRecord(value) && (name === 'tls' || name === 'timing'))
+        return Object.entries(value).map(([inner, each]) => [`${name}.${inner}`, each])
+      return [[name === 'timing' ? 'timing.preset' : name, value]]
+    })
+    return new Fields({ values: new Map(values), others: {}, spell: String, baseDir, problems })
+  }
+
+  problem(text: string): void {
+    this.#source.problems.push(text)
+  }
+
+  /** The value as the user wrote it; undefined if it is absent or null. */
+  value(name: string): unknown {
+    const { values, others, spell } = this.#source
+    if (Object.hasOwn(others, name)) return others[name]
+    if (!this.#known.includes(spell(name))) this.#known.push(spell(name))
+    return values.get(spell(name)) ?? undefined
+  }
+
+  text(name: string): string | undefined {
+    const value = this.value(name)
+    if (value === undefined || (typeof value === 'string' && value !== '')) return value
+    this.problem(`${this.#source.spell(name)} is ${value === '' ? 'empty' : notText(value)}`)
+    return undefined
+  }
+
+  path(name: string): string | undefined {
+    const path = this.text(name)
+    return path === undefined ? undefined : resolve(this.#source.baseDir, path)
+  }
+
+  /** The path of a file with a secret or a certificate. A problem does not show content that stands in its place. */
+  file(name: string): string | undefined {
+    const value = this.value(name)
+    if (typeof value !== 'string' || !isContent(value, this.#source.baseDir)) return this.path(name)
+    this.problem(`${this.#source.spell(name)} ${NOT_A_PATH}`)
+    return undefined
+  }
+
+  /** In ms. */
+  duration(name: string): number | undefined {
+    return this.#parsed(name, parseDuration)
+  }
+
+  /** `150ms-300ms`, or a list of two durations. */
+  durationRange(name: string): readonly [number, number] | undefined {
+    return this.#parsed(name, parseDurationRange)
+  }
+
+  /** A whole number above 0. */
+  number(name: string): number | undefined {
+    const value = this.value(name)
+    if (value === undefined) return undefined
+    const number = Number(value)
+    if (Number.isSafeInteger(number) && number > 0) return number
+    this.problem(`${this.#source.spell(name)} is ${describe(value)}: write a whole number above 0, such as 3`)
+    return undefined
+  }
+
+  flag(name: string): boolean | undefined {
+    const value = this.value(name)
+    const parsed = value === undefined ? undefined : parseBoolean(value)
+    if (parsed?.ok === false) this.problem(`${this.#source.spell(name)}: ${parsed.problem}`)
+    return parsed?.ok === true ? parsed.value : undefined
+  }
+
+  choice<Word extends string>(name: string, words: readonly Word[]): Word | undefined {
+    const value = this.value(name)
+    const word = words.find((each) => each === value)
+    if (value !== undefined && word === undefined)
+      this.problem(`${this.#source.spell(name)} is ${describe(value)}: use ${words.join(' or ')}`)
+    return word
+  }
+
+  /** Digits, because JSON has no bigint. YAML and JSON lose digits of large numbers, so those must be in quotes. */
+  tokenBase(): string | undefined {
+    const value = this.value('tokenBase')
+    const text = Number.isSafeInteger(value) ? String(value) : value
+    if (value === undefined || (typeof text === 'string' && /^\d{1,18}$/.test(text))) return text as string
+    const fix = 'write a whole number of at most 18 digits, in quotes if this is a file'
+    this.problem(`${this.#source.spell('tokenBase')} is ${describe(value)}: ${fix}`)
+    return undefined
+  }
+
+  /** True: TLS with the certificates that Node.js trusts. */
+  tls(): true | TlsFiles | undefined {
+    const wanted = this.flag('tls')
+    const files = present({
+      caFile: this.file('tls.caFile'),
+      certFile: this.file('tls.certFile'),
+      keyFile: this.file('tls.keyFile'),
+    })
+    if ((files.certFile === undefined) !== (files.keyFile === undefined))
+      this.problem('a certificate and its key are given together, or not at all')
+    if (Object.keys(files).length === 0) return wanted || undefined
+    if (wanted === false) this.problem('tls is false, but its files are given')
+    return files
+  }
+
+  /** `host:port` of each server. `port`: where an address has none. */
+  addresses(name: string, port: number): string[] {
+    const value = this.value(name)
+    if (value === undefined) this.problem(`it names no server: give at least one, such as 127.0.0.1:${port}`)
+    const list: readonly unknown[] = typeof value === 'string' ? value.split(',') : [value ?? []].flat()
+    return list.flatMap((each) => {
+      const address = typeof each === 'string' ? splitAddress(each) : `${describe(each)} is not an address`
+      if (typeof address !== 'string') return joinAddress(address.host, address.port ?? port)
+      this.problem(`${name}: ${address}`)
+      return []
+    })
+  }
+
+  /** Call it last: a name is known if it was asked for. */
+  refuseUnknown(): void {
+    const known = this.#known.length === 0 ? 'there are none' : `known: ${this.#known.join(', ')}`
+    for (const name of this.#source.values.keys()) {
+      // Without a blank after the colon, YAML reads `password:x` as one key.
+      if (!this.#known.includes(name))
+        this.problem(`there is no key '${name.replace(/:.+/s, ':…')}' (${known})`)
+    }
+  }
+
+  #parsed<Value>(name: string, parse: (text: string) => Parsed<Value>): Value | undefined {
+    const value = this.value(name)
+    if (value === undefined) return undefined
+    const isPlain = typeof value === 'string' || typeof value === 'number'
+    const parsed = parse(isPlain ? String(value) : Array.isArray(value) ? value.join('-') : describe(value))
+    if (parsed.ok) return parsed.value
+    this.problem(`${this.#source.spell(name)}: ${parsed.problem}`)
+    return undefined
+  }
+}
+
+/** A description holds digits, because JSON has no bigint. */
+export function bigIntOf(digits: string | undefined): bigint | undefined {
+  return digits === undefined ? undefined : BigInt(digits)
+}
+
+type Present<T> = { [K in keyof T]?: Exclude<T[K], undefined> }
+
+/** Without the fields that are undefined. */
+export function present<T extends object>(record: T): Present<T> {
+  return Object.fromEntries(Object.entries(record).filter(([, value]) => value !== undefined)) as Present<T>
+}

@@ -1,0 +1,126 @@
+/** Every backend that the CLI knows: reads its URL or its part of a configuration file, and makes it. */
+import { isAbsolute, resolve } from 'node:path'
+import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { describe, isRecord } from '../../../input/file-values.ts'
+import { hasLogin, isSecretName, refusedSecret } from '../../../input/secrets.ts'
+import type { BackendContext, BackendKind, LeaseTimes } from './backend-kind.ts'
+import { consulKind } from './consul.ts'
+import { databaseKinds, databaseObject } from './database.ts'
+import type { BackendDescription, MemoryDescription, ModuleDescription } from './description.ts'
+import { embeddedKinds } from './embedded.ts'
+import { etcdKind } from './etcd.ts'
+import { Fields } from './fields.ts'
+import { kubernetesKind } from './kubernetes.ts'
+import { moduleFrom } from './module.ts'
+import { splitUrl } from './url-grammar.ts'
+import { zookeeperKind } from './zookeeper.ts'
+
+const memoryKind: BackendKind<MemoryDescription> = {
+  type: 'memory',
+  schemes: ['memory'],
+  fieldsOf: ({ namesPeers, path }, problems) => {
+    if (namesPeers || path !== '')
+      problems.push('memory:// lives in one process: it has no peers and no path')
+    return {}
+  },
+  describe: () => ({ type: 'memory' }),
+  create: async (_description, { warn, onBackgroundFailure }) => {
+    warn('memory:// lives in this process only: no other process will ever see this election')
+    return (await import('../../../backends/memory.ts')).memory({ onBackgroundFailure })
+  },
+}
+
+const kinds: readonly BackendKind[] = [
+  ...embeddedKinds,
+  ...[etcdKind, consulKind, zookeeperKind, kubernetesKind],
+  ...[...databaseKinds, memoryKind],
+]
+
+/** Reads a URL. Relative paths count from `baseDir`; problems are added to the list. */
+export function describeUrl(
+  text: string,
+  baseDir: string,
+  problems: string[],
+): BackendDescription | undefined {
+  const database = databaseObject(text)
+  if (database !== undefined) return describeObject(database, baseDir, problems)
+  // An unknown scheme is reported first. Otherwise the error would blame the login.
+  const scheme = /^\s*([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase()
+  if (scheme !== undefined && hasLogin(text.trim()) && kindOf(scheme, problems) === undefined)
+    return undefined
+  const url = splitUrl(text, problems)
+  if (url === undefined) return undefined
+  for (const key of url.keys.keys()) {
+    if (isSecretName(key)) problems.push(refusedSecret(`'${key}' is a secret`))
+  }
+  const kind = kindOf(url.scheme, problems)
+  return kind && described(kind, Fields.ofUrl(url, kind.fieldsOf(url, problems), baseDir, problems))
+}
+
+/** Reads `{ type: … }` or `{ module: … }` of a configuration file. */
+export function describeObject(
+  value: unknown,
+  baseDir: string,
+  problems: string[],
+): BackendDescription | undefined {
+  if (!isRecord(value)) {
+    problems.push(`it is ${describe(value)} where a URL or a map is expected`)
+    return undefined
+  }
+  // A database may have its own keys in a URL, in a file as well.
+  const database = typeof value['url'] === 'string' ? databaseObject(value['url']) : undefined
+  const { type, ...others }: Readonly<Record<string, unknown>> =
+    database === undefined ? value : { ...database, ...value, url: database['url'] }
+  const fields = Fields.ofObject(others, baseDir, problems)
+  if (value['module'] !== undefined) return describeModule(fields, baseDir)
+  if (type === undefined || type === null) {
+    problems.push(`it has no 'type'. Use one of: ${knownSchemes()}`)
+    return undefined
+  }
+  const kind = kindOf(typeof type === 'string' ? type.trim().toLowerCase() : describe(type), problems)
+  return kind && described(kind, fields)
+}
+
+const knownSchemes = (): string => kinds.flatMap(({ schemes }) => schemes).join(', ')
+
+function kindOf(name: string, problems: string[]): BackendKind | undefined {
+  const kind = kinds.find(({ schemes }) => schemes.includes(name))
+  if (kind === undefined) problems.push(`Unknown backend '${name}'. Use one of: ${knownSchemes()}`)
+  return kind
+}
+
+function described(kind: BackendKind, fields: Fields): BackendDescription {
+  const description = kind.describe(fields)
+  fields.refuseUnknown()
+  return description
+}
+
+function describeModule(fields: Fields, baseDir: string): ModuleDescription | undefined {
+  const module = fields.text('module')
+  const options = fields.value('options') ?? {}
+  if (!isRecord(options)) fields.problem(`options is ${describe(options)} where a map is expected`)
+  fields.refuseUnknown()
+  if (module === undefined || !isRecord(options)) return undefined
+  const isPath = module.startsWith('.') || isAbsolute(module)
+  return { type: 'module', module: isPath ? resolve(baseDir, module) : module, options }
+}
+
+/** The lease of `run` without `--lease`; undefined if the backend has none of its own. */
+export function defaultLeaseMs(description: BackendDescription): number | undefined {
+  return kinds.find(({ type }) => type === description.type)?.leaseMs?.(description)
+}
+
+export function leaseTimes(description: BackendDescription, leaseMs: number): LeaseTimes {
+  const kind = kinds.find(({ type }) => type === description.type)
+  const usual = { usedMs: leaseMs, leastRemainingMs: 0.9 * leaseMs, takeoverMs: leaseMs, figures: {} }
+  return { ...usual, ...kind?.times?.(description, leaseMs) }
+}
+
+/** @throws UNSUPPORTED, INVALID_OPTIONS, and what the checks of the backend throw */
+export async function backendFrom(
+  description: BackendDescription,
+  context: BackendContext,
+): Promise<Backend<Guarantee>> {
+  if (description.type === 'module') return moduleFrom(description, context)
+  return kinds.find(({ type }) => type === description.type)!.create(description, context)
+}

@@ -1,0 +1,67 @@
+/** `k8s://namespace?preset=fast`, and `{ type: kubernetes, … }`. For access see docs/kubernetes.md. */
+import { kubernetesPresets, scaledPace } from '../../../backends/kubernetes/pace-options.ts'
+import { intervalsOf, paceFigures } from '../../../lease/pace.ts'
+import { parseDuration } from '../../../input/duration.ts'
+import type { BackendKind } from './backend-kind.ts'
+import type { KubernetesDescription } from './description.ts'
+import type { Fields } from './fields.ts'
+import { bigIntOf, present } from './fields.ts'
+
+export const kubernetesKind: BackendKind<KubernetesDescription> = {
+  type: 'kubernetes',
+  schemes: ['kubernetes', 'k8s'],
+  fieldsOf: ({ peers: [namespace, ...others], path, scheme }, problems) => {
+    if (others.length > 0 || namespace?.id !== undefined || namespace?.port !== undefined)
+      problems.push(`it names one namespace, and no server: write ${scheme}://jobs`)
+    if (path !== '')
+      problems.push(
+        `it has no path: write ${scheme}://NAMESPACE. The election's name is the Lease's, or lease=${path}`,
+      )
+    return { namespace: namespace?.host }
+  },
+  describe: (fields) => ({
+    type: 'kubernetes',
+    ...present({
+      namespace: fields.text('namespace'),
+      preset: fields.choice('preset', ['fast', 'default', 'calm']),
+      lock: fields.choice('lock', ['lease', 'endpoints', 'configmaps']),
+      lease: leaseNameOf(fields),
+      context: fields.text('context'),
+      scope: fields.text('scope'),
+      leaderLabel: fields.text('leaderLabel'),
+      pod: fields.text('pod'),
+      events: fields.flag('events'),
+      tokenBase: fields.tokenBase(),
+    }),
+  }),
+  leaseMs: ({ preset = 'default' }) => kubernetesPresets[preset].leaseMs,
+  times: ({ preset = 'default' }, wantedMs) => {
+    const pace = intervalsOf(scaledPace(kubernetesPresets[preset], wantedMs))
+    const { leaseMs, renewDeadlineMs, retryMs, renewMs: renewEveryMs, attemptMs } = pace
+    return {
+      usedMs: renewDeadlineMs,
+      leastRemainingMs: renewDeadlineMs - renewEveryMs - attemptMs,
+      figures: {
+        ...{ leaseMs, renewDeadlineMs, retryMs, renewEveryMs },
+        ...paceFigures(pace, { maxClockDrift: 0.001, tickMs: 1 }),
+      },
+    }
+  },
+  create: async ({ type: _type, tokenBase, ...options }, { onBackgroundFailure, warn }) => {
+    // These are valid names, so they cannot be refused.
+    if (/^[\d.]+(?:[hms][a-z\d]*)?$/.test(options.lease ?? ''))
+      warn(
+        `lease=${options.lease} names the Lease object, so replicas without that key have another leader; for a duration write --lease 15s`,
+      )
+    const { kubernetes } = await import('../../../backends/kubernetes.ts')
+    return kubernetes({ ...options, tokenBase: bigIntOf(tokenBase), onBackgroundFailure })
+  },
+}
+
+/** With other backends the key `lease` is a duration. Here it would move the election to another Lease. */
+function leaseNameOf(fields: Fields): string | undefined {
+  const name = fields.text('lease')
+  if (name !== undefined && parseDuration(name).ok)
+    fields.problem(`'lease' names the Lease object here; for a duration write --lease ${name}`)
+  return name
+}

@@ -1,0 +1,58 @@
+/** `zk://h1,h2/chroot?session=4s`, and `{ type: zookeeper, … }`. Credentials come from MANDATE_ZOOKEEPER_AUTH. */
+import { leastRemainingMs } from '../../../clients/zookeeper/session-renewal-proof.ts'
+import { MandateError } from '../../../errors.ts'
+import type { BackendKind } from './backend-kind.ts'
+import type { ZooKeeperDescription } from './description.ts'
+import { bigIntOf, present } from './fields.ts'
+import { renewedTls } from './tls-files.ts'
+import { serversOf } from './url-grammar.ts'
+
+const authVariable = 'MANDATE_ZOOKEEPER_AUTH'
+
+export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
+  type: 'zookeeper',
+  schemes: ['zookeeper', 'zk'],
+  fieldsOf: (url, problems) => ({
+    servers: serversOf(url, problems),
+    chroot: url.path === '' ? undefined : `/${url.path}`,
+  }),
+  describe: (fields) => {
+    const path = fields.text('chroot')
+    const chroot = path === '/' ? undefined : path
+    if (chroot !== undefined && !/^(\/[^/]+)+$/.test(chroot))
+      fields.problem(`the chroot '${chroot}' is not a path such as /app or /team/app`)
+    return {
+      type: 'zookeeper',
+      servers: fields.addresses('servers', 2181),
+      ...present({
+        chroot,
+        sessionMs: fields.duration('session'),
+        dialect: fields.choice('dialect', ['curator-latch', 'curator-lock', 'kazoo']),
+        serverTickMs: fields.duration('serverTick'),
+        acl: fields.choice('acl', ['open', 'creator']),
+        tls: fields.tls(),
+        tokenBase: fields.tokenBase(),
+      }),
+    }
+  },
+  leaseMs: ({ sessionMs = 4000 }) => sessionMs,
+  // One keepalive to spare.
+  times: ({ serverTickMs }, leaseMs) => ({
+    leastRemainingMs: leastRemainingMs(leaseMs, serverTickMs) - leaseMs / 16,
+  }),
+  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
+    const auth = process.env[authVariable] || undefined
+    if (auth !== undefined && !/^[^:]+:./s.test(auth)) {
+      const message = `${authVariable} is not of the form user:password`
+      throw new MandateError('INVALID_OPTIONS', message, { option: authVariable })
+    }
+    const { zookeeper } = await import('../../../backends/zookeeper.ts')
+    return zookeeper({
+      ...options,
+      auth,
+      tokenBase: bigIntOf(tokenBase),
+      tls: tls === true ? {} : await renewedTls(tls, onBackgroundFailure),
+      onBackgroundFailure,
+    })
+  },
+}

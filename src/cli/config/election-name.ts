@@ -1,0 +1,33 @@
+import { oddName } from '../../input/suspicious-names.ts'
+import { MandateError } from '../../errors.ts'
+import { holdsControl } from '../../input/control-characters.ts'
+import { hasLogin, hideSecrets } from '../../input/secrets.ts'
+
+/** Refuses names that no backend accepts. @throws INVALID_NAME */
+export function checkElectionName(name: string): void {
+  const bytes = Buffer.byteLength(name)
+  const hasControl = holdsControl(name)
+  if (bytes >= 1 && bytes <= 253 && !hasControl) return
+  const reason = hasControl ? 'it holds a control character' : `it has ${bytes} bytes`
+  const message = `The election name ${JSON.stringify(name)} cannot be used: ${reason}. Write 1 to 253 bytes of text.`
+  throw new MandateError('INVALID_NAME', message, { name, reason })
+}
+
+/**
+ * Warns of a name that looks like a mistake. The name is not refused, because running replicas may use it.
+ * If the command `campaigns`, its election reports odd characters.
+ */
+export function misleadingName(name = '', campaigns = false): readonly string[] {
+  if (holdsPassword(name))
+    return [
+      'the election name is a URL with a password, and names are stored and shown: if it is the backend, put it into MANDATE_BACKEND',
+    ]
+  const warning = campaigns || holdsControl(name) ? undefined : oddName(name)
+  return warning === undefined ? [] : [warning.message]
+}
+
+export function holdsPassword(name: string): boolean {
+  // `auth=` mostly names a method.
+  const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
+  return hasLogin(url) || /rediss?:\/\/.+@|[?&]password=/i.test(url) || hideSecrets(url, {}) !== url
+}

@@ -1,0 +1,61 @@
+/** Warnings about settings that do something else than most users expect. */
+import { TWO_PEERS, TWO_VOTERS } from '../../backends/embedded/missing-quorum.ts'
+import { isEmbedded } from './backends/description.ts'
+import type { BackendDescription, EmbeddedDescription } from './backends/description.ts'
+import { timingIn } from './backends/embedded.ts'
+import { formatDuration } from '../../input/duration.ts'
+
+/** A lease of `run` that leaves a client the time to change to another peer. */
+export const CLIENT_LEASE_HEARTBEATS = 20
+
+/** For processes that campaign or vote. `leaseMs`: that of `run`. */
+export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): readonly string[] {
+  if (!isEmbedded(backend)) return []
+  const { peers, quorum, dataDir, expect, self, listen, discover } = backend
+  const found: string[] = []
+  if ((expect ?? Object.keys(peers).length) === 2 && quorum !== false)
+    found.push(expect === undefined ? TWO_PEERS : TWO_VOTERS)
+  if (!isPeer(backend) && dataDir !== undefined)
+    found.push(
+      `the data folder ${dataDir} has no effect, because this process is no peer: ${howToBePeer(backend)}`,
+    )
+  if (dataDir?.includes('/~/') === true)
+    found.push(`the data folder is ${dataDir}, because only a shell replaces ~: write the whole path`)
+  if (dataDir?.includes('/$') === true)
+    found.push(`the data folder is ${dataDir}, because only a shell replaces variables: write the whole path`)
+  const { heartbeatMs } = timingIn(backend)
+  if (!isPeer(backend) && leaseMs < 10 * heartbeatMs)
+    found.push(
+      `the lease is short for a heartbeat of ${formatDuration(heartbeatMs)}, so the loss of one peer may stop the command: add --lease ${formatDuration(CLIENT_LEASE_HEARTBEATS * heartbeatMs)}`,
+    )
+  const hint = clientHint(backend)
+  if (discover !== undefined && hint !== undefined && (self ?? listen) !== undefined)
+    found.push(`self and listen have no effect: ${hint}`)
+  return found
+}
+
+/** How to make a client a peer. Undefined if it is one, or if the backend has none. */
+export function clientHint(backend: BackendDescription): string | undefined {
+  if (!isEmbedded(backend) || isPeer(backend)) return undefined
+  return `this process is a client, which does not vote; ${howToBePeer(backend)}`
+}
+
+/** Whether a peer gives this reason because it has another list of peers. */
+export function isOtherCluster(reason: string): boolean {
+  return reason.includes('belongs to cluster') || reason.includes('another list of peers')
+}
+
+export const isVoterOfSeveral = (backend: EmbeddedDescription): boolean =>
+  isPeer(backend) && backend.quorum !== false && (backend.expect ?? Object.keys(backend.peers).length) > 1
+
+export const isOnlyPeer = (backend: BackendDescription): boolean =>
+  isEmbedded(backend) && isPeer(backend) && (backend.expect ?? Object.keys(backend.peers).length) === 1
+
+const isPeer = ({ discover, expect, self }: EmbeddedDescription): boolean =>
+  (discover === undefined ? self : expect) !== undefined
+
+function howToBePeer({ peers, discover }: EmbeddedDescription): string {
+  if (discover !== undefined)
+    return 'to make it a peer, add the number of voters to the URL, such as expect=3'
+  return `to make it a peer, add --self ${Object.keys(peers).join(' or ')}, and --data FOLDER`
+}

@@ -1,0 +1,30 @@
+import { isMandateError } from '../../errors.ts'
+import { fixOf } from './explain.ts'
+import { readable } from '../terminal/error-text.ts'
+
+/** The result of one check. */
+export interface Check {
+  readonly name: string
+  readonly ok: boolean
+  readonly found: string
+  /** Null if nothing has to be done. */
+  readonly fix: string | null
+}
+
+export const good = (name: string, found: string): Check => ({ name, ok: true, found, fix: null })
+export const bad = (name: string, found: string, fix: string): Check => ({ name, ok: false, found, fix })
+
+/** The message of an error, with its innermost cause. */
+export function failed(name: string, error: unknown, fix = fixOf(error)): Check {
+  let cause = error
+  while (cause instanceof Error && isMandateError(cause.cause)) cause = cause.cause
+  const found = readable(cause)
+  // The error of a module of the user's own.
+  const foreign = /backend module|createBackend/.test(found) ? (cause as Error).cause : undefined
+  return {
+    name,
+    ok: false,
+    found: foreign === undefined ? found : `${found} (${readable(foreign)})`,
+    fix: fix ?? null,
+  }
+}

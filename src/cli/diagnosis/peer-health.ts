@@ -1,0 +1,162 @@
+/** The readiness and the metrics of one peer, from what the peers of its cluster answered last. */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
+import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
+import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import { CRASHED, ownProblem } from '../../cluster/wire/peer-problem.ts'
+import type { ChannelMessages } from '../../observability/channels.ts'
+import { Counter, gauge, Histogram } from '../../observability/prometheus-text.ts'
+import type { MetricFamily } from '../../observability/prometheus-text.ts'
+import { isEmbedded } from '../config/backends/description.ts'
+import type { BackendDescription } from '../config/backends/description.ts'
+
+/** In seconds. A fast SSD needs less than 1 ms, and a hard disk about 10 ms. */
+const WRITE_BOUNDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
+
+/** The longest time that a new replica stays unready while a voter is being replaced. */
+const TAKEOVER_MS = 60_000
+
+/** Undefined for a process without a peer. A replica that finds the others is a peer without `self`, too. */
+export function healthOfPeer(
+  description: BackendDescription,
+  { defaultCandidateId }: Backend<Guarantee>,
+): PeerHealth | undefined {
+  const { self, expect } = isEmbedded(description) ? description : {}
+  const id = expect === undefined ? self : defaultCandidateId
+  return id === undefined ? undefined : new PeerHealth(id, expect)
+}
+
+export class PeerHealth {
+  readonly #self: string
+  readonly #expect: number
+  readonly #writes = new Histogram(WRITE_BOUNDS)
+  readonly #failures = new Counter()
+  readonly #startedAtMs = performance.now()
+  #view: ClusterView | undefined
+  #wasReady = false
+  #isStopping = false
+
+  /** `expect`: how many replicas found the cluster, where they find each other. */
+  constructor(self: string, expect = 0) {
+    this.#self = self
+    this.#expect = expect
+    subscribe('mandate:disk-write', this.#wrote)
+  }
+
+  /** Call it for each answer of the peers. */
+  update(view: ClusterView): void {
+    this.#view = view
+    this.#wasReady = this.notReadyYet() === undefined
+  }
+
+  backendFailed(): void {
+    this.#failures.add({})
+  }
+
+  stop(): void {
+    this.#isStopping = true
+    unsubscribe('mandate:disk-write', this.#wrote)
+  }
+
+  /**
+   * For a process that also serves a program. A rolling update must wait for the vote of its peer. A later outage must
+   * not take the program out of its service.
+   */
+  notReadyYet(): string | undefined {
+    // A replica that seems to be the first may only see the others late.
+    return this.#wasReady ? undefined : (this.notReady() ?? this.#view?.noCluster)
+  }
+
+  /** A peer is ready if it follows a quorum. In Raft it has then applied what the others have committed. */
+  notReady(): string | undefined {
+    if (this.#isStopping) return 'it is stopping'
+    const view = this.#view
+    if (view === undefined) return 'it has just started'
+    const own = this.#own
+    const problem = ownProblem(own)
+    if (problem?.startsWith(CRASHED) === true) return problem
+    if (own?.quorum === true) return undefined
+    if (this.#expect > 0) {
+      if (view.isUnnamed === true) return '`discover` does not name it yet, so it can take over no vote'
+      // A client of the cluster.
+      if (own === undefined && missingQuorum(view) === undefined) return this.#awaitedVote(view)
+      // A StatefulSet starts the next replica only when this one is ready.
+      const isFirst = view.answers.every(({ term }) => term === 0) && view.answers.length < this.#expect
+      if (own !== undefined && isFirst) return undefined
+    }
+    const silent = view.silent.find(({ peer }) => peer === this.#self)
+    return silent?.reason ?? missingQuorum(view) ?? 'it has no contact with the quorum of the others'
+  }
+
+  metrics(): readonly MetricFamily[] {
+    const failures = this.#failures.family(
+      'mandate_background_failures_total',
+      'Failures that belong to no call: lost connections, refused peers.',
+      [{}],
+    )
+    return [...this.peerMetrics(), failures]
+  }
+
+  /** For a process that counts its failures itself. */
+  peerMetrics(): readonly MetricFamily[] {
+    const own = this.#own
+    // A spare replica is a client of its cluster.
+    const isSpare = this.#expect > 0 && own === undefined
+    const follows = isSpare ? this.#view?.answers.some(({ quorum }) => quorum) : own?.quorum
+    return [
+      gauge('mandate_peer_quorum', 'Whether this peer follows a quorum.', follows === true ? 1 : 0),
+      ...(own === undefined ? [] : metricsOf(own)),
+      this.#writes.family(
+        'mandate_disk_write_seconds',
+        'Durations of writes to the log, each with its fsync.',
+        {},
+      ),
+    ]
+  }
+
+  #awaitedVote({ silent: [silent], stoppingVoter, answers }: ClusterView): string | undefined {
+    if (performance.now() - this.#startedAtMs >= TAKEOVER_MS) return undefined
+    const vacancy = 'and no replica has taken over its vote yet'
+    if (silent !== undefined) return `the voter ${silent.peer} does not answer, ${vacancy}`
+    if (stoppingVoter !== undefined) return `the voter ${stoppingVoter} stops, ${vacancy}`
+    const joining = answers.find(({ quorum }) => !quorum)
+    return joining && `${joining.peer} cannot vote yet`
+  }
+
+  get #own(): PeerStatus | undefined {
+    return this.#view?.answers.find(({ peer }) => peer === this.#self)
+  }
+
+  readonly #wrote = (message: unknown): void => {
+    const { peerId, durationMs } = message as ChannelMessages['mandate:disk-write']
+    if (peerId === this.#self) this.#writes.observe(durationMs / 1000)
+  }
+}
+
+function metricsOf(own: PeerStatus): readonly MetricFamily[] {
+  const { peers, term, role, logBytes, logBytesMax, elections } = own
+  // The connection to a frozen peer stays open.
+  const reachable = peers.filter(
+    (peer) => peer.reachable && (peer.id === own.peer || peer.problem === null),
+  ).length
+  return [
+    gauge('mandate_peers', 'Peers of the cluster.', peers.length),
+    gauge('mandate_peers_reachable', 'Peers that answer this one, and itself.', reachable),
+    gauge('mandate_raft_term', 'The term of Raft; 0 with other engines.', term),
+    gauge('mandate_raft_leader', 'Whether this peer leads Raft.', role === 'leader' ? 1 : 0),
+    gauge('mandate_log_bytes', 'The size of the log.', logBytes),
+    // An engine without a limit says the largest number.
+    ...(logBytesMax === Number.MAX_SAFE_INTEGER
+      ? []
+      : [gauge('mandate_log_limit_bytes', 'Above it new campaigns are refused.', logBytesMax)]),
+    gauge(
+      'mandate_elections',
+      'Elections that this peer knows, by state.',
+      (['led', 'vacant'] as const).map((state) => ({
+        labels: { state },
+        value: elections.filter(({ leader }) => (leader !== null) === (state === 'led')).length,
+      })),
+    ),
+  ]
+}

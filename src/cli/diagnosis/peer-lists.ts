@@ -1,0 +1,80 @@
+/**
+ * Peers with different lists of peers refuse each other, and know only that the checksums differ. This asks the other
+ * peer for its list, and says what differs.
+ */
+import type { Guarantee } from '../../contract/backend.ts'
+import type { ClusterView, EmbeddedBackend, StatusRequest } from '../../backends/embedded/cluster-view.ts'
+import type { EngineName } from '../../cluster/wire/refusals.ts'
+import { tcpClient } from '../../cluster/tcp/tcp-transport.ts'
+import { raftWire } from '../../cluster/wire/wire.ts'
+import { systemClock } from '../../system/clock.ts'
+import { isOtherCluster } from '../config/pitfalls.ts'
+
+type Peers = Readonly<Record<string, string>>
+
+export const OTHER_LIST = 'it has another list of peers'
+
+/** A peer without a quorum looks for one before it answers. */
+const answerLimitMs = 3000
+/** No election has this name, because only the list is needed. */
+const noElection = '-'
+
+/** As `backend.status()`, with the difference of the lists as the reason of a peer that has another one. */
+export async function statusOf(
+  backend: EmbeddedBackend<Guarantee>,
+  request: StatusRequest,
+): Promise<ClusterView> {
+  const view = await backend.status(request)
+  const told = view.silent.map(async (peer) => {
+    if (!isOtherCluster(peer.reason)) return peer
+    const theirs = await listOf(backend, peer.address).catch(() => undefined)
+    return theirs === undefined
+      ? peer
+      : { ...peer, reason: differenceOf(theirs, backend.peers) ?? peer.reason }
+  })
+  return { ...view, silent: await Promise.all(told) }
+}
+
+/** The name of the engine in handshakes. */
+export function engineOf({ engine, capabilities }: EmbeddedBackend<Guarantee>): EngineName {
+  return capabilities.guarantee === 'advisory' ? 'bully-classic' : engine
+}
+
+/** Asks the peer at this address, whatever its cluster. */
+async function listOf(backend: EmbeddedBackend<Guarantee>, address: string): Promise<Peers> {
+  // All engines have the same question and answer.
+  const wire = { ...raftWire, engine: engineOf(backend) }
+  const signal = AbortSignal.timeout(answerLimitMs)
+  return new Promise((resolve, reject) => {
+    signal.addEventListener('abort', reject, { once: true })
+    const connecting = tcpClient(
+      wire,
+      systemClock(),
+    )({
+      address,
+      signal,
+      events: {
+        closed: reject,
+        message: (message) => {
+          if (message.type !== 'status') return
+          resolve(Object.fromEntries(message.status.peers.map((peer) => [peer.id, peer.address])))
+          void connecting.then((connection) => connection.close())
+        },
+      },
+    })
+    connecting.then((connection) => connection.send({ type: 'status', id: 1, election: noElection }), reject)
+  })
+}
+
+/** Undefined if the lists are the same. */
+export function differenceOf(theirs: Peers, ours: Peers): string | undefined {
+  const ids = [...new Set([...Object.keys(ours), ...Object.keys(theirs)])].toSorted()
+  const differences = ids.flatMap((id) => {
+    const [there, here] = [theirs[id], ours[id]]
+    if (there === here) return []
+    if (there === undefined) return [`${id} is missing there`]
+    return [here === undefined ? `${id} is missing here` : `${id} is ${there} there and ${here} here`]
+  })
+  if (differences.length === 0) return undefined
+  return `${OTHER_LIST}: ${differences.join(', ')}; give all processes the same`
+}

@@ -1,0 +1,82 @@
+/** Says why no candidate can be elected: which peers do not answer, and why. */
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
+import { connectionProblems } from '../../backends/embedded/connection-problems.ts'
+import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
+import { mayBeDown } from '../../backends/embedded/refusals.ts'
+import { ownProblems } from '../../cluster/wire/peer-problem.ts'
+import { statusOf } from './peer-lists.ts'
+
+export interface QuorumWatch {
+  /** `afterMs`: before the first question. @default the time in which a new cluster begins */
+  start(afterMs?: number): void
+  stop(): void
+}
+
+/** A new cluster needs a lease and an election to begin. */
+const firstLookAfterMs = 1500
+const pauseMs = 1000
+/** While a vote moves to another replica, the peers have different addresses for it. */
+const PROBLEM_LOOKS = 5
+/** Before the same line is repeated in the log. */
+const repeatAfterMs = 10_000
+
+/** `hint`: added to the reason. `seen` is called with each answer of the peers. */
+export function watchQuorum(
+  backend: Backend<Guarantee>,
+  say: (line: string) => void,
+  hint?: string,
+  seen?: (view: ClusterView) => void,
+): QuorumWatch {
+  let timer: NodeJS.Timeout | undefined
+  let told: { readonly line: string; readonly atMs: number } | undefined
+  /** How often in a row each problem of a peer or a connection was seen. */
+  let problems = new Map<string, number>()
+  if (!hasStatus(backend)) return { start: () => undefined, stop: () => undefined }
+  const look = async (mine: AbortController): Promise<void> => {
+    const asking = statusOf(backend, { signal: mine.signal })
+    const view = await asking.catch(() => undefined)
+    if (mine.signal.aborted) return
+    if (view !== undefined) {
+      seen?.(view)
+      const found = [...connectionProblems(view), ...ownProblems(view.answers)]
+      problems = new Map(found.map((each) => [each, (problems.get(each) ?? 0) + 1]))
+      for (const [problem, looks] of problems) if (looks === PROBLEM_LOOKS) say(problem)
+    }
+    const line = view === undefined ? undefined : missingQuorum(view, backend.engine === 'raft')
+    const nowMs = performance.now()
+    if (line === undefined) {
+      if (told !== undefined && view !== undefined) say('the peers have a quorum')
+      if (view !== undefined) told = undefined
+    } else if (told?.line !== withoutRoles(line) || nowMs - told.atMs >= repeatAfterMs) {
+      // The hint says how to become a peer, which only helps if one is missing.
+      const mayBeMissing = view?.noCluster !== undefined || view?.silent.some(mayBeDown) === true
+      say(hint !== undefined && mayBeMissing ? `${line}. ${hint}` : line)
+      told = { line: withoutRoles(line), atMs: nowMs }
+    }
+    // `seen` may have stopped the watch.
+    if (current === mine) timer = setTimeout(() => void look(mine), pauseMs)
+  }
+  let current: AbortController | undefined
+  const stop = (): void => {
+    clearTimeout(timer)
+    current?.abort()
+    current = undefined
+    told = undefined
+  }
+  return {
+    start: (afterMs = firstLookAfterMs) => {
+      stop()
+      const mine = (current = new AbortController())
+      timer = setTimeout(() => void look(mine), afterMs)
+    },
+    stop,
+  }
+}
+
+/** The roles change with each election that fails. */
+const withoutRoles = (line: string): string => line.replaceAll(/ \((follower|candidate|leader)\)/g, '')
+
+export function hasStatus(backend: Backend<Guarantee>): backend is EmbeddedBackend<Guarantee> {
+  return 'status' in backend && typeof backend.status === 'function'
+}

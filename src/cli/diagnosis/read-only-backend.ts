@@ -1,0 +1,113 @@
+/** For commands that only read: a client of the backend, which is not a peer. */
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Backend, BackgroundFailure, Guarantee, LeaseTiming } from '../../contract/backend.ts'
+import type { AdvisoryRank } from '../../contract/advisory-rank.ts'
+import { MandateError, isMandateError } from '../../errors.ts'
+import type { Election, LeaderOf } from '../../index.ts'
+import { backendFrom } from '../config/backends/index.ts'
+import { MODULE_LIMIT_MS } from '../config/backends/module.ts'
+import type { CommandContext } from '../config/command.ts'
+import { requireBackend, resolveConfig } from '../config/config.ts'
+import { asClient, type BackendDescription } from '../config/backends/description.ts'
+import { hasStatus } from './quorum-watch.ts'
+import { tell } from '../terminal/streams.ts'
+
+/** `custom` for a module of the user's own. */
+export async function backendType(context: CommandContext): Promise<string> {
+  const { type } = requireBackend(await resolveConfig(context))
+  return type === 'module' ? 'custom' : type
+}
+
+/** `waitMs`: how long the user has asked the command to wait. */
+export async function openReader(context: CommandContext, waitMs = 0): Promise<Backend<Guarantee>> {
+  return readerOf(requireBackend(await resolveConfig(context)), waitMs)
+}
+
+export function readerOf(description: BackendDescription, waitMs = 0): Promise<Backend<Guarantee>> {
+  return backendFrom(asClient(description), {
+    onBackgroundFailure: tellMistake,
+    warn: tell,
+    moduleLimitMs: Math.max(MODULE_LIMIT_MS, waitMs),
+  })
+}
+
+/** A reader reports at its end what it could not reach. A mistake in its settings may falsify what it has read. */
+export function tellMistake({ error }: BackgroundFailure): void {
+  if (isMandateError(error, 'INVALID_OPTIONS')) tell(error.message)
+}
+
+/** Longer than the client of a service tries (5 s), so that its error is known. */
+export const ANSWER_LIMIT_MS = 8000
+const DISTANT_LIMIT_MS = 20_000
+
+/** Grows with the lease, because a distant store needs a long one. */
+export function answerLimitOf({ timing }: { readonly timing: Pick<LeaseTiming, 'leaseMs'> }): number {
+  return Math.min(Math.max(ANSWER_LIMIT_MS, Math.round(timing.leaseMs / 4)), DISTANT_LIMIT_MS)
+}
+
+/** The time that an observer gets to connect to the next peer. */
+const CHANGE_OF_PEER_MS = 100
+
+/** Repeats `election.current()` while an embedded cluster has a quorum, because the peer that was asked may be cut off. */
+export async function readState<G extends Guarantee>(
+  election: Election<G>,
+  backend: Backend<G>,
+  signal: AbortSignal,
+): ReturnType<Election<G>['current']> {
+  for (;;) {
+    try {
+      return await election.current({ signal })
+    } catch (error) {
+      if (!isMandateError(error, 'BACKEND_UNAVAILABLE') || !hasStatus(backend)) throw error
+      const view = await backend.status({ signal }).catch(() => undefined)
+      if (view?.answers.some(({ quorum }) => quorum) !== true) throw error
+      await pause(CHANGE_OF_PEER_MS)
+    }
+  }
+}
+
+/** For messages. */
+export async function askedServers(context: CommandContext): Promise<string> {
+  const description = requireBackend(await resolveConfig(context))
+  if ('endpoints' in description) return description.endpoints.join(', ')
+  if ('servers' in description) return description.servers.join(', ')
+  return ('address' in description ? description.address : undefined) ?? 'the servers'
+}
+
+/**
+ * The reason why no server answered.
+ * @throws the error itself if a server has refused
+ */
+export function silence(error: unknown, afterMs: number, servers = 'the servers'): unknown {
+  const codes = ['CANCELLED', 'BACKEND_UNAVAILABLE', 'TIMEOUT'] as const
+  if (!codes.some((code) => isMandateError(error, code))) throw error
+  if (!isMandateError(error, 'CANCELLED')) return error
+  const { message } = error.cause instanceof Error ? error.cause : error
+  // Our own limit was over while the client still tried.
+  return new MandateError('TIMEOUT', `no answer of ${servers} within ${afterMs / 1000} s (${message})`, {
+    afterMs,
+  })
+}
+
+/**
+ * A token is a decimal string, because a number of JSON is too small for it. A leader of an advisory election has a
+ * rank instead, and an empty token and scope, which every guard refuses.
+ */
+export interface LeaderJson {
+  readonly id: string
+  readonly token: string
+  readonly scope: string
+  readonly rank: AdvisoryRank | null
+  readonly metadata: Readonly<Record<string, string>>
+}
+
+export function leaderJson(leader: LeaderOf<Guarantee>): LeaderJson {
+  const { id, metadata } = leader
+  if ('rank' in leader) return { id, token: '', scope: '', rank: leader.rank, metadata }
+  return { id, token: leader.token.toString(), scope: leader.tokenScope, rank: null, metadata }
+}
+
+/** The token, or the rank of a leader without one. */
+export function markOf({ token, rank }: LeaderJson): string {
+  return rank === null ? token : `rank ${rank.epoch}.${rank.slot}`
+}

@@ -1,0 +1,25 @@
+/** What the dashboard shows. */
+import type { StatusReport } from '../../diagnosis/cluster-report.ts'
+import type { ElectionReport } from '../../diagnosis/election-reports.ts'
+import type { ObservedLeadership } from './leader-history.ts'
+
+export interface Overview {
+  /** In ms since 1970. */
+  readonly at: number
+  readonly elections: readonly (Pick<ElectionReport, 'name' | 'state' | 'leader'> & {
+    /** Why the leader is unknown. */
+    readonly reason: string | null
+    /** The ids of the other candidates, as far as they are known. */
+    readonly waiting: readonly string[]
+  })[]
+  /** Null: the backend has no peers, or they have not answered yet. */
+  readonly cluster: StatusReport['cluster']
+  /** Those of the last hour, the latest first. */
+  readonly leaderships: readonly ObservedLeadership[]
+}
+
+/** Reasons, as `/livez` and `/readyz` give them. Undefined: it is healthy. */
+export interface Health {
+  readonly live: string | undefined
+  readonly ready: string | undefined
+}

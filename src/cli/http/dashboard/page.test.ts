@@ -1,0 +1,113 @@
+import { expect, onTestFinished, test } from 'vitest'
+import type { PeerReport } from '../../diagnosis/cluster-report.ts'
+import { startHttp } from '../start-http.ts'
+import { LeaderHistory } from './leader-history.ts'
+import type { ObservedElection } from './leader-history.ts'
+import type { Overview } from './overview.ts'
+import { dashboardPage } from './page.ts'
+
+const healthy = { live: undefined, ready: undefined }
+const nothing: Overview = { at: 0, elections: [], cluster: null, leaderships: [] }
+
+function ledBy(id: string, token: string, heldMs: number | null = null): ObservedElection {
+  return { name: 'billing', state: 'led', leader: { id, token }, heldMs }
+}
+
+test('the page shows who leads, with which token and since when', () => {
+  const history = new LeaderHistory()
+  history.update([ledBy('web-1', '7', 5000)], 60_000)
+  const leader = { id: 'web-1', token: '7', scope: 's', rank: null, metadata: {} }
+  const elections = [{ name: 'billing', state: 'led', leader, reason: null, waiting: [] }] as const
+  const overview = { ...nothing, at: 120_000, elections, leaderships: history.leaderships(120_000) }
+  const { body } = dashboardPage('serve', overview, healthy, null)
+  expect(body).toContain('<title>billing: web-1</title>')
+  expect(body).toContain('<td data-column="Token">7</td>')
+  expect(body).toContain('00:00:55 UTC</time> (1 min 5 s)')
+})
+
+test('the page shows each peer with its role, its term and its lag', () => {
+  const known = {
+    voter: true,
+    lastHeardMs: 0,
+    version: '1',
+    logBytes: 0,
+    logBytesMax: null,
+    lastWriteMs: 1.25,
+    term: '3',
+  }
+  const peerOf = (id: string, role: PeerReport['role'], appliedIndex: string): PeerReport => ({
+    ...known,
+    ...{ id, role, appliedIndex, address: `${id}:7000`, reachable: true, problem: null },
+  })
+  const peers = [peerOf('n1', 'leader', '9'), peerOf('n2', 'follower', '7')]
+  const quorum = { size: 2, reachable: 2, ok: true }
+  const cluster = { id: 'c', leader: 'n1', term: '3', quorum, peers, missing: [], rivals: [] }
+  const { body } = dashboardPage('peer', { ...nothing, cluster }, healthy, null)
+  expect(body).toContain('<td data-column="Role">keeps the log</td><td data-column="Term">3</td>')
+  expect(body).toContain('<td data-column="Role">follower</td><td data-column="Term">3</td>')
+  expect(body).toContain('<td data-column="Lag">2 entries</td><td data-column="Disk">1.3 ms</td>')
+})
+
+test('names, metadata and reasons of users stay text', () => {
+  const text = `"><script>alert('&')</script>\u202E`
+  const leader = { id: text, token: '7', scope: 's', rank: null, metadata: { [text]: text } }
+  const elections = [
+    { name: text, state: 'led', leader, reason: null, waiting: [text] },
+    { name: text, state: 'unknown', leader: null, reason: text, waiting: [] },
+  ] as const
+  const { body, headers } = dashboardPage(
+    'serve',
+    { ...nothing, elections },
+    { live: text, ready: text },
+    null,
+  )
+  expect(body).not.toContain('<script>')
+  expect(body).not.toContain('\u202E')
+  expect(body).toContain('&#60;script&#62;alert(&#39;&#38;&#39;)')
+  expect(headers?.['content-security-policy']).toMatch(/^default-src 'none'; script-src 'self'; /)
+})
+
+test('a leadership ends when another candidate leads', () => {
+  const history = new LeaderHistory()
+  history.update([ledBy('a', '1')], 1000)
+  history.update([ledBy('b', '2')], 4000)
+  const election = 'billing'
+  expect(history.leaderships(5000)).toEqual([
+    { election, leader: 'b', token: '2', fromMs: 4000, isStartKnown: true, toMs: null },
+    { election, leader: 'a', token: '1', fromMs: 1000, isStartKnown: false, toMs: 4000 },
+  ])
+  expect(history.leaderships(4000 + 3_600_000)).toHaveLength(1)
+})
+
+test('a leadership ends when its leader becomes unknown, and goes on if the same leader is found', () => {
+  const history = new LeaderHistory()
+  const unknown: ObservedElection = { name: 'billing', state: 'unknown', leader: null, heldMs: null }
+  history.update([ledBy('a', '1')], 1000)
+  history.update([unknown], 2000)
+  history.update([unknown], 3000)
+  expect(history.leaderships(9000)).toMatchObject([{ leader: 'a', fromMs: 1000, toMs: 2000 }])
+  history.update([ledBy('a', '1')], 9000)
+  expect(history.leaderships(9000)).toMatchObject([{ leader: 'a', fromMs: 1000, toMs: null }])
+})
+
+test('the page is answered only to requests with the token, if there is one', async () => {
+  const access = {
+    address: { host: '127.0.0.1', port: 0 },
+    bearer: (authorization?: string) => authorization === 'Bearer secret',
+  }
+  const server = await startHttp(access, {
+    ...{ command: 'peer', leaseMs: 1000 },
+    ...{ live: () => undefined, ready: () => undefined, metrics: () => [] },
+    overview: () => nothing,
+    failed: () => undefined,
+  })
+  onTestFinished(() => server.close())
+  const page = `${server.url}/ui`
+  const refused = await fetch(page)
+  expect(refused.status).toBe(401)
+  expect(await refused.text()).toContain('<form id="sign-in">')
+  expect((await fetch(`${page}/events`)).status).toBe(401)
+  const answer = await fetch(page, { headers: { authorization: 'Bearer secret' } })
+  expect(answer.status).toBe(200)
+  expect(answer.headers.get('content-type')).toBe('text/html; charset=utf-8')
+})

@@ -1,0 +1,39 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import type { Backend } from '../../../contract/backend.ts'
+import { PeerWatch } from './peer-watch.ts'
+
+afterEach(() => {
+  vi.useRealTimers()
+})
+
+function setUp() {
+  vi.useFakeTimers()
+  const view = { answers: [], silent: [{ peer: 'n1', address: 'h:1', reason: 'refused' }] }
+  const status = vi.fn(() => Promise.resolve(view))
+  const capabilities = { guarantee: 'linearizable', tokenSource: 'raft' }
+  const answered = vi.fn()
+  const backend = { engine: 'raft', cluster: 'c', peers: { n1: 'h:1' }, capabilities, status }
+  return { view, status, answered, watch: new PeerWatch(backend as unknown as Backend, answered) }
+}
+
+test('peers are asked only while somebody looks', async () => {
+  const { status, answered, watch } = setUp()
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(status).not.toHaveBeenCalled()
+  expect(watch.look()).toBeNull()
+  await vi.advanceTimersByTimeAsync(10)
+  expect(answered).toHaveBeenCalledOnce()
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(watch.look()?.cluster?.peers).toMatchObject([{ id: 'n1', reachable: false, problem: 'refused' }])
+  await vi.advanceTimersByTimeAsync(20_000)
+  const { length } = status.mock.calls
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(status).toHaveBeenCalledTimes(length)
+})
+
+test('the first look shows what the peers have just answered to another question', async () => {
+  const { view, watch } = setUp()
+  watch.update(view)
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(watch.look()?.cluster?.peers).toMatchObject([{ id: 'n1', reachable: false, problem: 'refused' }])
+})

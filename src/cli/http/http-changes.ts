@@ -1,0 +1,123 @@
+/** `POST /v1/resign` and `/v1/transfer`: what `mandate resign` and `mandate transfer` do, for `/ui` and for programs. */
+import type { IncomingMessage } from 'node:http'
+import type {
+  Backend,
+  Guarantee,
+  HandoverRequest,
+  OperatorAnswer,
+  OperatorRequest,
+} from '../../contract/backend.ts'
+import { fieldsOf, jsonIn } from '../../clients/foreign-data.ts'
+import { textOf } from '../../clients/http.ts'
+import { isMandateError } from '../../errors.ts'
+import { nearestName } from '../../input/nearest-name.ts'
+import type { Operations } from './dashboard/picture.ts'
+import { checkElectionName } from '../config/election-name.ts'
+import { exitCode } from '../terminal/exit-codes.ts'
+import { hasTokens } from '../diagnosis/has-tokens.ts'
+import type { Answer } from './http-server.ts'
+import { json, problem } from './router.ts'
+import type { Change } from './router.ts'
+import { readable } from '../terminal/error-text.ts'
+import { checkSupport } from '../operator/check-support.ts'
+import { handOver } from '../operator/hand-over.ts'
+import { codeOf, factsOf, sentence } from '../operator/report.ts'
+import { defaultWaitMs, readToken } from '../operator/request.ts'
+import type { OperatorCommand } from '../operator/request.ts'
+
+const BODY_BYTES_MAX = 1024 * 1024
+
+/** A leadership in this process. */
+export interface OwnLeadership {
+  readonly token: bigint
+  requestHandover(request: HandoverRequest): void
+}
+
+export interface Operated {
+  readonly backend: Backend<Guarantee>
+  /** The only one that can be handed over here; null: every election of the backend. */
+  readonly election: string | null
+  /** The leadership of this process. Most stores carry no requests, so there it can only ask itself. */
+  readonly own?: () => OwnLeadership | undefined
+}
+
+/** Null: the leader cannot be asked from here. */
+export function operationsOf({ backend, own }: Operated): Operations | null {
+  if (!hasTokens(backend) || (backend.requestHandover ?? own?.()) === undefined) return null
+  return { transfer: backend.capabilities.transfer !== 'none' }
+}
+
+export function operatorChanges(operated: Operated): ReadonlyMap<string, Change> {
+  return new Map([
+    ['/v1/resign', (query, request) => change('resign', query, request, operated)],
+    ['/v1/transfer', (query, request) => change('transfer', query, request, operated)],
+  ])
+}
+
+async function change(
+  name: OperatorCommand['command'],
+  query: URLSearchParams,
+  request: IncomingMessage,
+  { backend, election: only, own }: Operated,
+): Promise<Answer> {
+  const command = (await conditionInBody(request)) ?? commandOf(name, query)
+  if (typeof command === 'string') return problem(name, 400, command)
+  if (only !== null && command.election !== only)
+    return problem(name, 404, `this process answers for '${only}', not for '${command.election}'`)
+  try {
+    checkElectionName(command.election)
+    const leadership = own?.()
+    const askSelf = leadership && (async ({ token, to }: OperatorRequest) => askOwn(leadership, token, to))
+    checkSupport(name, backend, 'this store', askSelf !== undefined)
+    const result = await handOver(command, backend, () => undefined, backend.requestHandover ?? askSelf)
+    const code = codeOf(result)
+    const status = code === exitCode.done ? 200 : code === exitCode.notElected ? 504 : 409
+    return json(name, status, { ...factsOf(command, result), message: sentence(command, result) })
+  } catch (error) {
+    if (!isMandateError(error)) throw error
+    return problem(name, statusOf(error.code), readable(error))
+  }
+}
+
+function statusOf(code: string): number {
+  if (code.startsWith('INVALID_')) return 400
+  // A client repeats a request after 503, which cannot help here.
+  if (code === 'FORBIDDEN' || code === 'UNAUTHORIZED') return 403
+  return code === 'UNSUPPORTED' ? 501 : 503
+}
+
+function askOwn(leadership: OwnLeadership, token: bigint, to: string | null): OperatorAnswer {
+  if (leadership.token !== token) return 'over'
+  leadership.requestHandover({ to })
+  return 'told'
+}
+
+/** A body is ignored, because webhooks send one. But a condition in it must not be dropped. */
+async function conditionInBody(request: IncomingMessage): Promise<string | undefined> {
+  const body = await textOf(request, BODY_BYTES_MAX).catch(() => undefined)
+  if (body === undefined)
+    return `the body is incomplete, or has more than ${BODY_BYTES_MAX} bytes: leave it out`
+  const fields = fieldsOf(jsonIn(body) ?? Object.fromEntries(new URLSearchParams(body.trim())))
+  // Webhooks send a `token` of their own, which is not a number.
+  const hasCondition =
+    Object.keys(fields).some((key) => /^(if[-_]?token|to)$/i.test(key)) ||
+    /^\d+$/.test(String(fields['token']))
+  return hasCondition ? 'the body is not read: put if-token and to into the address' : undefined
+}
+
+/** A text says what is wrong. */
+function commandOf(name: OperatorCommand['command'], query: URLSearchParams): OperatorCommand | string {
+  const example = `/v1/${name}?election=billing${name === 'transfer' ? '&to=web-2' : ''}`
+  const [election, wanted, token] = ['election', 'to', 'if-token'].map((key) => query.get(key) ?? '')
+  if (!election) return `say which election, such as POST ${example}`
+  if (name === 'transfer' && !wanted) return `say who shall lead, such as POST ${example}`
+  if (name === 'resign' && wanted) return 'resign names no successor: use /v1/transfer'
+  const misspelt = [...query.keys()].find((key) => key !== 'if-token' && nearestName(key, ['if-token']))
+  if (misspelt !== undefined) return `there is no key '${misspelt}': did you mean 'if-token'?`
+  const ifToken = query.has('if-token') ? readToken(token ?? '') : null
+  if (typeof ifToken === 'string') return `if-token: ${ifToken}`
+  return {
+    ...{ command: name, election, waitMs: defaultWaitMs, ifToken: ifToken?.token ?? null },
+    wanted: name === 'transfer' ? (wanted ?? null) : null,
+  }
+}

@@ -1,0 +1,69 @@
+/** The exit codes of all commands. Numbers are from sysexits.h where one fits. */
+import { constants } from 'node:os'
+import { isMandateError } from '../../errors.ts'
+import type { MandateErrorCode } from '../../errors.ts'
+
+export const exitCode = {
+  done: 0,
+  /** An answer was "no": no leader, no quorum, a violation, a missed goal. */
+  negative: 1,
+  usage: 64,
+  unreachable: 69,
+  /** The time of `--wait` was over. */
+  notElected: 75,
+  notAuthorised: 77,
+  configuration: 78,
+  /** With `--on-loss exit`. */
+  leadershipLost: 79,
+  internal: 125,
+  cannotRun: 126,
+  notFound: 127,
+} as const
+
+/** The exit code for each error code. */
+const codeOfError: { readonly [Code in MandateErrorCode]: number } = {
+  INVALID_OPTIONS: exitCode.configuration,
+  INVALID_NAME: exitCode.usage,
+  DUPLICATE_ID: exitCode.configuration,
+  NOT_A_PEER: exitCode.configuration,
+  CLUSTER_MISMATCH: exitCode.configuration,
+  INSECURE_LISTENER: exitCode.configuration,
+  ADDRESS_IN_USE: exitCode.configuration,
+  DATA_DIR_IN_USE: exitCode.configuration,
+  // A restart does not help, as with a wrong setting.
+  DATA_CORRUPT: exitCode.configuration,
+  DISK_FULL: exitCode.unreachable,
+  BACKEND_UNAVAILABLE: exitCode.unreachable,
+  UNAUTHORIZED: exitCode.notAuthorised,
+  FORBIDDEN: exitCode.notAuthorised,
+  TIMEOUT: exitCode.unreachable,
+  CANCELLED: exitCode.internal,
+  CLOSED: exitCode.internal,
+  NOT_LEADER: exitCode.negative,
+  LEADERSHIP_LOST: exitCode.leadershipLost,
+  LIMIT_EXCEEDED: exitCode.unreachable,
+  PROTOCOL_ERROR: exitCode.unreachable,
+  UNSUPPORTED: exitCode.configuration,
+  INTERNAL: exitCode.internal,
+}
+
+/** A wrong command line. The message shows the correct one. */
+export class UsageError extends Error {
+  override readonly name = 'UsageError'
+}
+
+export function exitCodeOf(error: unknown): number {
+  if (error instanceof UsageError) return exitCode.usage
+  // The user's own metadata is too long, which is a wrong setting.
+  if (isMandateError(error, 'LIMIT_EXCEEDED') && error.details.limit === 'metadataBytes')
+    return exitCode.configuration
+  // A peer that stopped by itself has a cause.
+  if (isMandateError(error, 'CLOSED') && isMandateError(error.cause)) return exitCodeOf(error.cause)
+  if (isMandateError(error)) return codeOfError[error.code]
+  return exitCode.internal
+}
+
+/** As shells report it: 128 and the number of the signal. */
+export function exitCodeOfSignal(signal: NodeJS.Signals): number {
+  return 128 + (constants.signals[signal] ?? 0)
+}

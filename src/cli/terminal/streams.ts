@@ -1,0 +1,88 @@
+/**
+ * Output of commands: answers on stdout, everything else on stderr.
+ * `run` does not use `process.stdout` and `process.stderr`. They make a pipe non-blocking for all processes that share
+ * it, such as the wrapped command.
+ */
+import { fstatSync, writeSync } from 'node:fs'
+import { Readable, Writable } from 'node:stream'
+import { isatty } from 'node:tty'
+import { MandateError } from '../../errors.ts'
+import { printable, printableJson } from '../../input/control-characters.ts'
+import { resetLastStat } from '../../system/files/stat-workaround.ts'
+import { stderrQueue, stdoutQueue } from './log-queue.ts'
+import { hideSecrets } from '../../input/secrets.ts'
+
+/** A log that is not read must not stop a leader for good. */
+const LOG_PATIENCE_MS = 2000
+
+/**
+ * Writes the whole text. Gives up if the pipe is closed, or if a non-blocking pipe stays full for `patienceMs`.
+ * @throws DISK_FULL if stdout is a file on a full disk, because the exit code must not be 0 then
+ */
+export function writeFully(descriptor: number, text: string, patienceMs = Infinity): 'written' | 'closed' {
+  const bytes = Buffer.from(text)
+  let offset = 0
+  for (let stalls = 0; offset < bytes.length;) {
+    try {
+      offset += writeSync(descriptor, bytes, offset)
+    } catch (error) {
+      const code = (error as NodeJS.ErrnoException).code ?? ''
+      if (descriptor === 1 && ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code)) throw noRoom(code, error)
+      if (code !== 'EAGAIN') return 'closed'
+      // The pipe is non-blocking and full.
+      if (stalls++ > patienceMs) return 'closed'
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)
+    }
+  }
+  return 'written'
+}
+
+/** For processes that share their descriptors with a command. Even the import of `node:http2` opens `process.stderr`. */
+export function replaceProcessStreams(): void {
+  const writerTo = (descriptor: number): Writable =>
+    new Writable({
+      write(chunk: Buffer, _encoding, done) {
+        writeFully(descriptor, chunk.toString(), LOG_PATIENCE_MS)
+        done()
+      },
+    })
+  const streams = { stdin: Readable.from([]), stdout: writerTo(1), stderr: writerTo(2) }
+  for (const [name, value] of Object.entries(streams)) Object.defineProperty(process, name, { value })
+}
+
+function noRoom(code: string, cause: unknown): MandateError<'DISK_FULL'> {
+  const message = `the answer could not be written to stdout (${code})`
+  return new MandateError('DISK_FULL', message, { dataDir: 'stdout' }, { cause })
+}
+
+let isOutputLog = false
+
+/** For commands whose output is a log. Their lines never wait for a reader, so they call `flushLogs` before they end. */
+export function printInBackground(): void {
+  isOutputLog = true
+}
+
+function printLine(descriptor: 1 | 2, text: string): 'written' | 'closed' {
+  // A file on stdout is written at once, so that a full disk is reported.
+  if (!isOutputLog || (descriptor === 1 && !hasReader(1))) return writeFully(descriptor, `${text}\n`)
+  const queue = descriptor === 1 ? stdoutQueue : stderrQueue
+  queue.add(`${text}\n`)
+  return 'written'
+}
+
+function hasReader(descriptor: number): boolean {
+  const stats = fstatSync(descriptor)
+  resetLastStat('/')
+  return stats.isFIFO() || stats.isSocket() || isatty(descriptor)
+}
+
+export const printError = (text: string): void => void printLine(2, text)
+
+/** One line, which may quote other programs. */
+export const tell = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
+
+export const print = (text: string): 'written' | 'closed' => printLine(1, text)
+
+export function printJson(command: string, version: string, fields: object): 'written' | 'closed' {
+  return print(printableJson({ schemaVersion: 1, command, version, ...fields }))
+}

@@ -1,0 +1,170 @@
+/**
+ * What this peer remembers for the clients of its cluster: a memo for each election (`Backend.memo`). No engine knows of it. Clients ask
+ * a majority of the peers, and give a peer the newest version if it lacks that.
+ * A peer gives its memos to each peer that it connects to.
+ */
+import { MandateError, messageOf } from '../../errors.ts'
+import type { StoredFile } from '../../seams/storage.ts'
+import { jsonCodec } from './codec.ts'
+import { election, memoVersion, type MemoField, type MemoVersion } from './fields.ts'
+import type { PeerStatus } from './messages.ts'
+import { withOwnProblem } from './peer-problem.ts'
+import { list, object } from './shapes.ts'
+
+/** Every engine has the same question and answer. */
+export interface AskStatus {
+  readonly type: 'status'
+  readonly id: number
+  /** Null: all. */
+  readonly election: string | null
+  readonly memo?: MemoField
+}
+
+export interface TellStatus {
+  readonly type: 'status'
+  readonly id: number
+  readonly status: PeerStatus
+  readonly memo?: MemoField
+}
+
+/** False: the sender gives the peer something to remember. */
+export function isReading(message: { readonly type: string }): boolean {
+  return message.type === 'status' && (message as AskStatus).memo?.newest === undefined
+}
+
+export function newerOf(a: MemoVersion | undefined, b: MemoVersion | undefined): MemoVersion | undefined {
+  if (a === undefined || b === undefined) return a ?? b
+  if (a.token !== b.token) return a.token > b.token ? a : b
+  return a.number >= b.number ? a : b
+}
+
+interface MemosHost {
+  report(failure: { readonly during: string; readonly error: unknown }): void
+  /** As a task of its own. */
+  enqueue(task: () => void): void
+}
+
+/** Each write replaces the whole file. Beyond this number, the memo that was written longest ago is forgotten. */
+const MEMOS_MAX = 1000
+const MEMOS_NEAR_MAX = 900
+
+const memos = jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX))
+
+/** @throws if the file is damaged */
+export function readMemos(file: StoredFile | undefined): ReturnType<typeof memos.decode> {
+  const content = file?.read()
+  return content === undefined ? [] : memos.decode(content)
+}
+
+export class Memos {
+  readonly #host: MemosHost
+  readonly #file: StoredFile | undefined
+  readonly #memos = new Map<string, MemoVersion>()
+  #isSaved = true
+  /** A write waits for the one before, and will take all changes until then. */
+  #isQueued = false
+  #hasWarned = false
+  #hasForgotten = false
+  /** Why the last write failed. */
+  #problem: string | undefined
+  #saving: Promise<void> = Promise.resolve()
+
+  /** `file` undefined: the memos are forgotten when this process ends. */
+  constructor(file: StoredFile | undefined, host: MemosHost) {
+    this.#host = host
+    this.#file = file
+    try {
+      for (const { election: name, memo } of readMemos(file)) this.#memos.set(name, memo)
+    } catch (error) {
+      const reason = messageOf(error)
+      const message = `the file 'memos' in the data folder cannot be read (${reason}), so this peer has forgotten which ticks of schedules ran. Unless a majority of the peers knows them, a tick may run again. The next tick replaces the file`
+      const details = { file: 'memos', offset: 0, reason }
+      host.report({
+        during: 'reading the memos of elections',
+        error: new MandateError('DATA_CORRUPT', message, details, { cause: error }),
+      })
+    }
+  }
+
+  /** Answers a question for the status. `status`: as the engine has it. */
+  answer(
+    link: { send(message: TellStatus): void },
+    { id, election: name, memo }: AskStatus,
+    status: PeerStatus,
+  ): void {
+    if (memo === undefined || name === null) {
+      // No schedule may be left to try again.
+      if (this.#problem !== undefined) this.#save().catch(() => undefined)
+      return link.send({ type: 'status', id, status: withOwnProblem(status, this.#problem) })
+    }
+    const known = this.#memos.get(name)
+    const newest = newerOf(known, memo.newest)
+    if (newest !== undefined && newest !== known) {
+      this.#memos.delete(name)
+      this.#memos.set(name, newest)
+      if (known === undefined) this.#keepLimit()
+      this.#isSaved = false
+    }
+    // Whoever learns of it acts on it, so it is durable first.
+    this.#save().then(
+      () =>
+        this.#host.enqueue(() =>
+          link.send({ type: 'status', id, status, memo: newest === undefined ? {} : { newest } }),
+        ),
+      () => undefined,
+    )
+  }
+
+  /** Each election with its memo, the oldest first. */
+  get all(): readonly (readonly [string, MemoVersion])[] {
+    return [...this.#memos]
+  }
+
+  /** Waits for the last write. */
+  close(): Promise<void> {
+    return this.#saving.catch(() => undefined)
+  }
+
+  #keepLimit(): void {
+    const { size } = this.#memos
+    const report = (effect: string): void => {
+      const message = `peers keep the ticks of ${MEMOS_MAX} schedules, and ${effect}: put several jobs into one schedule`
+      const error = new MandateError('LIMIT_EXCEEDED', message, {
+        limit: 'schedules',
+        value: size,
+        max: MEMOS_MAX,
+      })
+      this.#host.report({ during: 'keeping the ticks of a schedule', error })
+    }
+    if (size < MEMOS_NEAR_MAX) return
+    if (!this.#hasWarned) report(`${size} have run`)
+    this.#hasWarned = true
+    const [oldest] = this.#memos.keys()
+    if (size <= MEMOS_MAX || oldest === undefined) return
+    this.#memos.delete(oldest)
+    if (!this.#hasForgotten)
+      report(`forget the oldest, beginning with '${oldest}'. Their ticks may run again`)
+    this.#hasForgotten = true
+  }
+
+  #save(): Promise<void> {
+    if (this.#isSaved || this.#isQueued) return this.#saving
+    this.#isQueued = true
+    const write = async (): Promise<void> => {
+      this.#isQueued = false
+      this.#isSaved = true
+      try {
+        const all = [...this.#memos].map(([name, memo]) => ({ election: name, memo }))
+        await this.#file?.write(memos.encode(all))
+        this.#problem = undefined
+      } catch (error) {
+        this.#isSaved = false
+        const problem = `it cannot write the file 'memos', which schedules need: ${messageOf(error)}`
+        if (problem !== this.#problem) this.#host.report({ during: 'writing the memos of elections', error })
+        this.#problem = problem
+        throw error
+      }
+    }
+    return (this.#saving = this.#saving.then(write, write))
+  }
+}

@@ -1,0 +1,113 @@
+/** Why a process that says hello is refused. Each answer names what differs, and the fix. */
+import type { ShownMembership } from './founding.ts'
+import type { ErrorReply } from './messages.ts'
+
+export const PROTOCOL = 2
+
+export type EngineName = 'raft' | 'paxos' | 'bully' | 'bully-classic'
+
+export interface Listener {
+  /** @default 'raft' */
+  readonly engine?: EngineName
+  readonly self: string
+  readonly cluster: string
+  readonly peers: readonly string[]
+  /** Whether this was a peer once. */
+  readonly wasPeer?: (id: string) => boolean
+  /** False: this peer has no data, so no cluster runs here. */
+  readonly isMember?: () => boolean
+  /** As `Membership.isBehind`. */
+  readonly isBehind?: (shown: ShownMembership) => boolean
+  /** Set while this process is in no cluster. Returns the reason. */
+  readonly waits?: () => string
+}
+
+/** A peer of another cluster, which may elect a leader without this one. One of the two has the other in its list. */
+export interface Rival {
+  readonly id: string
+  readonly hasData: boolean
+}
+
+/** The beginning of each refusal by a peer without data. Released peers send these words, so they must not change. */
+export const blankReason = (peer: string): string => `peer '${peer}' has no data yet, and waits`
+/** Finds `blankReason` in a text. The group is the id of the peer. */
+export const BLANK_REASON = /peer '([^']+)' has no data yet, and waits/
+
+export function wrongProtocol(theirs: number): ErrorReply | null {
+  if (theirs === PROTOCOL) return null
+  const reason = `protocol ${theirs} is spoken there, protocol ${PROTOCOL} here; run the same version on both sides`
+  return { code: 'PROTOCOL_ERROR', message: reason, details: { reason } }
+}
+
+export function wrongEngine(self: string, theirs: EngineName = 'raft', ours: EngineName): ErrorReply | null {
+  if (theirs === ours) return null
+  const message = `peer '${self}' speaks ${ours}, not ${theirs}; use one engine in all processes of a cluster`
+  return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours } }
+}
+
+/** `isTheirMember`: the other side is a peer with data. */
+export function wrongCluster(
+  theirs: string,
+  { engine = 'raft', self, cluster: ours, isMember = () => true }: Listener,
+  isTheirMember = false,
+): ErrorReply | null {
+  if (theirs === ours) return null
+  const runs = isMember()
+  const [, name] = /^(.+~)[0-9a-f]{8}$/.exec(ours) ?? []
+  // With an equal name it may be a new peer of this cluster, whose members have changed.
+  const isNewPeer =
+    runs && !isTheirMember && engine === 'raft' && name !== undefined && theirs.startsWith(name)
+  const isUnnamed =
+    runs && !isTheirMember && engine === 'raft' && [ours, theirs].every((id) => /^[0-9a-f]{16}$/.test(id))
+  const added = isUnnamed ? `; a peer that was added needs ?cluster=~${ours} in its URL` : ''
+  const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : added
+  const agree =
+    differentNames(ours, theirs) ??
+    `every process needs the same peers, letter by letter, and the same token base if any${fix}`
+  const both = runs && isTheirMember ? '. Both have begun, so each may have a leader: stop the wrong one' : ''
+  const message = `peer '${self}' belongs to cluster '${ours}', not to '${theirs}'; ${agree}${both}`
+  return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours, runs } }
+}
+
+/** Undefined: both clusters have a list of peers, and the same name or none. Then their peers differ. */
+function differentNames(ours: string, theirs: string): string | undefined {
+  const [isFoundThere, isFoundHere] = [ours, theirs].map((id) => /~[0-9a-f]{16}$/.test(id))
+  if (isFoundThere !== isFoundHere)
+    return `only the side ${isFoundThere ? 'there' : 'here'} has \`discover\`: every process needs the same \`cluster\`, and the same \`discover\` or list`
+  const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8,16}$/.exec(id)?.[1])
+  if (there === here && isFoundHere === true)
+    return 'both have the same `cluster`, so it was founded again: see "When most voters are gone" in docs/discovery.md'
+  if (there === here) return undefined
+  // `status` shows the id of an unnamed cluster without its ~. In a URL, that text counts as a name.
+  if (here === ours) return `write ?cluster=~${ours} in the URL, with the ~`
+  if (there === theirs) return `the peer there needs ?cluster=~${theirs} in its URL, with the ~`
+  const named = (name: string | undefined): string => (name === undefined ? 'none' : `'${name}'`)
+  return `every process needs the same \`cluster\`: it is ${named(there)} there, and ${named(here)} here`
+}
+
+/** A member of another cluster has answered, not a peer that waits for its first cluster. */
+export const isOtherCluster = ({ code, details }: ErrorReply): boolean =>
+  code === 'CLUSTER_MISMATCH' && details?.['runs'] === true
+
+export const otherPeerAnswers = (asked: string, other: string): string =>
+  `peer '${other}' answers there, not '${asked}'; check the address of '${asked}'`
+
+export function wrongAddress(to: string, self: string): ErrorReply | null {
+  if (to === self) return null
+  return { code: 'NOT_A_PEER', message: otherPeerAnswers(to, self), details: { id: to, peers: [self] } }
+}
+
+export function stranger(
+  from: string,
+  { engine = 'raft', self, peers, wasPeer }: Listener,
+): ErrorReply | null {
+  if (from !== self && peers.includes(from)) return null
+  const details = { id: from, peers }
+  const refuse = (message: string): ErrorReply => ({ code: 'NOT_A_PEER', message, details })
+  if (from === self) return refuse(`two processes run as peer '${self}'; give each peer an id of its own`)
+  if (wasPeer?.(from) === true) return refuse(`peer '${from}' was removed from the cluster: stop it`)
+  const fix = engine === 'raft' ? `, or add it with \`mandate members add\`` : ''
+  return refuse(
+    `peer '${self}' knows the peers ${peers.join(', ')}, not '${from}'; every process needs the same list${fix}`,
+  )
+}

@@ -1,0 +1,321 @@
+/**
+ * The interface between elections and the systems that decide them. `BackendDriver` with its `Session` is what every
+ * backend provides.
+ *
+ * Drivers report facts. `defineBackend` and `election/` handle deadlines, the order of callbacks, aborts, shared
+ * sessions, and starting and closing once.
+ */
+import type { DeprecatedClock } from './clock-option.ts'
+import type { Clock, Instant } from '../seams/clock.ts'
+import type { Random } from '../seams/random.ts'
+
+import type {
+  BackendCapabilities,
+  CandidacyRequest,
+  Guarantee,
+  HasCapabilities,
+  LeaseTiming,
+  Metadata,
+} from './capabilities.ts'
+
+export type {
+  BackendCapabilities,
+  CandidacyRequest,
+  Exclusivity,
+  Guarantee,
+  LeaseTiming,
+  Metadata,
+} from './capabilities.ts'
+export { rankOf, type AdvisoryRank } from './advisory-rank.ts'
+export { isSignal, signalIn } from '../waiting/call-signal.ts'
+export { allowManyListeners } from '../waiting/many-listeners.ts'
+export { oddName } from '../input/suspicious-names.ts'
+export {
+  checkCandidacy,
+  checkCandidateId,
+  checkElectionName,
+  checkExclusivity,
+  checkLease,
+  checkMetadata,
+  checkPriority,
+} from './request-rules.ts'
+
+/** A failure that no call of yours can report. */
+export interface BackgroundFailure {
+  /** The activity that failed, as a noun phrase: `renewal`, `connection to b`. */
+  readonly during: string
+  readonly error: unknown
+  /** A function that you passed in threw the error, such as the work of `lead()`. */
+  readonly fromCallback?: true
+  /** The peer in this process, or a schedule, stopped because of the failure. It does not start again by itself. */
+  readonly stopped?: true
+}
+
+export interface BackendEnv {
+  readonly clock: Clock & DeprecatedClock
+  readonly random: Random
+  report(failure: BackgroundFailure): void
+}
+
+export interface Cancellable {
+  readonly signal?: AbortSignal | undefined
+}
+
+/** Why a leadership, or a candidacy that never won, ended. */
+export type LossReason =
+  /** `resign()`, `close()` or the end of the work. */
+  | 'resigned'
+  /** Handed over by `transfer()`. */
+  | 'transferred'
+  /** The deadline passed without a renewal. */
+  | 'expired'
+  /** The machine slept, or the wall clock jumped, so that the deadline may have passed. */
+  | 'suspended'
+  /**
+   * Token mode: a quorum saw evidence of death and freed the election. Advisory election: the network healed, and a
+   * leader of higher rank exists.
+   */
+  | 'superseded'
+  /** The store ended the grant before the lease was over: an operator or a foreign tool did that, or data was lost. */
+  | 'revoked'
+  /** A health check at the store ended the grant. */
+  | 'health-check'
+  /** Given up because the candidate's own health check failed. */
+  | 'unhealthy'
+  /** The session ended as a whole. */
+  | 'session-lost'
+  /** The candidacy was refused; `cause` is the `MandateError`. */
+  | 'refused'
+
+/** A short text beside each election. It stays when the leader changes, and when every process has ended. */
+export interface Memo {
+  /** Null: there is none. */
+  read(election: string, o: { readonly signal: AbortSignal }): Promise<string | null>
+  /** Replaces the text if it is still `from`. Resolves in either case: `read` tells what stands there. */
+  write(election: string, change: MemoChange, o: { readonly signal: AbortSignal }): Promise<unknown>
+}
+
+export interface MemoChange {
+  readonly from: string | null
+  readonly to: string
+  /** Of the leadership that writes. */
+  readonly token: bigint
+}
+
+export interface Renewal {
+  /** `clock.holderInstant()` just before the request was sent. */
+  readonly sentAt: Instant
+  /**
+   * The time to live that was granted, in ms. It may differ from the one requested. `lease/` subtracts clock drift and
+   * tick.
+   */
+  readonly grantedMs: number
+}
+
+/** Called synchronously and in order, never from inside `enter`, and never after `ended`. */
+export interface CandidacyEvents {
+  /** The candidate waits for another leadership to end. One call is enough. The number is ignored. */
+  waiting(ahead?: number): void
+  /**
+   * Called at most once, after the win was verified, and only with a renewal that has not expired. For an advisory
+   * backend `token` is the order of its rank (`advisory-rank.ts`).
+   */
+  won(grant: { readonly token: bigint; readonly renewal: Renewal }): void
+  /** Only after `won`. Renewals never go back in time. Not called once `Session.onRenewed` was. */
+  renewed(renewal: Renewal): void
+  /** Advisory backends, after `won`: the rank of this leadership rose. */
+  rankChanged?(order: bigint): void
+  /** @deprecated Use `rankChanged`. */
+  rose?(order: bigint): void
+  /**
+   * An operator asks the leader to give up, in favour of the candidate `to` if one is named. That candidate was waiting
+   * when the request was sent. The leadership goes on and is renewed until `leave` or `transfer`. Called after `won`
+   * only, perhaps more than once.
+   */
+  handoverRequested?(request: HandoverRequest): void
+  /** @deprecated Use `handoverRequested`. */
+  asked?(request: HandoverRequest): void
+  /** Called exactly once, unless `leave` resolved first. Nothing is called after either. */
+  ended(end: { readonly reason: LossReason; readonly cause?: unknown }): void
+}
+
+export interface Candidacy {
+  /** True: the backend has reported why `leave` gives `unknown`. @default false */
+  readonly hasReported?: boolean
+  /**
+   * Cancels the candidacy or resigns. Also releases a win whose news was lost. `unknown`: the release may still take
+   * effect, and the election is free at the latest when the lease expires. Always settles. No event is delivered after
+   * the call.
+   */
+  leave(o: Cancellable): Promise<'left' | 'was-not-holder' | 'unknown'>
+  /**
+   * Hands over to the candidate `to`. On `done` the leadership has ended, and `ended('transferred')` was called before.
+   */
+  transfer(to: string, o: Cancellable): Promise<'done' | 'refused' | 'unknown'>
+  proclaim(metadata: Metadata, o: Cancellable): Promise<'done' | 'was-not-holder' | 'unknown'>
+}
+
+/** A leader as others see it. For an advisory backend `token` is the order of its rank. */
+export interface LeaderRecord {
+  readonly id: string
+  readonly token: bigint
+  readonly metadata: Metadata
+}
+
+export interface ObserveEvents {
+  /** Tokens never go back, except those of advisory backends. `vacant` is called only for a state that is newer. */
+  led(leader: LeaderRecord): void
+  vacant(): void
+  /** The backend is out of reach, so the last state may be outdated. */
+  unknown(cause: unknown): void
+}
+
+/** An operator's request to the leader to give up. */
+export interface HandoverRequest {
+  /** The id of the candidate that is to lead next; null: the first in line. */
+  readonly to: string | null
+}
+
+/** @deprecated Use `HandoverRequest`. */
+export type OperatorWish = HandoverRequest
+
+export interface OperatorRequest extends HandoverRequest {
+  readonly election: string
+  /**
+   * The token of the leadership that is meant. The leader compares it, so that a late request never ends a newer
+   * leadership.
+   */
+  readonly token: bigint
+}
+
+export type OperatorAnswer =
+  /** The leader received the request (`CandidacyEvents.handoverRequested`), and gives up once its work has stopped. */
+  | 'told'
+  /** `to` is not a candidate of the election. The leader was not asked. */
+  | 'no-such-candidate'
+  /** Another leadership is current, or none. No leader was asked. */
+  | 'over'
+  /** The leadership ended during the request, perhaps because of it: the answer may have been lost. */
+  | 'ended'
+
+/** The data with which another process can release a session whose process is surely dead. Plain JSON. */
+export interface SessionTicket {
+  readonly session: string
+}
+
+/** The lease of one candidate id. It carries any number of elections. */
+export interface Session {
+  /** Tokens compare only within one scope. */
+  readonly scope: string
+  /** Present where each election has a scope of its own. Known once the election was won or observed. */
+  scopeOf?(election: string): string
+  /** Synchronous. No event is delivered before it returns. At most one candidacy per election at a time. */
+  enter(request: CandidacyRequest, on: CandidacyEvents): Candidacy
+  /**
+   * Delivers the present state first, then changes. No event is delivered before it returns, and none after `close`.
+   */
+  observe(election: string, on: ObserveEvents): { close(): void }
+  /**
+   * Present where one renewal covers everything that the session holds. After this call each renewal is passed to
+   * `told` once, however many elections the session carries, and `CandidacyEvents.renewed` is not called any more.
+   * Called at most once. Renewals never go back in time, and include those that come with a win.
+   */
+  onRenewed?(told: (renewal: Renewal) => void): void
+  /** Present where another process can release the session (`Backend.releaseSession`). */
+  ticket?(): SessionTicket
+  /** Releases all elections of the session and ends it. Always settles, and leaves no timer and no socket. */
+  close(o: Cancellable): Promise<void>
+}
+
+export interface SessionRequest {
+  readonly candidateId: string
+  /** The time to live in ms, fixed for the life of the session. Undefined means the backend's default. */
+  readonly leaseMs?: number | undefined
+}
+
+/** Reads only: it has no session and no candidate. */
+export interface Observer {
+  observe(election: string, on: ObserveEvents): { close(): void }
+  readonly scope: string
+  /** As `Session.scopeOf`. */
+  scopeOf?(election: string): string
+}
+
+/** The part that the author of a backend writes. `defineBackend` makes a `Backend` of it. */
+export interface BackendDriver<G extends Guarantee = 'linearizable'> extends HasCapabilities<G> {
+  /** Called once, before anything else. */
+  start?(o: Cancellable): Promise<void>
+  /** @throws DUPLICATE_ID, BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, CANCELLED, … */
+  open(request: SessionRequest, o: Cancellable): Promise<Session>
+  /** A session with this lease will open later. Present where this process may be a peer. */
+  expectSession?(leaseMs: number): void
+  /** Present where the arbiter can keep one. */
+  readonly memo?: Memo
+  /** For observers without a candidate. */
+  openObserver(o: Cancellable): Promise<Observer & { close(): Promise<void> }>
+  /** Releases at the store a session of another process that is surely dead. Safe to repeat, with either result. */
+  releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
+  /**
+   * Carries an operator's request to the session that leads with this token, and repeats it until the session answers.
+   * It ends nothing itself. Without that leader it waits until `signal` aborts, and then rejects:
+   * `Backend.requestHandover` watches the election meanwhile. Present where the capabilities say `operatorRequests`.
+   */
+  requestHandover?(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
+  /** @deprecated Use `requestHandover`. */
+  ask?(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
+  /** Called once, after every session is closed. */
+  close?(): Promise<void>
+}
+
+/**
+ * A share in a session. The session is opened once for each pair of candidate id and lease, and closed with its last
+ * share.
+ */
+export interface SessionShare {
+  readonly session: Session
+  /** True if the session has ended. `share()` then opens the next one. Undefined: unknown. */
+  readonly hasEnded?: boolean
+  leave(o: Cancellable): Promise<void>
+}
+
+export interface ShareOptions extends Cancellable {
+  /** `Backend.close()` calls and awaits it before it closes the session, so that work can stop under its lease. */
+  readonly beforeClose?: (() => Promise<void>) | undefined
+}
+
+/** The backend that `createElection` takes. `raft()`, `memory()` and the others make it with `defineBackend`. */
+export interface Backend<G extends Guarantee = 'linearizable'> {
+  readonly capabilities: BackendCapabilities<G>
+  /** @deprecated Use `capabilities`. */
+  readonly facts: BackendCapabilities<G>
+  readonly env: BackendEnv
+  /** The candidate id to use when none is given: a peer's own id. Undefined means host name and a random suffix. */
+  readonly defaultCandidateId: string | undefined
+  readonly timing: LeaseTiming
+  /** True if BACKEND_UNAVAILABLE means an outage that is worth waiting for. `defineStore` sets it. */
+  readonly reconnects?: boolean
+  /** Called by the first use. After a call of your own the backend runs until `close()`. Idempotent. */
+  start(o?: Cancellable): Promise<void>
+  /** Closes every session, and stops the backend. Idempotent. */
+  close(): Promise<void>
+  share(request: SessionRequest, o: ShareOptions): Promise<SessionShare>
+  /**
+   * For a candidate that may not campaign yet: runs the peer of this process until `leave()`, so that it votes.
+   * Starts nothing where no peer can be in this process. `leaseMs` is that of the candidate.
+   */
+  standBy?(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }>
+  /** Resolves when a peer that was started only for cancelled calls has freed its folder and its port. */
+  settled?(): Promise<void>
+  shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }>
+  releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
+  /** Absent where the arbiter cannot keep one. @throws BACKEND_UNAVAILABLE, FORBIDDEN, CLOSED, … */
+  readonly memo?: Memo
+  /**
+   * Asks the leader of an election to give up, as an operator does that is not a candidate. Safe to repeat. To see the
+   * result, observe the election: the leader stops its work first. Undefined if the backend cannot contact its leaders.
+   * @throws CANCELLED, BACKEND_UNAVAILABLE, INVALID_NAME, INVALID_OPTIONS, CLOSED
+   */
+  requestHandover?(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer>
+  /** @deprecated Use `requestHandover`. */
+  ask?(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer>
+}

@@ -1,0 +1,146 @@
+/** Recognizes secrets, and hides them in all output. */
+import { LOGIN_AS_QUERY } from './database-url.ts'
+
+/**
+ * Variables with a secret of a backend or of `serve`. No flag has one, because every user of the machine can read a
+ * command line.
+ */
+export const secretVariables = [
+  'MANDATE_ETCD_PASSWORD',
+  'MANDATE_ZOOKEEPER_AUTH',
+  'CONSUL_HTTP_TOKEN',
+  'MANDATE_HTTP_TOKEN',
+] as const
+
+/** The message does not repeat the secret, because it may end in a log. */
+export function refusedSecret(what: string): string {
+  return `${what}, and everybody on this machine can read a command line: set a variable instead (${secretVariables.slice(0, 3).join(', ')}), or for peers write secret-file=PATH`
+}
+
+export const hidden = '***'
+
+const secretWords =
+  /^([a-z]*pass(word|wd|phrase)s?|pass|pwd|secrets?|tokens?|auth(orization)?|credentials?|bearer|cookie|sig(nature)?|(api|access|account|master|private|secret|signing)-?key)$/
+/** As in `secretFile` and `tokenBase`, which are not secrets. */
+const harmlessEndings = ['file', 'path', 'base', 'scope']
+
+/** For names of keys and variables: `authToken`, `api-key`, `DB_PASSWORD`, `PGPASSWORD`. */
+export function isSecretName(name: string): boolean {
+  const words = name
+    .replace(/([a-z\d])([A-Z])/g, '$1-$2')
+    .toLowerCase()
+    .split(/[^a-z]+/)
+    .filter((word) => word !== '')
+  if (harmlessEndings.includes(words.at(-1) ?? '')) return false
+  return words.some(
+    (word, index) => secretWords.test(word) || secretWords.test(`${word}-${words[index + 1]}`),
+  )
+}
+
+/**
+ * `user:password@` in a URL, up to the last `@`, because a password may hold any character. `raft://a:7401,b@b:7401`
+ * has no password, because a port follows the colon. Lengths are bounded, because other programs write much of this
+ * text.
+ */
+const login = String.raw`(?<![a-z\d+.-])[a-z][a-z\d+.-]{0,30}:\/\/[^\s@:,/?#'"[\]]*:(?!\d{1,5}(?:[,/?#\s]|$))`
+const loginAtStart = new RegExp(`^${login}[^@]*@`, 'i')
+const loginAnywhere = new RegExp(String.raw`(${login})[^\s'"]{0,500}@`, 'gi')
+/**
+ * A login with `name@server` as its user, or with quotes in its password. In the URL of a cluster that would be a peer
+ * with its host. This pattern is used last, because it may cover the name of a secret key, and not all of its value.
+ */
+const unusualLogin =
+  /(\w(?<!raft|paxos|bully):\/\/[^\s:,/?#'"[\]]{0,500}:)(?!\d{1,5}(?:[,/?#\s]|$))(?:(?!','|(?<!\\)"[,:}\]])\S){0,500}@/gi
+
+export function hasLogin(url: string): boolean {
+  return loginAtStart.test(url)
+}
+
+/** `password=x` in a query, and `"password": "x"` in JSON. */
+const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:(?:=|: ?)(\\?["'])(?!\3|[:,] |$)|=(?=[^\s&;,'"#]))/g
+const settingEnd = /[\s&;,'"#]|$/g
+/** `redis-cli` takes a login without a colon for the password. */
+const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\?[\w-]+=)[^\s:@]{1,500}@/gi
+/** Ends at a closing quote. `digest:2181,` is a host. */
+const zookeeperLogin =
+  /(?<![\w-])(digest:(?!\d+,)[^\s:"]{1,200}:).+?(?=(?<!\\)['"](?:[:,;.)]?(?:\s|$)|,"|[}\]])|$)/gm
+const httpLogin = /\b(bearer|basic) +[\w.~+/=-]{8,}/gi
+/** `mysql2` takes a private key and its passphrase as JSON in the URL, perhaps percent-encoded. */
+const tlsWithKey = /^ssl=.*("|%22)(key|pfx|passphrase)("|%22)/s
+/** Shorter values may be ordinary words in a message. */
+const secretLengthMin = 8
+
+/**
+ * Puts `***` in place of passwords in URLs, values of secret keys, HTTP credentials and the values of our secret
+ * variables.
+ */
+export function hideSecrets(
+  text: string,
+  env: Readonly<Record<string, string | undefined>> = process.env,
+): string {
+  const known = secretVariables
+    .map((name) => env[name]?.trim() ?? '')
+    .filter(({ length }) => length >= secretLengthMin)
+  const hiding = known
+    .reduce((rest, secret) => rest.replaceAll(secret, hidden), text)
+    .replace(loginAnywhere, `$1${hidden}@`)
+    .replace(redisLogin, `$1${hidden}@`)
+    .replace(zookeeperLogin, `$1${hidden}`)
+    .replace(httpLogin, `$1 ${hidden}`)
+  return hideSettings(hiding).replace(unusualLogin, `$1${hidden}@`)
+}
+
+/**
+ * For text that is one URL of a database, and nothing else. Its password ends at the last `@` before the query, and a value
+ * of its query at the next key. So they may hold blanks and quotes, which end them in other text.
+ */
+export function hideSecretsOfUrl(url: string): string {
+  return hideSecrets(
+    url
+      .replace(LOGIN_AS_QUERY, `$1${hidden}@`)
+      .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
+      .replace(/^((?!\s*local:)[^:]*:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
+      // `encodeURIComponent('user:password')` also encodes the colon.
+      .replace(/^(\w+:\/\/[^:/?@]*?%3A)[^/?]*@/i, `$1${hidden}@`)
+      // YAML cuts a URL at ` #`, also within the password.
+      .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
+      .replace(/(?<=[?&])([\w-]+)=(?:[^&]|&(?![^&]*=))+/g, (pair, name: string) =>
+        isSecretName(name) || tlsWithKey.test(pair) || /password%3D/i.test(pair) ? `${name}=${hidden}` : pair,
+      ),
+  )
+}
+
+/** A value may hold more settings, as in `options=password=x`. */
+function hideSettings(text: string): string {
+  let shown = ''
+  let from = 0
+  for (const { 0: start, 2: name = '', 3: quote, index } of text.matchAll(settingName)) {
+    // `--if-token: 'x'` is a refused flag, and flags hold no secrets.
+    const isFlag = start.startsWith('--') && start.includes(': ')
+    if (isFlag || !isSecretName(name)) continue
+    const valueAt = index + start.length
+    // A quote that was misread as the end of a value may begin the next one. So only hidden values are skipped.
+    if (valueAt < from) continue
+    const end = endOfValue(text, valueAt, quote)
+    // A number is a fencing token, which is not a secret.
+    if (name.endsWith('token') && /^\d+$/.test(text.slice(valueAt, end))) continue
+    shown += text.slice(from, valueAt) + hidden
+    from = end
+  }
+  return shown + text.slice(from)
+}
+
+/** A quoted value ends at its closing quote, or with its line. A quote within it is doubled, or follows a backslash. */
+function endOfValue(text: string, valueAt: number, quote: string | undefined): number {
+  if (quote === undefined) {
+    settingEnd.lastIndex = valueAt
+    return settingEnd.exec(text)?.index ?? text.length
+  }
+  let at = valueAt
+  for (; at < text.length && text[at] !== '\n'; at++) {
+    if (text.startsWith(quote + quote, at)) at++
+    else if (text.startsWith(quote, at)) break
+    else if (text[at] === '\\') at++
+  }
+  return at
+}

@@ -1,6 +1,0 @@
-import type { Detector } from './detector.ts'
-
-/** Always waits for the same time, so that time must fit the worst conditions. */
-export function fixedDetector(silenceMs: number): Detector {
-  return { silenceMs, heard: () => undefined, resumed: () => undefined, reset: () => undefined }
-}

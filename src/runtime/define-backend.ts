@@ -1,0 +1,370 @@
+import { hostname } from 'node:os'
+import { askHolder } from './operator-request.ts'
+import { checkCandidateId, checkElectionName, checkLease, signalIn } from '../contract/backend.ts'
+import type {
+  Backend,
+  BackendDriver,
+  BackendEnv,
+  BackendCapabilities,
+  BackgroundFailure,
+  Cancellable,
+  Guarantee,
+  LeaseTiming,
+  Memo,
+  Observer,
+  OperatorAnswer,
+  OperatorRequest,
+  Session,
+  SessionRequest,
+  SessionShare,
+  SessionTicket,
+  ShareOptions,
+} from '../contract/backend.ts'
+import { capabilitiesOf } from '../contract/capabilities.ts'
+import { GuardedSession } from './session/guarded-session.ts'
+import { ManagedSession } from './session/managed-session.ts'
+import { backendClosed, OpenCalls } from './open-calls.ts'
+import { requestWithin } from '../waiting/request-within.ts'
+import { twoLeases } from './session/failures.ts'
+import { SharedResource } from './shared-resource.ts'
+import type { Reference } from './shared-resource.ts'
+import { warn, warnSparingly } from './warn.ts'
+import { isMandateError, MandateError } from '../errors.ts'
+import { type ClockOption, withBothNames } from '../contract/clock-option.ts'
+import type { Random } from '../seams/random.ts'
+import { systemClock } from '../system/clock.ts'
+import { systemRandom } from '../system/random.ts'
+
+/** How long one request for a memo may take. */
+const MEMO_MS = 5000
+
+export interface BackendOptions {
+  /** @default the system's clocks */
+  readonly clock?: ClockOption | undefined
+  /** @default the system's source of chance */
+  readonly random?: Random | undefined
+  /** Receives failures that no call of yours can report. @default a process warning */
+  readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
+  readonly timing: LeaseTiming
+  /** @default host name and a random suffix, the same for every election on this backend */
+  readonly defaultCandidateId?: string | undefined
+}
+
+/**
+ * Makes a `Backend` of a driver. The backend starts with its first use, shares its sessions and its observer, stops
+ * after its last use, and closes once.
+ *
+ * `create` is called at once to read the capabilities, and again for each later start. It must do no work. A driver
+ * whose `start` failed is dropped.
+ */
+export function defineBackend<G extends Guarantee = 'linearizable'>(
+  create: (env: BackendEnv) => BackendDriver<G>,
+  options: BackendOptions,
+): Backend<G> {
+  return new DefinedBackend(create, options)
+}
+
+interface OpenSession<G extends Guarantee> {
+  readonly session: ManagedSession | GuardedSession
+  readonly driver: Reference<BackendDriver<G>>
+}
+
+type OpenObserver<G extends Guarantee> = {
+  readonly observer: Observer & { close(): Promise<void> }
+  readonly driver: Reference<BackendDriver<G>>
+}
+
+class DefinedBackend<G extends Guarantee> implements Backend<G> {
+  readonly capabilities: BackendCapabilities<G>
+  readonly facts: BackendCapabilities<G>
+  readonly env: BackendEnv
+  readonly timing: LeaseTiming
+  readonly defaultCandidateId: string
+  readonly releaseSession?: (ticket: SessionTicket, o: Cancellable) => Promise<'released' | 'gone'>
+  readonly requestHandover?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
+  readonly ask?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
+  readonly memo?: Memo
+  readonly #mayHavePeer: boolean
+  readonly #driver: SharedResource<BackendDriver<G>>
+  readonly #observer: SharedResource<OpenObserver<G>>
+  /** By candidate id and lease. Two leases of one id need two sessions. */
+  readonly #sessions = new Map<string, SharedResource<OpenSession<G>>>()
+  readonly #beforeClose = new Set<() => Promise<void>>()
+  readonly #calls = new OpenCalls()
+  #startedByHand: Reference<BackendDriver<G>> | undefined
+  #closing: Promise<void> | undefined
+
+  constructor(create: (env: BackendEnv) => BackendDriver<G>, options: BackendOptions) {
+    this.timing = options.timing
+    this.env = environment(options)
+    this.defaultCandidateId =
+      options.defaultCandidateId ?? `${hostname().slice(0, 200)}-${this.env.random.id()}`
+    let next: BackendDriver<G> | undefined = create(this.env)
+    this.capabilities = capabilitiesOf(next)
+    this.facts = this.capabilities
+    if (next.releaseSession !== undefined)
+      this.releaseSession = (ticket, options) =>
+        this.#calls.run(options, (o) => this.#releaseSession(ticket, o))
+    if (this.capabilities.operatorRequests === true && handoverOf(next) !== undefined)
+      this.ask = this.requestHandover = (request, options) =>
+        this.#calls.run(options, (o) => this.#requestHandover(request, o))
+    this.#mayHavePeer = next.expectSession !== undefined
+    if (next.memo !== undefined)
+      this.memo = {
+        read: (election, o) => this.#onMemo(o, (memo, limited) => memo.read(election, limited)),
+        write: (election, change, o) =>
+          this.#onMemo(o, (memo, limited) => memo.write(election, change, limited)),
+      }
+    this.#driver = new SharedResource<BackendDriver<G>>({
+      open: async (o) => {
+        const driver = next ?? create(this.env)
+        next = undefined
+        await driver.start?.(o)
+        return driver
+      },
+      close: async (driver) => driver.close?.(),
+      closeFailed: (error) => this.env.report({ during: 'close of the backend', error }),
+    })
+    this.#observer = new SharedResource<OpenObserver<G>>({
+      open: (o) =>
+        this.#onDriver(o, async (driver) => ({ observer: await driver.value.openObserver(o), driver })),
+      close: ({ observer, driver }) => inTurn(() => observer.close(), driver),
+      closeFailed: (error) => this.env.report({ during: 'close of the observer', error }),
+    })
+  }
+
+  async start(o: Cancellable = {}): Promise<void> {
+    const signal = signalIn(o)
+    const reference = await this.#whileOpen(() => this.#driver.acquire({ signal }))
+    if (this.#startedByHand === undefined) this.#startedByHand = reference
+    else await reference.release()
+  }
+
+  async share(request: SessionRequest, o: ShareOptions): Promise<SessionShare> {
+    const leaseMs = request.leaseMs ?? this.timing.leaseMs
+    checkLease(leaseMs, this.capabilities, this.timing)
+    checkCandidateId(request.candidateId, 'candidateId', this.capabilities.limits.idBytes)
+    const key = JSON.stringify([request.candidateId, leaseMs])
+    const opening = this.#whileOpen(() => this.#session(key, { ...request, leaseMs }).acquire(o))
+    const reference = await opening.catch((error: unknown) => {
+      throw isMandateError(error, 'DUPLICATE_ID')
+        ? (this.#ownTwin(request.candidateId, leaseMs) ?? error)
+        : error
+    })
+    const forget = this.#callBeforeClose(o)
+    const { session } = reference.value
+    return {
+      session,
+      get hasEnded() {
+        return session.ended !== undefined
+      },
+      leave: async (options) => {
+        forget()
+        await reference.release(options)
+        if (this.#sessions.get(key)?.idle === true) this.#sessions.delete(key)
+      },
+    }
+  }
+
+  /** One candidate with two leases has two sessions. The store mistakes the second one for another process. */
+  #ownTwin(candidateId: string, leaseMs: number): MandateError | undefined {
+    for (const [key, { idle }] of this.#sessions) {
+      const [id, otherMs] = JSON.parse(key) as [string, number]
+      if (id === candidateId && otherMs !== leaseMs && !idle) return twoLeases(id, leaseMs, otherMs)
+    }
+    return undefined
+  }
+
+  async shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }> {
+    const reference = await this.#whileOpen(() => this.#observer.acquire(o))
+    const forget = this.#callBeforeClose(o)
+    return {
+      observer: reference.value.observer,
+      leave: () => {
+        forget()
+        return reference.release()
+      },
+    }
+  }
+
+  async standBy(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }> {
+    const driver = this.#mayHavePeer ? await this.#whileOpen(() => this.#driver.acquire(o)) : undefined
+    if (driver === undefined && this.#closing !== undefined) throw backendClosed()
+    driver?.value.expectSession?.(leaseMs)
+    const forget = this.#callBeforeClose(o)
+    return {
+      leave: async () => {
+        forget()
+        await driver?.release()
+      },
+    }
+  }
+
+  async settled(): Promise<void> {
+    if (!this.#mayHavePeer) return
+    await Promise.all([...this.#sessions.values(), this.#observer].map((shared) => shared.settled()))
+    await this.#driver.settled()
+  }
+
+  close(): Promise<void> {
+    return (this.#closing ??= this.#shutDown())
+  }
+
+  async #shutDown(): Promise<void> {
+    // Elections end first, so that their work can stop while the leases are renewed.
+    const ends = await Promise.allSettled([...this.#beforeClose].map((end) => end()))
+    for (const end of ends) {
+      if (end.status === 'rejected') this.env.report({ during: 'close of an election', error: end.reason })
+    }
+    await Promise.all([...this.#sessions.values(), this.#observer].map((shared) => shared.shutDown()))
+    this.#sessions.clear()
+    await this.#driver.shutDown()
+    this.#calls.end()
+  }
+
+  #session(key: string, request: SessionRequest): SharedResource<OpenSession<G>> {
+    const known = this.#sessions.get(key)
+    if (known !== undefined) return known
+    const shared: SharedResource<OpenSession<G>> = new SharedResource({
+      open: (o) =>
+        this.#onDriver(o, async (driver) => {
+          const session = await driver.value.open(request, o)
+          return { session: this.#withRules(session, request.candidateId), driver }
+        }),
+      close: ({ session, driver }, o) => inTurn(() => session.close(o), driver),
+      closeFailed: (error) => this.env.report({ during: 'close of a session', error }),
+      ended: ({ session }) => session.ended,
+    })
+    this.#sessions.set(key, shared)
+    return shared
+  }
+
+  /** Makes the session refuse requests beyond the capabilities of the backend. */
+  #withRules(session: Session, candidateId: string): ManagedSession | GuardedSession {
+    const rules = { capabilities: this.capabilities, candidateId }
+    if (!(session instanceof ManagedSession)) return new GuardedSession(session, rules)
+    session.keep(rules)
+    return session
+  }
+
+  /** Keeps the driver running while the result of `open` is in use. Releases it at once if `open` fails. */
+  async #onDriver<T>(o: Cancellable, open: (driver: Reference<BackendDriver<G>>) => Promise<T>): Promise<T> {
+    const driver = await this.#driver.acquire(o)
+    try {
+      return await open(driver)
+    } catch (error) {
+      await driver.release()
+      throw error
+    }
+  }
+
+  async #releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'> {
+    if (typeof ticket?.session !== 'string') {
+      const message = 'the ticket names no session: give the object that `session.ticket()` returned'
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'ticket' })
+    }
+    const driver = await this.#whileOpen(() => this.#driver.acquire(o))
+    try {
+      return (await driver.value.releaseSession?.(ticket, o)) ?? 'gone'
+    } finally {
+      await driver.release()
+    }
+  }
+
+  async #onMemo<T>(
+    { signal: ended }: { readonly signal: AbortSignal },
+    use: (memo: Memo, o: { readonly signal: AbortSignal }) => Promise<T>,
+  ): Promise<T> {
+    const driver = await this.#whileOpen(() => this.#driver.acquire({ signal: ended }))
+    try {
+      const limits = { timeoutMs: MEMO_MS, signal: ended }
+      return await requestWithin(this.env.clock, limits, (signal) => use(driver.value.memo!, { signal }))
+    } finally {
+      await driver.release()
+    }
+  }
+
+  async #requestHandover(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer> {
+    checkElectionName(request?.election, this.capabilities)
+    if (request.to !== null) checkCandidateId(request.to, 'to')
+    const token: unknown = request.token
+    // JSON has tokens as text, and text never equals a leader's token.
+    if (typeof token !== 'bigint') {
+      const message = `token is of type ${typeof token}: give a bigint`
+      throw new MandateError('INVALID_OPTIONS', message, {
+        option: 'token',
+        value: token,
+        expected: 'a bigint',
+      })
+    }
+    const { observer, leave } = await this.shareObserver(o)
+    try {
+      return await askHolder(request, o, {
+        observer,
+        ask: (asked, options) => this.#askDriver(asked, options),
+      })
+    } finally {
+      await leave()
+    }
+  }
+
+  async #askDriver(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'> {
+    const driver = await this.#whileOpen(() => this.#driver.acquire(o))
+    try {
+      const answer = handoverOf(driver.value)?.call(driver.value, request, o)
+      if (answer !== undefined) return await answer
+    } finally {
+      await driver.release()
+    }
+    throw new MandateError('UNSUPPORTED', 'this backend cannot ask its leaders to resign', { feature: 'ask' })
+  }
+
+  async #whileOpen<T>(acquire: () => Promise<Reference<T>>): Promise<Reference<T>> {
+    if (this.#closing !== undefined) throw backendClosed()
+    let reference: Reference<T>
+    try {
+      reference = await acquire()
+    } catch (error) {
+      throw this.#closing === undefined ? error : backendClosed()
+    }
+    if (this.#closing === undefined) return reference
+    await reference.release()
+    throw backendClosed()
+  }
+
+  #callBeforeClose(o: ShareOptions): () => void {
+    const { beforeClose } = o
+    if (beforeClose === undefined) return () => undefined
+    // Each share needs a function of its own, because one election may hold two shares with one callback.
+    const call = (): Promise<void> => beforeClose()
+    this.#beforeClose.add(call)
+    return () => void this.#beforeClose.delete(call)
+  }
+}
+
+function handoverOf<G extends Guarantee>(driver: BackendDriver<G>): BackendDriver['requestHandover'] {
+  // oxlint-disable-next-line typescript/no-deprecated -- still offered
+  return driver.requestHandover ?? driver.ask
+}
+
+async function inTurn(close: () => Promise<void>, driver: { release(): Promise<void> }): Promise<void> {
+  try {
+    await close()
+  } finally {
+    await driver.release()
+  }
+}
+
+function environment(options: BackendOptions): BackendEnv {
+  const clock = withBothNames(options.clock ?? systemClock())
+  const report = options.onBackgroundFailure ?? warnSparingly(clock)
+  return {
+    clock,
+    random: options.random ?? systemRandom(),
+    report: (failure) => {
+      // The listener belongs to the user. An error in it must not end a renewal, nor the process.
+      const told = (async () => report(failure))()
+      told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
+    },
+  }
+}

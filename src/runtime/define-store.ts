@@ -1,0 +1,37 @@
+/** Makes a `Backend` of a store's driver. Drivers that return sessions of their own are used as they are. */
+import { defineBackend } from './define-backend.ts'
+import type { BackendOptions } from './define-backend.ts'
+import type { Backend, BackendDriver, BackendEnv, LeaseTiming } from '../contract/backend.ts'
+import { plainObserver } from './session/observations.ts'
+import { ManagedSession } from './session/managed-session.ts'
+import { retryAfterStall } from './session/retry-after-stall.ts'
+import type { StoreDriver } from './session/store-driver.ts'
+
+export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming): BackendDriver {
+  const { start, releaseSession, requestHandover, memo, close } = store
+  return {
+    capabilities: store.capabilities,
+    ...(start === undefined ? {} : { start: (o) => start.call(store, o) }),
+    ...(releaseSession === undefined
+      ? {}
+      : { releaseSession: (ticket, o) => releaseSession.call(store, ticket, o) }),
+    ...(requestHandover === undefined
+      ? {}
+      : { requestHandover: (request, o) => requestHandover.call(store, request, o) }),
+    ...(memo === undefined ? {} : { memo }),
+    ...(close === undefined ? {} : { close: () => close.call(store) }),
+    open: (request, o) =>
+      retryAfterStall(env.clock, () => ManagedSession.open({ store, env, timing }, request, o)),
+    openObserver: async (o) => {
+      const scope = await retryAfterStall(env.clock, () => store.scope(o))
+      const scopeOf = (election: string): string => store.scopeOf?.(election) ?? scope
+      return { ...plainObserver(scope, (election, on) => store.observe(election, on)), scopeOf }
+    },
+  }
+}
+
+/** As `defineBackend`, for a `StoreDriver`. */
+export function defineStore(create: (env: BackendEnv) => StoreDriver, options: BackendOptions): Backend {
+  const backend = defineBackend((env) => managed(create(env), env, options.timing), options)
+  return Object.assign(backend, { reconnects: true })
+}

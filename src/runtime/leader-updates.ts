@@ -1,0 +1,38 @@
+import { lastingCause } from '../errors.ts'
+import type { LeaderRecord, ObserveEvents } from '../contract/backend.ts'
+import { wentBack } from './store-history.ts'
+
+/** Passes each state to an observer once. A token below an earlier one is reported as `unknown`. */
+export class LeaderNews implements ObserveEvents {
+  readonly #on: ObserveEvents
+  #told = ''
+  #newest = 0n
+
+  constructor(on: ObserveEvents) {
+    this.#on = on
+  }
+
+  led(leader: LeaderRecord): void {
+    const { id, token, metadata } = leader
+    // The observer would ignore it as an older state.
+    if (token < this.#newest)
+      return this.#tell('went back', () => this.#on.unknown(wentBack('the token', this.#newest, token)))
+    this.#newest = token
+    this.#tell(JSON.stringify([id, token.toString(), metadata]), () => this.#on.led(leader))
+  }
+
+  vacant(): void {
+    this.#tell('vacant', () => this.#on.vacant())
+  }
+
+  unknown(cause: unknown): void {
+    // An outage may end in a refusal.
+    this.#tell(`unknown ${lastingCause(cause)}`, () => this.#on.unknown(cause))
+  }
+
+  #tell(state: string, event: () => void): void {
+    if (this.#told === state) return
+    this.#told = state
+    event()
+  }
+}

@@ -1,0 +1,35 @@
+import type { Cancellable } from '../contract/backend.ts'
+import { signalIn } from '../waiting/call-signal.ts'
+import { allowManyListeners } from '../waiting/many-listeners.ts'
+import { MandateError } from '../errors.ts'
+
+/** The calls of a backend that belong to no election, and wait until a peer answers. */
+export class OpenCalls {
+  readonly #stops = new Set<AbortController>()
+
+  /** Gives `call` a signal that aborts with the signal in `options`, or at `end()`. @throws CLOSED in the latter case */
+  async run<T>(options: unknown, call: (o: Cancellable) => Promise<T>): Promise<T> {
+    const signal = signalIn(options)
+    const stop = new AbortController()
+    const abort = (): void => stop.abort(signal?.reason)
+    if (signal?.aborted === true) abort()
+    signal?.addEventListener('abort', abort)
+    this.#stops.add(stop)
+    try {
+      return await call({ signal: allowManyListeners(stop.signal) })
+    } catch (error) {
+      throw stop.signal.aborted && signal?.aborted !== true ? backendClosed() : error
+    } finally {
+      this.#stops.delete(stop)
+      signal?.removeEventListener('abort', abort)
+    }
+  }
+
+  end(): void {
+    for (const stop of this.#stops) stop.abort()
+  }
+}
+
+export function backendClosed(): MandateError<'CLOSED'> {
+  return new MandateError('CLOSED', 'the backend was closed; make a new one', { what: 'backend' })
+}

@@ -1,0 +1,32 @@
+/** Options that look like a mistake. They are not refused, because running replicas may rely on them. */
+import { MandateError } from '../errors.ts'
+import { damageIn, pemOf, type Pem } from '../system/tls/pem.ts'
+import type { BackendEnv } from '../contract/backend.ts'
+import type { Warning } from '../input/suspicious-names.ts'
+
+/** Wraps `create`, so that its first call also reports the warnings. */
+export function warningOnce<Driver>(
+  warnings: readonly Warning[],
+  create: (env: BackendEnv) => Driver,
+): (env: BackendEnv) => Driver {
+  const unreported = warnings.filter((warning) => warning !== undefined)
+  return (env) => {
+    for (const error of unreported.splice(0)) env.report({ during: 'reading the options', error })
+    return create(env)
+  }
+}
+
+/** An authority that OpenSSL skips. Connections fail only when the servers get certificates of that one. */
+export function damagedAuthority(
+  tls: boolean | { readonly ca?: Pem | readonly Pem[] | undefined } | undefined,
+  option = 'tls',
+): Warning {
+  const pem = (typeof tls === 'object' && pemOf(tls?.ca || '')) || ''
+  const damage = damageIn(pem)
+  if (damage === undefined && (pem.trim() === '' || pem.includes('-----BEGIN'))) return undefined
+  const message =
+    damage === undefined
+      ? 'the authorities for TLS hold no certificate, so no server is trusted: give the content of a PEM file, not its path'
+      : `in the authorities for TLS, ${damage}: repair or remove that certificate`
+  return new MandateError('INVALID_OPTIONS', message, { option })
+}

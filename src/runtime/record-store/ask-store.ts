@@ -1,0 +1,9 @@
+import { MandateError } from '../../errors.ts'
+import { NoAnswer, requestWithin } from '../../waiting/request-within.ts'
+
+/** Like `requestWithin`, but a store that is silent fails with BACKEND_UNAVAILABLE. */
+export const askStore: typeof requestWithin = (clock, limits, send) =>
+  requestWithin(clock, limits, send).catch((error: unknown) => {
+    if (!(error instanceof NoAnswer)) throw error
+    throw new MandateError('BACKEND_UNAVAILABLE', `the store gave ${error.message}`, {}, { cause: error })
+  })

@@ -1,0 +1,83 @@
+import { checkLease } from '../../contract/backend.ts'
+import type { Backend, BackendCapabilities } from '../../contract/backend.ts'
+import { memoIn } from '../../contract/memo.ts'
+import { anything, checkOptions, COMMON_RULES } from '../../contract/option-problems.ts'
+import type { CommonOptions, OptionRules } from '../../contract/option-problems.ts'
+import { defineStore } from '../define-store.ts'
+import { RecordSessions } from './record-sessions.ts'
+import { StoredRecords } from './stored-records.ts'
+import type { RecordStore } from './stored-records.ts'
+
+export interface RecordStoreOptions extends CommonOptions {
+  /** In ms, at least 1000. A leader writes its record three times per lease. @default 10000 */
+  readonly leaseMs?: number | undefined
+  /**
+   * How often a waiting candidate and an observer read the record, in ms.
+   * @default a third of the lease; the whole lease if the store has a watch
+   */
+  readonly pollMs?: number | undefined
+  /** The largest error of a clock's rate, as a share. @default 0.001 */
+  readonly maxClockDrift?: number | undefined
+}
+
+export const recordStoreCapabilities: BackendCapabilities = {
+  guarantee: 'linearizable',
+  exclusivity: ['time'],
+  tokenSource: "the winner's clock in microseconds, or the last token plus one",
+  order: 'race',
+  transfer: 'hint',
+  proclaim: true,
+  earlyLoss: ['operator'],
+  limits: { minLeaseMs: 1000, nameBytes: 253, metadataBytes: 4096, nestedNames: true },
+}
+
+const RULES: OptionRules<RecordStoreOptions> = {
+  ...{ leaseMs: anything, pollMs: anything, maxClockDrift: anything },
+  clock: COMMON_RULES.clock,
+  random: COMMON_RULES.random,
+  onBackgroundFailure: COMMON_RULES.onBackgroundFailure,
+}
+
+/**
+ * Makes a backend of a store that can replace a text on a condition. Each election has one text. This function handles
+ * leases, tokens, time-outs and lost replies.
+ *
+ * One limit: if a record is deleted by hand, a candidate that has not read it can win while its leader still acts.
+ * @throws INVALID_OPTIONS
+ */
+export function defineRecordStore<Version extends string | number>(
+  store: RecordStore<Version>,
+  options: RecordStoreOptions = {},
+): Backend {
+  checkOptions(options, RULES, (add) => {
+    for (const method of ['read', 'write'] as const)
+      if (typeof store?.[method] !== 'function') add(`store.${method}`, undefined, 'a function')
+  })
+  const { leaseMs = 10_000, maxClockDrift = 0.001, clock, random, onBackgroundFailure } = options
+  const timing = { leaseMs, maxClockDrift, tickMs: 1 }
+  checkLease(leaseMs, recordStoreCapabilities, timing)
+  const { pollMs = store.watch === undefined ? leaseMs / 3 : leaseMs } = options
+  return defineStore(
+    (env) => {
+      const sessions = new RecordSessions(new StoredRecords(store, env), env, { timing, pollMs })
+      return {
+        capabilities: recordStoreCapabilities,
+        scope: () => Promise.resolve(store.scope),
+        open: (request) => Promise.resolve(sessions.open(request)),
+        observe: (election, on) => sessions.observe(election, on),
+        memo: memoIn<Version>((election, signal) => {
+          const name = `${election}.memo`
+          return {
+            read: async () => {
+              const found = await store.read(name, { signal })
+              return found ? { value: found.text, version: found.version } : undefined
+            },
+            replace: (version, text) => store.write(name, text, version ?? null, { signal }),
+          }
+        }),
+        close: () => sessions.close(),
+      }
+    },
+    { clock, random, onBackgroundFailure, timing },
+  )
+}

@@ -1,0 +1,235 @@
+/**
+ * Runs the state machine of `lease/` for one candidacy: it keeps the timers, sends the requests and passes on the
+ * answers.
+ */
+import { isError, isMandateError, MandateError, messageOf } from '../../errors.ts'
+import { freeing, leftBehind } from '../../lease/leaving.ts'
+import type {
+  LeaseEffect,
+  LeaseInput,
+  LeaseSettings,
+  LeaseState,
+  TimerName,
+} from '../../lease/machine-types.ts'
+import { newCandidacy, stepLease } from '../../lease/machine.ts'
+import type { VersionValue } from '../../lease/record.ts'
+import { publish } from '../../observability/channels.ts'
+import type { Timer } from '../../seams/clock.ts'
+import { between } from '../../seams/random.ts'
+import type { BackendEnv, Metadata } from '../../contract/backend.ts'
+import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from './lease-store.ts'
+import { isForbidden } from '../session/failures.ts'
+import type { Claim } from '../session/store-driver.ts'
+import { deferred } from '../../waiting/settled.ts'
+import { askStore } from './ask-store.ts'
+import type { RecordWatches, WatchShare } from './lease-watch.ts'
+
+export interface LeaseCandidacyHost<V> {
+  readonly store: LeaseStore<V>
+  readonly env: BackendEnv
+  readonly watches: RecordWatches<V>
+  readonly settings: LeaseSettings
+  /** Requests that are repeated after a refusal, as `read ELECTION` or `write ELECTION`. */
+  readonly allowed: Set<string>
+}
+
+export class LeaseCandidacy<V extends VersionValue> {
+  readonly #host: LeaseCandidacyHost<V>
+  readonly #claim: Claim
+  readonly #timers = new Map<TimerName, Timer>()
+  readonly #watch: WatchShare<V>
+  readonly #closed = new AbortController()
+  #state: LeaseState<V>
+  #granted = deferred<bigint>()
+  /** Settles with the request that is under way. */
+  #answered: Promise<void> = Promise.resolve()
+  #update: { readonly metadata: Metadata; readonly settle: (isPublished: boolean) => void } | undefined
+  #wasLeading = false
+  #asked: 'read' | 'write' = 'read'
+
+  constructor(host: LeaseCandidacyHost<V>, claim: Claim) {
+    this.#host = host
+    this.#claim = claim
+    this.#state = newCandidacy(host.settings, claim.metadata)
+    this.#watch = host.watches.share(claim.election, (seen) => this.#step({ type: 'hint', seen }))
+    claim.signal.addEventListener('abort', () => this.#stop(), { once: true })
+  }
+
+  acquire(): Promise<bigint> {
+    this.#granted = deferred()
+    this.#step({ type: 'start' })
+    return this.#granted.promise
+  }
+
+  updateMetadata(metadata: Metadata): Promise<boolean> {
+    if (this.#state.phase.is !== 'leading') return Promise.resolve(false)
+    return new Promise((settle) => {
+      this.#update = { metadata, settle }
+      this.#step({ type: 'proclaim', metadata })
+    })
+  }
+
+  /** Writes a released record over everything that this candidacy has left, or may still leave, in the store. */
+  async release(successor: string | undefined): Promise<'released' | 'absent'> {
+    await this.#answered
+    const left = leftBehind(this.#state)
+    if (left === 'nothing' && !this.#wasLeading) return 'released'
+    let found = typeof left === 'string' ? await this.#read() : left
+    for (;;) {
+      const next = freeing(this.#state, found, successor)
+      if (next === null) return this.#wasLeading && found.record?.holder !== '' ? 'absent' : 'released'
+      const written = await this.#write(next, found.version)
+      if (written.is === 'applied') return 'released'
+      if (written.is !== 'conflict') {
+        const { error } = written
+        throw isError(error) ? error : new Error('the release got no answer', { cause: error })
+      }
+      const expected = found.version
+      found = await this.#read()
+      // The session repeats the release after a pause.
+      if (found.version === expected)
+        throw new Error('the write met a conflict, but the record has not changed')
+    }
+  }
+
+  /** Sends no more requests. An election that is not released yet becomes free when its lease ends. */
+  close(): void {
+    this.#stop()
+    this.#closed.abort()
+  }
+
+  /** The state machine still gets the result of the request that is under way. */
+  #stop(): void {
+    this.#wasLeading = this.#state.phase.is === 'leading'
+    this.#settle()
+    this.#watch.stop()
+    this.#granted.reject(this.#claim.signal.reason)
+  }
+
+  #settle(): void {
+    for (const timer of this.#timers.values()) timer.cancel()
+    this.#timers.clear()
+    this.#update?.settle(false)
+  }
+
+  #step(input: LeaseInput<V>): void {
+    const { clock } = this.#host.env
+    const now = { monotonicMs: clock.monotonicMs(), elapsedMs: clock.elapsedMs.bind(clock) }
+    const { state, effects } = stepLease(this.#state, input, now)
+    this.#state = state
+    for (const effect of effects) if (!this.#claim.signal.aborted) this.#perform(effect)
+  }
+
+  #perform(effect: LeaseEffect<V>): void {
+    const { env, settings } = this.#host
+    switch (effect.type) {
+      case 'read':
+        if (this.#state.phase.is === 'leading' && this.#state.phase.uncertain)
+          publish('mandate:slow-renewal', () => ({ election: settings.election, candidateId: settings.id }))
+        return this.#look(effect)
+      case 'write':
+        return this.#take(effect)
+      case 'arm':
+        return this.#arm(effect)
+      case 'waiting':
+        // A standby has not written yet, but a refused takeover must not end it.
+        this.#host.allowed.add(`write ${settings.election}`)
+        return this.#claim.waiting()
+      case 'won':
+        this.#claim.renewed({ sentAt: effect.sentAt, grantedMs: effect.leaseMs })
+        return this.#granted.resolve(effect.token)
+      case 'renewed':
+        if (this.#update?.metadata === effect.metadata) this.#update.settle(true)
+        return this.#claim.renewed({ sentAt: effect.sentAt, grantedMs: effect.leaseMs })
+      case 'failed':
+        return this.#fail(effect.error)
+      case 'lost':
+        this.#settle()
+        return this.#claim.lost(effect.reason, effect.cause)
+      case 'report':
+        return env.report({ during: `${effect.during} of ${settings.election}`, error: effect.error })
+      default:
+        return effect satisfies never
+    }
+  }
+
+  /** A refusal ends a new candidate, because its setup is wrong. One that has led or waited keeps trying. */
+  #fail(error: unknown): void {
+    // A `store` whose answer is wrong may have applied the write. Each repetition would then keep others out.
+    const isInvalid = isMandateError(error, 'INVALID_OPTIONS') && error.details.option !== 'store'
+    const isDenied = isForbidden(error) || (this.#asked === 'write' && isInvalid)
+    const hasRun = this.#host.allowed.has(`${this.#asked} ${this.#claim.election}`)
+    this.#granted.reject(isDenied && hasRun ? passing(error) : error)
+  }
+
+  #look({ request, timeoutMs }: Extract<LeaseEffect<V>, { type: 'read' }>): void {
+    this.#disarm('look')
+    this.#asked = 'read'
+    this.#answered = this.#read(timeoutMs).then(
+      (seen) => this.#step({ type: 'read-done', request, outcome: { is: 'read', ...seen } }),
+      (error: unknown) => this.#step({ type: 'read-done', request, outcome: { is: 'failed', error } }),
+    )
+  }
+
+  #take({ request, next, expect, timeoutMs }: Extract<LeaseEffect<V>, { type: 'write' }>): void {
+    this.#disarm('look')
+    this.#asked = 'write'
+    const sentAt = this.#host.env.clock.holderInstant()
+    this.#answered = this.#write(next, expect, timeoutMs).then((outcome) =>
+      this.#step({ type: 'write-done', request, sentAt, outcome }),
+    )
+  }
+
+  async #read(timeoutMs: number = this.#host.settings.attemptMs): Promise<LeaseSeen<V>> {
+    const { store, env, settings, allowed } = this.#host
+    const limits = { timeoutMs, signal: this.#closed.signal }
+    const seen = await askStore(env.clock, limits, (signal) => store.read(settings.election, { signal }))
+    allowed.add(`read ${settings.election}`)
+    this.#watch.seen(seen.version)
+    return seen
+  }
+
+  async #write(
+    next: LeaseRecord,
+    expect: V,
+    timeoutMs: number = this.#host.settings.attemptMs,
+  ): Promise<LeaseWrite<V>> {
+    const { store, env, settings, allowed } = this.#host
+    const limits = { timeoutMs, signal: this.#closed.signal }
+    try {
+      const written = await askStore(env.clock, limits, (signal) =>
+        store.write(settings.election, next, expect, { signal }),
+      )
+      if (written.is === 'applied') {
+        allowed.add(`write ${settings.election}`)
+        this.#watch.seen(written.version)
+      }
+      return written
+    } catch (error) {
+      // Only the store can say that a write had no effect. After an exception it may have had one.
+      return { is: 'unknown', error }
+    }
+  }
+
+  #arm({ timer, afterMs }: Extract<LeaseEffect<V>, { type: 'arm' }>): void {
+    const { clock, random } = this.#host.env
+    this.#disarm(timer)
+    const fire = (): void => {
+      this.#timers.delete(timer)
+      this.#step({ type: 'timer', timer })
+    }
+    // A candidate that may take over first reads what arrived during a stall. The timers of a leader never wait.
+    const due = timer === 'look' ? () => this.#timers.set(timer, clock.afterPoll(fire)) : fire
+    this.#timers.set(timer, clock.setTimer(between(random, afterMs[0], afterMs[1]), due))
+  }
+
+  #disarm(timer: TimerName): void {
+    this.#timers.get(timer)?.cancel()
+    this.#timers.delete(timer)
+  }
+}
+
+function passing(cause: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
+  const message = `the store refuses this candidate, which keeps trying: ${messageOf(cause)}`
+  return new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
+}

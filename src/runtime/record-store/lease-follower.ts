@@ -1,0 +1,141 @@
+/** Observes lease records, with one reading loop for each election, however many observers it has. */
+import { follow, newFollower } from '../../lease/following.ts'
+import type { Followed, Follower, FollowerSettings } from '../../lease/following.ts'
+import type { ReadOutcome } from '../../lease/machine-types.ts'
+import { showsHint } from '../../lease/observation.ts'
+import type { Hinted } from '../../lease/observation.ts'
+import type { VersionValue } from '../../lease/record.ts'
+import type { Timer } from '../../seams/clock.ts'
+import { between } from '../../seams/random.ts'
+import type { BackendEnv, ObserveEvents } from '../../contract/backend.ts'
+import type { LeaseSeen, LeaseStore } from './lease-store.ts'
+import { askStore } from './ask-store.ts'
+import type { RecordWatches, WatchShare } from './lease-watch.ts'
+
+export interface FollowerHost<V> {
+  readonly store: LeaseStore<V>
+  readonly env: BackendEnv
+  readonly watches: RecordWatches<V>
+  readonly settings: FollowerSettings & { readonly attemptMs: number }
+}
+
+export class LeaseFollowers<V extends VersionValue> {
+  readonly #host: FollowerHost<V>
+  readonly #loops = new Map<string, FollowLoop<V>>()
+
+  constructor(host: FollowerHost<V>) {
+    this.#host = host
+  }
+
+  observe(election: string, on: ObserveEvents): { close(): void } {
+    const loop = this.#loops.get(election) ?? new FollowLoop(this.#host, election)
+    this.#loops.set(election, loop)
+    const forget = loop.add(on)
+    return {
+      close: () => {
+        forget()
+        if (!loop.isIdle() || this.#loops.get(election) !== loop) return
+        this.#loops.delete(election)
+        loop.stop()
+      },
+    }
+  }
+
+  closeAll(): void {
+    for (const loop of this.#loops.values()) loop.stop()
+    this.#loops.clear()
+  }
+}
+
+class FollowLoop<V extends VersionValue> {
+  readonly #host: FollowerHost<V>
+  readonly #election: string
+  readonly #observers = new Set<ObserveEvents>()
+  /** The listeners that have received the present state. */
+  readonly #listeners = new Set<ObserveEvents>()
+  readonly #stopped = new AbortController()
+  readonly #watch: WatchShare<V>
+  #state: Follower<V>
+  #timer: Timer | undefined
+  #isReading = false
+  #hinted: Hinted<V> = 'no'
+
+  constructor(host: FollowerHost<V>, election: string) {
+    this.#host = host
+    this.#election = election
+    this.#state = newFollower(host.settings)
+    this.#watch = host.watches.share(election, (seen) => this.#hint(seen))
+    void this.#look()
+  }
+
+  add(on: ObserveEvents): () => void {
+    this.#observers.add(on)
+    // Delivers the present state first, but not before `observe` has returned.
+    queueMicrotask(() => {
+      if (!this.#observers.has(on) || this.#stopped.signal.aborted) return
+      this.#listeners.add(on)
+      if (this.#state.told !== null) this.#deliver(on, this.#state.told)
+    })
+    return () => {
+      this.#observers.delete(on)
+      this.#listeners.delete(on)
+    }
+  }
+
+  isIdle(): boolean {
+    return this.#observers.size === 0
+  }
+
+  stop(): void {
+    this.#stopped.abort()
+    this.#listeners.clear()
+    this.#timer?.cancel()
+    this.#watch.stop()
+  }
+
+  async #look(): Promise<void> {
+    const { store, env, settings } = this.#host
+    this.#timer?.cancel()
+    this.#isReading = true
+    this.#hinted = 'no'
+    const limits = { timeoutMs: settings.attemptMs, signal: this.#stopped.signal }
+    const read = askStore(env.clock, limits, (signal) => store.read(this.#election, { signal }))
+    const outcome = await read.then(
+      (seen): ReadOutcome<V> => ({ is: 'read', ...seen }),
+      (error: unknown): ReadOutcome<V> => ({ is: 'failed', error }),
+    )
+    this.#isReading = false
+    this.#update(outcome)
+  }
+
+  #hint(seen: LeaseSeen<V> | undefined): void {
+    if (this.#isReading) this.#hinted = seen === undefined ? 'somehow' : { to: seen.version }
+    else if (seen !== undefined) this.#update({ is: 'read', ...seen })
+    // While the store fails, reads keep their pause.
+    else if (this.#state.told?.is !== 'unknown') void this.#look()
+  }
+
+  #update(outcome: ReadOutcome<V>): void {
+    if (this.#stopped.signal.aborted) return
+    const { env, settings } = this.#host
+    if (outcome.is === 'read') this.#watch.seen(outcome.version)
+    const { state, tell, againMs } = follow(this.#state, outcome, settings, env.clock.monotonicMs())
+    this.#state = state
+    if (tell !== null) for (const on of this.#listeners) this.#deliver(on, tell)
+    this.#timer?.cancel()
+    if (this.#stopped.signal.aborted) return
+    // A hint that came during the read may be about a later change than the answer shows.
+    if (outcome.is === 'read' && !showsHint(this.#hinted, outcome.version)) void this.#look()
+    else this.#timer = env.clock.setTimer(between(env.random, ...againMs), () => void this.#look())
+  }
+
+  #deliver(on: ObserveEvents, news: Followed): void {
+    try {
+      if (news.is === 'led') on.led({ id: news.id, token: news.token, metadata: news.metadata })
+      else if (news.is === 'vacant') on.vacant()
+      else on.unknown(news.cause)
+    } catch (error) {
+      this.#host.env.report({ during: 'observe event', error })
+    }
+  }
+}

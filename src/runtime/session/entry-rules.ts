@@ -1,0 +1,53 @@
+import { checkCandidacy } from '../../contract/backend.ts'
+import type {
+  BackendCapabilities,
+  Candidacy,
+  CandidacyEvents,
+  CandidacyRequest,
+  Guarantee,
+} from '../../contract/backend.ts'
+import { MandateError } from '../../errors.ts'
+
+export interface EntryRules {
+  readonly capabilities: BackendCapabilities<Guarantee>
+  readonly candidateId: string
+}
+
+/**
+ * Returns why a session refuses this request: the backend does not offer it, or the candidate already takes part in
+ * that election, perhaps through another `Election` object of this process. Undefined: it may enter.
+ */
+export function entryProblem(
+  request: CandidacyRequest,
+  { capabilities, candidateId: id }: EntryRules,
+  isStanding: boolean,
+): unknown {
+  try {
+    checkCandidacy(request, capabilities)
+  } catch (error) {
+    return error
+  }
+  if (!isStanding) return undefined
+  return new MandateError(
+    'DUPLICATE_ID',
+    `candidate '${id}' is already a candidate in election '${request.election}' in this process; ` +
+      'end that candidacy first, or give this one another candidate id',
+    { id },
+  )
+}
+
+/** A candidacy that never reaches the store. */
+export function refusedCandidacy(cause: unknown, on: CandidacyEvents): Candidacy {
+  let left = false
+  queueMicrotask(() => {
+    if (!left) on.ended({ reason: 'refused', cause })
+  })
+  return {
+    leave: () => {
+      left = true
+      return Promise.resolve('was-not-holder')
+    },
+    transfer: () => Promise.resolve('refused'),
+    proclaim: () => Promise.resolve('was-not-holder'),
+  }
+}

@@ -1,0 +1,97 @@
+// oxlint-disable typescript/no-deprecated -- events have their old names too
+import type {
+  Cancellable,
+  Candidacy,
+  CandidacyEvents,
+  CandidacyRequest,
+  HandoverRequest,
+  ObserveEvents,
+  Renewal,
+  Session,
+  SessionTicket,
+} from '../../contract/backend.ts'
+import { entryProblem, refusedCandidacy } from './entry-rules.ts'
+import type { EntryRules } from './entry-rules.ts'
+
+/** Applies the rules of every session to a driver that manages its sessions itself (`BackendDriver`). */
+export class GuardedSession implements Session {
+  readonly scope: string
+  /** Undefined until the session is known to be lost. */
+  ended: Promise<unknown> | undefined
+  readonly ticket?: () => SessionTicket
+  readonly onRenewed?: (told: (renewal: Renewal) => void) => void
+  readonly #session: Session
+  readonly #rules: EntryRules
+  /** By election. Leaving an old candidacy late must not remove the next one of the same election. */
+  readonly #standing = new Map<string, CandidacyEvents>()
+
+  constructor(session: Session, rules: EntryRules) {
+    this.#session = session
+    this.#rules = rules
+    this.scope = session.scope
+    const { ticket, onRenewed } = session
+    if (ticket !== undefined) this.ticket = () => ticket.call(session)
+    if (onRenewed === undefined) return
+    const listeners: ((renewal: Renewal) => void)[] = []
+    this.onRenewed = (told) => {
+      // A driver takes one listener, and several elections share this session.
+      if (listeners.push(told) > 1) return
+      onRenewed.call(session, (renewal) => {
+        for (const listener of listeners) listener(renewal)
+      })
+    }
+  }
+
+  enter(request: CandidacyRequest, on: CandidacyEvents): Candidacy {
+    const { election } = request
+    const problem = entryProblem(request, this.#rules, this.#standing.has(election))
+    if (problem !== undefined) return refusedCandidacy(problem, on)
+    const candidacy = this.#session.enter(request, this.#watching(election, on))
+    this.#standing.set(election, on)
+    return {
+      get hasReported() {
+        return candidacy.hasReported === true
+      },
+      leave: async (o) => {
+        try {
+          return await candidacy.leave(o)
+        } finally {
+          this.#forget(election, on)
+        }
+      },
+      transfer: (to, o) => candidacy.transfer(to, o),
+      proclaim: (metadata, o) => candidacy.proclaim(metadata, o),
+    }
+  }
+
+  observe(election: string, on: ObserveEvents): { close(): void } {
+    return this.#session.observe(election, on)
+  }
+
+  close(o: Cancellable): Promise<void> {
+    return this.#session.close(o)
+  }
+
+  #watching(election: string, on: CandidacyEvents): CandidacyEvents {
+    const rankChanged = (order: bigint): void => on.rankChanged?.(order)
+    const handoverRequested = (request: HandoverRequest): void => on.handoverRequested?.(request)
+    return {
+      waiting: (ahead) => on.waiting(ahead),
+      won: (grant) => on.won(grant),
+      renewed: (renewal) => on.renewed(renewal),
+      rankChanged,
+      rose: rankChanged,
+      handoverRequested,
+      asked: handoverRequested,
+      ended: (end) => {
+        this.#forget(election, on)
+        if (end.reason === 'session-lost') this.ended = Promise.resolve()
+        on.ended(end)
+      },
+    }
+  }
+
+  #forget(election: string, on: CandidacyEvents): void {
+    if (this.#standing.get(election) === on) this.#standing.delete(election)
+  }
+}

@@ -1,0 +1,298 @@
+/** The life of one candidacy, the same for every store. */
+import type {
+  Cancellable,
+  Candidacy,
+  CandidacyEvents,
+  CandidacyRequest,
+  LossReason,
+  Metadata,
+  OperatorRequest,
+  Renewal,
+} from '../../contract/backend.ts'
+import type { Clock } from '../../seams/clock.ts'
+import { LateSignal } from '../../seams/late-signal.ts'
+import { deferred } from '../../waiting/settled.ts'
+import { asOutage } from './close-driver.ts'
+import { checkToken, isForbidden, isRefusal, newFailures } from './failures.ts'
+import type { Claim, SessionDriver } from './store-driver.ts'
+
+type LeaveResult = 'left' | 'was-not-holder' | 'unknown'
+
+/** The part of the session that a candidacy needs. */
+export interface CandidacyHost {
+  readonly driver: SessionDriver
+  readonly clock: Clock
+  /** Aborts when the session has ended. The store then frees everything that the session held. */
+  readonly over: AbortSignal
+  /** Returns `own`, or the newest renewal of the session, unless that lease has run out. */
+  liveRenewal(own: Renewal | undefined): Renewal | undefined
+  /** Calls `proven` at the next renewal. */
+  awaitProof(candidacy: ManagedCandidacy): void
+  /** The next candidacy in this election waits for `released`. */
+  ended(candidacy: ManagedCandidacy, released: Promise<void>): void
+  /** The wait before a failed call is repeated; resolves early when the session has ended. */
+  pause(tries: number): Promise<void>
+  /** Resolves with what `promise` gives, or with `unknown` if that takes too long. */
+  answer<T>(promise: Promise<T>, o: Cancellable): Promise<T | 'unknown'>
+  /** The store forbids a release, so the session must not be renewed any more. */
+  abandon(cause: unknown): void
+  report(during: string, error: unknown): void
+}
+
+/** Made once, because an exception with its stack costs as much as the rest of a release. */
+const CANDIDACY_ENDED = new DOMException('the candidacy has ended', 'AbortError')
+
+type State =
+  | { readonly is: 'asking' }
+  /** The store granted the election. The caller gets the win after a renewal that proves the session alive. */
+  | { readonly is: 'granted'; readonly token: bigint }
+  | { readonly is: 'held'; readonly token: bigint }
+  | { readonly is: 'over' }
+
+export class ManagedCandidacy implements Candidacy {
+  readonly claim: Claim
+  hasReported = false
+  readonly #on: CandidacyEvents
+  readonly #host: CandidacyHost
+  readonly #abort = new LateSignal()
+  #state: State = { is: 'asking' }
+  /** Settles with the newest call of `acquire`. Undefined: no request was sent to the store. */
+  #acquiring: Promise<unknown> | undefined
+  /** `claim.lost` was called before `acquire` resolved. */
+  #isLost = false
+  #isToldToWait = false
+  /** An operator's request that arrived before the win which it names. */
+  #earlyRequest: OperatorRequest | undefined
+  /** The newest update of the metadata. */
+  #updating: Promise<unknown> | undefined
+  /** The checks of operators' targets that are under way, by target. */
+  readonly #targetChecks = new Map<string, Promise<boolean | null | undefined>>()
+  /** The newest `isWaiting`. */
+  #question: Promise<unknown> = Promise.resolve()
+  /** Set where each election has a lease of its own. */
+  #ownRenewal: Renewal | undefined
+
+  constructor(request: CandidacyRequest, on: CandidacyEvents, host: CandidacyHost) {
+    this.#on = on
+    this.#host = host
+    const abort = this.#abort
+    this.claim = {
+      get signal() {
+        return abort.signal
+      },
+      waiting: () => {
+        if (this.#isToldToWait || !this.#isAsking()) return
+        this.#isToldToWait = true
+        this.#tell(() => on.waiting())
+      },
+      lost: (reason, cause) => this.#lost(reason, cause),
+      renewed: (renewal) => {
+        this.#ownRenewal = renewal
+        if (this.holds) this.renewed(renewal)
+        else this.proven()
+      },
+      rankChanged: (order) => this.#rankChanged(order),
+      // Last: in Node.js 20 an object that begins with a copy gets each further field fifty times as slowly.
+      ...request,
+    }
+  }
+
+  get holds(): boolean {
+    return this.#state.is === 'held'
+  }
+
+  /** Asks the store until there is an answer. */
+  async campaign(): Promise<void> {
+    const isNews = newFailures(this.#host.clock)
+    for (let tries = 1; this.#isAsking(); tries++) {
+      this.#isLost = false
+      const acquiring = this.#acquire()
+      this.#acquiring = acquiring.catch(() => undefined)
+      try {
+        const token = await acquiring
+        if (!this.#isAsking()) return
+        if (this.#isLost) continue
+        checkToken(token)
+        this.#state = { is: 'granted', token }
+        return this.proven()
+      } catch (error) {
+        if (!this.#isAsking()) return
+        if (isRefusal(error)) return void this.end('refused', error)
+        if (isNews(error)) this.#host.report(`campaign for '${this.claim.election}'`, error)
+        await this.#host.pause(tries)
+      }
+    }
+  }
+
+  /** A driver in JavaScript may throw before it returns a promise, or return another kind of promise. */
+  #acquire(): Promise<bigint> {
+    try {
+      return Promise.resolve(this.#host.driver.acquire(this.claim))
+    } catch (error) {
+      return Promise.reject(error)
+    }
+  }
+
+  /** Reports the win if there is one and a renewal proves its lease. */
+  proven(): void {
+    if (this.#state.is !== 'granted') return
+    const renewal = this.#host.liveRenewal(this.#ownRenewal)
+    if (renewal === undefined) return this.#host.awaitProof(this)
+    const { token } = this.#state
+    this.#state = { is: 'held', token }
+    this.#tell(() => this.#on.won({ token, renewal }))
+    if (this.#earlyRequest !== undefined) void this.handoverRequested(this.#earlyRequest)
+  }
+
+  renewed(renewal: Renewal): void {
+    if (this.holds) this.#tell(() => this.#on.renewed(renewal))
+  }
+
+  #rankChanged(order: bigint): void {
+    if (this.#state.is === 'granted') this.#state = { is: 'granted', token: order }
+    if (this.holds) this.#tell(() => this.#on.rankChanged?.(order))
+  }
+
+  // ---- an operator's request ------------------------------------------------------------------------------------
+
+  /** Undefined: the request names another leadership, or one that is not won yet. */
+  async handoverRequested(request: OperatorRequest): Promise<'told' | 'no-such-candidate' | undefined> {
+    const { token, to } = request
+    if (!this.holds) this.#earlyRequest = request
+    if (!this.#leads(token)) return undefined
+    // Without an answer the operator repeats the request.
+    const waits = to === null || (await this.#checkTarget(to))
+    if (waits === null || !this.#leads(token) || this.#on.handoverRequested === undefined) return undefined
+    if (waits === false) return 'no-such-candidate'
+    this.#tell(() => this.#on.handoverRequested?.({ to }))
+    return 'told'
+  }
+
+  /** Copies of a request share one check. Otherwise a copy could act after the operator got a refusal. Null: no answer. */
+  #checkTarget(to: string): Promise<boolean | null | undefined> {
+    const waits =
+      this.#targetChecks.get(to) ??
+      this.#waits(to, {})
+        .catch(() => null)
+        .finally(() => this.#targetChecks.delete(to))
+    this.#targetChecks.set(to, waits)
+    return waits
+  }
+
+  /** One question at a time, because the engines answer only one, and an operator may ask during a transfer. */
+  #waits(candidate: string, o: Cancellable): Promise<boolean | undefined> {
+    const answer = this.#question.then(() => this.#host.driver.isWaiting?.(this.claim, candidate, o))
+    this.#question = answer.catch(() => undefined)
+    return answer
+  }
+
+  #leads(token: bigint): boolean {
+    return this.#state.is === 'held' && this.#state.token === token
+  }
+
+  // ---- what the caller asks -------------------------------------------------------------------------------------
+
+  async leave(o: Cancellable): Promise<LeaveResult> {
+    if (this.#state.is === 'over') return 'was-not-holder'
+    return this.#host.answer(this.#giveBack(undefined), o)
+  }
+
+  async transfer(to: string, o: Cancellable): Promise<'done' | 'refused' | 'unknown'> {
+    if (!this.holds || this.#host.driver.isWaiting === undefined) return 'refused'
+    const question = this.#waits(to, o).catch(() => false)
+    // The question changes nothing at the store. Without an answer the leadership goes on.
+    if ((await this.#host.answer(question, o)) !== true || !this.holds) return 'refused'
+    const left = await this.#host.answer(this.end('transferred', undefined, to), o)
+    if (left === 'unknown') return 'unknown'
+    // The successor left meanwhile, so the election is free.
+    return left === 'left' ? 'done' : 'refused'
+  }
+
+  /** Sends updates one after the other, so that the newest one remains. */
+  proclaim(metadata: Metadata, o: Cancellable): Promise<'done' | 'was-not-holder' | 'unknown'> {
+    const update = async (): Promise<'done' | 'was-not-holder' | 'unknown'> => {
+      const { driver } = this.#host
+      if (!this.holds || driver.updateMetadata === undefined) return 'was-not-holder'
+      try {
+        return (await driver.updateMetadata(this.claim, metadata, o)) ? 'done' : 'was-not-holder'
+      } catch (error) {
+        if (isRefusal(error)) throw error
+        return 'unknown'
+      }
+    }
+    const updated = Promise.resolve(this.#updating).then(update)
+    this.#updating = updated.catch(() => undefined)
+    return this.#host.answer(updated, o)
+  }
+
+  // ---- the end --------------------------------------------------------------------------------------------------
+
+  /** Notifies the caller first, because the successor may lead as soon as the store gets the release. */
+  end(reason: LossReason, cause?: unknown, successor?: string): Promise<LeaveResult> {
+    if (this.#state.is === 'over') return Promise.resolve('was-not-holder')
+    const left = this.#giveBack(successor)
+    this.#tell(() => this.#on.ended(cause === undefined ? { reason } : { reason, cause }))
+    return left
+  }
+
+  #lost(reason: LossReason | undefined, cause: unknown): void {
+    if (this.#isAsking()) this.#isLost = true
+    // The caller was not notified of this win, so nothing is lost for it, and the campaign goes on.
+    if (this.#state.is === 'granted') {
+      this.#state = { is: 'asking' }
+      // Runs after the driver's call has returned, because the driver may still have to remove the old entry.
+      queueMicrotask(() => void this.campaign())
+    }
+    if (!this.holds) return
+    const isExpired = this.#host.liveRenewal(this.#ownRenewal) === undefined
+    void this.end(reason ?? (isExpired ? 'expired' : 'revoked'), cause)
+  }
+
+  #giveBack(successor: string | undefined): Promise<LeaveResult> {
+    this.#state = { is: 'over' }
+    this.#abort.abort(() => CANDIDACY_ENDED)
+    const answer = deferred<LeaveResult>()
+    this.#host.ended(this, this.#release(successor, answer.resolve))
+    return answer.promise
+  }
+
+  /**
+   * Returns after the first attempt, but repeats the release until it succeeds, because the session lives on and
+   * nothing expires.
+   */
+  async #release(successor: string | undefined, answer: (is: LeaveResult) => void): Promise<void> {
+    const { driver, over, report, pause, abandon } = this.#host
+    if (this.#acquiring === undefined) return answer('was-not-holder')
+    // A win that is on its way arrives first, and is released too.
+    await (driver.releaseCancels === true ? undefined : this.#acquiring)
+    if (this.#updating !== undefined) await this.#host.answer(this.#updating, {})
+    const isNews = newFailures(this.#host.clock)
+    for (let tries = 1; !over.aborted; tries++) {
+      try {
+        const is = await driver.release(this.claim, { successor })
+        return answer(is === 'released' ? 'left' : 'was-not-holder')
+      } catch (error) {
+        this.hasReported = true
+        answer('unknown')
+        if (isNews(error))
+          report(`release of election '${this.claim.election}'`, over.aborted ? asOutage(error) : error)
+        if (isForbidden(error)) return abandon(error)
+        await pause(tries)
+      }
+    }
+    answer('left')
+  }
+
+  /** An error of the user's listener must not look like a failure of the store. */
+  #tell(event: () => void): void {
+    try {
+      event()
+    } catch (error) {
+      this.#host.report('candidacy event', error)
+    }
+  }
+
+  #isAsking(): boolean {
+    return this.#state.is === 'asking'
+  }
+}

@@ -1,0 +1,270 @@
+/** The life of one session, the same for every store: its candidacies, and its end. */
+import type {
+  BackendEnv,
+  Cancellable,
+  Candidacy,
+  CandidacyEvents,
+  CandidacyRequest,
+  LeaseTiming,
+  LossReason,
+  ObserveEvents,
+  Renewal,
+  Session,
+  SessionRequest,
+  SessionTicket,
+} from '../../contract/backend.ts'
+import type { Instant } from '../../seams/clock.ts'
+import { allowManyListeners } from '../../waiting/many-listeners.ts'
+import { answerWithin, deferred, pause } from '../../waiting/settled.ts'
+import { closeDriver } from './close-driver.ts'
+import { earlyEvents } from './early-events.ts'
+import { entryProblem, refusedCandidacy } from './entry-rules.ts'
+import type { EntryRules } from './entry-rules.ts'
+import { retryDelayMs, sessionGone } from './failures.ts'
+import { ManagedCandidacy } from './managed-candidacy.ts'
+import type { CandidacyHost } from './managed-candidacy.ts'
+import { Observations } from './observations.ts'
+import { unexpired } from './renewals.ts'
+import { SessionRenewals } from './session-renewals.ts'
+import type { SessionDriver, SessionEvents, StoreDriver } from './store-driver.ts'
+
+/** A caller waits at most this long for an answer. The request itself continues. */
+const ANSWER_MAX_MS = 3000
+/** The store's clock may run slower than this one. */
+const FORGET_LEASES = 1.1
+/** A grant is given up if renewals have come too late to prove it for so many leases. */
+const UNPROVEN_LEASES = 3
+
+export interface ManagedSessionOptions {
+  readonly store: Pick<StoreDriver, 'observe' | 'scopeOf'>
+  readonly env: BackendEnv
+  readonly timing: LeaseTiming
+}
+
+export class ManagedSession implements Session {
+  readonly scope: string
+  readonly ticket?: () => SessionTicket
+  /** Absent where each election has a lease of its own. */
+  readonly onRenewed?: (told: (renewal: Renewal) => void) => void
+  readonly #options: ManagedSessionOptions
+  readonly #driver: SessionDriver
+  readonly #host: CandidacyHost
+  readonly #renewals: SessionRenewals
+  /** The driver reports to these. */
+  readonly events: SessionEvents = {
+    renewed: (renewal) => this.#renewals.renewed(renewal),
+    ended: (reason, cause) => this.#ended(reason, cause),
+    handoverRequested: async (request) => this.#candidacies.get(request.election)?.handoverRequested(request),
+  }
+  readonly #candidacies = new Map<string, ManagedCandidacy>()
+  /**
+   * By election. The next candidacy waits for the release. Otherwise the store would give it the old place and token.
+   */
+  readonly #releasing = new Map<string, Promise<unknown>>()
+  /** The store granted these, but no renewal has proven the session alive since. */
+  readonly #unproven = new Set<ManagedCandidacy>()
+  readonly #observations = new Observations()
+  readonly #renewalListeners: ((renewal: Renewal) => void)[] = []
+  readonly #over = new AbortController()
+  /** When the first of the renewals in a row arrived that left a grant unproven. */
+  #lateSince: number | undefined
+  #rules: EntryRules | undefined
+  #closing: Promise<void> | undefined
+  #closingDriver: Promise<boolean> | undefined
+  /** Aborts when the session is not in use any more. */
+  readonly #unused = new AbortController()
+  /** Set once the session is abandoned. Resolves when the store has forgotten it. */
+  #forgotten: Promise<unknown> | undefined
+
+  /** Opens a session at the store. */
+  static async open(
+    options: ManagedSessionOptions & { readonly store: Pick<StoreDriver, 'open' | 'observe' | 'scopeOf'> },
+    request: SessionRequest,
+    o: Cancellable,
+  ): Promise<ManagedSession> {
+    // The lease counts from before the request was sent.
+    const sentAt = options.env.clock.holderInstant()
+    const { on, deliver } = earlyEvents()
+    const session = new ManagedSession(options, await options.store.open(request, on, o), sentAt)
+    deliver(session.events)
+    return session
+  }
+
+  /** `sentAt` is an instant before the session was requested. */
+  constructor(options: ManagedSessionOptions, driver: SessionDriver, sentAt: Instant) {
+    const { grantedMs, ticket } = driver
+    this.#options = options
+    this.#driver = driver
+    this.scope = driver.scope
+    // Every candidacy of the session may listen, so thousands of listeners are not a leak.
+    allowManyListeners(this.#over.signal)
+    this.#host = this.#hostOfCandidacies()
+    if (grantedMs !== undefined) this.onRenewed = (told) => void this.#renewalListeners.push(told)
+    if (ticket !== undefined) this.ticket = () => ticket.call(driver, this.#held())
+    const { env, timing } = options
+    this.#renewals = new SessionRenewals(
+      driver,
+      { env, leaseMs: timing.leaseMs, sentAt, over: this.#over.signal },
+      {
+        renewed: (renewal) => this.#renewed(renewal),
+        ended: () => this.#ended(undefined, sessionGone()),
+        silent: () => this.#abandon(sessionGone()),
+      },
+    )
+  }
+
+  scopeOf(election: string): string {
+    return this.#options.store.scopeOf?.(election) ?? this.scope
+  }
+
+  /** Undefined while the session lives. Resolves when the store has forgotten it, so that the next one can be opened. */
+  get ended(): Promise<unknown> | undefined {
+    return this.#isOver ? Promise.resolve(this.#forgotten) : undefined
+  }
+
+  /** From now on `enter` refuses requests that break these rules. */
+  keep(rules: EntryRules): void {
+    this.#rules = rules
+  }
+
+  enter(request: CandidacyRequest, on: CandidacyEvents): Candidacy {
+    const { election } = request
+    const problem = this.#rules && entryProblem(request, this.#rules, this.#candidacies.has(election))
+    if (problem !== undefined) return refusedCandidacy(problem, on)
+    const candidacy = new ManagedCandidacy(request, on, this.#host)
+    this.#candidacies.set(election, candidacy)
+    void Promise.resolve(this.#releasing.get(election)).then(() => {
+      if (this.#isOver || this.#closing !== undefined) void candidacy.end('session-lost', sessionGone())
+      else void candidacy.campaign()
+    })
+    return candidacy
+  }
+
+  observe(election: string, on: ObserveEvents): { close(): void } {
+    return this.#observations.add(on, (guarded) => this.#options.store.observe(election, guarded))
+  }
+
+  close(o: Cancellable): Promise<void> {
+    return (this.#closing ??= this.#close(o))
+  }
+
+  async #close(o: Cancellable): Promise<void> {
+    this.#unused.abort()
+    const releasesFirst = this.#driver.releasesFirst === true
+    if (!releasesFirst) this.#stop()
+    for (const candidacy of [...this.#candidacies.values()]) void candidacy.end('resigned')
+    this.#observations.closeAll()
+    if (releasesFirst && !this.#isOver) await this.#answer(Promise.all(this.#releasing.values()), o)
+    this.#stop()
+    await this.#closeDriver(o)
+  }
+
+  #closeDriver(o: Cancellable, report = this.#host.report): Promise<boolean> {
+    const answer = (closed: Promise<boolean>): Promise<boolean | 'unknown'> => this.#answer(closed, o)
+    return (this.#closingDriver ??= closeDriver(this.#driver, answer, report))
+  }
+
+  /** Costs the same whether the session holds one election or ten thousand. */
+  #renewed(renewal: Renewal): void {
+    for (const told of this.#renewalListeners) told(renewal)
+    if (this.#renewalListeners.length === 0)
+      for (const candidacy of this.#candidacies.values()) candidacy.renewed(renewal)
+    const unproven = [...this.#unproven]
+    this.#unproven.clear()
+    for (const candidacy of unproven) candidacy.proven()
+    if (this.#unproven.size === 0) this.#lateSince = undefined
+    else if (this.#driver.renew !== undefined) this.#renewedLate(renewal)
+  }
+
+  /** Late renewals keep the election from all others, although this candidate never learns that it leads. */
+  #renewedLate({ grantedMs }: Renewal): void {
+    const now = this.#options.env.clock.monotonicMs()
+    if (now - (this.#lateSince ??= now) < UNPROVEN_LEASES * grantedMs) return
+    const error = new Error(
+      `answers take longer than the lease of ${grantedMs} ms, so this candidate gives its wins back: use a longer lease`,
+    )
+    this.#host.report('renewal', error)
+    this.#abandon(error)
+  }
+
+  // ---- the end --------------------------------------------------------------------------------------------------
+
+  get #isOver(): boolean {
+    return this.#over.signal.aborted
+  }
+
+  #ended(given: LossReason | undefined, cause: unknown): void {
+    if (this.#isOver) return
+    const reason = given ?? (this.#host.liveRenewal(undefined) === undefined ? 'session-lost' : 'revoked')
+    this.#stop()
+    for (const candidacy of [...this.#candidacies.values()])
+      // A waiting candidate has lost only its session, and campaigns again on the next one.
+      void candidacy.end(candidacy.holds ? reason : 'session-lost', cause)
+  }
+
+  /**
+   * Ends the session at the store, so that elections which it may not release become free. Its candidates campaign
+   * again on the next session.
+   */
+  #abandon(cause: unknown): void {
+    // Each election has a lease of its own, which runs out by itself.
+    if (this.#driver.grantedMs === undefined || this.#forgotten !== undefined) return
+    const forgotten = deferred<unknown>()
+    this.#forgotten = forgotten.promise
+    const isLeading = this.#held().length > 0 && this.#host.liveRenewal(undefined) !== undefined
+    this.#ended('session-lost', cause)
+    const { clock } = this.#options.env
+    const lease = (): Promise<void> =>
+      pause(clock, this.#renewals.leaseMs * FORGET_LEASES, this.#unused.signal).catch(() => undefined)
+    // The store has refused this session already, and that was reported.
+    const close = (): Promise<boolean> => this.#closeDriver({}, () => undefined)
+    // The leaders of its other elections get the rest of their lease to stop.
+    void (isLeading ? lease().then(close) : close()).then((is) => forgotten.resolve(is ? undefined : lease()))
+  }
+
+  #stop(): void {
+    this.#renewals.stop()
+    this.#over.abort()
+  }
+
+  #held(): readonly string[] {
+    return [...this.#candidacies].flatMap(([election, { holds }]) => (holds ? [election] : []))
+  }
+
+  #answer<T>(promise: Promise<T>, { signal }: Cancellable): Promise<T | 'unknown'> {
+    const { clock } = this.#options.env
+    const ms = Math.min(ANSWER_MAX_MS, this.#renewals.leaseMs)
+    return answerWithin(promise, 'unknown' as const, { clock, ms, signal })
+  }
+
+  #hostOfCandidacies(): CandidacyHost {
+    const { env, timing } = this.#options
+    return {
+      driver: this.#driver,
+      clock: env.clock,
+      over: this.#over.signal,
+      liveRenewal: (own) => unexpired(own ?? this.#renewals.newest ?? null, env.clock, timing) ?? undefined,
+      awaitProof: (candidacy) => {
+        this.#unproven.add(candidacy)
+        this.#renewals.hurry()
+      },
+      ended: (candidacy, released) => this.#forget(candidacy, released),
+      pause: (tries) =>
+        pause(env.clock, retryDelayMs(env.random, tries), this.#over.signal).catch(() => undefined),
+      answer: (promise, o) => this.#answer(promise, o),
+      abandon: (cause) => this.#abandon(cause),
+      report: (during, error) => env.report({ during, error }),
+    }
+  }
+
+  #forget(candidacy: ManagedCandidacy, released: Promise<void>): void {
+    const { election } = candidacy.claim
+    this.#unproven.delete(candidacy)
+    if (this.#candidacies.get(election) === candidacy) this.#candidacies.delete(election)
+    // An earlier release may still run, if this candidacy ended while it waited for it.
+    const earlier = this.#releasing.get(election)
+    const all = earlier === undefined ? released : Promise.all([earlier, released])
+    this.#releasing.set(election, all)
+    void all.then(() => this.#releasing.get(election) === all && this.#releasing.delete(election))
+  }
+}

@@ -1,0 +1,52 @@
+import type { ObserveEvents, Observer } from '../../contract/backend.ts'
+
+export interface Observation {
+  close(): void
+}
+
+/** All observations of one session or reader. They are closed one by one, or together. */
+export class Observations {
+  readonly #open = new Set<Observation>()
+
+  /** Reports nothing after `close`, even if the store still answers. */
+  add(on: ObserveEvents, observe: (on: ObserveEvents) => Observation): Observation {
+    let isOpen = true
+    const whileOpen = (tell: () => void): void => {
+      if (isOpen) tell()
+    }
+    const watch = observe({
+      led: (leader) => whileOpen(() => on.led(leader)),
+      vacant: () => whileOpen(() => on.vacant()),
+      unknown: (cause) => whileOpen(() => on.unknown(cause)),
+    })
+    const observation = {
+      close: () => {
+        isOpen = false
+        this.#open.delete(observation)
+        watch.close()
+      },
+    }
+    this.#open.add(observation)
+    return observation
+  }
+
+  closeAll(): void {
+    for (const observation of this.#open) observation.close()
+  }
+}
+
+/** An observer without a session of its own. */
+export function plainObserver(
+  scope: string,
+  observe: (election: string, on: ObserveEvents) => Observation,
+): Observer & { close(): Promise<void> } {
+  const observations = new Observations()
+  return {
+    scope,
+    observe: (election, on) => observations.add(on, (guarded) => observe(election, guarded)),
+    close: () => {
+      observations.closeAll()
+      return Promise.resolve()
+    },
+  }
+}

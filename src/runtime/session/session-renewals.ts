@@ -1,0 +1,118 @@
+/** Renews one session at the store, and notices when the store does not answer any more. */
+import type { BackendEnv, Renewal } from '../../contract/backend.ts'
+import { lastingCause } from '../../errors.ts'
+import type { Instant, Timer } from '../../seams/clock.ts'
+import { wrongAnswer } from './failures.ts'
+import type { SessionDriver } from './store-driver.ts'
+
+/** The part of the lease after which the session is renewed. */
+const RENEW_SHARE = 1 / 3
+/**
+ * The share of the lease after which a failed renewal is repeated. Connections may break several times in one lease.
+ */
+const RENEW_AGAIN_SHARE = 1 / 20
+/**
+ * After so many leases without a renewal the session counts as ended, if the store may never report its end
+ * (`endsBySilence`).
+ */
+const SILENT_LEASES = 3
+
+interface RenewalOptions {
+  readonly env: BackendEnv
+  /** Unless the store grants another one. */
+  readonly leaseMs: number
+  /** An instant before the session was requested. */
+  readonly sentAt: Instant
+  /** Aborts when the session has ended. Call `stop` before. */
+  readonly over: AbortSignal
+}
+
+interface RenewalEvents {
+  renewed(renewal: Renewal): void
+  /** The store has ended the session. */
+  ended(): void
+  /** The store was silent for too long. It may still have the session. */
+  silent(): void
+}
+
+export class SessionRenewals {
+  /** As the store granted it last. */
+  leaseMs: number
+  newest: Renewal | undefined
+  readonly #driver: SessionDriver
+  readonly #env: BackendEnv
+  readonly #on: RenewalEvents
+  readonly #over: AbortSignal
+  #renewTimer: Timer | undefined
+  #silenceTimer: Timer | undefined
+  /** The causes that were reported since the last successful renewal. */
+  readonly #reported = new Set<string | undefined>()
+
+  constructor(driver: SessionDriver, options: RenewalOptions, on: RenewalEvents) {
+    const { env, leaseMs, sentAt, over } = options
+    const { grantedMs, openingRenews } = driver
+    this.#driver = driver
+    this.#env = env
+    this.#over = over
+    this.#on = on
+    this.leaseMs = grantedMs ?? leaseMs
+    if (grantedMs !== undefined && openingRenews !== false) this.newest = { sentAt, grantedMs }
+    // The lease counts from the request, and the answer may have been read late by a program that was still loading.
+    const usedMs = env.clock.monotonicMs() - sentAt.monotonicMs
+    this.#renewIn(Math.max(0, this.leaseMs * RENEW_SHARE - usedMs))
+    this.#awaitRenewal()
+  }
+
+  /** The next renewal is sent at once. */
+  hurry(): void {
+    this.#renewIn(0)
+  }
+
+  renewed(renewal: Renewal): void {
+    // Answers may arrive out of order. The deadline never moves back.
+    if (this.#over.aborted || renewal.sentAt.monotonicMs < (this.newest?.sentAt.monotonicMs ?? 0)) return
+    this.newest = renewal
+    this.leaseMs = renewal.grantedMs
+    this.#reported.clear()
+    this.#awaitRenewal()
+    this.#on.renewed(renewal)
+  }
+
+  stop(): void {
+    this.#renewTimer?.cancel()
+    this.#silenceTimer?.cancel()
+  }
+
+  #renewIn(delayMs: number): void {
+    if (this.#driver.renew === undefined || this.#over.aborted) return
+    this.#renewTimer?.cancel()
+    this.#renewTimer = this.#env.clock.setTimer(delayMs, () => void this.#renew())
+  }
+
+  async #renew(): Promise<void> {
+    const sentAt = this.#env.clock.holderInstant()
+    // Scheduled now, because a call without an answer must not delay the next one.
+    this.#renewIn(this.leaseMs * RENEW_SHARE)
+    try {
+      const grantedMs = await this.#driver.renew?.({ signal: this.#over })
+      if (grantedMs === undefined) return this.#on.ended()
+      // A driver in JavaScript may say so with null, false, or a time that has passed.
+      if (grantedMs <= 0) return this.#on.ended()
+      // `true` would count as 1 ms.
+      if (typeof grantedMs === 'boolean' || !(grantedMs > 0))
+        throw wrongAnswer('renew', grantedMs, 'the time to live in ms, or undefined if the session has ended')
+      this.renewed({ sentAt, grantedMs })
+    } catch (error) {
+      const kind = lastingCause(error)
+      if (!this.#reported.has(kind) && !this.#over.aborted) this.#env.report({ during: 'renewal', error })
+      this.#reported.add(kind)
+      this.#renewIn(this.leaseMs * RENEW_AGAIN_SHARE)
+    }
+  }
+
+  #awaitRenewal(): void {
+    if (this.#driver.endsBySilence !== true || this.#over.aborted) return
+    this.#silenceTimer?.cancel()
+    this.#silenceTimer = this.#env.clock.setTimer(this.leaseMs * SILENT_LEASES, () => this.#on.silent())
+  }
+}

@@ -1,0 +1,128 @@
+/**
+ * The driver that a store needs for elections. `ManagedSession` does the rest: the life of sessions and candidacies,
+ * retries and their order.
+ */
+import type {
+  BackendCapabilities,
+  BackendDriver,
+  Cancellable,
+  CandidacyRequest,
+  LossReason,
+  Metadata,
+  ObserveEvents,
+  OperatorRequest,
+  Renewal,
+  SessionRequest,
+  SessionTicket,
+} from '../../contract/backend.ts'
+
+/** As `BackendDriver`, with a `SessionDriver` in place of a `Session`. */
+export interface StoreDriver extends Omit<
+  BackendDriver,
+  'capabilities' | 'facts' | 'open' | 'openObserver' | 'ask'
+> {
+  readonly capabilities: BackendCapabilities
+  /**
+   * Opens one session at the store: one lease for one candidate id. Events may come before it resolves.
+   * @throws DUPLICATE_ID, BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, CANCELLED, …
+   */
+  open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver>
+  /** The scope within which tokens compare, for observers that have no session. */
+  scope(o: Cancellable): Promise<string>
+  /** Present where each election has a scope of its own. Known once the election was won or observed. */
+  scopeOf?(election: string): string
+  /**
+   * Delivers the present state first, then changes. All sessions and observers of the backend use this method, so it
+   * may share its watches.
+   */
+  observe(election: string, on: ObserveEvents): { close(): void }
+}
+
+/** Events that a driver may report at any time until `close` is called. */
+export interface SessionEvents {
+  /**
+   * Only for a store that pushes renewals, or a client that sends them by itself. A driver that has `renew` does not
+   * call it.
+   */
+  renewed(renewal: Renewal): void
+  /**
+   * The store ended the session, and frees everything that it held, at once or within a lease.
+   * @default 'revoked' while the lease is surely alive, else 'session-lost'
+   */
+  ended(reason?: LossReason, cause?: unknown): void
+  /**
+   * An operator's request arrived. Send the result back. Undefined: the request is not for this session, or not yet.
+   */
+  handoverRequested(request: OperatorRequest): Promise<'told' | 'no-such-candidate' | undefined>
+}
+
+/**
+ * One candidacy. The object is the same from the first `acquire` to the last `release`, so a driver may use it as a
+ * key.
+ */
+export interface Claim extends CandidacyRequest {
+  /** Aborts when the candidate gives up. */
+  readonly signal: AbortSignal
+  /** The candidate waits for another leadership to end. One call is enough. */
+  waiting(): void
+  /**
+   * The store took the election away while the session lives. May be called in the same turn in which `acquire`
+   * resolves.
+   * @default 'revoked' while the lease is surely alive, else 'expired'
+   */
+  lost(reason?: LossReason, cause?: unknown): void
+  /**
+   * Only where each election has a lease of its own (`SessionDriver.grantedMs`). The first call comes before `acquire`
+   * resolves.
+   */
+  renewed(renewal: Renewal): void
+  /** Advisory stores: the rank of this leadership rose. */
+  rankChanged(order: bigint): void
+}
+
+export interface SessionDriver {
+  readonly scope: string
+  /**
+   * The time to live that the store granted, in ms. It may differ from the one requested. Undefined: each election has
+   * its own.
+   */
+  readonly grantedMs: number | undefined
+  /**
+   * False: opening the session proves no lease yet, so the first win waits for `SessionEvents.renewed`. @default true
+   */
+  readonly openingRenews?: boolean
+  /** True if the store may never report the end of the session. It then ends after three leases without a renewal. */
+  readonly endsBySilence?: boolean
+  /**
+   * Campaigns, and resolves with the token once this session leads. Called again after `lost`, and after an error that
+   * may pass. It then uses what an earlier call left at the store. Settles soon after `claim.signal` aborts.
+   * @throws BACKEND_UNAVAILABLE to be called again. Any other `MandateError` refuses the candidacy
+   */
+  acquire(claim: Claim): Promise<bigint>
+  /**
+   * Gives up everything that this claim has at the store: a place in the queue, the election, or a request that may
+   * still take effect. Not called while `acquire` runs, unless `releaseCancels` is true. Repeated until it resolves, and
+   * this session does not enter the election before that. `successor` leads next if it still waits; otherwise the first
+   * in line does, and a store that notices this resolves with `absent`.
+   * Send a request only if the claim may have something at the store: a release that the store forbids ends the whole
+   * session.
+   */
+  release(claim: Claim, o: { readonly successor?: string | undefined }): Promise<'released' | 'absent'>
+  /** True if `release` may come while `acquire` runs, and makes sure that it wins nothing. It then need not settle. */
+  readonly releaseCancels?: boolean
+  /** Replaces the leader's public metadata, one call at a time. False: the claim does not lead any more. */
+  updateMetadata?(claim: Claim, metadata: Metadata, o: Cancellable): Promise<boolean>
+  /** Whether `candidate` waits in this claim's election. Present where a leader can choose its successor. */
+  isWaiting?(claim: Claim, candidate: string, o: Cancellable): Promise<boolean>
+  /**
+   * Renews everything that the session holds. Resolves with the time to live in ms, or with undefined if the session
+   * has ended. Leaders then get the default reason of `SessionEvents.ended`.
+   */
+  renew?(o: Cancellable): Promise<number | undefined>
+  /** The data with which another process can end this session. `held` lists the elections that it leads. */
+  ticket?(held: readonly string[]): SessionTicket
+  /** True if `close` does not free the session's elections at once. Each claim is then released before. */
+  readonly releasesFirst?: boolean
+  /** Ends the session at the store. Settles soon after `signal` aborts, and leaves no timer and no socket. */
+  close(o: { readonly signal: AbortSignal }): Promise<void>
+}

@@ -1,0 +1,137 @@
+import type { Cancellable } from '../contract/backend.ts'
+import { MandateError } from '../errors.ts'
+import { cancelled, settledOrAborted } from '../waiting/settled.ts'
+
+/** One user's share of a resource. */
+export interface Reference<T> {
+  readonly value: T
+  /** Gives up the share. If it was the last one, resolves after the resource is closed. Idempotent. */
+  release(o?: Cancellable): Promise<void>
+}
+
+export interface ResourceKind<T> {
+  open(o: { readonly signal: AbortSignal }): Promise<T>
+  close(value: T, o: Cancellable): Promise<void>
+  /** Receives the error of a failed close, because no caller can use it. */
+  closeFailed(error: unknown): void
+  /** Undefined while the value can be used. Otherwise the resource is opened again after this promise resolves. */
+  ended?(value: T): Promise<unknown> | undefined
+}
+
+/** One life of the resource, from its first user to its last. */
+interface Generation<T> {
+  readonly abort: AbortController
+  readonly opening: Promise<T>
+  references: number
+  opened: { readonly value: T } | undefined
+  closing: Promise<void> | undefined
+}
+
+/**
+ * Opens the resource once for all its users, and closes it after the last one. After a failed open the next request
+ * tries again. A caller that stops waiting does not affect the others; when all have stopped, the open itself is
+ * aborted. The resource is opened again only after its earlier life has ended.
+ */
+export class SharedResource<T> {
+  readonly #kind: ResourceKind<T>
+  readonly #live = new Set<Generation<T>>()
+  #current: Generation<T> | undefined
+  #before: Promise<unknown> = Promise.resolve()
+
+  constructor(kind: ResourceKind<T>) {
+    this.#kind = kind
+  }
+
+  /** True if the resource is closed and has no users. */
+  get idle(): boolean {
+    return this.#live.size === 0
+  }
+
+  /** @throws CANCELLED, and every error of `open` */
+  async acquire(o: Cancellable): Promise<Reference<T>> {
+    if (o.signal?.aborted === true) throw cancelled(o.signal)
+    this.#replaceEnded()
+    const generation = (this.#current ??= this.#begin())
+    generation.references++
+    try {
+      const value = await settledOrAborted(generation.opening, o.signal)
+      if (generation.closing !== undefined)
+        throw new MandateError('CLOSED', 'closed while opening', { what: 'backend' })
+      return this.#reference(generation, value)
+    } catch (error) {
+      void this.#release(generation, {})
+      throw error
+    }
+  }
+
+  /** A value that ended by itself may still have users. The next request does not wait until they give it up. */
+  #replaceEnded(): void {
+    const opened = this.#current?.opened
+    const ended = opened && this.#kind.ended?.(opened.value)
+    if (ended === undefined) return
+    this.#current = undefined
+    this.#before = Promise.all([this.#before, ended])
+  }
+
+  /** Resolves when the lives that have no more users have ended. */
+  async settled(): Promise<void> {
+    await Promise.all([...this.#live].flatMap(({ closing }) => closing ?? []))
+  }
+
+  /** Closes the resource although it may have users. */
+  async shutDown(): Promise<void> {
+    await Promise.all([...this.#live].map((generation) => this.#end(generation, {})))
+  }
+
+  #reference(generation: Generation<T>, value: T): Reference<T> {
+    let released: Promise<void> | undefined
+    return { value, release: (o = {}) => (released ??= this.#release(generation, o)) }
+  }
+
+  #begin(): Generation<T> {
+    const abort = new AbortController()
+    const opening = this.#before.then(async () => {
+      if (abort.signal.aborted) throw cancelled(abort.signal)
+      const value = await this.#kind.open({ signal: abort.signal })
+      generation.opened = { value }
+      return value
+    })
+    const generation: Generation<T> = { abort, opening, references: 0, opened: undefined, closing: undefined }
+    this.#live.add(generation)
+    opening.catch(() => {
+      if (this.#current === generation) this.#current = undefined
+    })
+    return generation
+  }
+
+  #release(generation: Generation<T>, o: Cancellable): Promise<void> {
+    generation.references--
+    if (generation.references > 0) return Promise.resolve()
+    return this.#end(generation, o)
+  }
+
+  #end(generation: Generation<T>, o: Cancellable): Promise<void> {
+    if (generation.closing !== undefined) return generation.closing
+    this.#replaceEnded()
+    const wasCurrent = this.#current === generation
+    if (wasCurrent) this.#current = undefined
+    if (generation.opened === undefined) generation.abort.abort()
+    generation.closing = this.#close(generation, o).finally(() => this.#live.delete(generation))
+    if (wasCurrent) this.#before = Promise.all([this.#before, generation.closing])
+    return generation.closing
+  }
+
+  async #close(generation: Generation<T>, o: Cancellable): Promise<void> {
+    let value: T
+    try {
+      value = await generation.opening
+    } catch {
+      return
+    }
+    try {
+      await this.#kind.close(value, o)
+    } catch (error) {
+      this.#kind.closeFailed(error)
+    }
+  }
+}

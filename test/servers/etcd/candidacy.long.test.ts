@@ -1,0 +1,71 @@
+/** Events during a request, on a slow connection to a real server. */
+import { expect, it, onTestFinished } from 'vitest'
+import type { Candidacy, CandidacyEvents, Session } from '../../../src/contract/backend.ts'
+import { etcd } from '../../../src/backends/etcd.ts'
+import { eventually } from '../../integration/loopback.ts'
+import { EtcdEnsemble } from '../etcd.ts'
+import { FaultProxy } from '../proxy.ts'
+
+async function slowSession() {
+  const servers = await EtcdEnsemble.start({ folder: 'memory' })
+  onTestFinished(() => servers.close())
+  const proxy = await FaultProxy.to(servers.addresses[0] ?? '')
+  onTestFinished(() => proxy.close())
+  const backend = etcd({ endpoints: [proxy.address], ttlMs: 5000, onBackgroundFailure: () => undefined })
+  onTestFinished(() => backend.close())
+  const { session } = await backend.share({ candidateId: 'a' }, {})
+  return { servers, proxy, session }
+}
+
+function enter(session: Session, election = 'x'): { readonly candidacy: Candidacy; readonly told: string[] } {
+  const told: string[] = []
+  const on: CandidacyEvents = {
+    waiting: () => told.push('waiting'),
+    won: ({ token }) => told.push(`won ${token}`),
+    renewed: () => undefined,
+    ended: ({ reason }) => told.push(`ended: ${reason}`),
+  }
+  const request = { election, exclusivity: 'time', priority: 0, metadata: {} } as const
+  return { candidacy: session.enter(request, on), told }
+}
+
+const keysOf = async (servers: EtcdEnsemble): Promise<number> =>
+  (await servers.etcdctl('get', '--prefix', 'x/', '--keys-only')).split('\n').filter((line) => line !== '')
+    .length
+
+it('a candidate that leaves during its request and enters again at once keeps its new win', async () => {
+  const { servers, proxy, session } = await slowSession()
+  proxy.blackHole('down')
+  const first = enter(session)
+  await eventually('the key of the first', async () => ((await keysOf(servers)) === 1 ? true : undefined))
+  expect(await first.candidacy.leave({ signal: AbortSignal.abort() })).toBe('unknown')
+  const second = enter(session)
+  await proxy.heal()
+  proxy.delay(300, 'down')
+  await eventually('the second to win', () => second.told.find((each) => each.startsWith('won')))
+  // This request follows everything that the first candidacy has sent on the same connection.
+  for (const turn of ['1', '2']) expect(await second.candidacy.proclaim({ turn }, {})).toBe('done')
+  expect([first.told, second.told]).toEqual([[], [expect.stringMatching(/^won \d+$/)]])
+  expect(await keysOf(servers)).toBe(1)
+})
+
+it('an abandoned request that takes effect late does not hold the election', async () => {
+  const { servers, proxy, session } = await slowSession()
+  // The request is held on its way to the server, and delivered after the candidate has given up.
+  proxy.blackHole()
+  const ghost = enter(session)
+  await eventually(
+    'the request to be on its way',
+    () => proxy.isHolding((piece) => piece.includes('x/')) || undefined,
+  )
+  expect(await ghost.candidacy.leave({})).toBe('unknown')
+  await proxy.heal()
+  // This request follows it on the same connection.
+  const next = enter(session, 'y')
+  await eventually('the next to win', () => next.told.find((each) => each.startsWith('won')))
+  expect(await next.candidacy.leave({})).toBe('left')
+  await eventually('an election that nobody holds', async () =>
+    (await keysOf(servers)) === 0 ? true : undefined,
+  )
+  expect(ghost.told.filter((each) => each.startsWith('won'))).toEqual([])
+})

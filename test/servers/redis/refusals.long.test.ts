@@ -1,0 +1,126 @@
+/** The errors for Redis' refusals. */
+import { afterEach, expect, it } from 'vitest'
+import type { Backend, BackgroundFailure } from '../../../src/contract/backend.ts'
+import { redis } from '../../../src/backends/redis.ts'
+import { createElection } from '../../../src/election/election.ts'
+import { eventually } from '../../integration/loopback.ts'
+import { RedisServer } from '../redis.ts'
+
+const open: { close(): Promise<unknown> }[] = []
+afterEach(async () => {
+  for (const each of open.splice(0).toReversed()) await each.close()
+})
+
+async function serverWith(...options: string[]): Promise<RedisServer> {
+  const server = await RedisServer.start(options)
+  open.push(server)
+  return server
+}
+
+const failures: BackgroundFailure[] = []
+
+function backendAt(database: string, leaseMs?: number): Backend {
+  failures.length = 0
+  const backend = redis({ database, leaseMs, onBackgroundFailure: (failure) => failures.push(failure) })
+  open.push(backend)
+  return backend
+}
+
+const campaignAt = (database: string) =>
+  createElection({ name: 'billing', backend: backendAt(database), candidate: { id: 'a' } }).campaign()
+
+const told = async (text: RegExp): Promise<void> => {
+  await eventually(String(text), () => failures.some(({ error }) => text.test(String(error))) || undefined)
+}
+
+it('names the missing rights of a user, and needs no others', async () => {
+  const server = await serverWith()
+  const refused = `redis://poor:secret@${server.address}`
+  await server.operator.call(
+    'ACL',
+    'SETUSER',
+    'poor',
+    'on',
+    '>secret',
+    '~*',
+    '+@connection',
+    '+info',
+    '+eval',
+  )
+  const error = await campaignAt(refused).catch((reason: unknown) => reason)
+  expect(error).toMatchObject({ code: 'FORBIDDEN' })
+  const rights = /`(.*)`/.exec((error as Error).message)?.[1]?.split(' ') ?? []
+  expect(rights).toContain('+eval')
+  await server.operator.call('ACL', 'SETUSER', 'enough', 'on', '>secret', ...rights)
+  await expect(campaignAt(`redis://enough:secret@${server.address}`)).resolves.toBeDefined()
+})
+
+it.each([
+  ['a wrong password', 'redis://:wrong@'],
+  ['no password', 'redis://'],
+])('refuses %s with UNAUTHORIZED', async (_, login) => {
+  const server = await serverWith()
+  await server.operator.config('SET', 'requirepass', 'right')
+  await expect(campaignAt(`${login}${server.address}`)).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
+})
+
+it('reports a replica, which elects no leader', async () => {
+  const master = await serverWith()
+  const replica = await RedisServer.replicaOf(master.address)
+  open.push(replica)
+  await expect(campaignAt(replica.url)).rejects.toThrow(/this server is a replica/)
+})
+
+it('reports that a node of a cluster needs another client', async () => {
+  const flags = ['--cluster-enabled', 'yes', '--cluster-require-full-coverage', 'no']
+  const [node, other] = [await serverWith(...flags), await serverWith(...flags)]
+  const slot = await node.operator.cluster('KEYSLOT', '{mandate}')
+  await other.operator.cluster('ADDSLOTS', slot)
+  await node.operator.cluster('ADDSLOTS', slot === 0 ? 1 : 0)
+  await node.operator.cluster('MEET', ...(other.address.split(':') as [string, string]), other.bus)
+  await node.process.until('in the cluster', async () => {
+    const answer = await node.operator.get('{mandate}').catch(String)
+    return String(answer).includes('MOVED')
+  })
+  await expect(campaignAt(node.url)).rejects.toThrow(/MOVED.*Cluster/)
+})
+
+it('warns of a policy that drops elections, and works with a full memory', async () => {
+  const server = await serverWith('--maxmemory', '3mb', '--maxmemory-policy', 'allkeys-lru')
+  const leaseMs = 500
+  const election = createElection({
+    name: 'billing',
+    backend: backendAt(server.url, leaseMs),
+    candidate: { id: 'a' },
+  })
+  const leadership = await election.campaign()
+  await told(/maxmemory-policy is allkeys-lru/)
+  await server.operator.config('SET', 'maxmemory-policy', 'noeviction')
+  const fill = async (): Promise<void> => {
+    for (let key = 0; ; key++) await server.operator.set(`filler:${key}`, 'x'.repeat(10_000))
+  }
+  await expect(fill()).rejects.toThrow(/OOM/)
+  await new Promise((resolve) => setTimeout(resolve, 3 * leaseMs))
+  expect(leadership.isValid()).toBe(true)
+  await leadership.resign()
+  await expect(election.campaign()).resolves.toBeDefined()
+  await server.operator.config('SET', 'maxmemory', '1mb')
+  const newcomer = createElection({ name: 'mail', backend: backendAt(server.url, leaseMs) })
+  await expect(newcomer.campaign()).resolves.toBeDefined()
+})
+
+it('says once why nobody wins after the start of the server', async () => {
+  const server = await serverWith()
+  const backend = backendAt(server.url, 600_000)
+  for (const name of ['billing', 'mail'])
+    createElection({ name, backend })
+      .campaign()
+      .catch(() => undefined)
+  await told(/was just started or replaced, and may have lost a leader: nobody wins for \d+ s/)
+  expect(failures).toHaveLength(1)
+})
+
+it('names Sentinel if the URL leads to one', async () => {
+  const { url } = await serverWith('--sentinel')
+  await expect(campaignAt(url)).rejects.toThrow('this server is a sentinel')
+})

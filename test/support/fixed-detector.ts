@@ -1,0 +1,6 @@
+import type { Detector } from '../../src/protocols/detector/detector.ts'
+
+/** Always waits for the same time, so that time must fit the worst conditions. */
+export function fixedDetector(silenceMs: number): Detector {
+  return { silenceMs, heard: () => undefined, resumed: () => undefined, reset: () => undefined }
+}
