@@ -30,7 +30,13 @@ function LastHour(picture: Picture) {
   return (
     <figure>
       <TimeLine
-        {...{ peers: rows, spans, marks: [], nowMs: spanMs, fromMs: 0, toMs: spanMs, tickMs: tick.ms }}
+        peers={rows}
+        spans={spans}
+        marks={[]}
+        nowMs={spanMs}
+        fromMs={0}
+        toMs={spanMs}
+        tickMs={tick.ms}
       />
       <figcaption>{`The leaders since ${start} UTC, with a line every ${tick.name}`}</figcaption>
     </figure>

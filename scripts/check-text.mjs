@@ -23,6 +23,11 @@ const FORBIDDEN = [
     where: CODE_FILE,
     why: 'it hides errors nobody looked at',
   },
+  {
+    pattern: /\.\.\.\{/,
+    where: CODE_FILE,
+    why: 'spreading a literal switches off the check for excess properties',
+  },
   { pattern: new RegExp(`^(<{7}|>{7}) `, 'm'), where: TEXT_FILE, why: 'a merge was left unfinished' },
 ]
 

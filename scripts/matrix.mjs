@@ -170,12 +170,11 @@ async function withPlugAndPlay() {
   writeFileSync(join(path, 'yarn.lock'), '')
   const registry = await run(root, 'npm', ['config', 'get', 'registry'])
   const env = {
-    ...{ YARN_NPM_REGISTRY_SERVER: registry, YARN_UNSAFE_HTTP_WHITELIST: new URL(registry).hostname },
-    ...{
-      YARN_GLOBAL_FOLDER: join(path, 'global'),
-      YARN_ENABLE_TELEMETRY: '0',
-      YARN_NPM_MINIMAL_AGE_GATE: '0',
-    },
+    YARN_NPM_REGISTRY_SERVER: registry,
+    YARN_UNSAFE_HTTP_WHITELIST: new URL(registry).hostname,
+    YARN_GLOBAL_FOLDER: join(path, 'global'),
+    YARN_ENABLE_TELEMETRY: '0',
+    YARN_NPM_MINIMAL_AGE_GATE: '0',
   }
   const yarn = (...args) => run(path, process.execPath, [tool('yarn4/bin/yarn.js'), ...args], env)
   await yarn('add', `mandate@file:${tarball}`)

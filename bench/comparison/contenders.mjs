@@ -62,14 +62,27 @@ const timed = (leaseMs) => ({ heartbeatMs: null, electionTimeoutMs: null, leaseM
 
 function peerRow(label, peer, signal, timing, trialsMax, perTrialMs, run = runCandidates) {
   return {
-    ...{ label, backend: peer, kind: 'library', peers: 3, exclusivity: 'time', signal, timing, hint: 'on' },
-    ...{ goal: { p50: null, p99: null, mean: null, falseElections: null }, quietMs: null },
-    ...{ trials: trialsMax, trialsMax, perTrialMs, run },
+    label,
+    backend: peer,
+    kind: 'library',
+    peers: 3,
+    exclusivity: 'time',
+    signal,
+    timing,
+    hint: 'on',
+    goal: { p50: null, p99: null, mean: null, falseElections: null },
+    quietMs: null,
+    trials: trialsMax,
+    trialsMax,
+    perTrialMs,
+    run,
   }
 }
 
 const etcdTiming = (heartbeatMs, electionMs) => ({
-  ...{ heartbeatMs, electionTimeoutMs: [electionMs, 2 * electionMs], leaseMs: null },
+  heartbeatMs,
+  electionTimeoutMs: [electionMs, 2 * electionMs],
+  leaseMs: null,
   ...noClocks,
 })
 
@@ -231,25 +244,38 @@ function rowOf(row, samples, loads, ledRaft = 0) {
   const { label, backend, kind, peers: count, exclusivity, signal, timing, trials, goal } = row
   const missed = samples.length < trials ? [`${trials - samples.length} trials without a successor`] : []
   return {
-    ...{ label, backend, kind, peers: count, exclusivity, signal, timing, trials, completed: samples.length },
+    label,
+    backend,
+    kind,
+    peers: count,
+    exclusivity,
+    signal,
+    timing,
+    trials,
+    completed: samples.length,
     victimLedRaft: Math.min(ledRaft, samples.length),
     victimRssMiB: distribution(samples.map((each) => each.rssMiB).filter((mib) => mib !== null)).p50,
-    ...{
-      failoverMs,
-      rawMs,
-      overlapMs: null,
-      fsyncMs: null,
-      tokenRegressions: null,
-      falseElections: null,
-      quietMs: null,
-      goal,
-    },
-    ...{ hint: 'on', leaderships: samples.length, electedMs: null, falseTakeovers: null, voided: 0 },
+    failoverMs,
+    rawMs,
+    overlapMs: null,
+    fsyncMs: null,
+    tokenRegressions: null,
+    falseElections: null,
+    quietMs: null,
+    goal,
+    hint: 'on',
+    leaderships: samples.length,
+    electedMs: null,
+    falseTakeovers: null,
+    voided: 0,
     failoverMsByVictim:
       ledRaft > 0
         ? { ledRaft: failoverMs, didNotLeadRaft: none }
         : { ledRaft: none, didNotLeadRaft: failoverMs },
-    ...{ loadAverage: loads, met: missed.length === 0, missed, unjudged: [] },
+    loadAverage: loads,
+    met: missed.length === 0,
+    missed,
+    unjudged: [],
   }
 }
 

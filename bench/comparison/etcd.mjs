@@ -18,11 +18,17 @@ export async function startEtcd({ heartbeatMs = 100, electionMs = 1000, hear = (
 
   function start(id, state) {
     const flags = {
-      ...{ name: id, 'data-dir': join(folder, id), 'initial-cluster-state': state },
-      ...{ 'listen-client-urls': clientUrl(id), 'advertise-client-urls': clientUrl(id) },
-      ...{ 'listen-peer-urls': peerUrl(id), 'initial-advertise-peer-urls': peerUrl(id) },
+      name: id,
+      'data-dir': join(folder, id),
+      'initial-cluster-state': state,
+      'listen-client-urls': clientUrl(id),
+      'advertise-client-urls': clientUrl(id),
+      'listen-peer-urls': peerUrl(id),
+      'initial-advertise-peer-urls': peerUrl(id),
       'initial-cluster': ids.map((each) => `${each}=${peerUrl(each)}`).join(','),
-      ...{ 'heartbeat-interval': heartbeatMs, 'election-timeout': electionMs, logger: 'zap' },
+      'heartbeat-interval': heartbeatMs,
+      'election-timeout': electionMs,
+      logger: 'zap',
     }
     const args = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, String(value)])
     const child = spawn(programs.etcd, args, { stdio: ['ignore', 'ignore', 'pipe'] })

@@ -279,7 +279,9 @@ for (const system of asked) {
     say('\n')
     loads.push(load())
     rows.push({
-      ...{ label: system.label, fault, trials: samples.length },
+      label: system.label,
+      fault,
+      trials: samples.length,
       overlapMs: distribution(samples.map((each) => each.overlapMs)),
       takeoverMs: distribution(samples.map((each) => each.takeoverMs)),
     })

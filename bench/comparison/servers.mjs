@@ -67,9 +67,13 @@ async function etcd() {
   const [client, peer] = await freePorts(2)
   const urls = { client: `http://127.0.0.1:${client}`, peer: `http://127.0.0.1:${peer}` }
   const flags = {
-    ...{ name: 'a', 'data-dir': folder, 'initial-cluster': `a=${urls.peer}` },
-    ...{ 'listen-client-urls': urls.client, 'advertise-client-urls': urls.client },
-    ...{ 'listen-peer-urls': urls.peer, 'initial-advertise-peer-urls': urls.peer },
+    name: 'a',
+    'data-dir': folder,
+    'initial-cluster': `a=${urls.peer}`,
+    'listen-client-urls': urls.client,
+    'advertise-client-urls': urls.client,
+    'listen-peer-urls': urls.peer,
+    'initial-advertise-peer-urls': urls.peer,
   }
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
   const ready = async () => (await (await fetch(`${urls.client}/health`)).json()).health === 'true'

@@ -95,7 +95,10 @@ export async function measureGrants({ ms, concurrencies, settleMs }) {
         const { grants, wallMs } = await answer(cluster, id, 'grants', 'granted', { concurrency, ms })
         const total = [...fsyncs.values()].reduce((a, b) => a + b, 0)
         results.push({
-          ...{ where, concurrency, grants, perSecond: (grants * 1000) / wallMs },
+          where,
+          concurrency,
+          grants,
+          perSecond: (grants * 1000) / wallMs,
           // One fsync may carry many grants; each grant is in the logs of all peers.
           fsyncsPerGrant: { raftLeader: (fsyncs.get(leader) ?? 0) / grants, allPeers: total / grants },
         })

@@ -65,7 +65,9 @@ export async function measureImport({ runs }) {
     const emptyMs = median(samples.empty)
     const importMs = median(samples.importing)
     return {
-      ...{ emptyMs, importMs, importOverEmptyMs: importMs - emptyMs },
+      emptyMs,
+      importMs,
+      importOverEmptyMs: importMs - emptyMs,
       importRaftOverEmptyMs: median(samples.withRaft) - emptyMs,
       importRuns: runs,
       ...modules,

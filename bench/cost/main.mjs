@@ -48,7 +48,8 @@ async function step(what, measure) {
 say(`about ${values.quick ? '8 s' : '5 min'}, longer on a busy machine`)
 const result = {
   ...heading('bench:cost'),
-  ...{ machine: machine(), at },
+  machine: machine(),
+  at,
   ...(await step('isValid()', () => measureValidity(size.rounds))),
   ...(await step("import 'mandate'", () => measureImport({ runs: size.runs }))),
   ...(await step('idle peers', () => measureIdle({ ...size, ms: size.idleMs }))),

@@ -178,8 +178,19 @@ const extraElections = adaptive.falseElections - fixed.falseElections
 const met = reduction >= goal.reduction && extraElections <= goal.extraElections
 const result = {
   ...heading('bench:detection'),
-  ...{ wallMs: now() - begun, seed, timing, trials, hours, followerStallMs, rows, detectors },
-  ...{ reduction, electedReduction, extraElections, goal, met },
+  wallMs: now() - begun,
+  seed,
+  timing,
+  trials,
+  hours,
+  followerStallMs,
+  rows,
+  detectors,
+  reduction,
+  electedReduction,
+  extraElections,
+  goal,
+  met,
 }
 if (values.json) process.stdout.write(`${JSON.stringify(result)}\n`)
 else process.stdout.write(`${tables()}\n`)

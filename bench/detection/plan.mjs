@@ -3,8 +3,15 @@ const peers = ['p1', 'p2', 'p3']
 
 /** One way, in ms. */
 const quality = {
-  ...{ minMs: 0.35, maxMs: 0.65, loss: 0, drop: 0, duplicate: 0, reorder: 0 },
-  ...{ spike: 0, spikeMs: 0, faulty: false },
+  minMs: 0.35,
+  maxMs: 0.65,
+  loss: 0,
+  drop: 0,
+  duplicate: 0,
+  reorder: 0,
+  spike: 0,
+  spikeMs: 0,
+  faulty: false,
 }
 
 export function detectionPlan({ seed, timing, tuning, simulatedMs, actions = [] }) {

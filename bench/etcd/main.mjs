@@ -138,12 +138,10 @@ try {
   ]
   result = {
     ...heading('bench:etcd'),
-    ...{
-      machine: machine(),
-      at: Date.now(),
-      wallMs: performance.now() - started,
-      loadAverage: [...loads, load()],
-    },
+    machine: machine(),
+    at: Date.now(),
+    wallMs: performance.now() - started,
+    loadAverage: [...loads, load()],
     graceful: {
       mandate: { ...ours, rawMs: gracefulMs.mandate },
       etcdctl: { ...theirs, rawMs: gracefulMs.etcdctl },
@@ -153,7 +151,9 @@ try {
       takeoverMs: distribution(rawMs),
       rawMs,
     })),
-    ...{ traffic, missed, met: missed.length === 0 },
+    traffic,
+    missed,
+    met: missed.length === 0,
   }
 } finally {
   etcd.close()

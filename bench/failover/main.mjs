@@ -18,9 +18,17 @@ const usage = `npm run --silent bench:failover -- [options]
   --list          the rows, and how long each takes`
 
 const options = {
-  ...{ only: { type: 'string', multiple: true }, trials: { type: 'string' }, quiet: { type: 'string' } },
-  ...{ raw: { type: 'string' }, json: flag(), markdown: flag(), quick: flag(), check: flag(), list: flag() },
-  ...{ 'peers-too': flag(), help: flag() },
+  only: { type: 'string', multiple: true },
+  trials: { type: 'string' },
+  quiet: { type: 'string' },
+  raw: { type: 'string' },
+  json: flag(),
+  markdown: flag(),
+  quick: flag(),
+  check: flag(),
+  list: flag(),
+  'peers-too': flag(),
+  help: flag(),
 }
 
 function flag() {

@@ -21,19 +21,20 @@ function row(label, exclusivity, timing, signal, more = {}) {
   const { goal: wanted = goal(), ...rest } = more
   const trials = wanted.p99 === null ? trialsWithoutGoal : trialsForP99
   return {
-    ...{
-      label,
-      backend: 'raft',
-      kind: 'library',
-      peers: 3,
-      exclusivity,
-      signal,
-      timing,
-      hint: 'on',
-      graceMs: null,
-      clusters: 1,
-    },
-    ...{ goal: wanted, trials, quietMs: null, victim: 'leader' },
+    label,
+    backend: 'raft',
+    kind: 'library',
+    peers: 3,
+    exclusivity,
+    signal,
+    timing,
+    hint: 'on',
+    graceMs: null,
+    clusters: 1,
+    goal: wanted,
+    trials,
+    quietMs: null,
+    victim: 'leader',
     ...rest,
   }
 }
@@ -56,7 +57,9 @@ export const rows = [
     row(`${backend}, SIGKILL, token, fast`, 'token', fast, 'SIGKILL', { backend, goal: goal(30) }),
     row(`${backend}, SIGKILL, time, fast`, 'time', fast, 'SIGKILL', { backend, goal: goal(200), ...two }),
     row(`${backend}, SIGKILL, time, default`, 'time', standard, 'SIGKILL', {
-      ...{ backend, goal: goal(1050), clusters: 3 },
+      backend,
+      goal: goal(1050),
+      clusters: 3,
     }),
     row(`${backend}, resign, token, fast`, 'token', fast, 'resign', { backend }),
   ]),

@@ -187,7 +187,15 @@ function judged(row, { samples, voided, quiet, records, loads }) {
   const spans = spansOf(records)
   const { label, backend, kind, peers, exclusivity, signal: how, timing, trials, goal } = row
   const measured = {
-    ...{ label, backend, kind, peers, exclusivity, signal: how, timing, trials, completed: samples.length },
+    label,
+    backend,
+    kind,
+    peers,
+    exclusivity,
+    signal: how,
+    timing,
+    trials,
+    completed: samples.length,
     victimLedRaft: samples.filter(({ ledRaft }) => ledRaft).length,
     victimRssMiB: distribution(samples.map((each) => each.rssMiB).filter((mib) => mib !== null)).p50,
     failoverMs,

@@ -4,7 +4,10 @@ import { findServer } from '../../scripts/servers.mjs'
 
 /** What is started here and comes with no package of ours: from PATH, or where `npm run servers` put it. */
 export const programs = {
-  ...{ etcd: 'etcd', etcdctl: 'etcdctl', consul: 'consul', java: 'java' },
+  etcd: 'etcd',
+  etcdctl: 'etcdctl',
+  consul: 'consul',
+  java: 'java',
   ...pick(findServer('etcd')?.programs, ['etcd', 'etcdctl']),
 }
 

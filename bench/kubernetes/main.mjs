@@ -172,7 +172,9 @@ try {
       fast: described(fastMs),
     },
     requestsPerMinute: { mandate: perMinute.mandate, clientGo: perMinute['client-go'] },
-    ...{ clients, missed, met: missed.length === 0 },
+    clients,
+    missed,
+    met: missed.length === 0,
   }
 } finally {
   server.close()

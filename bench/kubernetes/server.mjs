@@ -18,16 +18,25 @@ export async function startKubernetes({ programs }) {
   const peerUrl = `http://127.0.0.1:${peer}`
   const flags = {
     etcd: {
-      ...{ 'data-dir': join(folder, 'etcd'), 'listen-client-urls': etcd, 'advertise-client-urls': etcd },
-      ...{ 'listen-peer-urls': peerUrl, 'initial-advertise-peer-urls': peerUrl },
-      ...{ 'initial-cluster': `default=${peerUrl}`, 'log-level': 'error' },
+      'data-dir': join(folder, 'etcd'),
+      'listen-client-urls': etcd,
+      'advertise-client-urls': etcd,
+      'listen-peer-urls': peerUrl,
+      'initial-advertise-peer-urls': peerUrl,
+      'initial-cluster': `default=${peerUrl}`,
+      'log-level': 'error',
     },
     'kube-apiserver': {
-      ...{ 'etcd-servers': etcd, 'cert-dir': join(folder, 'certs'), 'secure-port': port },
-      ...{ 'bind-address': '127.0.0.1', 'token-auth-file': join(folder, 'tokens.csv') },
+      'etcd-servers': etcd,
+      'cert-dir': join(folder, 'certs'),
+      'secure-port': port,
+      'bind-address': '127.0.0.1',
+      'token-auth-file': join(folder, 'tokens.csv'),
       'service-account-issuer': 'https://kubernetes.default.svc',
-      ...{ 'service-account-key-file': publicKey, 'service-account-signing-key-file': key },
-      ...{ 'authorization-mode': 'RBAC', 'service-cluster-ip-range': '10.0.0.0/24' },
+      'service-account-key-file': publicKey,
+      'service-account-signing-key-file': key,
+      'authorization-mode': 'RBAC',
+      'service-cluster-ip-range': '10.0.0.0/24',
       'disable-admission-plugins': 'ServiceAccount',
     },
   }

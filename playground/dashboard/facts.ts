@@ -25,7 +25,9 @@ export function peersOf({
   return peers.map(({ id, role, reachable, term, appliedIndex }) => {
     const last = Number(appliedIndex)
     return {
-      ...{ id, role, clockRate: 1 },
+      id,
+      role,
+      clockRate: 1,
       round: term === null ? '' : `term ${term}`,
       life: reachable ? 'running' : 'silent',
       log: appliedIndex === null ? null : { last, committed: last },
@@ -34,7 +36,9 @@ export function peersOf({
           ? null
           : {
               token: token.length > TOKEN_MAX ? `…${token.slice(-TOKEN_MAX - 2)}` : `token ${token}`,
-              ...{ colour: Math.max(0, rowsOf(leaderships).indexOf(id)), rest: 1, isHeld: reachable },
+              colour: Math.max(0, rowsOf(leaderships).indexOf(id)),
+              rest: 1,
+              isHeld: reachable,
             },
     }
   })
@@ -61,8 +65,11 @@ export function lastHourOf({ at, leaderships }: Pick<Picture, 'at' | 'leadership
     .map((each) => ({ each, row: rows.indexOf(nameOf(each)) }))
     .filter(({ row }) => row !== -1)
     .map(({ each: { fromMs, toMs }, row }) => ({
-      ...{ peer: row, kind: 'leads' as const, colour: row },
-      ...{ fromMs: Math.max(0, fromMs - startMs), toMs: (toMs ?? at) - startMs },
+      peer: row,
+      kind: 'leads' as const,
+      colour: row,
+      fromMs: Math.max(0, fromMs - startMs),
+      toMs: (toMs ?? at) - startMs,
     }))
   const tick = TICKS.find(({ ms }) => spanMs <= ms * TICKS_MAX) ?? TICKS[2]
   return { startMs, spanMs, tick, rows, spans }

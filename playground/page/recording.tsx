@@ -70,7 +70,12 @@ function RecordingStage({ run }: { readonly run: RecordedRun }) {
           cuts={run.cuts()}
         />
         <TimeLine
-          {...{ peers: processes, spans, nowMs, fromMs, toMs: endMs, marks: [] }}
+          peers={processes}
+          spans={spans}
+          nowMs={nowMs}
+          fromMs={fromMs}
+          toMs={endMs}
+          marks={[]}
           onSeek={(ms) => run.seek(ms)}
         />
       </figure>

@@ -7,7 +7,10 @@ import type { Step } from '../run/story.ts'
 // ---- faults -------------------------------------------------------------------------------------------------------------
 
 export const crash = (at: number, process: string, backAfterMs: number | null = null): CoreAction => ({
-  ...{ at, type: 'crash', process, backAfterMs },
+  at,
+  type: 'crash',
+  process,
+  backAfterMs,
 })
 
 export const split = (
@@ -16,13 +19,17 @@ export const split = (
   others: readonly string[],
   forMs: number,
 ): CoreAction => ({
-  ...{ at, type: 'cut', forMs },
+  at,
+  type: 'cut',
+  forMs,
   ways: some.flatMap((one) => others.flatMap((other) => [[one, other] as const, [other, one] as const])),
 })
 
 /** Messages take a tenth of the shortest time that a peer waits for a leader. */
 export const slow: CoreAction = {
-  ...{ at: 2000, type: 'weather', forMs: 1e9 },
+  at: 2000,
+  type: 'weather',
+  forMs: 1e9,
   quality: { minMs: 40, maxMs: 56, drop: 0, duplicate: 0, late: 0, lateMs: 0 },
 }
 

@@ -4,7 +4,10 @@ import { createScenario, withCuts, withDeed, type Deed } from './scenario.ts'
 
 const picture = ({ lanes, nowMs }: Player) =>
   lanes.map(({ run, history }) => ({
-    ...{ nowMs, peers: run.peers(), messages: run.messages(), resource: run.resourceFacts() },
+    nowMs,
+    peers: run.peers(),
+    messages: run.messages(),
+    resource: run.resourceFacts(),
     spans: history.spans.filter(({ fromMs }) => fromMs <= nowMs).map(({ toMs: _, ...span }) => span),
   }))
 

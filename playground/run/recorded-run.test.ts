@@ -4,7 +4,10 @@ import { RecordedRun } from './recorded-run.ts'
 
 const vote = { kind: 'raft', message: { type: 'vote', term: 2 } }
 const recording: Recording = {
-  ...{ recording: 1, protocol: 'raft', seed: '7', fromMs: 1000 },
+  recording: 1,
+  protocol: 'raft',
+  seed: '7',
+  fromMs: 1000,
   finding: { claim: 'exclusivity', message: 'two lead', atMs: 6000 },
   actions: [{ atMs: 3000, actor: 'n1', text: 'pause' }],
   processes: ['n1', 'n2'],

@@ -84,7 +84,11 @@ export class RecordedRun extends Playback {
       const colour = leaderships.findLastIndex((one) => one.process === process && this.#isNow(one))
       const lease = leaderships[colour]
       return {
-        ...{ id, role: standing?.role ?? '', round: standing?.round ?? '', log: null, clockRate: 1 },
+        id,
+        role: standing?.role ?? '',
+        round: standing?.round ?? '',
+        log: null,
+        clockRate: 1,
         life: lives.find((one) => one.process === process && this.#isNow(one))?.is ?? 'running',
         lease: lease === undefined ? null : { token: `token ${lease.token}`, colour, rest: 1, isHeld: true },
       }

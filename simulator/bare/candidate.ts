@@ -109,7 +109,12 @@ export class BareCandidate {
       throw error
     }
     const options: ProtocolOptions = {
-      ...{ voters, timing, tokenBase: 0n, self, candidateId: this.id, leaseMs: this.#first.leaseMs },
+      voters,
+      timing,
+      tokenBase: 0n,
+      self,
+      candidateId: this.id,
+      leaseMs: this.#first.leaseMs,
       env: { clock: withBothNames(clock), random: chance, report },
       soon: (task) => this.#world.soon(task),
     }
@@ -191,7 +196,10 @@ export class BareCandidate {
     const life = this.#life
     if (life === null || token === null || standing.leadership !== null || !life.isSupported) return
     const leadership: Leadership = {
-      ...{ plan, session: life.session.protocol.key, token, first: token },
+      plan,
+      session: life.session.protocol.key,
+      token,
+      first: token,
       isValid: () => standing.leadership === leadership && life.isSupported,
       remainingMs: () => (standing.leadership === leadership ? life.remainingMs : 0),
     }

@@ -35,11 +35,19 @@ export class BareProcess<W extends Words> implements Running<W> {
     const { id, chance, disk } = machine
     const { plan, scheduler } = world
     const clock = new ProcessClock({
-      ...{ scheduler, machine: machine.clock, process: incarnation, chance },
-      ...{ onClockStep: 'lose', lateMs: 0 },
+      scheduler,
+      machine: machine.clock,
+      process: incarnation,
+      chance,
+      onClockStep: 'lose',
+      lateMs: 0,
     })
     const options: BarePeerOptions<W> = {
-      ...{ self: id, cluster: world.name, version: '', clock, random: chance },
+      self: id,
+      cluster: world.name,
+      version: '',
+      clock,
+      random: chance,
       peers: Object.fromEntries(plan.peers.map(({ name }) => [name, name])),
       storage: disk.storage(incarnation),
       transport: () => ({
@@ -66,7 +74,10 @@ export class BareProcess<W extends Words> implements Running<W> {
     this.candidates = [...ids].map((candidate) => {
       const plans = own.filter((one) => one.candidate === candidate)
       return new BareCandidate(plans, {
-        ...{ clock, chance, timing: plan.timing, self: id },
+        clock,
+        chance,
+        timing: plan.timing,
+        self: id,
         voters: plan.peers.map(({ name }) => name),
         soon: (task) => world.soon(task),
         open: (session, life) => world.openSession(machine, { options: session, life }),

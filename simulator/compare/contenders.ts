@@ -48,7 +48,9 @@ const modes = ['time', 'token'] as const
 
 export const contenders: readonly Contender[] = [
   {
-    ...{ name: 'raft', quorum: true, exclusivity: modes },
+    name: 'raft',
+    quorum: true,
+    exclusivity: modes,
     play: (act) =>
       act({
         wire: raftWire,
@@ -56,15 +58,21 @@ export const contenders: readonly Contender[] = [
       }),
   },
   {
-    ...{ name: 'paxos', quorum: true, exclusivity: modes },
+    name: 'paxos',
+    quorum: true,
+    exclusivity: modes,
     play: (act) => act(logless(paxosEngine)),
   },
   {
-    ...{ name: 'bully', quorum: true, exclusivity: modes },
+    name: 'bully',
+    quorum: true,
+    exclusivity: modes,
     play: (act) => act(logless(bullyEngine)),
   },
   {
-    ...{ name: 'bully', quorum: false, exclusivity: ['none'] },
+    name: 'bully',
+    quorum: false,
+    exclusivity: ['none'],
     play: (act) => act(logless(classicEngine)),
   },
 ]

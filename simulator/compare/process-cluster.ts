@@ -159,16 +159,25 @@ export class ProcessCluster implements ComparedCluster {
   #spawn(id: string): void {
     const { contender, exclusivity, timing } = this.#options
     const config: ComparedPeerConfig = {
-      ...{ id, engine: contender.name, quorum: contender.quorum, exclusivity, timing },
-      ...{ peers: this.#peers, dataDir: join(this.#peerProcesses.folder, id) },
+      id,
+      engine: contender.name,
+      quorum: contender.quorum,
+      exclusivity,
+      timing,
+      peers: this.#peers,
+      dataDir: join(this.#peerProcesses.folder, id),
     }
     const child = this.#peerProcesses.start<FromComparedPeer>(config, {
       message: (event) => this.#take(process, event),
       exited: (exit) => this.#exited(process, exit),
     })
     const process: Process = {
-      ...{ id, child, state: 'starting', leadsSince: undefined },
-      ...{ traffic: noTraffic, counting: false },
+      id,
+      child,
+      state: 'starting',
+      leadsSince: undefined,
+      traffic: noTraffic,
+      counting: false,
     }
     this.#processes.set(id, process)
   }

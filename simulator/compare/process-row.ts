@@ -27,9 +27,13 @@ export async function processRow(
     const measured = await playSchedule(cluster, schedule, RESTS)
     const overlaps = cluster.overlapsMs()
     return {
-      ...{ engine: contender.name, quorum: contender.quorum, exclusivity },
+      engine: contender.name,
+      quorum: contender.quorum,
+      exclusivity,
       environment: 'processes',
-      ...{ peers, timing, ...measured },
+      peers,
+      timing,
+      ...measured,
       twoBelieversMs: {
         total: overlaps.reduce((all, ms) => all + ms, 0),
         max: Math.max(0, ...overlaps),

@@ -177,7 +177,10 @@ export class SimulatedCluster<ToPeer, FromHolder, ToHolder> implements ComparedC
       },
     }
     const backend = defineBackend<Guarantee>((env) => this.#engine.driver(options, seams, env), {
-      ...{ clock: own, random: this.#random, timing, defaultCandidateId: id },
+      clock: own,
+      random: this.#random,
+      timing,
+      defaultCandidateId: id,
       onBackgroundFailure: () => undefined,
     })
     return backend

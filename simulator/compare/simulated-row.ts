@@ -26,16 +26,25 @@ export function simulatedRow(
   return contender.play(async (engine) => {
     const { peers, timing, seed } = options
     const cluster = new SimulatedCluster(engine, {
-      ...{ peers, timing, exclusivity, seed, stop },
-      ...{ delayMs: DELAY_MS, writeMs: WRITE_MS },
+      peers,
+      timing,
+      exclusivity,
+      seed,
+      stop,
+      delayMs: DELAY_MS,
+      writeMs: WRITE_MS,
     })
     try {
       await cluster.start(...cluster.ids)
       const measured = await playSchedule(cluster, options, RESTS)
       return {
-        ...{ engine: contender.name, quorum: contender.quorum, exclusivity },
+        engine: contender.name,
+        quorum: contender.quorum,
+        exclusivity,
         environment: 'simulator' as const,
-        ...{ peers, timing: cluster.timing, ...measured },
+        peers,
+        timing: cluster.timing,
+        ...measured,
         twoBelieversMs: {
           total: cluster.overlapsMs.reduce((all, ms) => all + ms, 0),
           max: Math.max(0, ...cluster.overlapsMs),

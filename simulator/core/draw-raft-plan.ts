@@ -21,7 +21,10 @@ export function withChanges(plan: CorePlan, chance: Stream, gapMs: number): Core
   const { peers, healAtMs } = plan
   const names = peers.map(({ name }) => name)
   const changeTo = (at: number, voters: readonly string[]): CoreAction => ({
-    ...{ at, type: 'change-voters', process: '@raft', voters },
+    at,
+    type: 'change-voters',
+    process: '@raft',
+    voters,
   })
   const changes = [changeTo(healAtMs, names)]
   for (let at = chance.between(0, 2 * gapMs); at < healAtMs; at += chance.between(0, 2 * gapMs)) {

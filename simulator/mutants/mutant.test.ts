@@ -22,7 +22,11 @@ describe('every planted bug', () => {
 
 describe('a planted bug', () => {
   const mutant: Mutant = {
-    ...{ name: 'example', claim: '', source: '', test: null, file: 'a.ts' },
+    name: 'example',
+    claim: '',
+    source: '',
+    test: null,
+    file: 'a.ts',
     find: 'one\n',
     replace: "$& $' $1\n",
   }

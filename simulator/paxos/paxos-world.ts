@@ -47,8 +47,12 @@ export class PaxosWorld extends LoglessWorld<PaxosRequest, PaxosReply, AcceptorR
   ): Core<PaxosRequest, PaxosReply, AcceptorRecord> {
     const { timing } = this.plan
     const acceptor = createAcceptor({
-      ...{ self, incarnation, startedAt, bounds: timing },
-      ...{ heartbeatMs: timing.heartbeatMs, leaseMs: timing.leaseMs },
+      self,
+      incarnation,
+      startedAt,
+      bounds: timing,
+      heartbeatMs: timing.heartbeatMs,
+      leaseMs: timing.leaseMs,
       recovered: records.at(-1) ?? null,
     })
     const life = { acceptor, startedAt: this.scheduler.now, heardAt: new Map<string, number>() }

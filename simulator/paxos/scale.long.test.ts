@@ -49,7 +49,13 @@ it('holds a hundred thousand elections with one keepalive per heartbeat and one 
     }),
   )
   const proposer = createProposer<number>({
-    ...{ session: 'p', id: 'p', leaseMs: 1_000, heartbeatMs: 100, stepMs: 10, patience: 11, quietMs: 2_000 },
+    session: 'p',
+    id: 'p',
+    leaseMs: 1_000,
+    heartbeatMs: 100,
+    stepMs: 10,
+    patience: 11,
+    quietMs: 2_000,
     configuration: { voters: [...acceptors.keys()] },
   })
   const counted = { requests: 0, replies: 0, wakes: 0, writes: 0, won: 0 }

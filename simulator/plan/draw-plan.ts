@@ -52,7 +52,10 @@ export function drawPlan(seed: string, options: DrawOptions = {}): Plan {
     tuning: tuningOf(),
   }))
   const places = drawPlaces({
-    ...{ seed, processes, faults, timing },
+    seed,
+    processes,
+    faults,
+    timing,
     // In a bully cluster only peers can be candidates, and clients observe.
     clientsStand: protocol !== 'bully',
     chance: new Stream(`${seed} places`),

@@ -140,7 +140,12 @@ class Recorder {
       used.has(at) ? JSON.parse(text) : 0,
     )
     return {
-      ...{ recording: 1, protocol, seed, finding, fromMs, letters },
+      recording: 1,
+      protocol,
+      seed,
+      finding,
+      fromMs,
+      letters,
       actions: actions.filter(({ at }) => at <= finding.atMs).map(lineOfAction),
       processes: this.#names,
       leaderships: leaderships.filter(({ election }) => election === shown),

@@ -92,8 +92,12 @@ function discovering(seams: Seams, expect: number, tap: PeerTap, env: BackendEnv
   const id = `${machine.name}-${process.run}`
   return discoveringDriver(
     {
-      ...{ cluster: CLUSTER, timing, tuning: machine.tuning, logBytesMax },
-      ...{ leaseMaxMs: longestLeaseMs(timing), peers: {} },
+      cluster: CLUSTER,
+      timing,
+      tuning: machine.tuning,
+      logBytesMax,
+      leaseMaxMs: longestLeaseMs(timing),
+      peers: {},
     },
     {
       lookUp: () => Promise.resolve(peersOf(plan)),

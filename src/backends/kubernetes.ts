@@ -87,16 +87,23 @@ const rules: OptionRules<KubernetesOptions> = {
     (value: unknown) => text[0](value as never) && !/\s/.test(String(value)),
     'a string without spaces or line breaks',
   ],
-  ...{ lease: text, leaseMs: anything },
+  lease: text,
+  leaseMs: anything,
   lock: oneOf(...Object.keys(lockFormats)),
   preset: oneOf(...Object.keys(kubernetesPresets)),
-  ...{ renewDeadlineMs: anything, retryMs: anything, context: text, scope: text },
+  renewDeadlineMs: anything,
+  retryMs: anything,
+  context: text,
+  scope: text,
   kubeconfig: [
     (value: unknown) => typeof value === 'string' || 'getCurrentCluster' in Object(value),
     'a path, or a KubeConfig of @kubernetes/client-node',
     'secret',
   ],
-  ...{ leaderLabel: anything, pod: text, events: oneOf(true, false), maxClockDrift: anything },
+  leaderLabel: anything,
+  pod: text,
+  events: oneOf(true, false),
+  maxClockDrift: anything,
   ...COMMON_RULES,
 }
 
@@ -116,8 +123,12 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
   checkLease(timing.leaseMs, kubernetesCapabilities, timing)
   const access: KubernetesDriverOptions['access'] = (ofDriver) =>
     findAccess({
-      ...{ env: process.env, kubeconfig, context, ...ofDriver },
-      ...{ nowMs: () => clock.monotonicMs(), wallMs: () => clock.wallMs() },
+      env: process.env,
+      kubeconfig,
+      context,
+      ...ofDriver,
+      nowMs: () => clock.monotonicMs(),
+      wallMs: () => clock.wallMs(),
     })
   const announce = announcing(options)
   const start = new ServerStart(clock)

@@ -41,7 +41,9 @@ function twoMachines() {
     const machine = new Machine()
     const reports: string[] = []
     const backend = memory({
-      ...{ space, clock, candidateId: id },
+      space,
+      clock,
+      candidateId: id,
       onBackgroundFailure: ({ error }) => void reports.push((error as Error).message),
     })
     return { machine, reports, election: createElection({ name: 'billing', backend }, machine) }

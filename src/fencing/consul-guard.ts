@@ -168,13 +168,16 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   if (token !== undefined && !isConsulToken(token))
     throw invalidOption('token', 'printable characters without spaces or line breaks')
   return {
-    ...{ target: url, datacenter, namespace },
+    target: url,
+    datacenter,
+    namespace,
     async send({ method, path, query, body = null, timeoutMs, signal }) {
       const limit = timeLimit(timeoutMs)
       const parameters = new URLSearchParams(query).toString()
       try {
         const answer = await send(`${url}${path}?${parameters}`, {
-          ...{ method, body },
+          method,
+          body,
           ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
           signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
         })

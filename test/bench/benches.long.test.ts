@@ -37,11 +37,20 @@ const timing = {
   tickMs: anyNumber,
 }
 const samples = (n: number) => ({
-  ...{ n, min: anyNumber, p50: anyNumber, p90: anyNumber, p99: anyNumber, max: anyNumber, mean: anyNumber },
+  n,
+  min: anyNumber,
+  p50: anyNumber,
+  p90: anyNumber,
+  p99: anyNumber,
+  max: anyNumber,
+  mean: anyNumber,
 })
 const machine = {
-  ...{ node: process.version, os: expect.any(String), cpu: expect.any(String) },
-  ...{ cores: anyNumber, memoryMiB: anyNumber },
+  node: process.version,
+  os: expect.any(String),
+  cpu: expect.any(String),
+  cores: anyNumber,
+  memoryMiB: anyNumber,
 }
 
 beforeAll(() => {
@@ -60,16 +69,33 @@ describe('bench:failover', () => {
       expect(code, stderr).toBe(0)
       const result = JSON.parse(stdout) as { rows: { label: string }[] }
       expect(result).toMatchObject({
-        ...{ schemaVersion: 1, command: 'bench:failover', version: expect.any(String), machine },
-        ...{ at: anyNumber, wallMs: anyNumber },
+        schemaVersion: 1,
+        command: 'bench:failover',
+        version: expect.any(String),
+        machine,
+        at: anyNumber,
+        wallMs: anyNumber,
       })
       expect(result.rows.map(({ label }) => label)).toEqual(['SIGKILL, time, fast'])
       const [row] = result.rows
       expect(row).toMatchObject({
-        ...{ backend: 'raft', kind: 'library', peers: 3, exclusivity: 'time', signal: 'SIGKILL', timing },
-        ...{ trials: 2, completed: 2, victimLedRaft: anyNumber, failoverMs: samples(2) },
-        ...{ rawMs: [anyNumber, anyNumber], overlapMs: 0, tokenRegressions: 0, fsyncMs: { n: anyNumber } },
-        ...{ falseElections: null, quietMs: null, goal: { p50: 180, p99: 350, mean: null } },
+        backend: 'raft',
+        kind: 'library',
+        peers: 3,
+        exclusivity: 'time',
+        signal: 'SIGKILL',
+        timing,
+        trials: 2,
+        completed: 2,
+        victimLedRaft: anyNumber,
+        failoverMs: samples(2),
+        rawMs: [anyNumber, anyNumber],
+        overlapMs: 0,
+        tokenRegressions: 0,
+        fsyncMs: { n: anyNumber },
+        falseElections: null,
+        quietMs: null,
+        goal: { p50: 180, p99: 350, mean: null },
       })
       expect(row).toHaveProperty('victimRssMiB')
       expect(row).toHaveProperty('met', expect.any(Boolean))
@@ -103,13 +129,23 @@ describe('bench:detection', () => {
       const { wallMs, ...result } = JSON.parse(one.stdout) as { wallMs: number; rows: { tuning: string }[] }
       expect(wallMs).toBeGreaterThan(0)
       expect(result).toMatchObject({
-        ...{ schemaVersion: 1, command: 'bench:detection', version: expect.any(String), seed: '7', timing },
-        ...{ reduction: anyNumber, extraElections: 0, met: true },
+        schemaVersion: 1,
+        command: 'bench:detection',
+        version: expect.any(String),
+        seed: '7',
+        timing,
+        reduction: anyNumber,
+        extraElections: 0,
+        met: true,
       })
       for (const row of result.rows) {
         expect(row).toEqual({
-          ...{ tuning: row.tuning, detectionMs: samples(6), electedMs: samples(6) },
-          ...{ falseElections: 0, stalls: anyNumber, messagesPerSecond: anyNumber },
+          tuning: row.tuning,
+          detectionMs: samples(6),
+          electedMs: samples(6),
+          falseElections: 0,
+          stalls: anyNumber,
+          messagesPerSecond: anyNumber,
           electionsPerLeaderStall: expect.any(Object),
         })
       }
@@ -126,10 +162,18 @@ describe('bench:cost', () => {
       const { code, stdout, stderr } = await run('cost', '--json', '--quick')
       expect(code, stderr).toBe(0)
       expect(JSON.parse(stdout)).toMatchObject({
-        ...{ schemaVersion: 1, command: 'bench:cost', version: expect.any(String), machine },
-        ...{ isValidNs: anyNumber, isValidBytesPerCall: anyNumber, emptyMs: anyNumber, importMs: anyNumber },
-        ...{ thirdPartyModules: [], idleCpuPercent: { leader: anyNumber, follower: anyNumber } },
-        ...{ idleSeconds: anyNumber, rssMiB: anyNumber },
+        schemaVersion: 1,
+        command: 'bench:cost',
+        version: expect.any(String),
+        machine,
+        isValidNs: anyNumber,
+        isValidBytesPerCall: anyNumber,
+        emptyMs: anyNumber,
+        importMs: anyNumber,
+        thirdPartyModules: [],
+        idleCpuPercent: { leader: anyNumber, follower: anyNumber },
+        idleSeconds: anyNumber,
+        rssMiB: anyNumber,
       })
     },
     patienceMs,
@@ -143,10 +187,18 @@ describe('bench:scale', () => {
       const { code, stdout, stderr } = await run('scale', '--json', '--quick')
       expect(code, stderr).toBe(0)
       expect(JSON.parse(stdout)).toMatchObject({
-        ...{ schemaVersion: 1, command: 'bench:scale', version: expect.any(String), machine },
-        ...{ bytesPerElection: anyNumber, idlePercent: anyNumber, heldPercent: anyNumber },
-        ...{ takeoverMs: anyNumber, crowdPercent: anyNumber, standing: anyNumber },
-        ...{ lostBeside: anyNumber, lostInCrowd: anyNumber },
+        schemaVersion: 1,
+        command: 'bench:scale',
+        version: expect.any(String),
+        machine,
+        bytesPerElection: anyNumber,
+        idlePercent: anyNumber,
+        heldPercent: anyNumber,
+        takeoverMs: anyNumber,
+        crowdPercent: anyNumber,
+        standing: anyNumber,
+        lostBeside: anyNumber,
+        lostInCrowd: anyNumber,
       })
     },
     patienceMs,
@@ -161,9 +213,16 @@ describe('bench:start', () => {
       expect(code, stderr).toBe(0)
       const result = JSON.parse(stdout) as { made: number; changes: number }
       expect(result).toMatchObject({
-        ...{ schemaVersion: 1, command: 'bench:start', version: expect.any(String), machine },
-        ...{ folderBytes: anyNumber, listensMs: anyNumber, leadsMs: anyNumber },
-        ...{ cpuMs: anyNumber, rssBeforeBytes: anyNumber, peakRssBytes: anyNumber },
+        schemaVersion: 1,
+        command: 'bench:start',
+        version: expect.any(String),
+        machine,
+        folderBytes: anyNumber,
+        listensMs: anyNumber,
+        leadsMs: anyNumber,
+        cpuMs: anyNumber,
+        rssBeforeBytes: anyNumber,
+        peakRssBytes: anyNumber,
       })
       expect(result.made).toBeGreaterThanOrEqual(result.changes)
     },

@@ -3,7 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { overlapMs, spansOf, tokenRegressions } from '../../bench/harness/history.mjs'
 
 const record = (at: number, pid: number, event: string, token = '', untilMs?: number) => ({
-  ...{ at, pid, id: `p${pid}`, event, token },
+  at,
+  pid,
+  id: `p${pid}`,
+  event,
+  token,
   ...(untilMs !== undefined && { untilMs }),
 })
 

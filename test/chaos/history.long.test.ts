@@ -7,13 +7,30 @@ type Report = Extract<Line, { readonly election: string }>
 const election = 'job'
 const campaign = (at: number): Report => ({ is: 'campaign', election, at })
 const led = (at: number, token: string, until: number): Report => ({
-  ...{ is: 'led', election, scope: 's', at, since: at, token, until },
+  is: 'led',
+  election,
+  scope: 's',
+  at,
+  since: at,
+  token,
+  until,
 })
 const lost = (at: number, token: string): Report => ({
-  ...{ is: 'lost', election, at, token, reason: 'expired', valid: false, aborted: true },
+  is: 'lost',
+  election,
+  at,
+  token,
+  reason: 'expired',
+  valid: false,
+  aborted: true,
 })
 const wrote = (since: number, at: number, token: string): Report => ({
-  ...{ is: 'wrote', election, since, at, token, result: 'appended' },
+  is: 'wrote',
+  election,
+  since,
+  at,
+  token,
+  result: 'appended',
 })
 
 /** `reports`: by process. Returns the names of the violated claims. */

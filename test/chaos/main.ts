@@ -88,10 +88,18 @@ async function run(
   const overlaps = history.violations.filter(({ invariant }) => invariant === 'exclusivity').length
   const story = problems.length > 0 ? history.story(STORY_LINES) : []
   return {
-    ...{ cluster: kind, faults, elected, overlaps, staleWrites, refusedWrites },
+    cluster: kind,
+    faults,
+    elected,
+    overlaps,
+    staleWrites,
+    refusedWrites,
     // From the end of all faults until both elections were led.
     longestVacancyMs: Math.round(longestVacancyMs),
-    ...{ begin, end, problems, story },
+    begin,
+    end,
+    problems,
+    story,
   }
 }
 

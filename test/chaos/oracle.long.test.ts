@@ -9,7 +9,13 @@ function candidate(pid: number, ...lines: readonly Line[]): CandidateProcess {
 }
 const election = 'job'
 const led = (token: string, at: number, until: number): Line => ({
-  ...{ is: 'led', election, scope: 's', token, at, since: at, until },
+  is: 'led',
+  election,
+  scope: 's',
+  token,
+  at,
+  since: at,
+  until,
 })
 const valid = (token: string, at: number, until: number): Line => ({
   is: 'valid',
@@ -19,7 +25,13 @@ const valid = (token: string, at: number, until: number): Line => ({
   until,
 })
 const lost = (token: string, at: number, reason = 'expired'): Line => ({
-  ...{ is: 'lost', election, token, at, reason, valid: false, aborted: true },
+  is: 'lost',
+  election,
+  token,
+  at,
+  reason,
+  valid: false,
+  aborted: true,
 })
 
 describe('the oracle', () => {

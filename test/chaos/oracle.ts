@@ -34,7 +34,11 @@ export function leadershipsOf(
         const lost = losses.get(`${led.election} ${led.token}`)
         const leaseEnd = leaseEnds.get(led.token) ?? led.until
         return {
-          ...{ id, pid, token: BigInt(led.token), since: led.since, from: led.at },
+          id,
+          pid,
+          token: BigInt(led.token),
+          since: led.since,
+          from: led.at,
           until: lost === undefined ? leaseEnd : Math.min(lost.at, leaseEnd),
           ...(lost === undefined ? {} : { reason: lost.reason }),
         }

@@ -69,7 +69,9 @@ test('two separated sites have a leader each, and after they meet, the lower lea
       a.events().some(({ level, msg }) => level === 'warn' && /quorum=false.*two may run/.test(String(msg))),
     ).toBe(true)
     expect(a.told('start').at(-1)).toMatchObject({
-      ...{ MANDATE_ELECTION: 'job', MANDATE_ID: 'a', MANDATE_RANK: expect.stringMatching(/^\d+\.0$/) },
+      MANDATE_ELECTION: 'job',
+      MANDATE_ID: 'a',
+      MANDATE_RANK: expect.stringMatching(/^\d+\.0$/),
     })
     for (const name of ['MANDATE_TOKEN', 'MANDATE_TOKEN_SCOPE'])
       expect(a.told('start').at(-1), 'not even an inherited one').not.toHaveProperty(name)

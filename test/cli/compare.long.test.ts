@@ -29,7 +29,10 @@ test('compares an engine in real processes, and leaves none of them behind', asy
   expect(answer).toMatchObject({ schemaVersion: 1, command: 'compare', seed: '1' })
   const once = { n: 1, min: expect.any(Number), p99: expect.any(Number) }
   const rows = ['time', 'token'].map((exclusivity) => ({
-    ...{ engine: 'paxos', exclusivity, environment: 'processes', peers: 3 },
+    engine: 'paxos',
+    exclusivity,
+    environment: 'processes',
+    peers: 3,
     failoverMs: { crash: once, silentPartition: once, gracefulStop: once },
   }))
   expect(answer.rows).toMatchObject(rows)

@@ -129,7 +129,8 @@ test('a folder that another process uses is DATA_DIR_IN_USE until that process i
   const peers = await peerTable('a')
   const dataDir = stage.dataDir('a')
   const other = new CandidateProcess({
-    ...{ id: 'a', election: 'job' },
+    id: 'a',
+    election: 'job',
     backend: embedded('raft', { self: 'a', peers, dataDir, timing: 'fast' }),
   })
   stage.atEnd(() => other.ended)

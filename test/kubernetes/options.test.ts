@@ -132,7 +132,9 @@ describe('kubernetes()', () => {
     const user = { exec: { command: 'sh', args: ['-c', 'echo log in again >&2; exit 1'] } }
     const context = { cluster: 'k', user: 'u' }
     const config = {
-      ...{ 'current-context': 'c', contexts: [{ name: 'c', context }], users: [{ name: 'u', user }] },
+      'current-context': 'c',
+      contexts: [{ name: 'c', context }],
+      users: [{ name: 'u', user }],
       clusters: [{ name: 'k', cluster: { server: api.url } }],
     }
     writeFileSync(kubeconfig, JSON.stringify(config))

@@ -13,6 +13,7 @@ describe('the text rules', () => {
     ['a leftover in code', 'src/lease/deadline.ts', `// ${unfinished}: later`],
     ['a leftover in the docs', 'docs/raft.md', `${unfinished}`],
     ['a leftover in the CI script', '.ci/run', `# ${'X' + 'XX'}`],
+    ['a spread literal', 'src/lease/deadline.ts', `const x = { ...${'{ a }'} }`],
     ['a focused test', 'src/lease/deadline.test.ts', `${focused}('x', () => {})`],
     ['a silenced compiler', 'src/index.ts', `// @ts-${'ignore'}`],
     ['an unfinished merge', 'README.md', `${'<'.repeat(7)} HEAD`],

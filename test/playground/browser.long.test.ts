@@ -103,8 +103,16 @@ test('a failure of the simulator opens with its schedule, and a line of it leads
 
 test('a recording of the simulator opens, and can be played', async () => {
   const recording = {
-    ...{ recording: 1, protocol: 'raft', seed: '7', fromMs: 0, actions: [], lives: [], cuts: [] },
-    ...{ processes: ['n1', 'n2'], letters: [], messages: [] },
+    recording: 1,
+    protocol: 'raft',
+    seed: '7',
+    fromMs: 0,
+    actions: [],
+    lives: [],
+    cuts: [],
+    processes: ['n1', 'n2'],
+    letters: [],
+    messages: [],
     finding: { claim: 'exclusivity', message: 'two lead', atMs: 9000 },
     leaderships: [{ process: 0, token: '5', fromMs: 0, toMs: 9000 }],
   }

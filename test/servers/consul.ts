@@ -92,7 +92,12 @@ function configOf(
     bind_addr: '127.0.0.1',
     client_addr: '127.0.0.1',
     ports: {
-      ...{ http, serf_lan: serf, server, serf_wan: -1, dns: -1, grpc: -1 },
+      http,
+      serf_lan: serf,
+      server,
+      serf_wan: -1,
+      dns: -1,
+      grpc: -1,
       ...(tls === undefined ? {} : { https }),
     },
     retry_join: servers.map(({ ports }) => `127.0.0.1:${ports[1]}`),

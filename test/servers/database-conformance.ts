@@ -94,7 +94,10 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
     })
   }
   const suite: ServerSuite = {
-    ...{ name, capabilities, leaseMs, skip },
+    name,
+    capabilities,
+    leaseMs,
+    skip,
     patienceMs: 20_000,
     silenceMs: 4 * leaseMs,
     concurrency: 8,

@@ -25,7 +25,9 @@ pool_mode = ${mode}
     writeFileSync(join(folder, 'pgbouncer.ini'), settings)
     const { libraries } = found.programs
     return new PgBouncer({
-      ...{ name: 'pgbouncer', folder, port },
+      name: 'pgbouncer',
+      folder,
+      port,
       program: programOf(found, 'pgbouncer'),
       args: [join(folder, 'pgbouncer.ini')],
       ...(libraries === undefined ? {} : { env: { LD_LIBRARY_PATH: libraries } }),

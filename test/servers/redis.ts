@@ -38,7 +38,9 @@ export class RedisServer extends LoneServer {
       chmodSync(settings, 0o666)
     }
     const command = {
-      ...{ name: 'redis', folder, port },
+      name: 'redis',
+      folder,
+      port,
       program: programOf(found, 'redis'),
       // Debian's package has one program under several names.
       argv0: 'redis-server',

@@ -79,7 +79,8 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
   checkOptions<DiscoveryOptions>(
     options,
     {
-      ...{ ...COMMON, discover: anything },
+      ...COMMON,
+      discover: anything,
       tokenBase: [isTokenBase, `a bigint of 0n to ${highestStart}n`],
       expect: [isSize, `a whole number from 1 to ${EXPECT_MAX}, such as 3`],
       bootstrap: oneOf('auto', 'manual'),
@@ -122,12 +123,17 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
       {
         lookUp,
         connector: tcpConnector({
-          ...{ clock: env.clock, credentials: ofAnyVoter(credentials) },
+          clock: env.clock,
+          credentials: ofAnyVoter(credentials),
           insecure: options.insecure ?? false,
         }),
         replica: isReplica
           ? {
-              ...{ id: self, expect, dataDir, listen, isManual: bootstrap === 'manual' },
+              id: self,
+              expect,
+              dataDir,
+              listen,
+              isManual: bootstrap === 'manual',
               highestToken: Number(options.tokenBase ?? 0n),
             }
           : null,
@@ -149,6 +155,11 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
     return Promise.reject(new MandateError('UNSUPPORTED', message, { feature: 'members' }))
   }
   return Object.assign(backend, {
-    ...{ engine: 'raft' as const, peers, cluster, clusterId: cluster, status, changeMembers },
+    engine: 'raft' as const,
+    peers,
+    cluster,
+    clusterId: cluster,
+    status,
+    changeMembers,
   })
 }

@@ -35,7 +35,11 @@ export class BullyCore extends PeerCore<BullyMessage, BullyRecord> {
     this.#tokenBase = tokenBase
     this.#bully = createBully(
       {
-        ...{ self, incarnation, voters, heartbeatMs, startedAt },
+        self,
+        incarnation,
+        voters,
+        heartbeatMs,
+        startedAt,
         rankStepMs: RANK_STEP_MS,
         bounds: timing,
         epochFloor: tokenFloor,

@@ -33,7 +33,11 @@ class PlayedPeer {
     const { session, driver } = sessionOver({ store, env, timing }, (on) => {
       const identity = { cluster: 'c', voters, self: 'a', candidateId: 's', tokenBase: 0n }
       return new EngineSession(bullyEngine, {
-        ...{ ...identity, env, timing, leaseMs: timing.leaseMs, on },
+        ...identity,
+        env,
+        timing,
+        leaseMs: timing.leaseMs,
+        on,
         connect: (events) => {
           this.#events = events
           const send = (message: AskMessage<BullyRequest>): void => {

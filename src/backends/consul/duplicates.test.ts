@@ -16,8 +16,13 @@ it.each([
   }
   const report = vi.fn()
   const candidate = {
-    ...{ candidateId: 'a', prefix: 'mandate', processId: 'own', ttlMs: 10_000 },
-    ...{ sessionList: { read: sessions }, api: { leader: async () => 'server' }, env: { clock, report } },
+    candidateId: 'a',
+    prefix: 'mandate',
+    processId: 'own',
+    ttlMs: 10_000,
+    sessionList: { read: sessions },
+    api: { leader: async () => 'server' },
+    env: { clock, report },
   } as unknown as Candidate
   const waiting = waitForOthers(candidate, undefined, {}).then(() => 'free', String)
   await clock.advanceAsync(30_000)

@@ -22,7 +22,8 @@ function stage(mayList: boolean) {
     },
   } as unknown as ConsulApi
   const env = {
-    ...{ clock, random: seededRandom(1) },
+    clock,
+    random: seededRandom(1),
     report: ({ error }: { readonly error: unknown }) => void reports.push(String(error)),
   }
   const watches = new KeyWatches({ api, env, root: 'p/', waitMs: 1000 })

@@ -146,11 +146,21 @@ export function consulSettings(options: ConsulOptions): ConsulSettings {
   })
   const secure = scheme === undefined ? tls !== undefined : scheme === 'https'
   return {
-    ...{ secure, host: ipv6 ?? name, port: Number(port ?? (secure ? 8501 : 8500)) },
-    ...{ prefix: given.prefix ?? '', layout: given.layout ?? 'lock' },
-    ...{ ttlMs, checkMs, lockDelayMs, serfHealth },
-    ...{ datacenter: given.datacenter, namespace: given.namespace, scope: given.scope },
-    ...{ token: given.token, tls: tls ?? {}, tokenBase: given.tokenBase ?? 0n },
+    secure,
+    host: ipv6 ?? name,
+    port: Number(port ?? (secure ? 8501 : 8500)),
+    prefix: given.prefix ?? '',
+    layout: given.layout ?? 'lock',
+    ttlMs,
+    checkMs,
+    lockDelayMs,
+    serfHealth,
+    datacenter: given.datacenter,
+    namespace: given.namespace,
+    scope: given.scope,
+    token: given.token,
+    tls: tls ?? {},
+    tokenBase: given.tokenBase ?? 0n,
   }
 }
 

@@ -11,8 +11,12 @@ function pool(max: number) {
   const clock = manualClock()
   const env = { clock: withBothNames(clock), random: seededRandom(1), report: () => undefined }
   const options = {
-    ...{ env, notices: new Notices(env.clock) },
-    ...{ database: { totalCount: 0, options: { max } }, leaseMs: 1000, connectMs: 1000, leaders: Infinity },
+    env,
+    notices: new Notices(env.clock),
+    database: { totalCount: 0, options: { max } },
+    leaseMs: 1000,
+    connectMs: 1000,
+    leaders: Infinity,
     open: vi.fn<() => Promise<{ close(): Promise<void> }>>(async () => ({ close: () => Promise.resolve() })),
     wait: () => new Promise<never>(() => undefined),
   }

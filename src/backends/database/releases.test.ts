@@ -54,7 +54,12 @@ async function leading() {
   const leadership = await election.campaign()
   const grant = rows.get('billing')!
   return {
-    ...{ backend, clock, server, pass, election, rows },
+    backend,
+    clock,
+    server,
+    pass,
+    election,
+    rows,
     delayTakes: (): readonly Bid[] => (delayed = []),
     resign: () => Promise.all([leadership.resign(), pass()]),
     /** Campaigns behind a rival, and resolves with a function that cancels the campaign. */

@@ -170,8 +170,12 @@ export abstract class SqlTable<
     const { session, holder, metadata } = row
     const token = BigInt(row.token ?? 0)
     const free = {
-      ...{ token, session, leader: null, history: row.history },
-      ...{ freeInMs: Math.max(Number(row.free_in_ms), quietMs), isRenewed: isTrue(row.is_renewed) },
+      token,
+      session,
+      leader: null,
+      history: row.history,
+      freeInMs: Math.max(Number(row.free_in_ms), quietMs),
+      isRenewed: isTrue(row.is_renewed),
     }
     if (!isTrue(row.is_held) || session === null || holder === null || metadata === null) return free
     const leasesLeft = Number(row.leases_left)

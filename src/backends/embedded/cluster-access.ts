@@ -172,7 +172,10 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (status !== undefined) return { type: 'status', id: 1, status }
     const mayWaitLonger = timeoutMs === undefined && memo === undefined
     return (memo === undefined ? this.#questionsTo(peer, 'observer') : this.#memoQuestionsTo(peer)).ask({
-      ...{ election: election ?? null, memo, signal, timeoutMs: timeoutMs ?? this.#answerMs },
+      election: election ?? null,
+      memo,
+      signal,
+      timeoutMs: timeoutMs ?? this.#answerMs,
       connectedMs: mayWaitLonger ? Math.max(this.#answerMs, CONNECTED_ANSWER_MS) : undefined,
     })
   }

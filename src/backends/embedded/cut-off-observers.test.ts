@@ -55,7 +55,10 @@ function backendOf<G extends Guarantee>(client: Client<G>, seed = 1): Backend<G>
   const { timing } = world
   const options = { peers: { a: 'a', b: 'b', c: 'c' }, cluster: 'memory', timing, tokenBase: 0n }
   return defineBackend<G>((env) => client.driver(options, env), {
-    ...{ timing, clock: world.clockOf('client'), random: seededRandom(seed), defaultCandidateId: 'x' },
+    timing,
+    clock: world.clockOf('client'),
+    random: seededRandom(seed),
+    defaultCandidateId: 'x',
     onBackgroundFailure: () => undefined,
   })
 }

@@ -22,7 +22,9 @@ function client() {
   }
   const edges = { peer: null, connectClient: world.network.connectClient }
   const backend = defineBackend((env) => new RaftDriver(options, edges, env), {
-    ...{ timing, clock: world.clockOf('client'), random: seededRandom(1) },
+    timing,
+    clock: world.clockOf('client'),
+    random: seededRandom(1),
     onBackgroundFailure: ({ during, error }) => void reports.push(`${during}: ${String(error)}`),
   })
   const close = async (): Promise<void> => {

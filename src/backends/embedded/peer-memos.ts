@@ -105,7 +105,9 @@ export class PeerMemos implements Memo {
     const silent: string[] = []
     const heard = (): number => voters.filter((peer) => answers.has(peer)).length
     const question = {
-      ...{ election, timeoutMs: ANSWER_MS, signal: this.#closed.signal },
+      election,
+      timeoutMs: ANSWER_MS,
+      signal: this.#closed.signal,
       memo: newest === undefined ? {} : { newest },
     }
     const asked = Object.keys(this.#peers).map(async (peer) => {

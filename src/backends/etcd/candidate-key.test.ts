@@ -48,18 +48,28 @@ async function candidate(ahead: readonly KeyValue[]) {
   const cluster = { clock, call: vi.fn<typeof ask>(ask), read: ask, pause: (ms: number) => pause(clock, ms) }
   const hub = { watch: (_target: unknown, on: WatchEvents) => ((watch = on), { close: () => undefined }) }
   const claim = {
-    ...{ election: 'x', metadata: {}, signal: new AbortController().signal },
-    ...{ waiting: () => undefined, lost: () => undefined },
+    election: 'x',
+    metadata: {},
+    signal: new AbortController().signal,
+    waiting: () => undefined,
+    lost: () => undefined,
   } as unknown as Claim
   const key = new CandidateKey(claim, {
     ...({ cluster, hub, patienceMs: 5000 } as unknown as KeyRangeOptions),
-    ...{ lease, candidateId: 'x/own', prefix: 'x/', key: 'x/own', strayKey: () => undefined },
+    lease,
+    candidateId: 'x/own',
+    prefix: 'x/',
+    key: 'x/own',
+    strayKey: () => undefined,
   })
   let isLeading = false
   void key.acquire().then(() => (isLeading = true))
   await clock.advanceAsync(0)
   return {
-    ...{ clock, cluster, key, removals },
+    clock,
+    cluster,
+    key,
+    removals,
     leads: () => isLeading,
     event: async (...events: readonly KeyEvent[]) => {
       watch.events(events)

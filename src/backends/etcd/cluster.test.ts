@@ -27,7 +27,10 @@ function stage(count = 1, credentials?: { readonly user: string; readonly passwo
   )
   const reports: string[] = []
   const cluster = new EtcdCluster({
-    ...{ endpoints, credentials, attemptMs: 1000, clock },
+    endpoints,
+    credentials,
+    attemptMs: 1000,
+    clock,
     random: seededRandom(1),
     history: new StoreHistory(),
     onWentBack: ({ message }) => void reports.push(message),

@@ -77,7 +77,8 @@ export class KeyRange {
       { ...this.#target, fromRevision: at + 1n },
       {
         events: (events) => this.#change(events),
-        ...{ missed: readAgain, lostContact: lose },
+        missed: readAgain,
+        lostContact: lose,
         refused: (error) => {
           this.#priority = 'normal'
           lose(error)

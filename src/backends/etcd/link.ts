@@ -115,7 +115,10 @@ export class Link {
       protocol === 'https:'
         ? connectTls({
             ...tls,
-            ...{ host, lookup, port: Number(port === '' ? 443 : port), ALPNProtocols: ['h2'] },
+            host,
+            lookup,
+            port: Number(port === '' ? 443 : port),
+            ALPNProtocols: ['h2'],
             // A server chooses its certificate by a host name, never by an IP address.
             servername: tls.servername ?? (isIP(host) === 0 ? host : undefined),
           })

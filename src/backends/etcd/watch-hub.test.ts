@@ -49,7 +49,9 @@ function stage() {
     })()
   }
   const cluster = {
-    ...{ clock, random: seededRandom(1), closed: false },
+    clock,
+    random: seededRandom(1),
+    closed: false,
     current: { api: { watch: { watch } }, link: {} },
     withLogin: (ask: (headers: object) => Promise<unknown>) => ask({}),
     failed: (_: unknown, { is }: Failure) => void failures.push(is),

@@ -53,7 +53,9 @@ it('has the authorities read again after it has refused a certificate', async ()
   let authorities: string | undefined
   const client = new ApiClient({
     server: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    ...{ namespace: 'default', skipVerification: false, credentials: async () => ({}) },
+    namespace: 'default',
+    skipVerification: false,
+    credentials: async () => ({}),
     authorities: () => authorities,
     distrusted: async () => void (authorities = cert),
   })
@@ -70,7 +72,9 @@ async function clientOf(server: Server): Promise<ApiClient> {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const client = new ApiClient({
     server: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    ...{ namespace: 'default', skipVerification: false, credentials: async () => ({}) },
+    namespace: 'default',
+    skipVerification: false,
+    credentials: async () => ({}),
     authorities: () => undefined,
   })
   onTestFinished(async () => {

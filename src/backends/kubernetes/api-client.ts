@@ -108,10 +108,14 @@ export class ApiClient {
       throw new ApiFailure(0, 'the token holds a line break or a sign such as …: copy it whole, in one line')
     const pool = this.#poolFor(credentials, access.authorities())
     const options = {
-      ...{ method, signal, body },
+      method,
+      signal,
+      body,
       path: this.#base.pathname.replace(/\/$/, '') + path,
       headers: {
-        ...{ ...credentials.headers, accept: 'application/json', 'user-agent': `mandate/${version}` },
+        ...credentials.headers,
+        accept: 'application/json',
+        'user-agent': `mandate/${version}`,
         ...(authorization === undefined ? {} : { authorization }),
         ...(body === undefined
           ? {}

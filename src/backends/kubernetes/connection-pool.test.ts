@@ -40,7 +40,9 @@ async function start(maxConcurrentStreams: number) {
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const client = new ApiClient({
     server: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    ...{ namespace: 'default', skipVerification: false, credentials: async () => ({}) },
+    namespace: 'default',
+    skipVerification: false,
+    credentials: async () => ({}),
     authorities: () => keys.cert,
   })
   onTestFinished(async () => {
@@ -50,7 +52,11 @@ async function start(maxConcurrentStreams: number) {
   const request = (path: string, signal = new AbortController().signal) =>
     ({ method: 'GET', path, signal }) as const
   return {
-    ...{ client, sockets, sessions, watches, request },
+    client,
+    sockets,
+    sessions,
+    watches,
+    request,
     watch: (count: number) =>
       Promise.all(Array.from({ length: count }, () => client.stream(request('/watch')))),
     echo: () => client.call({ ...request('/echo'), method: 'PUT', body: { holder: 'ä' } }),

@@ -118,7 +118,12 @@ export class KubernetesDriver implements StoreDriver {
     const format = lockFormats[this.#options.lock]
     const { clock } = this.#env
     const requests = new LeaseRequests({
-      ...{ client, clock, format, server, namespace, start },
+      client,
+      clock,
+      format,
+      server,
+      namespace,
+      start,
       patienceMs: intervalsOf(pace).attemptMs,
     })
     const store = new KubernetesLeases({

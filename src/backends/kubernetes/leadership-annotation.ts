@@ -29,7 +29,9 @@ export function annotationOf(
   if (typeof incarnation !== 'string' || !isMetadata(metadata)) return undefined
   if (token !== null && !(typeof token === 'string' && /^\d{1,40}$/.test(token))) return undefined
   return {
-    ...{ incarnation, metadata, token: token === null ? null : BigInt(token) },
+    incarnation,
+    metadata,
+    token: token === null ? null : BigInt(token),
     ...(typeof preferred === 'string' ? { preferred } : {}),
   }
 }

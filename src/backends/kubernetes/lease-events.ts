@@ -79,16 +79,21 @@ export class LeaseEvents {
     const { apiVersion, objectKind } = format
     const wallMs = env.clock.wallMs()
     return {
-      ...{ apiVersion: 'v1', kind: 'Event', type: 'Normal', count: 1 },
+      apiVersion: 'v1',
+      kind: 'Event',
+      type: 'Normal',
+      count: 1,
       metadata: { namespace, generateName: `${lease.slice(0, 200)}.` },
       involvedObject: { apiVersion, kind: objectKind, namespace, name: lease, uid },
-      ...{ reason: 'LeaderElection', action: 'LeaderElection' },
+      reason: 'LeaderElection',
+      action: 'LeaderElection',
       message: `${candidateId} ${what}`.slice(0, 1024),
       source: { component: 'mandate' },
       reportingComponent: 'mandate.dev/mandate',
       reportingInstance: candidateId.slice(0, 128),
       eventTime: microTime(wallMs),
-      ...{ firstTimestamp: secondsTime(wallMs), lastTimestamp: secondsTime(wallMs) },
+      firstTimestamp: secondsTime(wallMs),
+      lastTimestamp: secondsTime(wallMs),
     }
   }
 }

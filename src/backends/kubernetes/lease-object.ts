@@ -61,7 +61,9 @@ export function writeLease(writing: LeaseWriting): KubernetesObject {
       holderIdentity: next.holder,
       // client-go releases with one second, because the API refuses zero (client-go#762).
       leaseDurationSeconds: next.holder === '' ? 1 : Math.ceil(next.leaseMs / 1000),
-      ...{ acquireTime, renewTime: now, transitions: Math.max(0, next.transitions - 1) },
+      acquireTime,
+      renewTime: now,
+      transitions: Math.max(0, next.transitions - 1),
     },
   )
   // The API server gives an unchanged object no new version. If times had whole seconds, waiting candidates would not

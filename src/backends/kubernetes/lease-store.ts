@@ -154,7 +154,12 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     watchers.add(changed)
     try {
       return await watchLease({
-        ...{ requests, env, lease, from, retryMs, signal },
+        requests,
+        env,
+        lease,
+        from,
+        retryMs,
+        signal,
         // Renewals are the heartbeat of a watch. If several of them are missing, the watch is dead.
         silenceMs: () => 2 * Math.max(leaseMs, known.seen().record?.leaseMs ?? 0),
         told: (object, event) => {

@@ -70,7 +70,11 @@ function annotated(kind: 'endpoints' | 'configmaps', objectKind: string): LockFo
   const written = ({ metadata }: KubernetesObject): Fields =>
     fieldsOf(jsonIn(metadata?.annotations?.[LEADER_ANNOTATION] ?? ''))
   return {
-    ...{ kind, apiVersion: 'v1', apiGroup: '', objectKind, resource: kind },
+    kind,
+    apiVersion: 'v1',
+    apiGroup: '',
+    objectKind,
+    resource: kind,
     fieldsOf: (object) => leaderFields(written(object), 'leaderTransitions'),
     withFields: (object, { transitions: leaderTransitions, ...fields }) =>
       annotatedWith(object, LEADER_ANNOTATION, { ...written(object), ...fields, leaderTransitions }),

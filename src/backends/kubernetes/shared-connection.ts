@@ -40,7 +40,10 @@ export class SharedConnection {
   constructor(server: URL, tls: ConnectionOptions) {
     const host = hostOf(server)
     this.#socket = connectTls({
-      ...{ ...tls, host, port: Number(server.port || 443), lookup: storeLookup },
+      ...tls,
+      host,
+      port: Number(server.port || 443),
+      lookup: storeLookup,
       servername: tls.servername ?? (isIP(host) === 0 ? host : undefined),
       ALPNProtocols: ['h2', 'http/1.1'],
     }).setKeepAlive(true, 1000)

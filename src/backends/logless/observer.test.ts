@@ -98,7 +98,12 @@ it.each([
     const clock = manualClock()
     const none = () => []
     const core: ObserverCore<never, never> = {
-      ...{ beatMs: 100, end: none, beat: none, received: none, close: none, forgetAnswers: none },
+      beatMs: 100,
+      end: none,
+      beat: none,
+      received: none,
+      close: none,
+      forgetAnswers: none,
       begin: (election) =>
         election === 'split'
           ? [{ type: 'observed', election, state: { is: 'unknown', reason: 'split' }, isSplit: true }]

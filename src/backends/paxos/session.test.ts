@@ -11,15 +11,27 @@ it('campaigns in two hundred elections at a time, and lets timers run in between
   const soon: (() => void)[] = []
   const nothing = (): void => undefined
   const life: SessionLife<PaxosRequest> = {
-    ...{ phase: 'open', candidacies: new Map(), changePeer: nothing, opened: nothing, renewed: nothing },
-    ...{ startsOver: nothing, fails: nothing, closed: nothing, stop: nothing },
+    phase: 'open',
+    candidacies: new Map(),
+    changePeer: nothing,
+    opened: nothing,
+    renewed: nothing,
+    fails: nothing,
+    closed: nothing,
+    stop: nothing,
     post: (message) => void (message.type === 'ask' && asked.push(...message.requests)),
   }
   const env = { clock: manualClock(), random: seededRandom(1), report: nothing }
   const session = new PaxosSession(
     {
-      ...{ env, voters: ['a', 'b', 'c'], timing: resolveTiming('default'), tokenBase: 0n },
-      ...{ self: 'a', candidateId: 'x', leaseMs: 1000, soon: (task) => void soon.push(task) },
+      env,
+      voters: ['a', 'b', 'c'],
+      timing: resolveTiming('default'),
+      tokenBase: 0n,
+      self: 'a',
+      candidateId: 'x',
+      leaseMs: 1000,
+      soon: (task) => void soon.push(task),
     },
     life,
   )
@@ -37,7 +49,15 @@ it('campaigns in two hundred elections at a time, and lets timers run in between
     if (request.type !== 'prepare') continue
     const { instance, ballot } = request
     const held: PaxosReply = {
-      ...{ type: 'held', instance, ballot, by, silentMs: 0, ahead: 1, told: 0, life: 1, tie: 1 },
+      type: 'held',
+      instance,
+      ballot,
+      by,
+      silentMs: 0,
+      ahead: 1,
+      told: 0,
+      life: 1,
+      tie: 1,
     }
     for (const peer of ['a', 'b']) session.heard(peer, [held])
   }
@@ -58,14 +78,25 @@ it.each([
     const errors: Error[] = []
     const clock = manualClock()
     const life: SessionLife<PaxosRequest> = {
-      ...{ phase: 'opening', candidacies: new Map(), changePeer: nothing, opened: nothing, renewed: nothing },
-      ...{ fails: (__, error) => void errors.push(error), closed: nothing, stop: () => session.stop() },
+      phase: 'opening',
+      candidacies: new Map(),
+      changePeer: nothing,
+      opened: nothing,
+      renewed: nothing,
+      fails: (__, error) => void errors.push(error),
+      closed: nothing,
+      stop: () => session.stop(),
       post: nothing,
     }
     const session = new PaxosSession(
       {
-        ...{ env: { clock, random: seededRandom(1), report: nothing }, voters: ['a', 'b', 'c'] },
-        ...{ timing: resolveTiming('default'), tokenBase: 0n, self, candidateId: 'x', leaseMs },
+        env: { clock, random: seededRandom(1), report: nothing },
+        voters: ['a', 'b', 'c'],
+        timing: resolveTiming('default'),
+        tokenBase: 0n,
+        self,
+        candidateId: 'x',
+        leaseMs,
       },
       life,
     )

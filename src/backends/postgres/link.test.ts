@@ -18,7 +18,11 @@ async function reportsOf(
   const listeners: ConnectionEvents[] = []
   let payload = ''
   const link = new PostgresLink({
-    ...{ notices, leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
+    notices,
+    leaseMs: 1000,
+    connectMs: 1000,
+    channel: 'mandate',
+    lockStatement: '',
     env: { clock, random: seededRandom(1), report: ({ error }) => void reports.push(String(error)) },
     source: {
       hasSessions: true,
@@ -71,7 +75,11 @@ it('does not take a blocked event loop for a pooler', async () => {
     return [{ pid: 2 }]
   }
   const link = new PostgresLink({
-    ...{ notices: new Notices(clock), leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
+    notices: new Notices(clock),
+    leaseMs: 1000,
+    connectMs: 1000,
+    channel: 'mandate',
+    lockStatement: '',
     env: { clock, random: seededRandom(1), report: () => undefined },
     source: {
       hasSessions: true,
@@ -95,13 +103,11 @@ it('ends its probe in time for the first request, however long the lease is', as
   const clock = manualClock()
   const connection = { query: async () => [], close: async () => undefined }
   const link = new PostgresLink({
-    ...{
-      notices: new Notices(clock),
-      leaseMs: 60_000,
-      connectMs: 30_000,
-      channel: 'mandate',
-      lockStatement: '',
-    },
+    notices: new Notices(clock),
+    leaseMs: 60_000,
+    connectMs: 30_000,
+    channel: 'mandate',
+    lockStatement: '',
     env: { clock, random: seededRandom(1), report: () => undefined },
     source: {
       hasSessions: true,
@@ -124,7 +130,11 @@ it.each([
   const hang = vi.fn(() => new Promise<never>(() => undefined))
   const connection = { loginPid, query: async () => [{ pid: 1 }], close: async () => undefined }
   const link = new PostgresLink({
-    ...{ notices: new Notices(clock), leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
+    notices: new Notices(clock),
+    leaseMs: 1000,
+    connectMs: 1000,
+    channel: 'mandate',
+    lockStatement: '',
     env: { clock, random: seededRandom(1), report: ({ error }) => void reports.push(String(error)) },
     source: {
       hasSessions: true,
@@ -151,7 +161,11 @@ it('probes again if two connections are lost during the probe', async () => {
     return [{ pid: 2 }]
   }
   const link = new PostgresLink({
-    ...{ notices: new Notices(clock), leaseMs: 1000, connectMs: 1000, channel: 'mandate', lockStatement: '' },
+    notices: new Notices(clock),
+    leaseMs: 1000,
+    connectMs: 1000,
+    channel: 'mandate',
+    lockStatement: '',
     env: { clock, random: seededRandom(1), report },
     source: {
       hasSessions: true,

@@ -125,7 +125,8 @@ it('a change that leaves no voter, or names no member, is refused with what to w
 it('an older peer is named, because it could not read the change', async () => {
   const old = { peer: 'b', version: '0.1.0', quorum: true, role: 'leader' } as unknown as PeerStatus
   const access = {
-    ...{ clock: withBothNames(manualClock()), pauseMs: 1 },
+    clock: withBothNames(manualClock()),
+    pauseMs: 1,
     status: () => Promise.resolve({ answers: [old], silent: [] }),
     ask: () => Promise.resolve(null),
   }
@@ -140,7 +141,8 @@ it('a member that has no data yet is not taken for an older one', async () => {
   const leader = { peer: 'b', quorum: true, role: 'leader', term: 1, members } as unknown as PeerStatus
   const blank = { peer: 'a', quorum: false, role: 'follower', term: 0 } as unknown as PeerStatus
   const access = {
-    ...{ clock: withBothNames(manualClock()), pauseMs: 1 },
+    clock: withBothNames(manualClock()),
+    pauseMs: 1,
     status: () => Promise.resolve({ answers: [blank, leader], silent: [] }),
     ask: () => Promise.resolve(null),
   }
@@ -152,7 +154,8 @@ it('a peer that was removed already is not taken for an older one', async () => 
   const leader = { peer: 'b', quorum: true, role: 'leader', members } as unknown as PeerStatus
   const removed = { peer: 'a', quorum: false, role: 'follower' } as unknown as PeerStatus
   const access = {
-    ...{ clock: withBothNames(manualClock()), pauseMs: 1 },
+    clock: withBothNames(manualClock()),
+    pauseMs: 1,
     status: () => Promise.resolve({ answers: [removed, leader], silent: [] }),
     ask: () => Promise.resolve(null),
   }
@@ -164,7 +167,8 @@ it('reports a missing quorum once, and then still refuses to replace a stranger'
   const answers: PeerStatus[] = []
   const reports: string[] = []
   const access: MembersAccess = {
-    ...{ clock: withBothNames(clock), pauseMs: 100 },
+    clock: withBothNames(clock),
+    pauseMs: 100,
     status: () => Promise.resolve({ answers, silent: [{ peer: 'a', address: 'a:1', reason: 'refused' }] }),
     ask: () => Promise.resolve(null),
     report: ({ error }) => reports.push(String(error)),
@@ -184,7 +188,8 @@ it('reports a member for which a removal waits', async () => {
   const answers = [{ peer: 'a', quorum: true, role: 'leader', members } as unknown as PeerStatus]
   const reports: string[] = []
   const access: MembersAccess = {
-    ...{ clock: withBothNames(clock), pauseMs: 100 },
+    clock: withBothNames(clock),
+    pauseMs: 100,
     status: () => Promise.resolve({ answers, silent: [{ peer: 'c', address: 'c:1', reason: 'refused' }] }),
     ask: () => (clock.trueMs() < 10_000 ? Promise.reject(new Error('no answer')) : Promise.resolve(null)),
     report: ({ error }) => reports.push(String(error)),

@@ -16,11 +16,25 @@ function restartedVoter(hasBegun: () => void, starting: () => void = () => undef
   const timing = resolveTiming()
   const member = { id: 'a', storageId: 's', address: 'a:1', hasDisk: true }
   const plan: ClusterPlan = {
-    ...{ id: 'p', cluster: 'billing', founder: 'a', members: [member], tokenFloor: 0, waitMs: 0 },
+    id: 'p',
+    cluster: 'billing',
+    founder: 'a',
+    members: [member],
+    tokenFloor: 0,
+    waitMs: 0,
   }
   const replica = new Replica({
-    ...{ id: 'a', cluster: 'billing', expect: 1, hasDisk: true, leaseMaxMs: 1000, bounds: timing },
-    ...{ isManual: false, clock, random, highestToken, save: () => undefined },
+    id: 'a',
+    cluster: 'billing',
+    expect: 1,
+    hasDisk: true,
+    leaseMaxMs: 1000,
+    bounds: timing,
+    isManual: false,
+    clock,
+    random,
+    highestToken,
+    save: () => undefined,
     saved: { storageId: 's', plan, isMember: true, highestToken: 0, longestLeaseMs: 0 },
   })
   const events: string[] = []
@@ -43,13 +57,18 @@ function restartedVoter(hasBegun: () => void, starting: () => void = () => undef
     status: () => Promise.resolve({ answers: [], silent: [] }),
   }
   const options: Partial<DiscoveringOptions> = {
-    ...{ cluster: 'billing', timing, leaseMaxMs: 1000, peers: {} },
+    cluster: 'billing',
+    timing,
+    leaseMaxMs: 1000,
+    peers: {},
     lookUp: () => Promise.resolve([]),
     startReplica: () => Promise.resolve(process as ReplicaProcess),
     createDriver: () => voter as RaftDriver,
   }
   const driver = new DiscoveringDriver(options as DiscoveringOptions, {
-    ...{ clock, random, report: ({ error }) => void reports.push(String(error)) },
+    clock,
+    random,
+    report: ({ error }) => void reports.push(String(error)),
   })
   return { driver, events, reports, replica }
 }
@@ -88,11 +107,17 @@ it('reports each cause once in an outage, although the causes alternate', async 
   const reports: string[] = []
   let looks = 0
   const options: Partial<DiscoveringOptions> = {
-    ...{ cluster: 'billing', timing: resolveTiming(), leaseMaxMs: 1000, peers: {}, startReplica: null },
+    cluster: 'billing',
+    timing: resolveTiming(),
+    leaseMaxMs: 1000,
+    peers: {},
+    startReplica: null,
     lookUp: () => Promise.reject(new Error(causes[looks++ % causes.length])),
   }
   const driver = new DiscoveringDriver(options as DiscoveringOptions, {
-    ...{ clock, random: seededRandom(1), report: ({ error }) => void reports.push((error as Error).message) },
+    clock,
+    random: seededRandom(1),
+    report: ({ error }) => void reports.push((error as Error).message),
   })
   await driver.start()
   await clock.advanceAsync(3000)

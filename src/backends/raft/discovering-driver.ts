@@ -75,7 +75,9 @@ export class DiscoveringDriver implements BackendDriver {
     this.#env = env
     this.#search = new ReplicaSearch({ lookUp, connector, clock: env.clock, signal: this.#closed.signal })
     this.#lives = new ClusterLives(options, {
-      ...{ env, search: this.#search, signal: this.#closed.signal },
+      env,
+      search: this.#search,
+      signal: this.#closed.signal,
       look: () => this.#look(),
       votesChanged: () => this.followNews(),
     })

@@ -64,8 +64,12 @@ export function discoveringDriver(
     }
     return (identity: PeerIdentity) =>
       peerTransport(raftWire, {
-        ...{ ...identity, ...options, report, asked },
-        ...{ listen: listener.address, connector: listener },
+        ...identity,
+        ...options,
+        report,
+        asked,
+        listen: listener.address,
+        connector: listener,
       })
   }
   /** The voter may have been replaced, and replicas tell no client about that. */
@@ -84,7 +88,9 @@ export function discoveringDriver(
     }
   const driver: DiscoveringDriver = new DiscoveringDriver(
     {
-      ...{ ...settings, lookUp, connector },
+      ...settings,
+      lookUp,
+      connector,
       startReplica:
         replica && ((othersChanged) => startReplica({ ...known, ...replica, othersChanged }, env)),
       createDriver: (plan, peers, own) => {

@@ -19,8 +19,12 @@ function scene({ beats = false, lateMs = 90, promptMs = 0, stallMs = 0 } = {}) {
         const answer = (): void => {
           for (const voter of voters) {
             liveness.received({
-              ...{ type: 'keepalive-ack', session: 's', epoch, sequence },
-              ...{ voter, voterIncarnation: 1 },
+              type: 'keepalive-ack',
+              session: 's',
+              epoch,
+              sequence,
+              voter,
+              voterIncarnation: 1,
             })
           }
         }

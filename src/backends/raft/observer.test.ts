@@ -11,11 +11,13 @@ function scene(timeoutMs: number | null = null) {
   const left: string[] = []
   let gateway!: GatewayLinkEvents
   const observer = new RaftObserver({
-    ...{ clock, timeoutMs },
+    clock,
+    timeoutMs,
     connect: (events) => {
       gateway = events
       return {
-        ...{ host: null, beats: false },
+        host: null,
+        beats: false,
         send: (message) => void sent.push(message),
         change: (reason) => void left.push(reason),
         close: () => undefined,

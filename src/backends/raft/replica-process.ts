@@ -49,7 +49,11 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
   try {
     const listener = await lastingListener(connector, listen)
     const replica = new Replica({
-      ...{ ...options, clock, random, saved: folder?.saved ?? null, hasDisk: folder !== undefined },
+      ...options,
+      clock,
+      random,
+      saved: folder?.saved ?? null,
+      hasDisk: folder !== undefined,
       save: (saved) => folder?.save(saved),
       saveLater: folder?.saveLater,
     })
@@ -78,10 +82,14 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
     const refuse = () => ({ code: 'BACKEND_UNAVAILABLE', message: waits() }) as const
     let told: string | undefined
     const door = new PeerListener({
-      ...{ listen, connector: listener, clock },
+      listen,
+      connector: listener,
+      clock,
       greeter: { self: id, cluster, peers: [id], waits },
       events: {
-        ...{ peer: refuse, client: refuse, asked },
+        peer: refuse,
+        client: refuse,
+        asked,
         turnedAway: (remote, { code, message }) => {
           if (told === message || code === 'TIMEOUT' || code === 'BACKEND_UNAVAILABLE') return
           told = message
@@ -92,7 +100,9 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
     })
     await door.start()
     return {
-      ...{ replica, listener, asked },
+      replica,
+      listener,
+      asked,
       listen: () => door.start(),
       storageFor: (plan, name) => {
         if (folder === undefined) return ramStorage({ clock, random })

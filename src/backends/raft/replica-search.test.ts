@@ -9,7 +9,9 @@ import { ReplicaSearch } from './replica-search.ts'
 it('the search times out if the `discover` function never settles', async () => {
   const clock = manualClock()
   const search = new ReplicaSearch({
-    ...{ clock, connector: {} as Connector, signal: new AbortController().signal },
+    clock,
+    connector: {} as Connector,
+    signal: new AbortController().signal,
     lookUp: () => new Promise(() => undefined),
   })
   const looking = search.look(null, undefined)
@@ -20,7 +22,9 @@ it('the search times out if the `discover` function never settles', async () => 
 it('a replica waits to be named for one minute at most', () => {
   const clock = manualClock()
   const search = new ReplicaSearch({
-    ...{ clock, connector: {} as Connector, signal: new AbortController().signal },
+    clock,
+    connector: {} as Connector,
+    signal: new AbortController().signal,
     lookUp: () => Promise.resolve([]),
   })
   clock.advance(59_000)
@@ -35,7 +39,9 @@ function searchAt(address: string, host: { delayMs: number }) {
   const dial: Connector['dial'] = (_address, _bytes, on) =>
     clock.setTimer(host.delayMs, () => on.failed('connection refused', 'refused'))
   const search = new ReplicaSearch({
-    ...{ clock, connector: { dial } as Connector, signal: new AbortController().signal },
+    clock,
+    connector: { dial } as Connector,
+    signal: new AbortController().signal,
     lookUp: () => Promise.resolve([address]),
   })
   const look = async (): Promise<string> => {
@@ -72,7 +78,9 @@ it('uses a slow answer after a failed look-up, if no voter is at the old address
     clock.setTimer(1, () => on.failed('connection refused', 'refused'))
   let calls = 0
   const search = new ReplicaSearch({
-    ...{ clock, connector: { dial } as Connector, signal: new AbortController().signal },
+    clock,
+    connector: { dial } as Connector,
+    signal: new AbortController().signal,
     lookUp: () =>
       ++calls === 1 ? Promise.reject(new Error('down')) : pause(clock, 2000).then(() => ['new:1']),
   })
@@ -88,7 +96,9 @@ it('shows no old address while `discover` fails and no voter answers, so that no
   const dial: Connector['dial'] = (_address, _bytes, on) =>
     clock.setTimer(1, () => on.failed('connection refused', 'refused'))
   const search = new ReplicaSearch({
-    ...{ clock, connector: { dial } as Connector, signal: new AbortController().signal },
+    clock,
+    connector: { dial } as Connector,
+    signal: new AbortController().signal,
     lookUp: () => Promise.reject(new Error('down')),
   })
   search.remember('spare:1')

@@ -38,8 +38,14 @@ function openSession(
     handoverRequested: () => Promise.resolve(undefined),
   }
   const session = new RaftSession({
-    ...{ leaseMs: 1_000, maxClockDrift: 0.001, tickMs: 1, heartbeatMs: 100 },
-    ...{ on, cluster: 'c', voters, candidateId: 's' },
+    leaseMs: 1_000,
+    maxClockDrift: 0.001,
+    tickMs: 1,
+    heartbeatMs: 100,
+    on,
+    cluster: 'c',
+    voters,
+    candidateId: 's',
     env: { clock: manualClock(), random: seededRandom(seed), report: () => undefined },
     connect: (on) => {
       events = on
@@ -53,7 +59,11 @@ function openSession(
   const campaign = (name: string) => {
     const cancelled = new AbortController()
     const claim: Claim = {
-      ...{ election: 'e', exclusivity: 'time', priority: 0, metadata: {}, signal: cancelled.signal },
+      election: 'e',
+      exclusivity: 'time',
+      priority: 0,
+      metadata: {},
+      signal: cancelled.signal,
       waiting: () => void story.push(`${name} waits`),
       lost: (reason) => void story.push(`${name} lost ${reason}`),
       renewed: () => undefined,

@@ -39,7 +39,9 @@ it('the reason why an election was freed last is known although the registry has
   await settled(job.candidacy.leave({}))
   const { answers } = await settled(driver.status({ election: 'job' }))
   expect(answers.flatMap(({ elections }) => elections)[0]).toMatchObject({
-    ...{ leader: null, waiting: [], lastReason: 'released' },
+    leader: null,
+    waiting: [],
+    lastReason: 'released',
   })
 })
 

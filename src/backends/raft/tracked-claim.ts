@@ -32,7 +32,8 @@ export function refusal(
 ): MandateError {
   if (code !== 'INVALID_OPTIONS') return new MandateError(code, message, { id: election })
   return new MandateError(code, message, {
-    ...{ option: 'exclusivity', value: exclusivity },
+    option: 'exclusivity',
+    value: exclusivity,
     ...(expected === undefined ? {} : { expected }),
   })
 }

@@ -25,7 +25,8 @@ export function viewOfReplicas(view: ClusterView, replicas: ReadonlyMap<string, 
   const silent = view.silent.map(({ peer, address, reason }) => {
     const isKnown = replicas.has(peer)
     return {
-      ...{ peer: nameOf(peer), address },
+      peer: nameOf(peer),
+      address,
       reason: isKnown ? reason : `${reason}; another replica may have taken over its vote`,
     }
   })

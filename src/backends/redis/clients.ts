@@ -197,8 +197,12 @@ async function overIoRedis(
   // The client must not reconnect by itself. It would repeat requests that are under way, and hide that notices were
   // missed.
   const own = {
-    ...{ lazyConnect: true, retryStrategy: null, autoResendUnfulfilledCommands: false },
-    ...{ disconnectTimeout: DISCONNECT_MS, connectionName: 'mandate', stringNumbers: false },
+    lazyConnect: true,
+    retryStrategy: null,
+    autoResendUnfulfilledCommands: false,
+    disconnectTimeout: DISCONNECT_MS,
+    connectionName: 'mandate',
+    stringNumbers: false,
     // After a planned fail-over of Sentinel, the old master renews leases for ten more seconds.
     failoverDetector: true,
     sentinelReconnectStrategy: () => SENTINEL_RECONNECT_MS,

@@ -10,7 +10,8 @@ beforeEach(() => {
 function race(client = {}) {
   const [outer, lost] = [new AbortController(), vi.fn()]
   const attemptAt = (first: number, attempt: { readonly signal: AbortSignal; lost(): void }) => ({
-    ...{ first, ...attempt },
+    first,
+    ...attempt,
     connection: { close: vi.fn(async () => undefined) },
     answer: deferred<void>(),
   })

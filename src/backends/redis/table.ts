@@ -81,7 +81,11 @@ export class RedisTable implements ElectionTable {
     const isLed = isHeld === 1 && holder !== null && metadata !== null
     const newest = BigInt(token ?? 0)
     return {
-      ...{ token: newest, session, freeInMs, leasesLeft, isRenewed: isRenewed === 1 },
+      token: newest,
+      session,
+      freeInMs,
+      leasesLeft,
+      isRenewed: isRenewed === 1,
       leader: isLed ? { id: holder, token: newest, metadata: JSON.parse(metadata) as Metadata } : null,
     }
   }

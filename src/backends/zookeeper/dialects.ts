@@ -37,7 +37,9 @@ function dialect(o: {
   readonly revocation?: string | undefined
 }): Dialect {
   return {
-    ...{ name: o.name, prefix: o.prefix, revocation: o.revocation },
+    name: o.name,
+    prefix: o.prefix,
+    revocation: o.revocation,
     order: (children) =>
       children
         .flatMap((name) => {

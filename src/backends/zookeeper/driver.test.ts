@@ -31,7 +31,10 @@ afterEach(async () => {
 
 const backendOn = (options: Partial<ZooKeeperOptions> = {}) =>
   zookeeper({
-    ...{ servers: [address], sessionMs: 1000, connectMs: 300, onBackgroundFailure: () => undefined },
+    servers: [address],
+    sessionMs: 1000,
+    connectMs: 300,
+    onBackgroundFailure: () => undefined,
     ...options,
   })
 

@@ -11,7 +11,8 @@ it('a connection that breaks while its session closes has no effect on the next 
   const clock = manualClock()
   const clients: Events[] = []
   const observers = new ZooKeeperObservers({
-    ...{ dialect: dialects['curator-latch'], tokenBase: 0n },
+    dialect: dialects['curator-latch'],
+    tokenBase: 0n,
     env: { clock, random: seededRandom(1), report: () => undefined },
     connect: (on) => {
       clients.push(on as Events)
@@ -50,7 +51,9 @@ it.each([0, 1, 2, 3])('a change %i microtasks after a read leads to another read
   const clock = manualClock()
   const watches: (() => void)[] = []
   const client = {
-    ...{ start: () => undefined, close: () => undefined, unwatch: () => undefined },
+    start: () => undefined,
+    close: () => undefined,
+    unwatch: () => undefined,
     sync: () => Promise.resolve(),
     getChildren: (_path: string, watch: () => void) => {
       watches.push(watch)
@@ -58,7 +61,9 @@ it.each([0, 1, 2, 3])('a change %i microtasks after a read leads to another read
     },
   }
   const observers = new ZooKeeperObservers({
-    ...{ dialect: dialects['curator-latch'], tokenBase: 0n, silenceMs: 1000 },
+    dialect: dialects['curator-latch'],
+    tokenBase: 0n,
+    silenceMs: 1000,
     env: { clock, random: seededRandom(1), report: () => undefined },
     connect: () => client as unknown as ZooKeeperClient,
   })

@@ -10,7 +10,10 @@ it.each(['paxos', 'bully'])(
     const error: unknown = await members({
       flags: { backend: `${type}://a@127.0.0.1:${port}` },
       operands: ['add', 'b=127.0.0.1:7402'],
-      ...{ wrapped: [], env: {}, cwd: '/', inbox: undefined },
+      wrapped: [],
+      env: {},
+      cwd: '/',
+      inbox: undefined,
     }).catch((cause: unknown) => cause)
     expect(error).toMatchObject({
       code: 'UNSUPPORTED',

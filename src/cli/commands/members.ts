@@ -227,7 +227,9 @@ function reportsOf(
   }
   return Object.entries({ ...backend.peers, ...wanted })
     .map(([id, address]) => ({
-      ...{ id, address, role: roleOf(id) },
+      id,
+      address,
+      role: roleOf(id),
       reachable: view.answers.some(({ peer }) => peer === id),
     }))
     .toSorted((a, b) => (a.id < b.id ? -1 : 1))

@@ -42,7 +42,8 @@ export async function peer(context: CommandContext): Promise<number> {
   const server =
     access &&
     (await startHttp(access, {
-      ...{ command: 'peer', leaseMs: backend.timing.leaseMs },
+      command: 'peer',
+      leaseMs: backend.timing.leaseMs,
       live: () => undefined,
       ready: () => health.notReady(),
       metrics: () => health.metrics(),

@@ -184,7 +184,11 @@ test('a cluster refuses candidates once the log of its leader is above the limit
 
 test('a peer is missing if it is silent, has no quorum, or has no connection to another one', () => {
   const link = (id: string, reachable: boolean) => ({
-    ...{ id, reachable, address: 'h:1', lastHeardMs: 0, problem: null },
+    id,
+    reachable,
+    address: 'h:1',
+    lastHeardMs: 0,
+    problem: null,
   })
   const connected = peerStatus('a', { quorum: true, peers: [link('b', true), link('c', true)] })
   const complete = {

@@ -31,8 +31,19 @@ function metricsOfCommands(): readonly MetricFamily[] {
     peer.stop()
   })
   const status: PeerStatus = {
-    ...{ peer: 'n1', cluster: 'c', version: '1', role: 'leader', term: 1, leader: 'n1', quorum: true },
-    ...{ commitIndex: 1, appliedIndex: 1, logBytes: 1, logBytesMax: 2, peers: [], elections: [] },
+    peer: 'n1',
+    cluster: 'c',
+    version: '1',
+    role: 'leader',
+    term: 1,
+    leader: 'n1',
+    quorum: true,
+    commitIndex: 1,
+    appliedIndex: 1,
+    logBytes: 1,
+    logBytesMax: 2,
+    peers: [],
+    elections: [],
   }
   peer.update({ answers: [status], silent: [] })
   return [
@@ -46,8 +57,12 @@ async function namesOfMetrics(): Promise<ReadonlySet<string>> {
   const server = await startHttp(
     { address: { host: '127.0.0.1', port: 0 }, bearer: undefined },
     {
-      ...{ command: 'run', leaseMs: 1000, live: () => undefined, ready: () => undefined },
-      ...{ metrics: metricsOfCommands, failed: () => undefined },
+      command: 'run',
+      leaseMs: 1000,
+      live: () => undefined,
+      ready: () => undefined,
+      metrics: metricsOfCommands,
+      failed: () => undefined,
       overview: () => ({ at: 0, elections: [], cluster: null, leaderships: [] }),
     },
   )

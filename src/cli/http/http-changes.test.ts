@@ -23,13 +23,11 @@ async function setUp({ hasToken = true } = {}) {
   const server = await startHttp(
     { address: { host: '127.0.0.1', port: 0 }, bearer, operator },
     {
-      ...{
-        command: 'serve',
-        leaseMs: 1000,
-        live: () => undefined,
-        ready: () => undefined,
-        metrics: () => [],
-      },
+      command: 'serve',
+      leaseMs: 1000,
+      live: () => undefined,
+      ready: () => undefined,
+      metrics: () => [],
       overview: () => ({ at: 0, elections: [], cluster: null, leaderships: [] }),
       operated: { backend, election: 'billing' },
       failed: (error) => expect.unreachable(String(error)),

@@ -117,7 +117,10 @@ function commandOf(name: OperatorCommand['command'], query: URLSearchParams): Op
   const ifToken = query.has('if-token') ? readToken(token ?? '') : null
   if (typeof ifToken === 'string') return `if-token: ${ifToken}`
   return {
-    ...{ command: name, election, waitMs: defaultWaitMs, ifToken: ifToken?.token ?? null },
+    command: name,
+    election,
+    waitMs: defaultWaitMs,
+    ifToken: ifToken?.token ?? null,
     wanted: name === 'transfer' ? (wanted ?? null) : null,
   }
 }

@@ -56,11 +56,18 @@ export async function startHttp(
   const operations = (): Operations | null =>
     operator === undefined || operated === undefined ? null : operationsOf(operated)
   const dashboard = new Dashboard({
-    ...{ command, failed },
+    command,
+    failed,
     page: () => dashboardPage(command, service.overview(), { live: live(), ready: ready() }, operations()),
   })
   const answer = router({
-    ...{ command, bearer, operator, isLocal: isLocal(address), live, ready, failed },
+    command,
+    bearer,
+    operator,
+    isLocal: isLocal(address),
+    live,
+    ready,
+    failed,
     routes: new Map([...(service.routes ?? []), ...dashboard.routes]),
     withoutToken: dashboard.withoutToken,
     changes: operated === undefined ? new Map() : operatorChanges(operated),

@@ -16,7 +16,9 @@ function apiWith(answer: (request: ConsulRequest) => Answer, agent: Partial<Cons
     return Promise.resolve({ status, text, index: 1n })
   }
   const api = new ConsulApi({
-    ...{ target: 'http://agent', send, ...agent },
+    target: 'http://agent',
+    send,
+    ...agent,
     pause: (ms, signal) => pause(clock, ms, signal),
   })
   return { api, clock, sent }
@@ -57,7 +59,7 @@ it('each operation of a transaction has the namespace', async () => {
 })
 
 it("a session for another datacentre than the agent's is refused with both names", async () => {
-  const spec = { ...{ Name: 'a', TTL: '10s', LockDelay: '1s' }, Behavior: 'release', NodeChecks: [] } as const
+  const spec = { Name: 'a', TTL: '10s', LockDelay: '1s', Behavior: 'release', NodeChecks: [] } as const
   const { api } = apiWith(
     ({ path }) =>
       path === '/v1/agent/self'

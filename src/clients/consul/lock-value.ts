@@ -48,7 +48,9 @@ export function decodeLockValue(text: string): LockValue | undefined {
   if (mandate !== FORMAT || typeof id !== 'string' || typeof session !== 'string') return undefined
   if (index !== undefined && !(typeof index === 'string' && /^\d{1,20}$/.test(index))) return undefined
   return {
-    ...{ id, session, metadata: isMetadata(metadata) ? metadata : {} },
+    id,
+    session,
+    metadata: isMetadata(metadata) ? metadata : {},
     index: index === undefined ? null : BigInt(index),
     server: serverIn(server),
   }

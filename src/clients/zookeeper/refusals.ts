@@ -54,7 +54,9 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
   },
   QUEUEFULL: () =>
     new MandateError('LIMIT_EXCEEDED', 'too many requests wait for ZooKeeper', {
-      ...{ limit: 'requests', value: 65_536, max: 65_536 },
+      limit: 'requests',
+      value: 65_536,
+      max: 65_536,
     }),
 }
 

@@ -229,7 +229,10 @@ export class SessionMachine {
     const connection = this.#connections
     const server = this.#servers.take()
     this.#phase = {
-      ...{ is: 'joining', connection, server, sentAt: undefined },
+      is: 'joining',
+      connection,
+      server,
+      sentAt: undefined,
       untilMs: now.ms + this.#patienceMs(),
     }
     this.#effects.push({ is: 'dial', connection, server })

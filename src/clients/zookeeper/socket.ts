@@ -88,7 +88,12 @@ function dial(server: string, tls: TlsOptions | undefined): Socket {
   // An empty list trusts nobody. An empty text would mean the authorities of the system.
   const ca = Array.isArray(tls.ca) && tls.ca.length === 0 ? [] : tls.ca && pemOf(tls.ca)
   return connectTls({
-    ...{ host, port, lookup, cert, key, ca },
+    host,
+    port,
+    lookup,
+    cert,
+    key,
+    ca,
     // TLS can request a certificate for a host name, but not for an IP address.
     servername: servername ?? (isIP(host) === 0 ? host : undefined),
   })

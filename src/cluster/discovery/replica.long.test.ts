@@ -39,17 +39,16 @@ class World {
   start(id: string, options: Partial<ReplicaOptions> = {}, address = `${id}:1`): Replica {
     const told = { saved: options.saved ?? null }
     const replica = new Replica({
-      ...{
-        id,
-        cluster: 'billing',
-        expect: 3,
-        hasDisk: false,
-        leaseMaxMs,
-        bounds,
-        isManual: false,
-        saved: null,
-      },
-      ...{ clock: this.clock, random: this.random },
+      id,
+      cluster: 'billing',
+      expect: 3,
+      hasDisk: false,
+      leaseMaxMs,
+      bounds,
+      isManual: false,
+      saved: null,
+      clock: this.clock,
+      random: this.random,
       ...options,
       save: (saved) => {
         if (this.full.has(id)) throw diskFull
@@ -622,8 +621,16 @@ class Walk {
     const hasDisk = Number(id) % 2 === 0
     const told = { saved }
     const replica = new Replica({
-      ...{ id, cluster: 'x', expect: this.#expect, hasDisk, leaseMaxMs: 100, bounds, isManual: false },
-      ...{ clock: this.clock, random: this.random, saved: hasDisk ? saved : null },
+      id,
+      cluster: 'x',
+      expect: this.#expect,
+      hasDisk,
+      leaseMaxMs: 100,
+      bounds,
+      isManual: false,
+      clock: this.clock,
+      random: this.random,
+      saved: hasDisk ? saved : null,
       save: (next) => void (told.saved = next),
     })
     return Object.assign(told, { replica, named: new Set(this.addresses) })

@@ -329,7 +329,9 @@ export class Replica {
     if (voter !== undefined && !isMember)
       this.#claimFailedAt = Math.max(this.#lastFailureAt + 1, clock.wallMs())
     this.#keep({
-      ...{ storageId: random.id(), plan: null, isMember: false },
+      storageId: random.id(),
+      plan: null,
+      isMember: false,
       highestToken: Math.max(highestToken, known.highestToken),
       longestLeaseMs: Math.max(longestLeaseMs, known.longestLeaseMs),
     })

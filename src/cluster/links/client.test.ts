@@ -21,7 +21,10 @@ async function told(answers: Readonly<Record<string, Error>>): Promise<readonly 
   const link = connectAsClient(
     {
       peers: Object.fromEntries(Object.keys(answers).map((id) => [id, id])),
-      ...{ cluster: undefined, clock, random: seededRandom(1), unreachable: note },
+      cluster: undefined,
+      clock,
+      random: seededRandom(1),
+      unreachable: note,
       connect: ({ address }) => Promise.reject(answers[address] as Error),
     },
     {
@@ -61,7 +64,10 @@ it.each([
   let answer = (): void => undefined
   const link = connectAsClient<string, string>(
     {
-      ...{ peers: { a: 'a:1' }, cluster: undefined, clock, random: seededRandom(1) },
+      peers: { a: 'a:1' },
+      cluster: undefined,
+      clock,
+      random: seededRandom(1),
       connect: ({ events }) => {
         calls.push('dial')
         answer = () => events.message('no quorum')
@@ -86,7 +92,10 @@ it('finds peers that have moved', async () => {
   const dialled = new Set<string>()
   const link = connectAsClient(
     {
-      ...{ peers, cluster: undefined, clock, random: seededRandom(1) },
+      peers,
+      cluster: undefined,
+      clock,
+      random: seededRandom(1),
       connect: ({ address }) => Promise.reject(new Error(String(dialled.add(address).size))),
     },
     { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
@@ -104,7 +113,11 @@ it('dials at least every 400 ms while it may lead, so that peers without data le
   let lose: ((reason: string) => void) | undefined
   const link = connectAsClient(
     {
-      ...{ peers: { a: 'a:1' }, cluster: undefined, role: 'candidate', clock, random: seededRandom(1) },
+      peers: { a: 'a:1' },
+      cluster: undefined,
+      role: 'candidate',
+      clock,
+      random: seededRandom(1),
       connect: ({ events }) => {
         if (dialledAt.push(clock.monotonicMs()) > 1) return Promise.reject(new Error('connection refused'))
         lose = (reason) => events.closed(reason)
@@ -129,7 +142,11 @@ it('links of one round begin with the peer that served last, and leave one that 
   for (let read = 0; read < 6; read++) {
     const link = connectAsClient(
       {
-        ...{ peers, cluster: undefined, clock, random: seededRandom(read), round },
+        peers,
+        cluster: undefined,
+        clock,
+        random: seededRandom(read),
+        round,
         connect: ({ address: peer }) => {
           dialled.push(peer)
           const made = { peer, cluster: 'c', send: () => undefined, close: () => undefined }
@@ -155,12 +172,10 @@ it.each([
   const dialled: string[] = []
   const link = connectAsClient(
     {
-      ...{
-        peers: { a: 'a', removed: 'removed', b: 'b' },
-        cluster: undefined,
-        clock,
-        random: seededRandom(1),
-      },
+      peers: { a: 'a', removed: 'removed', b: 'b' },
+      cluster: undefined,
+      clock,
+      random: seededRandom(1),
       round: { order: ['a', 'removed', 'b'], position: 0 },
       voters: () => ['a', 'b'],
       connect: ({ address: peer }) => {
@@ -187,7 +202,10 @@ it.each([
   const link = connectAsClient(
     {
       peers: Object.fromEntries(ids.split('').map((id) => [id, id])),
-      ...{ cluster: undefined, role: 'candidate', clock, random: seededRandom(1) },
+      cluster: undefined,
+      role: 'candidate',
+      clock,
+      random: seededRandom(1),
       connect: async ({ pace, events }) => {
         if (paces.push(pace) > 1) throw new Error('no answer')
         clock.setTimer(10, () => events.closed('restart'))

@@ -142,7 +142,8 @@ const clientHellos = jsonCodec(
     role: optional(oneOf<Role>(...roles)),
     question: optional(
       object<Question>({
-        ...{ proposal: nullable(clusterPlan), bootstrap: flag },
+        proposal: nullable(clusterPlan),
+        bootstrap: flag,
         news: optional(object<News>({ storageId: label, isStopping: flag, address: optional(text(512)) })),
         recover: optional(flag),
       }),
@@ -152,7 +153,10 @@ const clientHellos = jsonCodec(
 const welcomes = jsonCodec(
   'Welcome',
   object<Welcome>({
-    ...{ peer: label, cluster: label, membership, ...identity },
+    peer: label,
+    cluster: label,
+    membership,
+    ...identity,
     peers: optional(textRecord(PEERS_BYTES_MAX)),
     replica: optional(shownReplica),
   }),

@@ -10,7 +10,10 @@ it.each<readonly [named: Role, needed: Role, isServed: boolean]>([
   const membership = { hasMovedPeers: false }
   const [clientMessage, garbage] = [vi.fn(), vi.fn()]
   const clients = new InboundClients({
-    ...{ maxClients: 1, membership, welcome: vi.fn(), events: () => ({ clientMessage }) },
+    maxClients: 1,
+    membership,
+    welcome: vi.fn(),
+    events: () => ({ clientMessage }),
     failures: { garbage },
     wire: { fromHolders: { decode: vi.fn() }, roleFor: () => needed },
   } as unknown as InboundClientsOptions<unknown, unknown>)

@@ -74,7 +74,12 @@ export class InboundPeers<ToPeer> {
     const { engine } = this.#parts.wire
     const seen = this.#identities.seen(to)
     return peerHello({
-      ...{ engine, cluster, from, to, lane, seen },
+      engine,
+      cluster,
+      from,
+      to,
+      lane,
+      seen,
       ...this.#membershipShown,
       ...this.#starts.shownTo(to),
     })

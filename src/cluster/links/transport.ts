@@ -79,18 +79,27 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
     const events = (): TransportEvents<ToPeer, FromHolder> | undefined => this.#openEvents
     this.#failures = failures
     this.#peers = new InboundPeers(options, {
-      ...{ wire, failures, events },
+      wire,
+      failures,
+      events,
       seen: (peer, run) => this.#links.get(peer)?.seen(run),
     })
     this.#clients = new InboundClients({
-      ...{ self, maxClients, membership: options.membership, wire, failures, events },
+      self,
+      maxClients,
+      membership: options.membership,
+      wire,
+      failures,
+      events,
       welcome: () => this.#peers.welcome(null),
     })
     this.#listener = new PeerListener({
       listen: options.listen,
       connector,
       greeter: {
-        ...{ engine: wire.engine, self, cluster },
+        engine: wire.engine,
+        self,
+        cluster,
         get peers() {
           return Object.keys(peers)
         },
@@ -205,7 +214,11 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
   #linkTo(peer: string, address: string): PeerLink {
     const { self, connector, clock, random, peers, heartbeatMs } = this.#options
     return new PeerLink({
-      ...{ peer, connector, clock, random, busyMs: busyMsOf(heartbeatMs) },
+      peer,
+      connector,
+      clock,
+      random,
+      busyMs: busyMsOf(heartbeatMs),
       get address() {
         return peers[peer] ?? address
       },

@@ -195,7 +195,10 @@ class LogStorage implements Storage<LogRecord> {
       }
       const { end: position, sequence, records } = contents
       this.#writer = new LogWriter({
-        ...{ fd: this.#fd, dataDir: this.#dataDir, position, sequence },
+        fd: this.#fd,
+        dataDir: this.#dataDir,
+        position,
+        sequence,
         mark: { path: markPath(path), storageId },
       })
       await this.#appendNow({ type: 'incarnation', ...start })

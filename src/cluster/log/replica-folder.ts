@@ -28,9 +28,14 @@ interface Content extends SavedReplica {
 const contents = jsonCodec(
   FILE_NAME,
   object<Content>({
-    ...{ storageId: id, plan: nullable(clusterPlan), isMember: flag, voter: optional(voter), hasLog: flag },
+    storageId: id,
+    plan: nullable(clusterPlan),
+    isMember: flag,
+    voter: optional(voter),
+    hasLog: flag,
     voters: optional(voterReplicas),
-    ...{ highestToken: count, longestLeaseMs: duration },
+    highestToken: count,
+    longestLeaseMs: duration,
   }),
 )
 

@@ -32,8 +32,14 @@ async function start<Written extends object>(
   let identity!: PeerIdentity
   let sequence = 0
   const peer = await startEnginePeer<Written, null, Written>({
-    ...{ ...messages, self: 'a', peers: { a: 'a', b: 'b' }, cluster: 'test', version: '0' },
-    ...{ clock, report, logBytesMin },
+    ...messages,
+    self: 'a',
+    peers: { a: 'a', b: 'b' },
+    cluster: 'test',
+    version: '0',
+    clock,
+    report,
+    logBytesMin,
     storage: logStorage({ dataDir, cluster: 'test', peer: 'a', random: seededRandom(1), clock, report }),
     createCore: ({ records }) => {
       recovered = records

@@ -8,7 +8,10 @@ function rowsBehind(unused: number): readonly ElectionStatus[] {
     name: `e${index}`,
     exclusivity: 'time',
     leader: index < unused ? null : { id: 'a', token: 1n, metadata: {} },
-    ...{ heldMs: null, expiresInMs: null, waiting: [], lastReason: null },
+    heldMs: null,
+    expiresInMs: null,
+    waiting: [],
+    lastReason: null,
   }))
 }
 

@@ -86,7 +86,9 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     )
     this.#compaction = new Compaction(
       {
-        ...{ storage: options.storage, logBytesMin: options.logBytesMin, compacted: options.compacted },
+        storage: options.storage,
+        logBytesMin: options.logBytesMin,
+        compacted: options.compacted,
         place: voters.indexOf(self),
         logOf: (kept) => [...host.memberRecords(), ...kept.map((record) => this.#recordOf(record))],
         failed: (error) => options.report({ during: 'compacting the log', error }),

@@ -65,8 +65,16 @@ class Walk {
     let hasJoined = false
     const membership: Membership = new Membership(
       {
-        ...{ self, peers, firstPeers: first, storageId, founding, left: null, leaseMs: LEASE_MS },
-        ...{ bounds: { maxClockDrift: 0.001, tickMs: 1 }, clock: this.#clock, random: this.#random },
+        self,
+        peers,
+        firstPeers: first,
+        storageId,
+        founding,
+        left: null,
+        leaseMs: LEASE_MS,
+        bounds: { maxClockDrift: 0.001, tickMs: 1 },
+        clock: this.#clock,
+        random: this.#random,
       },
       {
         join: (joined, replaces) => {

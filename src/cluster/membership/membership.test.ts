@@ -37,8 +37,16 @@ class List {
     const peers = [...(options.peers ?? this.#ids)]
     const peer: Membership = new Membership(
       {
-        ...{ self, storageId, founding: null, left: null, leaseMs, bounds },
-        ...{ clock: this.clock, random: this.#random, ...options, peers },
+        self,
+        storageId,
+        founding: null,
+        left: null,
+        leaseMs,
+        bounds,
+        clock: this.clock,
+        random: this.#random,
+        ...options,
+        peers,
       },
       {
         join: (founding) => peer.joined(founding),
@@ -347,7 +355,9 @@ describe('Membership', () => {
       'a',
       { founding },
       {
-        ...{ replaces: () => true, remembersVoters: () => false, configuration: () => configuration },
+        replaces: () => true,
+        remembersVoters: () => false,
+        configuration: () => configuration,
         hasVote: (peer) => peer === 'b' && configuration.voters.includes('b'),
       },
     )
@@ -443,17 +453,24 @@ describe('Membership', () => {
     const unexpected = (): never => expect.unreachable()
     const member = new Membership(
       {
-        ...{ self: 'a', peers: ['a', 'b', 'c'], storageId: 'a1', left: null, leaseMs, bounds },
-        ...{ clock: manualClock(), random: seededRandom(1) },
+        self: 'a',
+        peers: ['a', 'b', 'c'],
+        storageId: 'a1',
+        left: null,
+        leaseMs,
+        bounds,
+        clock: manualClock(),
+        random: seededRandom(1),
         founding: { id: 'f', tokenFloor: 0, members: { a: 'a1', b: 'b1' } },
       },
       {
-        ...{ join: unexpected, show: unexpected, startOver: unexpected, leaderships: unexpected },
-        ...{
-          isConnected: () => true,
-          replaces: (isKnown) => isKnown,
-          hasVote: (peer) => votesAgain.has(peer),
-        },
+        join: unexpected,
+        show: unexpected,
+        startOver: unexpected,
+        leaderships: unexpected,
+        isConnected: () => true,
+        replaces: (isKnown) => isKnown,
+        hasVote: (peer) => votesAgain.has(peer),
       },
     )
     const membership = { ...shownByOldVersion, founding: null }
@@ -473,12 +490,23 @@ describe('Membership', () => {
     const unexpected = (): never => expect.unreachable()
     const member = new Membership(
       {
-        ...{ self: 'a', peers: ['a', 'b', 'c'], storageId: 'a1', left: null, leaseMs, bounds, clock },
-        ...{ random: seededRandom(1), founding: { id: 'f', tokenFloor: 0, members: { a: 'a1', c: 'c1' } } },
+        self: 'a',
+        peers: ['a', 'b', 'c'],
+        storageId: 'a1',
+        left: null,
+        leaseMs,
+        bounds,
+        clock,
+        random: seededRandom(1),
+        founding: { id: 'f', tokenFloor: 0, members: { a: 'a1', c: 'c1' } },
       },
       {
-        ...{ join: unexpected, show: unexpected, leaderships: unexpected, isConnected: () => false },
-        ...{ replaces: () => true, startOver: (reason) => startedOver.push(reason) },
+        join: unexpected,
+        show: unexpected,
+        leaderships: unexpected,
+        isConnected: () => false,
+        replaces: () => true,
+        startOver: (reason) => startedOver.push(reason),
       },
     )
     const shown = { storageId: 'c2', membership: { ...shownByOldVersion, founding: null, isReady: true } }

@@ -19,8 +19,15 @@ it.each([
   }
   const membership = new Membership(
     {
-      ...{ self: 'a', peers: ['a', 'b', 'c'], storageId: 'disk', founding: null, left: null, leaseMs: 1000 },
-      ...{ bounds: { maxClockDrift: 0.001, tickMs: 1 }, clock: manualClock(), random: seededRandom(1) },
+      self: 'a',
+      peers: ['a', 'b', 'c'],
+      storageId: 'disk',
+      founding: null,
+      left: null,
+      leaseMs: 1000,
+      bounds: { maxClockDrift: 0.001, tickMs: 1 },
+      clock: manualClock(),
+      random: seededRandom(1),
     },
     { join: unused, show: unused, startOver: unused, leaderships: unused, isConnected: unused },
   )

@@ -101,7 +101,8 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   #takePart(life: PeerLife<ToPeer, FromHolder, ToHolder>, founding: Founding, isNew = false): void {
     this.#engine = this.#createEngine(
       engineHost(this.#options, life, founding, {
-        ...{ isNew, memos: this.#memos },
+        isNew,
+        memos: this.#memos,
         isStopped: () => this.#stopped,
         beatHolders: () => this.#holders.beat(),
         startOver: (reason) => this.#startOver(reason),

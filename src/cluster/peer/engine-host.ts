@@ -27,8 +27,17 @@ export function engineHost<ToPeer, FromHolder, ToHolder>(
   const foundingRecords: readonly LogRecord[] =
     founding.id === '' && !replaces ? [] : [{ type: 'founding', ...founding, ...(replaces && { replaces }) }]
   return {
-    ...{ incarnation, storageId, tokenFloor, records, contacts, memos, transport, timers, disk },
-    ...{ enqueue, beatHolders },
+    incarnation,
+    storageId,
+    tokenFloor,
+    records,
+    contacts,
+    memos,
+    transport,
+    timers,
+    disk,
+    enqueue,
+    beatHolders,
     processNumber: incarnation % 2 ** 21,
     founder: firstFounder,
     replacedBy: replaces ? storageId : undefined,

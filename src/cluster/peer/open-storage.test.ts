@@ -10,7 +10,9 @@ it.each([
   const clock = manualClock()
   const told: string[] = []
   const opening = openStorage({
-    ...{ self: 'a', clock, report: ({ error }) => void told.push(messageOf(error)) },
+    self: 'a',
+    clock,
+    report: ({ error }) => void told.push(messageOf(error)),
     storage: {
       open: () => new Promise<never>((resolve) => clock.setTimer(ms, () => resolve('log' as never))),
     },

@@ -66,7 +66,12 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
     founds &&
     new Membership(
       {
-        ...{ ...founds, self, address: peers[self], storageId, clock, left },
+        ...founds,
+        self,
+        address: peers[self],
+        storageId,
+        clock,
+        left,
         get peers() {
           return Object.keys(peers)
         },
@@ -97,7 +102,13 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
     )
   const peerRecords = new Map(newestOfEach(records).map((record) => [record.peer, record]))
   const life: PeerLife<ToPeer, FromHolder, ToHolder> = {
-    ...{ recovered, membership, contacts, peerRecords, enqueue, clients: new Map(), isOver: false },
+    recovered,
+    membership,
+    contacts,
+    peerRecords,
+    enqueue,
+    clients: new Map(),
+    isOver: false,
     host: { peer: self, incarnation },
     replaces: options.takesOver === true || (record?.type === 'founding' && record.replaces === true),
     transport: options.transport({

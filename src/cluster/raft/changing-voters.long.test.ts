@@ -252,7 +252,8 @@ class Walk {
       propose: (commands: readonly Command[]) => {
         for (const data of commands) if (leader.match !== null) this.#append(leader, { data })
       },
-      ...{ askForWithdrawal: nothing, turnAway: nothing },
+      askForWithdrawal: nothing,
+      turnAway: nothing,
     }
     const { registry, commit: appliedIndex, log, members } = leader
     const entries = log.slice(appliedIndex + 1)
@@ -297,7 +298,10 @@ class Walk {
     const { epoch, lastSequence } = this.#holder
     const known = knownConfiguration(this.#holder)
     const keepalive: Keepalive = {
-      ...{ type: 'keepalive', session, epoch, sequence: lastSequence + 1 },
+      type: 'keepalive',
+      session,
+      epoch,
+      sequence: lastSequence + 1,
       ...(known === undefined ? {} : { configuration: known }),
     }
     sent(this.#holder, keepalive.sequence, this.now)

@@ -81,7 +81,10 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
     this.#crowd = new CrowdBatches(registry, host, timing.heartbeatMs)
     const relay = new KeepaliveRelay(options, this.#leaderContact, parts)
     this.gateway = new SessionGateway(registry, options, {
-      ...{ members, others: this, arbiter, read },
+      members,
+      others: this,
+      arbiter,
+      read,
       sendToLeader: (proposal) => {
         const leader = parts.leader()
         if (leader !== null) sender.send(leader, { kind: 'propose', proposal })

@@ -12,7 +12,9 @@ function scene({ error, place = 0 }: { error?: Error; place?: number } = {}) {
   const compacted: number[] = []
   const failures: unknown[] = []
   const entries: Entry<Command>[] = Array.from({ length: 200 }, (_, place) => ({
-    ...{ index: place + 1, term: 1, data: null },
+    index: place + 1,
+    term: 1,
+    data: null,
   }))
   const timing = { heartbeatMs: 1, electionTimeoutMs: [1, 2], rankStepMs: 1 } as const
   const raft = createRaft(
@@ -27,9 +29,13 @@ function scene({ error, place = 0 }: { error?: Error; place?: number } = {}) {
         done(error)
       },
     },
-    ...{ logBytesMax: 256 * MIB, registry: createRegistry({ tokenBase: 0n }) },
-    ...{ raft: { raft, entriesBehind: () => [], feed: () => undefined }, place: () => place },
-    ...{ memberRecords: () => [], allKnowSnapshots: () => true, withdrawals: () => [] },
+    logBytesMax: 256 * MIB,
+    registry: createRegistry({ tokenBase: 0n }),
+    raft: { raft, entriesBehind: () => [], feed: () => undefined },
+    place: () => place,
+    memberRecords: () => [],
+    allKnowSnapshots: () => true,
+    withdrawals: () => [],
     failed: (reason) => failures.push(reason),
   })
   return { compaction, compacted, failures, raft }

@@ -15,7 +15,11 @@ function first(listed: readonly string[], records: readonly LogRecord[] = [], ch
 }
 
 const seen = (peer: string): LogRecord => ({
-  ...{ type: 'peer', peer, storageId: peer, incarnation: 1, run: peer },
+  type: 'peer',
+  peer,
+  storageId: peer,
+  incarnation: 1,
+  run: peer,
 })
 
 it('are those of the list, if it has all with which the cluster began', () => {

@@ -14,8 +14,13 @@ function membersAt(named: Named, host = {}): LogMembers {
   const timing = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leastSilenceMs: undefined } as const
   const raft = createRaft<Command>(
     {
-      ...{ self: 'a', configuration: { voters: first }, ...timing, mayHaveLeader: true, rankStepMs: 10 },
-      ...{ maxEntriesPerAppend: 10, maxInflightAppends: 10 },
+      self: 'a',
+      configuration: { voters: first },
+      ...timing,
+      mayHaveLeader: true,
+      rankStepMs: 10,
+      maxEntriesPerAppend: 10,
+      maxInflightAppends: 10,
     },
     {
       hardState: { term: 3, votedFor: null },

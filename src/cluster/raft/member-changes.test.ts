@@ -13,13 +13,13 @@ const recordOf = (ids: string): Record<string, string> =>
 function leader(listed: string, members?: Members) {
   const raft = createRaft<Command>(
     {
-      ...{
-        self: 'a',
-        configuration: { voters: ['a', 'b', 'c'] },
-        heartbeatMs: 100,
-        electionTimeoutMs: [500, 1000],
-      },
-      ...{ rankStepMs: 10, maxEntriesPerAppend: 10, maxInflightAppends: 10 },
+      self: 'a',
+      configuration: { voters: ['a', 'b', 'c'] },
+      heartbeatMs: 100,
+      electionTimeoutMs: [500, 1000],
+      rankStepMs: 10,
+      maxEntriesPerAppend: 10,
+      maxInflightAppends: 10,
     },
     {
       hardState: { term: 1, votedFor: 'a' },

@@ -49,7 +49,9 @@ export class Members {
       this.#changedMs = this.#clock.monotonicMs()
     // Acknowledgements carry this object, so it has no other fields.
     this.#configuration = {
-      ...{ term, index, voters: configuration.voters },
+      term,
+      index,
+      voters: configuration.voters,
       ...(outgoing && { outgoing }),
       ...(disks && { disks }),
     }

@@ -116,8 +116,14 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     )
     this.#changes = new MemberChanges(options, voters, this.#raft)
     const parts = {
-      ...{ host, members, raft: this.#raft, machine: this.#machine, voter: this.#voter },
-      ...{ sender: this.#sender, stepTime: this.#stepTime, changes: this.#changes },
+      host,
+      members,
+      raft: this.#raft,
+      machine: this.#machine,
+      voter: this.#voter,
+      sender: this.#sender,
+      stepTime: this.#stepTime,
+      changes: this.#changes,
       leader: () => this.#leader,
       arbiter: () => this.#duties.arbiter,
     }
@@ -132,7 +138,10 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     )
     this.members = new LogMembers(options, { ...parts, returning: this.#returning, first: voters })
     this.#compaction = new Compaction({
-      ...{ storage: options.storage, logBytesMax: options.logBytesMax, registry, raft: this.#raft },
+      storage: options.storage,
+      logBytesMax: options.logBytesMax,
+      registry,
+      raft: this.#raft,
       place: () => members.all.indexOf(self),
       memberRecords: host.memberRecords,
       allKnowSnapshots: host.allKnowSnapshots,

@@ -17,8 +17,13 @@ function peerC(members: Members = { voters: peers }, replacedBy?: string) {
   const timing = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leastSilenceMs: undefined } as const
   const raft = createRaft<Command>(
     {
-      ...{ self: 'c', configuration: { voters: peers }, ...timing, mayHaveLeader: true, rankStepMs: 10 },
-      ...{ maxEntriesPerAppend: 10, maxInflightAppends: 10 },
+      self: 'c',
+      configuration: { voters: peers },
+      ...timing,
+      mayHaveLeader: true,
+      rankStepMs: 10,
+      maxEntriesPerAppend: 10,
+      maxInflightAppends: 10,
     },
     {
       hardState: { term: 3, votedFor: null },
@@ -27,10 +32,14 @@ function peerC(members: Members = { voters: peers }, replacedBy?: string) {
   )
   const returning = new ReturningMembers(
     {
-      ...{ self: 'c', peers: { a: 'a', b: 'b', c: 'c' }, registry: createRegistry({ tokenBase: 0n }) },
+      self: 'c',
+      peers: { a: 'a', b: 'b', c: 'c' },
+      registry: createRegistry({ tokenBase: 0n }),
       raft: { raft, feed: ({ type }) => void fed.push(type) } as RaftRunner,
       host: {
-        ...{ storageId: 'old', contacts: new PeerContacts(), allKnowSnapshots: () => true },
+        storageId: 'old',
+        contacts: new PeerContacts(),
+        allKnowSnapshots: () => true,
         transport: { send: () => undefined, problem: () => undefined },
         ...(replacedBy !== undefined && { replacedBy }),
         startOver: (reason) => startedOver.push(reason),

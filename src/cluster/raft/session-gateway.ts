@@ -262,7 +262,11 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     const { configuration, areNamed } = this.#duties.members
     const { voters } = configuration
     this.#tell(session, {
-      ...{ type: 'opened', session, scope: this.#options.cluster, voters, state },
+      type: 'opened',
+      session,
+      scope: this.#options.cluster,
+      voters,
+      state,
       ...(!areNamed && { areFirst: true }),
     })
   }

@@ -12,8 +12,16 @@ it('a peer that takes over from another process votes once the cluster has let i
   const replaced: string[] = []
   const { addresses: peers, timing, random, report } = world
   const successor = await startPeer({
-    ...{ peers, cluster: 'memory', version: 'test', timing, random, report, clock: world.clockOf('c') },
-    ...{ ...world.edgesOf('c'), tokenBase: 0n, logBytesMax: 1e9 },
+    peers,
+    cluster: 'memory',
+    version: 'test',
+    timing,
+    random,
+    report,
+    clock: world.clockOf('c'),
+    ...world.edgesOf('c'),
+    tokenBase: 0n,
+    logBytesMax: 1e9,
     storage: memoryDisk<LogRecord>({ storageId: 'another disk' }).storage(),
     takesOver: true,
     replaced: (reason) => replaced.push(reason),

@@ -33,7 +33,9 @@ function scene({ withdrawals = [] }: { withdrawals?: { session: string; epoch: n
   const runner = new VoterRunner(
     { self: 'v', incarnation: 1, bounds, startedAt: clock.monotonicMs(), withdrawals },
     {
-      ...{ members, clock, host: { disk, timers: new NamedTimers(clock), enqueue } },
+      members,
+      clock,
+      host: { disk, timers: new NamedTimers(clock), enqueue },
       sender: new PiggybackSender((to, message) => {
         if (message.kind !== 'support') return
         done.push(`${message.message.type} to ${to}`)

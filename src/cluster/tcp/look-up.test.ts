@@ -34,10 +34,8 @@ describe('lookUpOf', () => {
 
   it('names addresses that cannot be resolved, and refuses invalid results of a function', async () => {
     await expect(lookUpOf('dns:other:7401', names)()).rejects.toMatchObject({
-      ...{
-        code: 'BACKEND_UNAVAILABLE',
-        message: expect.stringContaining('cannot look up other (ENOTFOUND)'),
-      },
+      code: 'BACKEND_UNAVAILABLE',
+      message: expect.stringContaining('cannot look up other (ENOTFOUND)'),
     })
     await expect(lookUpOf(() => ['a'], names)()).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
   })

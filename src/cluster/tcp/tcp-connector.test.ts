@@ -22,7 +22,8 @@ it.each(['nonsense', '', '127.0.0.1:99999'])(
 it('resolves a host name again with each attempt to connect', () => {
   let lookups = 0
   const connector = tcpConnector({
-    ...{ clock: manualClock(), known: ['db:1'] },
+    clock: manualClock(),
+    known: ['db:1'],
     lookup: (_host, done) => {
       lookups++
       done(null, ['127.0.0.1'])

@@ -92,7 +92,10 @@ const raft: fc.Arbitrary<RaftMessage<Command>> = fc.oneof(
 const support: fc.Arbitrary<SupportMessage> = fc.oneof(
   fc.record({ type: is('keepalive'), session: id, epoch: whole, sequence: whole }),
   fc.record({
-    ...{ type: is('keepalive'), session: id, epoch: whole, sequence: whole },
+    type: is('keepalive'),
+    session: id,
+    epoch: whole,
+    sequence: whole,
     configuration: fc.record({ term: whole, index: whole }),
   }),
   fc.record({
@@ -104,7 +107,11 @@ const support: fc.Arbitrary<SupportMessage> = fc.oneof(
     voterIncarnation: whole,
   }),
   fc.record({
-    ...{ type: is('keepalive-ack'), session: id, epoch: whole, sequence: whole, voter: id },
+    type: is('keepalive-ack'),
+    session: id,
+    epoch: whole,
+    sequence: whole,
+    voter: id,
     voterIncarnation: whole,
     configuration: fc.record(
       {
@@ -339,7 +346,9 @@ describe('codec in a cluster with release 0.1.0', () => {
   it('includes how many are ahead of a waiting candidate, which a client of that release requires', () => {
     const results = [{ is: 'queued' }, { is: 'done' }] as const
     expect(text({ type: 'results', session: 's', number: 1, results })).toEqual({
-      ...{ type: 'results', session: 's', number: 1 },
+      type: 'results',
+      session: 's',
+      number: 1,
       results: [{ is: 'queued', ahead: 0 }, { is: 'done' }],
     })
     const held = { election: 'f', token: 7n }

@@ -95,14 +95,19 @@ const epochFields = { session, epoch: count }
 const batchFields = { session, number: count, requests }
 const configurationId = { term: count, index: count }
 const keepaliveFields = {
-  ...{ ...epochFields, sequence: count, patient: optional(flag) },
+  ...epochFields,
+  sequence: count,
+  patient: optional(flag),
   configuration: optional(object(configurationId)),
 }
 
 const addresses = textRecord(32_768)
 const members = {
-  ...{ voters: peers, outgoing: optional(peers), disks: optional(textRecord(16_384)) },
-  ...{ wanted: optional(addresses), list: optional(peers) },
+  voters: peers,
+  outgoing: optional(peers),
+  disks: optional(textRecord(16_384)),
+  wanted: optional(addresses),
+  list: optional(peers),
 }
 /** The place of an entry in the log. */
 const place = { index: count, term: count }
@@ -153,7 +158,10 @@ const raftMessage = union<RaftMessage<Command>, 'type'>('type', {
 const supportMessage = union<SupportMessage, 'type'>('type', {
   keepalive: keepaliveFields,
   'keepalive-ack': {
-    ...{ ...epochFields, sequence: count, voter: id, voterIncarnation: count },
+    ...epochFields,
+    sequence: count,
+    voter: id,
+    voterIncarnation: count,
     configuration: optional(
       object({
         ...configurationId,
@@ -371,15 +379,26 @@ export const foundingFields = {
 export const registrySnapshot = object<RegistrySnapshot>({
   sessions: list(
     object<SessionSnapshot>({
-      ...{ key: session, id, leaseMs: duration, host, epoch: count, number: count, results },
-      ...{ supersededBy: nullable(session), holds: list(election, ALL), waits: list(election, ALL) },
+      key: session,
+      id,
+      leaseMs: duration,
+      host,
+      epoch: count,
+      number: count,
+      results,
+      supersededBy: nullable(session),
+      holds: list(election, ALL),
+      waits: list(election, ALL),
     }),
     ALL,
   ),
   elections: list(
     object<ElectionSnapshot>({
-      ...{ name: election, exclusivity, preferred: nullable(session) },
-      ...{ lastReason: nullable(freedReason), sinceIndex: count },
+      name: election,
+      exclusivity,
+      preferred: nullable(session),
+      lastReason: nullable(freedReason),
+      sinceIndex: count,
       holder: nullable(object({ session, metadata, index: count })),
       queue: list(object({ session, priority: finite, metadata, index: count }), ALL),
     }),

@@ -8,7 +8,10 @@ import { SmallWorld } from '../../../test/support/bully/small-world.ts'
 import type { BullyRecord } from './types.ts'
 
 const options = {
-  ...{ self: 'a', incarnation: 9, heartbeatMs: 50, rankStepMs: 10 },
+  self: 'a',
+  incarnation: 9,
+  heartbeatMs: 50,
+  rankStepMs: 10,
   bounds: { maxClockDrift: 0.001, tickMs: 1 },
 }
 

@@ -27,7 +27,12 @@ const ask = (session: string, epoch: number, now: number, from = 'arbiter'): Vot
 const wake = (now: number): VoterEffect[] => step({ type: 'wake' }, now)
 
 const ackMessage = (session: string, epoch: number, sequence = 1): KeepaliveAck => ({
-  ...{ type: 'keepalive-ack', session, epoch, sequence, voter: 'v', voterIncarnation: 7 },
+  type: 'keepalive-ack',
+  session,
+  epoch,
+  sequence,
+  voter: 'v',
+  voterIncarnation: 7,
 })
 const ack = (session: string, epoch: number, sequence = 1): VoterEffect => ({
   type: 'send',

@@ -32,7 +32,9 @@ export const recordStoreCapabilities: BackendCapabilities = {
 }
 
 const RULES: OptionRules<RecordStoreOptions> = {
-  ...{ leaseMs: anything, pollMs: anything, maxClockDrift: anything },
+  leaseMs: anything,
+  pollMs: anything,
+  maxClockDrift: anything,
   clock: COMMON_RULES.clock,
   random: COMMON_RULES.random,
   onBackgroundFailure: COMMON_RULES.onBackgroundFailure,

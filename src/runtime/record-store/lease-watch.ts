@@ -35,7 +35,9 @@ export class RecordWatches<Version> {
 
   share(name: string, changed: Changed<Version>): WatchShare<Version> {
     const watch = this.#open.get(name) ?? {
-      ...{ listeners: new Set(), over: new AbortController(), newest: undefined },
+      listeners: new Set(),
+      over: new AbortController(),
+      newest: undefined,
     }
     this.#open.set(name, watch)
     watch.listeners.add(changed)

@@ -27,7 +27,8 @@ function contest() {
   const prefix = `leaders/${election}`
   const key = `${prefix}/.lock`
   return {
-    ...{ prefix, key },
+    prefix,
+    key,
     ours: (id: string, observes = false) => {
       const options = { address: servers.first.address, prefix: 'leaders', checkMs }
       const backend = { module: 'mandate/consul', factory: 'consul', options }

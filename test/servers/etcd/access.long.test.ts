@@ -195,8 +195,10 @@ describe('TLS', () => {
     const plain = await start()
     const [server, client] = [selfSigned(plain.folder, 'server'), selfSigned(plain.folder, 'client')]
     const flags = {
-      ...{ 'cert-file': server.cert, 'key-file': server.key },
-      ...{ 'client-cert-auth': 'true', 'trusted-ca-file': client.cert },
+      'cert-file': server.cert,
+      'key-file': server.key,
+      'client-cert-auth': 'true',
+      'trusted-ca-file': client.cert,
     }
     const servers = await start({ scheme: 'https', flags })
     const pems = ['--cacert', server.cert, '--cert', client.cert, '--key', client.key]

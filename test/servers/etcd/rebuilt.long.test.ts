@@ -21,7 +21,8 @@ it('is reported by processes that knew it, and an observer shows no leader with 
   const told: string[] = []
   const electionOf = (id: string) => {
     const backend = etcd({
-      ...{ endpoints: servers.addresses, ttlMs: 2000 },
+      endpoints: servers.addresses,
+      ttlMs: 2000,
       onBackgroundFailure: ({ error }) => told.push(String(error)),
     })
     onTestFinished(() => backend.close())

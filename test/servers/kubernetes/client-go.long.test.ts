@@ -28,7 +28,9 @@ function ours(id: string, name: string) {
   const backend = kubernetes({
     kubeconfig: server.kubeconfig('admin'),
     // Uses as much of this short lease as possible, because the machine may be busy.
-    ...{ leaseMs: 2000, renewDeadlineMs: 1900, retryMs: 300 },
+    leaseMs: 2000,
+    renewDeadlineMs: 1900,
+    retryMs: 300,
     onBackgroundFailure: () => undefined,
   })
   const election = createElection({ name, backend, candidate: { id } })

@@ -19,7 +19,8 @@ afterAll(() => server.close())
 it('refills an empty table at its start, and names it if it is emptied later', async () => {
   const reports: string[] = []
   const backend = mysql({
-    ...{ database: urlOf(server.address), prefix: 'emptied' },
+    database: urlOf(server.address),
+    prefix: 'emptied',
     onBackgroundFailure: ({ error }) => void reports.push(String(error)),
   })
   const election = createElection({ name: 'billing', backend })

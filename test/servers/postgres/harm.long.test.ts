@@ -21,7 +21,8 @@ const candidate = (options: Partial<PostgresOptions>) =>
   createElection({
     name: 'billing',
     backend: postgres({
-      ...{ database: server.url, leaseMs: 1000 },
+      database: server.url,
+      leaseMs: 1000,
       onBackgroundFailure: ({ error }) => void reports.push(String(error)),
       ...options,
     }),

@@ -18,7 +18,10 @@ const ends: (() => unknown)[] = []
 
 beforeAll(async () => {
   ensemble = await ZooKeeperServers.start({
-    ...{ members: 3, tickMs, syncLimit: 2, divisible: true },
+    members: 3,
+    tickMs,
+    syncLimit: 2,
+    divisible: true,
     // If one of the others notices the loss before the second one, it still follows the old leader for a moment, and
     // gives up after so many ticks.
     config: { initLimit: '4' },

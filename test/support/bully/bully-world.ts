@@ -98,8 +98,18 @@ export abstract class BullyWorld<W extends Words, Peer extends WorldPeer<W>> {
     for (let place = 1; place <= this.#options.peers; place++) {
       const id = `p${String(place).padStart(2, '0')}`
       const peer: WorldPeer<W> = {
-        ...{ id, run: 0, core: null, session: '', disk: [], durable: 0, gated: [], news: [] },
-        ...{ leads: new Map(), wakeAt: null, slowMs: 0, pausedUntil: 0 },
+        id,
+        run: 0,
+        core: null,
+        session: '',
+        disk: [],
+        durable: 0,
+        gated: [],
+        news: [],
+        leads: new Map(),
+        wakeAt: null,
+        slowMs: 0,
+        pausedUntil: 0,
       }
       this.peers.set(id, Object.assign(peer, own()) as Peer)
     }

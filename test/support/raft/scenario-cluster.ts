@@ -81,7 +81,9 @@ export class ScriptedCluster {
         id,
         raft: createRaft(
           {
-            ...{ ...scriptedTiming, ...options.raft, self: id },
+            ...scriptedTiming,
+            ...options.raft,
+            self: id,
             configuration: { voters: voters.includes(id) ? voters : [] },
           },
           disk,

@@ -40,8 +40,17 @@ export function newPeer(id: PeerId, voters: readonly PeerId[], age = 0): WorldPe
   const disk: Disk = { hardState: { term: 0, votedFor: null }, entries: [] }
   const options = { ...scriptedTiming, self: id, configuration: { voters }, disk: storage }
   return {
-    ...{ id, storage, age, disk, raft: createRaft<string>(options, disk) },
-    ...{ isBlank: storage !== undefined, alive: storage === undefined },
-    ...{ incarnation: 0, durable: 0, writes: [], gated: [], timers: new Map() },
+    id,
+    storage,
+    age,
+    disk,
+    raft: createRaft<string>(options, disk),
+    isBlank: storage !== undefined,
+    alive: storage === undefined,
+    incarnation: 0,
+    durable: 0,
+    writes: [],
+    gated: [],
+    timers: new Map(),
   }
 }

@@ -6,8 +6,14 @@ const ledger = (...lines: (readonly [number, bigint])[]) => ({
   lines: lines.map(([number, token]) => ({ number, token, text: '' })),
 })
 const wrote = (number: number, token: string, from = 0, until = 0, pid = 1): Recorded => ({
-  ...{ at: until, pid, id: 'a', event: 'wrote', token, number },
-  ...{ remainingMs: 0, valid: { from, until } },
+  at: until,
+  pid,
+  id: 'a',
+  event: 'wrote',
+  token,
+  number,
+  remainingMs: 0,
+  valid: { from, until },
 })
 const refused: Recorded = { at: 0, pid: 1, id: 'a', event: 'refused', token: '3', by: '5' }
 

@@ -64,7 +64,9 @@ export class DemoCluster {
     // A process that was killed just now still holds its port and its folder.
     if (this.#running.has(id)) await this.log.next('exited', `${id} ends`, (event) => event.id === id)
     const config: PeerConfig = {
-      ...{ id, peers: this.peers, timing: this.#timing },
+      id,
+      peers: this.peers,
+      timing: this.#timing,
       dataDir: join(this.folder, id),
     }
     const ready = this.log.next(

@@ -33,7 +33,10 @@ describe('the overlap of leaderships', () => {
 
 describe('tokenRegressions()', () => {
   const won = (token: number, from: number, since = from) => ({
-    ...{ pid: 1, from, until: from, since },
+    pid: 1,
+    from,
+    until: from,
+    since,
     token: BigInt(token),
   })
 

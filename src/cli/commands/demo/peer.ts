@@ -26,7 +26,10 @@ process.on('disconnect', () => process.exit(1))
 process.once('message', (message) => {
   const config = message as PeerConfig
   const backend = raft({
-    ...{ self: config.id, peers: config.peers, dataDir: config.dataDir, timing: config.timing },
+    self: config.id,
+    peers: config.peers,
+    dataDir: config.dataDir,
+    timing: config.timing,
     onBackgroundFailure: ({ during, error }) => printError(`${during}: ${String(error)}`),
   })
   id = config.id

@@ -17,8 +17,13 @@ export interface Takeover {
 }
 
 const names: Readonly<Record<StepName, string>> = {
-  ...{ elect: 'elect', kill: 'kill -9', restart: 'restart', resign: 'resign' },
-  ...{ pause: 'pause', resume: 'resume', 'stale-write': 'stale write' },
+  elect: 'elect',
+  kill: 'kill -9',
+  restart: 'restart',
+  resign: 'resign',
+  pause: 'pause',
+  resume: 'resume',
+  'stale-write': 'stale write',
 }
 
 export const promises: Readonly<Record<Exclusivity, string>> = {

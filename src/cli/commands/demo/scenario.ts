@@ -231,7 +231,11 @@ export class Scenario {
 
 function takeover(from: Leader, since: Recorded, led: Recorded<'leads'>, detail: string): Outcome {
   return {
-    ...{ from: from.id, fromToken: from.token, to: led.id, toToken: led.token, detail },
+    from: from.id,
+    fromToken: from.token,
+    to: led.id,
+    toToken: led.token,
+    detail,
     failoverMs: led.at - since.at,
     ok: BigInt(led.token) > BigInt(from.token),
   }

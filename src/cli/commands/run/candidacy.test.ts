@@ -13,8 +13,14 @@ it('logs each cause once for which the store is unusable', async () => {
     if (causes.length === 0) stop.abort()
   }
   await untilElected({
-    ...{ election: 'e', id: 'a', backend: memory(), health: null, waitsForStore: true, stop: stop.signal },
-    ...{ log: { warn }, quorum: { start: nothing, stop: nothing } },
+    election: 'e',
+    id: 'a',
+    backend: memory(),
+    health: null,
+    waitsForStore: true,
+    stop: stop.signal,
+    log: { warn },
+    quorum: { start: nothing, stop: nothing },
     campaign: () => Promise.reject(new MandateError('BACKEND_UNAVAILABLE', causes.shift() ?? '', {})),
   } as unknown as Candidacy)
   expect(told).toEqual([

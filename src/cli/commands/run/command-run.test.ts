@@ -83,7 +83,12 @@ test.each([
       transfer,
     },
     command: { file: 'true', args: [], env: {} },
-    ...{ guard, exclusivity: 'time', leaseMs, graceMs: 1000, marginMs, killSignal: 'SIGTERM' },
+    guard,
+    exclusivity: 'time',
+    leaseMs,
+    graceMs: 1000,
+    marginMs,
+    killSignal: 'SIGTERM',
     log: { event: () => undefined, lost: () => undefined },
   })
   let reason: string | undefined
@@ -109,15 +114,13 @@ test.each([
     void b.election('job').campaign().then(elected)
     const guard = new Guard()
     const ended = new CommandRun({
-      ...{
-        leadership,
-        guard,
-        exclusivity: 'time',
-        leaseMs,
-        graceMs: 50_000,
-        marginMs,
-        killSignal: 'SIGTERM',
-      },
+      leadership,
+      guard,
+      exclusivity: 'time',
+      leaseMs,
+      graceMs: 50_000,
+      marginMs,
+      killSignal: 'SIGTERM',
       command: { file: 'true', args: [], env: {} },
       log: { event: () => undefined, lost: () => undefined },
     }).run()
@@ -141,7 +144,12 @@ test('keeps the exit code if `run` is asked to stop while the command stops for 
   const run = new CommandRun({
     leadership: { remainingMs: () => leaseMs, lost: new Promise(() => undefined), resign, transfer },
     command: { file: 'true', args: [], env: {} },
-    ...{ guard, exclusivity: 'time', leaseMs, graceMs: 1000, marginMs, killSignal: 'SIGTERM' },
+    guard,
+    exclusivity: 'time',
+    leaseMs,
+    graceMs: 1000,
+    marginMs,
+    killSignal: 'SIGTERM',
     log: { event: () => undefined, lost: () => undefined },
   })
   const ended = run.run()

@@ -64,8 +64,16 @@ export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswe
     },
   )
   const answers = new ElectionAnswers({
-    ...{ ...settings, command: 'run', compat: undefined, election: election.name },
-    ...{ access, leaseMs, backend, log, stop, candidate: candidateOf(election) },
+    ...settings,
+    command: 'run',
+    compat: undefined,
+    election: election.name,
+    access,
+    leaseMs,
+    backend,
+    log,
+    stop,
+    candidate: candidateOf(election),
     report: () => report,
     peerProblem: () => peer?.notReadyYet(),
     metrics: () => [...commandMetrics(labels, command()), ...(peer?.peerMetrics() ?? [])],

@@ -52,7 +52,9 @@ export async function run(context: CommandContext): Promise<number> {
   log.takeWarnings()
   for (const text of context.warnings ?? []) log.warn('settings', text)
   const ending = await start(context, name, resolved, log).catch((error: unknown): Ending => ({
-    ...{ code: exitCodeOf(error), whose: 'mandate', why: 'see the error' },
+    code: exitCodeOf(error),
+    whose: 'mandate',
+    why: 'see the error',
     details: explain(error),
   }))
   log.end(ending)
@@ -115,8 +117,12 @@ async function start(
     backend.capabilities.guarantee === 'advisory' && resolved.exclusivity.source === 'default'
   const plan: RunPlan = {
     ...valuesOf(resolved),
-    ...{ election: name, id, exclusivity: isAdvisory ? 'none' : resolved.exclusivity.value },
-    ...{ ...times, command, backend: description },
+    election: name,
+    id,
+    exclusivity: isAdvisory ? 'none' : resolved.exclusivity.value,
+    ...times,
+    command,
+    backend: description,
     waitedMs: isModule ? performance.now() - startMs : 0,
   }
   announce(plan, log, !isModule || backend.releaseSession !== undefined)
@@ -142,7 +148,10 @@ async function start(
     // Until `backend.close()`. A peer without data must know the lease before the first check has passed.
     if (health !== null) await backend.standBy?.(times.leaseMs, {})
     const election = createElection({
-      ...{ name, backend, leaseMs: times.leaseMs, logger: false },
+      name,
+      backend,
+      leaseMs: times.leaseMs,
+      logger: false,
       ...(plan.exclusivity === 'none' ? {} : { exclusivity: plan.exclusivity }),
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
     })
@@ -151,7 +160,12 @@ async function start(
     if (access !== undefined) {
       const { startAnswers } = await import('./run-answers.ts')
       answers = await startAnswers({
-        ...{ access, backend, election, log, leaseMs: times.leaseMs, stop: supervisor.stopping },
+        access,
+        backend,
+        election,
+        log,
+        leaseMs: times.leaseMs,
+        stop: supervisor.stopping,
         settings: valuesOf(resolved),
         description,
         command: () => supervisor.command,

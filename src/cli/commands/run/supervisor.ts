@@ -184,7 +184,12 @@ export class Supervisor {
     const { wait, election, id, backend: description } = this.#plan
     const waitMs = wait === undefined ? undefined : Math.max(0, wait - waitedMs)
     return untilElected({
-      ...{ ...this.#parts, election, id, waitMs, failed, stop: this.#stopOrFailure },
+      ...this.#parts,
+      election,
+      id,
+      waitMs,
+      failed,
+      stop: this.#stopOrFailure,
       // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
       waitsForStore: description.type !== 'module' || this.#parts.backend.reconnects === true,
       campaign: (signal) =>

@@ -83,7 +83,8 @@ export class ElectionAnswers {
   async listen(): Promise<HttpServer> {
     const { command, access, election, backend, leaseMs, compat, log } = this.#options
     this.#server = await startHttp(access, {
-      ...{ command, leaseMs },
+      command,
+      leaseMs,
       routes: electionRoutes({ command, view: this.#view, streams: this.#streams, compat }),
       live: () => this.#notLive(),
       ready: () => this.#notReady(),
@@ -160,7 +161,9 @@ export class ElectionAnswers {
     const { cluster = null, elections = [] } = this.#options.report?.() ?? {}
     const waiting = elections.find((each) => each.name === name)?.waiting.map(({ id }) => id) ?? []
     return {
-      ...{ at, cluster, elections: [{ name, state, leader, reason, waiting }] },
+      at,
+      cluster,
+      elections: [{ name, state, leader, reason, waiting }],
       leaderships: this.#history.leaderships(at),
     }
   }
@@ -168,8 +171,11 @@ export class ElectionAnswers {
   #metrics(): readonly MetricFamily[] {
     const { candidate, metrics } = this.#options
     const ofElection = serveMetrics({
-      ...{ view: this.#view, candidate, election: this.#counts },
-      ...{ failures: this.#failures, streams: this.#streams.count },
+      view: this.#view,
+      candidate,
+      election: this.#counts,
+      failures: this.#failures,
+      streams: this.#streams.count,
     })
     return metrics === undefined ? ofElection : [...ofElection, ...metrics()]
   }

@@ -96,8 +96,10 @@ export class ElectionView {
       exclusivity,
       ...this.#leader(token),
       candidate: candidate && {
-        ...{ id: candidate.id, leads: token !== undefined },
-        ...{ token: token?.toString() ?? null, validForMs },
+        id: candidate.id,
+        leads: token !== undefined,
+        token: token?.toString() ?? null,
+        validForMs,
       },
     }
   }

@@ -94,7 +94,10 @@ async function startService(
       `the health command (${resolved.health.source}) has no effect: only \`mandate run\` checks it`,
     )
   const plan = {
-    ...{ ...valuesOf(resolved), id, election, access },
+    ...valuesOf(resolved),
+    id,
+    election,
+    access,
     leaseMs: resolved.lease.value ?? backend.timing.leaseMs,
     closingMs: closingMs(description),
     json: wantsJson(context),

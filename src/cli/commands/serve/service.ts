@@ -66,7 +66,10 @@ export class Service {
     this.#backend = backend
     this.#log = log
     this.#candidate = new ServedCandidate({
-      ...{ id, validForMs, maxClockDrift: backend.timing.maxClockDrift, clock: backend.env.clock },
+      id,
+      validForMs,
+      maxClockDrift: backend.timing.maxClockDrift,
+      clock: backend.env.clock,
       changed: (event) => this.#changed(event),
     })
     this.#peers = new PeerWatch(backend, () => this.#answers.refresh())
@@ -75,7 +78,11 @@ export class Service {
     const silently = (): void => undefined
     this.#ownPeer = watchQuorum(backend, silently, undefined, (view) => peer?.update(view))
     this.#answers = new ElectionAnswers({
-      ...{ ...plan, command, backend, log, stop: this.#stop.signal },
+      ...plan,
+      command,
+      backend,
+      log,
+      stop: this.#stop.signal,
       candidate: observe ? null : this.#candidate,
       report: () => this.#peers.look(),
       peerProblem: () => peer?.notReadyYet(),
@@ -101,8 +108,12 @@ export class Service {
     const { election: name, id, priority, metadata, exclusivity, leaseMs, validFor, observe } = this.#plan
     // It checks the name and the options before anything is opened.
     const election = createElection({
-      ...{ name, backend: this.#backend, exclusivity, leaseMs },
-      ...{ candidate: { id, priority, metadata }, logger: false },
+      name,
+      backend: this.#backend,
+      exclusivity,
+      leaseMs,
+      candidate: { id, priority, metadata },
+      logger: false,
     })
     try {
       this.#announce(await this.#answers.listen())

@@ -16,8 +16,10 @@ describe('the URL of a database', () => {
 
   it('is kept as its client reads it, without our own keys', () => {
     expect(parse(`${withLogin}&lease=5s&prefix=ops.mandate`)).toEqual({
-      ...{ type: 'postgres', url: withLogin },
-      ...{ leaseMs: 5000, prefix: 'ops.mandate' },
+      type: 'postgres',
+      url: withLogin,
+      leaseMs: 5000,
+      prefix: 'ops.mandate',
     })
     expect(parse(' postgresql://h/db\r\n')).toEqual({ type: 'postgres', url: 'postgresql://h/db' })
   })

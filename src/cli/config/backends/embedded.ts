@@ -46,7 +46,13 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
       // A peer without data waits for its own lease, and replicas grant no longer one.
       if (onlyVotes || discover !== undefined) timing.leaseMs = Math.max(timing.leaseMs, leaseMs)
       const common = {
-        ...{ self, tls, secretFile, insecure, cluster, onBackgroundFailure, timing },
+        self,
+        tls,
+        secretFile,
+        insecure,
+        cluster,
+        onBackgroundFailure,
+        timing,
         tokenBase: bigIntOf(tokenBase),
       }
       if (discover !== undefined) {
@@ -84,7 +90,10 @@ function describeEmbedded(type: EmbeddedEngine, fields: Fields): EmbeddedDescrip
   if (self !== undefined && !isDiscovered && !Object.hasOwn(peers, self))
     fields.problem(notAPeer(self, peers))
   const description = {
-    ...{ type, peers, ...own, ...discovery },
+    type,
+    peers,
+    ...own,
+    ...discovery,
     ...present({
       tuning: fields.choice('tuning', ['fixed', 'adaptive']),
       quorum: fields.flag('quorum'),

@@ -23,9 +23,16 @@ interface FieldSource {
 
 /** Keys of URLs that are not the name with dashes. */
 const urlKeys: Readonly<Record<string, string>> = {
-  ...{ dataDir: 'data', 'timing.preset': 'timing', 'timing.heartbeat': 'heartbeat' },
-  ...{ 'timing.electionTimeout': 'election-timeout', datacenter: 'dc', namespace: 'ns', serverTick: 'tick' },
-  ...{ 'tls.caFile': 'tls-ca', 'tls.certFile': 'tls-cert', 'tls.keyFile': 'tls-key' },
+  dataDir: 'data',
+  'timing.preset': 'timing',
+  'timing.heartbeat': 'heartbeat',
+  'timing.electionTimeout': 'election-timeout',
+  datacenter: 'dc',
+  namespace: 'ns',
+  serverTick: 'tick',
+  'tls.caFile': 'tls-ca',
+  'tls.certFile': 'tls-cert',
+  'tls.keyFile': 'tls-key',
 }
 
 export class Fields {

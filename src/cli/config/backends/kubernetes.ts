@@ -42,7 +42,10 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
       usedMs: renewDeadlineMs,
       leastRemainingMs: renewDeadlineMs - renewEveryMs - attemptMs,
       figures: {
-        ...{ leaseMs, renewDeadlineMs, retryMs, renewEveryMs },
+        leaseMs,
+        renewDeadlineMs,
+        retryMs,
+        renewEveryMs,
         ...paceFigures(pace, { maxClockDrift: 0.001, tickMs: 1 }),
       },
     }

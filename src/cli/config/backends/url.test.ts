@@ -28,7 +28,11 @@ describe('raft URLs', () => {
   test('replicas may find each other in place of a list of peers', () => {
     const url = 'raft://?discover=dns:billing-peers:7401&expect=3&bootstrap=manual'
     expect(parse(url)).toEqual({
-      ...{ type: 'raft', peers: {}, discover: 'dns:billing-peers:7401', expect: 3, bootstrap: 'manual' },
+      type: 'raft',
+      peers: {},
+      discover: 'dns:billing-peers:7401',
+      expect: 3,
+      bootstrap: 'manual',
     })
     expect(problemsOf('raft://a@h:1?discover=h:1')).toContain('leave out one of the two')
     expect(problemsOf('raft://a@h:1?expect=3')).toContain('expect needs discover=…')

@@ -29,7 +29,9 @@ export class ClusterOverview {
       at,
       cluster,
       elections: elections.map(({ name, state, leader, lastReason, waiting }) => ({
-        ...{ name, state, waiting: waiting.map(({ id }) => id) },
+        name,
+        state,
+        waiting: waiting.map(({ id }) => id),
         // Without a quorum the peers name the last leader that they know.
         leader: state === 'unknown' ? null : leader,
         reason: state === 'unknown' ? 'the peers have no quorum' : lastReason,

@@ -69,7 +69,10 @@ function currentOf(
   const earlier = ended.find(({ election, token }) => election === name && token === leader.token)
   if (earlier !== undefined) return { ...earlier, toMs: null }
   return {
-    ...{ election: name, leader: leader.id, token: leader.token, toMs: null },
+    election: name,
+    leader: leader.id,
+    token: leader.token,
+    toMs: null,
     fromMs: nowMs - (heldMs ?? 0),
     isStartKnown: heldMs !== null || known !== undefined,
   }

@@ -37,7 +37,12 @@ test('the page shows each peer with its role, its term and its lag', () => {
   }
   const peerOf = (id: string, role: PeerReport['role'], appliedIndex: string): PeerReport => ({
     ...known,
-    ...{ id, role, appliedIndex, address: `${id}:7000`, reachable: true, problem: null },
+    id,
+    role,
+    appliedIndex,
+    address: `${id}:7000`,
+    reachable: true,
+    problem: null,
   })
   const peers = [peerOf('n1', 'leader', '9'), peerOf('n2', 'follower', '7')]
   const quorum = { size: 2, reachable: 2, ok: true }
@@ -96,8 +101,11 @@ test('the page is answered only to requests with the token, if there is one', as
     bearer: (authorization?: string) => authorization === 'Bearer secret',
   }
   const server = await startHttp(access, {
-    ...{ command: 'peer', leaseMs: 1000 },
-    ...{ live: () => undefined, ready: () => undefined, metrics: () => [] },
+    command: 'peer',
+    leaseMs: 1000,
+    live: () => undefined,
+    ready: () => undefined,
+    metrics: () => [],
     overview: () => nothing,
     failed: () => undefined,
   })

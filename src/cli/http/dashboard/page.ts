@@ -92,13 +92,20 @@ function pictureOf(
   operations: Operations | null,
 ): Picture {
   const peers = (cluster?.peers ?? []).map(({ id, role, reachable, term, appliedIndex }) => ({
-    ...{ id, role: roleText(role), reachable, term, appliedIndex },
+    id,
+    role: roleText(role),
+    reachable,
+    term,
+    appliedIndex,
   }))
   const leaders = elections.flatMap(({ name, leader, waiting }) =>
     leader === null ? [] : [{ election: name, leader: leader.id, token: leader.token, waiting }],
   )
   return {
-    ...{ at, peers, operations, leaderships: leaderships.slice(0, PICTURED_MAX) },
+    at,
+    peers,
+    operations,
+    leaderships: leaderships.slice(0, PICTURED_MAX),
     leaders: operations === null ? [] : leaders.slice(0, PICTURED_MAX),
   }
 }

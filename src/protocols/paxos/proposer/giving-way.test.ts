@@ -10,7 +10,13 @@ const stepMs = 10
 function holder() {
   const stage = new Acceptors()
   const proposer = createProposer<number>({
-    ...{ session: 'p', id: 'p', leaseMs, heartbeatMs, stepMs, patience: 100, quietMs: 2 * leaseMs },
+    session: 'p',
+    id: 'p',
+    leaseMs,
+    heartbeatMs,
+    stepMs,
+    patience: 100,
+    quietMs: 2 * leaseMs,
     configuration: { voters: acceptorNames },
   })
   const moment = () => ({ now: stage.now, lapsed: false })

@@ -90,8 +90,15 @@ export class LiveDemo {
     const { exclusivity, preset, timing } = this.#options
     const { columns, rows } = process.stdout
     const lines = draw(this.#model, {
-      ...{ columns, rows, exclusivity, preset, timing, nowMs: monotonicMs(), startedAtMs: this.#startedAtMs },
-      ...{ palette: this.#palette, showsHelp: this.#showsHelp },
+      columns,
+      rows,
+      exclusivity,
+      preset,
+      timing,
+      nowMs: monotonicMs(),
+      startedAtMs: this.#startedAtMs,
+      palette: this.#palette,
+      showsHelp: this.#showsHelp,
     })
     screen.show(lines)
   }

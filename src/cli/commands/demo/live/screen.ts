@@ -78,8 +78,16 @@ export class Screen {
 }
 
 const ascii: Readonly<Record<string, string>> = {
-  ...{ '█': '#', '░': '.', '→': '>', '»': '>' },
-  ...{ '★': '*', '·': '-', '‖': '=', '✗': 'x', '≠': '/', '…': '~' },
+  '█': '#',
+  '░': '.',
+  '→': '>',
+  '»': '>',
+  '★': '*',
+  '·': '-',
+  '‖': '=',
+  '✗': 'x',
+  '≠': '/',
+  '…': '~',
 }
 
 export function asciiOf(text: string): string {

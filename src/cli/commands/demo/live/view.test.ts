@@ -8,8 +8,15 @@ import { draw } from './view.ts'
 import type { Frame } from './view.ts'
 
 const frame: Frame = {
-  ...{ nowMs: 0, startedAtMs: 0, columns: 80, rows: 24, palette: paletteFor(1, { NO_COLOR: '1' }) },
-  ...{ exclusivity: 'time', preset: 'default', timing: resolveTiming('default'), showsHelp: false },
+  nowMs: 0,
+  startedAtMs: 0,
+  columns: 80,
+  rows: 24,
+  palette: paletteFor(1, { NO_COLOR: '1' }),
+  exclusivity: 'time',
+  preset: 'default',
+  timing: resolveTiming('default'),
+  showsHelp: false,
 }
 const screen = (model: DemoModel, change: Partial<Frame>): readonly string[] =>
   draw(model, { ...frame, ...change }).map((line) => line.trimEnd())

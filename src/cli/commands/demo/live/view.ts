@@ -65,8 +65,11 @@ function spread(left: string, right: string, { columns }: Frame): string {
 
 function painted(text: string, tone: Tone, { bold, dim, green, red, yellow }: Palette): string {
   const paint = {
-    ...{ plain: String, dim, warning: yellow },
-    ...{ good: (good: string) => bold(green(good)), bad: (bad: string) => bold(red(bad)) },
+    plain: String,
+    dim,
+    warning: yellow,
+    good: (good: string) => bold(green(good)),
+    bad: (bad: string) => bold(red(bad)),
   }
   return paint[tone](text)
 }
