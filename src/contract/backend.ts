@@ -27,9 +27,6 @@ export type {
   Metadata,
 } from './capabilities.ts'
 export { rankOf, type AdvisoryRank } from './advisory-rank.ts'
-export { isSignal, signalIn } from '../waiting/call-signal.ts'
-export { allowManyListeners } from '../waiting/many-listeners.ts'
-export { oddName } from '../input/suspicious-names.ts'
 export {
   checkCandidacy,
   checkCandidateId,

@@ -6,7 +6,9 @@ import type { HealthWatch } from './health.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import { logLeadership } from './logger.ts'
 import type { ElectionSettings } from './options.ts'
-import { backOffMs, cancelled, isTransient, linkSignals, orAborted, pause } from '../waiting/waiting.ts'
+import { cancelled, linkSignals, orAborted } from '../waiting/abort.ts'
+import { backOffMs, isTransient } from '../waiting/back-off.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
 import { isError, MandateError } from '../errors.ts'
 import { publish } from '../observability/channels.ts'
 
@@ -81,7 +83,7 @@ export async function campaign(
         if (shortSessions === SHORT_SESSIONS)
           env.report({ during: `campaign for '${settings.name}'`, error: new Error(SESSIONS_END) })
       }
-      await pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
+      await pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
     }
   } finally {
     // An open session keeps the peer running.
@@ -96,11 +98,11 @@ async function openSession(
   retries: boolean,
 ): Promise<SessionShare | undefined> {
   const { name, backend } = context.settings
-  if (signal.aborted) throw cancelled(`the campaign for '${name}'`, signal)
+  if (signal.aborted) throw cancelled(signal, `the campaign for '${name}'`)
   try {
     return await context.session(signal)
   } catch (error) {
-    if (signal.aborted) throw cancelled(`the campaign for '${name}'`, signal)
+    if (signal.aborted) throw cancelled(signal, `the campaign for '${name}'`)
     if (!retries || !isTransient(error)) throw error
     backend.env.report({ during: `campaign for '${name}'`, error })
     return undefined
@@ -134,7 +136,7 @@ async function campaignOnce(
   }
   // Also releases a win that is still on its way.
   await entry.release()
-  if (signal.aborted) throw cancelled(`the campaign for '${name}'`, signal)
+  if (signal.aborted) throw cancelled(signal, `the campaign for '${name}'`)
   if (outcome?.is === 'ended' && outcome.reason === 'refused') throw refusal(name, outcome.cause)
   return undefined
 }

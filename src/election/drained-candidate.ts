@@ -1,7 +1,7 @@
 import type { Entry } from './candidacy.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import type { ElectionSettings } from './options.ts'
-import { orAborted } from '../waiting/waiting.ts'
+import { orAborted } from '../waiting/abort.ts'
 import type { Drain } from '../seams/drain.ts'
 
 /** What one candidate does while its machine is drained: it waits, and gives up what it leads. */

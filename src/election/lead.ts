@@ -4,7 +4,10 @@ import type { CampaignContext } from './campaign.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import { checkCallback } from './options.ts'
-import { backOffMs, isTransient, orAborted, pause, within } from '../waiting/waiting.ts'
+import { orAborted } from '../waiting/abort.ts'
+import { backOffMs, isTransient } from '../waiting/back-off.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
+import { answerWithin } from '../waiting/within.ts'
 import { isError, isMandateError, MandateError, messageOf, shown } from '../errors.ts'
 
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
@@ -95,7 +98,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
   let unreachable = 0
   let reported: string | undefined
   const rest = (attempt: number, maxMs = RETRY_MAX_MS): Promise<void> =>
-    pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, maxMs), plan.stop)
+    pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, maxMs), plan.stop)
   while (!plan.stop.aborted) {
     const leadership = await campaignOrReport(context, plan.stop)
     if (leadership === undefined) {
@@ -257,7 +260,7 @@ async function drain(
     if (result.is === 'error' && !isAbort(result.error, leadership.signal))
       env.report({ during, error: result.error })
   }
-  const result = await within(working, env.clock, drainMs)
+  const result = await answerWithin(working, undefined, { clock: env.clock, ms: drainMs })
   if (result !== undefined) return reportFailure(result)
   const message = `it did not stop within ${drainMs} ms after its signal aborted`
   env.report({ during, error: new MandateError('TIMEOUT', message, { afterMs: drainMs }) })

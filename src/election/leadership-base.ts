@@ -1,4 +1,5 @@
-import { checkCandidateId, signalIn } from '../contract/backend.ts'
+import { checkCandidateId } from '../contract/backend.ts'
+import { signalIn } from '../waiting/call-signal.ts'
 import type {
   Cancellable,
   Candidacy,

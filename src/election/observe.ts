@@ -8,7 +8,9 @@ import type {
 } from '../contract/backend.ts'
 import { AdvisoryLeader, Leader, type LeaderOf } from './leader.ts'
 import { Mailbox } from './mailbox.ts'
-import { backOffMs, cancelled, isTransient, linkSignals, pause } from '../waiting/waiting.ts'
+import { cancelled, linkSignals, onAbort } from '../waiting/abort.ts'
+import { backOffMs, isTransient } from '../waiting/back-off.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
 import { isMandateError, lastingCause, MandateError, messageOf } from '../errors.ts'
 
 /** Delay before the next attempt to open an observer, in ms. It doubles up to the maximum. */
@@ -43,7 +45,7 @@ export async function currentState(source: StateSource, signal: AbortSignal | un
   try {
     const first = await stream.next()
     if (first.done !== true) return known(source.election, first.value)
-    if (signal?.aborted === true) throw cancelled(`reading election '${source.election}'`, signal)
+    if (signal?.aborted === true) throw cancelled(signal, `reading election '${source.election}'`)
     throw new MandateError('CLOSED', `election '${source.election}' is closed`, { what: 'election' })
   } finally {
     await stream.return()
@@ -72,8 +74,7 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
   constructor(source: StateSource, signal: AbortSignal | undefined) {
     this.#source = source
     this.#stop = linkSignals([signal, source.closed, this.#ending.signal])
-    if (this.#stop.signal.aborted) this.#end()
-    else this.#stop.signal.addEventListener('abort', () => this.#end(), { once: true })
+    onAbort(this.#stop.signal, () => this.#end())
   }
 
   next(): Promise<IteratorResult<AnyState, undefined>> {
@@ -137,7 +138,7 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
         if (!isTransient(error)) return this.#fail(error)
         this.unknown(error)
       }
-      await pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
+      await pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
     }
   }
 

@@ -5,9 +5,8 @@ import {
   checkLease,
   checkMetadata,
   checkPriority,
-  isSignal,
-  signalIn,
 } from '../contract/backend.ts'
+import { isSignal, signalIn } from '../waiting/call-signal.ts'
 import type { Backend, BackendCapabilities, Exclusivity, Guarantee, Metadata } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { healthSettings } from './health.ts'

@@ -1,4 +1,4 @@
-import { allowManyListeners } from '../contract/backend.ts'
+import { allowManyListeners } from '../waiting/call-signal.ts'
 import { onFirstSignal } from './first-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const

@@ -13,8 +13,8 @@ import { ownLeaderIn } from '../clients/consul/lock-value.ts'
 import { consulToken, isConsulToken } from '../clients/consul/token.ts'
 import { SCOPE_MARK, tokenScope } from '../clients/token-scope.ts'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
-import { timeLimit } from '../waiting/time-limit.ts'
-import { atMost } from '../waiting/at-most.ts'
+import { atMost } from './at-most.ts'
+import { timeLimit } from '../waiting/within.ts'
 import {
   checkFence,
   checkLayout,

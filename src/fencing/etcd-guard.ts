@@ -9,9 +9,9 @@ import { SharedLogin } from '../clients/etcd/shared-login.ts'
 import { fieldsOf, jsonIn, textIn } from '../clients/foreign-data.ts'
 import { tokenScope } from '../clients/token-scope.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
-import { timeLimit } from '../waiting/time-limit.ts'
+import { atMost, type InTurn } from './at-most.ts'
+import { timeLimit } from '../waiting/within.ts'
 import { excerpt } from '../input/control-characters.ts'
-import { atMost, type InTurn } from '../waiting/at-most.ts'
 import {
   checkFence,
   checkLayout,

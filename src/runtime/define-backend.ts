@@ -1,6 +1,8 @@
 import { hostname } from 'node:os'
 import { askHolder } from './operator-request.ts'
-import { checkCandidateId, checkElectionName, checkLease, signalIn } from '../contract/backend.ts'
+import { checkCandidateId, checkElectionName, checkLease } from '../contract/backend.ts'
+import { signalIn } from '../waiting/call-signal.ts'
+import { requestWithin } from '../waiting/within.ts'
 import type {
   Backend,
   BackendDriver,
@@ -24,7 +26,6 @@ import { capabilitiesOf } from '../contract/capabilities.ts'
 import { GuardedSession } from './session/guarded-session.ts'
 import { ManagedSession } from './session/managed-session.ts'
 import { backendClosed, OpenCalls } from './open-calls.ts'
-import { requestWithin } from '../waiting/request-within.ts'
 import { twoLeases } from './session/failures.ts'
 import { SharedResource } from './shared-resource.ts'
 import type { Reference } from './shared-resource.ts'

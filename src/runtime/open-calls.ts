@@ -1,6 +1,6 @@
 import type { Cancellable } from '../contract/backend.ts'
-import { signalIn } from '../waiting/call-signal.ts'
-import { allowManyListeners } from '../waiting/many-listeners.ts'
+import { onAbort } from '../waiting/abort.ts'
+import { allowManyListeners, signalIn } from '../waiting/call-signal.ts'
 import { MandateError } from '../errors.ts'
 
 /** The calls of a backend that belong to no election, and wait until a peer answers. */
@@ -11,9 +11,7 @@ export class OpenCalls {
   async run<T>(options: unknown, call: (o: Cancellable) => Promise<T>): Promise<T> {
     const signal = signalIn(options)
     const stop = new AbortController()
-    const abort = (): void => stop.abort(signal?.reason)
-    if (signal?.aborted === true) abort()
-    signal?.addEventListener('abort', abort)
+    const unlink = onAbort(signal, () => stop.abort(signal?.reason))
     this.#stops.add(stop)
     try {
       return await call({ signal: allowManyListeners(stop.signal) })
@@ -21,7 +19,7 @@ export class OpenCalls {
       throw stop.signal.aborted && signal?.aborted !== true ? backendClosed() : error
     } finally {
       this.#stops.delete(stop)
-      signal?.removeEventListener('abort', abort)
+      unlink()
     }
   }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { askHolder } from './operator-request.ts'
 import type { ObserveEvents } from '../contract/backend.ts'
 import { isMandateError } from '../errors.ts'
-import { deferred } from '../waiting/settled.ts'
+import { deferred } from '../waiting/deferred.ts'
 
 const request = { election: 'billing', token: 7n, to: null } as const
 

@@ -3,7 +3,7 @@
  * for an answer when that leadership ends.
  */
 import type { Cancellable, Observer, OperatorAnswer, OperatorRequest } from '../contract/backend.ts'
-import { MandateError } from '../errors.ts'
+import { cancelled, onAbort } from '../waiting/abort.ts'
 
 export interface AskingParts {
   readonly observer: Observer
@@ -19,23 +19,19 @@ export async function askHolder(
 ): Promise<OperatorAnswer> {
   const watch = new TokenWatch(observer, request)
   const stop = new AbortController()
-  const abort = (): void => stop.abort(signal?.reason)
-  signal?.addEventListener('abort', abort, { once: true })
-  if (signal?.aborted === true) abort()
-  const cancelled = new Promise<never>((_, reject) => {
-    const fail = (): void => reject(cancelledBy(stop.signal))
-    if (stop.signal.aborted) fail()
-    stop.signal.addEventListener('abort', fail, { once: true })
+  const unlink = onAbort(signal, () => stop.abort(signal?.reason))
+  const aborted = new Promise<never>((_, reject) => {
+    onAbort(stop.signal, () => reject(cancelled(stop.signal, 'the request to the leader')))
   })
   // When `stop` aborts at the end, this promise may have no listener.
-  cancelled.catch(() => undefined)
+  aborted.catch(() => undefined)
   try {
-    if ((await Promise.race([watch.first, cancelled])) === 'over') return 'over'
+    if ((await Promise.race([watch.first, aborted])) === 'over') return 'over'
     const asking = ask(request, { signal: stop.signal })
     asking.catch(() => undefined)
-    return await Promise.race([asking, watch.ended, cancelled])
+    return await Promise.race([asking, watch.ended, aborted])
   } finally {
-    signal?.removeEventListener('abort', abort)
+    unlink()
     stop.abort()
     watch.close()
   }
@@ -68,14 +64,4 @@ class TokenWatch {
   close(): void {
     this.#observation.close()
   }
-}
-
-function cancelledBy(signal: AbortSignal): MandateError<'CANCELLED'> {
-  const reason: unknown = signal.reason
-  return new MandateError(
-    'CANCELLED',
-    'the request to the leader was cancelled by its signal',
-    { reason },
-    { cause: reason },
-  )
 }

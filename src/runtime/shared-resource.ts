@@ -1,6 +1,6 @@
 import type { Cancellable } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
-import { cancelled, settledOrAborted } from '../waiting/settled.ts'
+import { cancelled, settledOrAborted } from '../waiting/abort.ts'
 
 /** One user's share of a resource. */
 export interface Reference<T> {

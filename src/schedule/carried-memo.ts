@@ -1,6 +1,6 @@
 import type { Backend, LeaderRecord, Memo, MemoChange, Metadata } from '../contract/backend.ts'
 import { SHOWN_MEMO } from '../contract/memo.ts'
-import { deferred } from '../waiting/settled.ts'
+import { deferred } from '../waiting/deferred.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { writeGap } from './ticks.ts'
 

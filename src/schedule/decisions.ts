@@ -1,7 +1,7 @@
 /** Decides for each tick that is due in this process whether it runs here. */
 import type { BackendEnv, Memo } from '../contract/backend.ts'
-import { deferred, pause } from '../waiting/settled.ts'
-import type { Deferred } from '../waiting/settled.ts'
+import { deferred, type Deferred } from '../waiting/deferred.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import { Ends } from './ends.ts'
@@ -79,7 +79,7 @@ export class Decisions {
   readonly #ends: Ends = new Ends({
     read: () => this.#read().then((from) => ({ from, ticks: this.#ticksIn(from) })),
     write: (from, ticks, leadership) => this.#write(from, ticks, leadership),
-    pause: () => pause(this.#options.env.clock, LOOK_MS, this.#closed.signal).catch(() => undefined),
+    pause: () => pauseAtMost(this.#options.env.clock, LOOK_MS, this.#closed.signal),
     report: (error) => this.#report(error),
   })
 
@@ -176,7 +176,7 @@ export class Decisions {
   async #decideAll(): Promise<void> {
     this.#isDeciding = true
     while (this.#waiting.size > 0) {
-      await pause(this.#options.env.clock, LOOK_MS, this.#wake.signal).catch(() => undefined)
+      await pauseAtMost(this.#options.env.clock, LOOK_MS, this.#wake.signal)
       this.#wake = new AbortController()
       try {
         // A write may fail, and its answer may be lost. Only what is read counts.

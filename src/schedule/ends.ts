@@ -1,5 +1,5 @@
 /** Writes down that ticks have ended, so that no later leader repeats them. */
-import { deferred } from '../waiting/settled.ts'
+import { deferred } from '../waiting/deferred.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
 import type { Ticks } from './ticks.ts'

@@ -3,7 +3,7 @@
  * of that tick. If it wins the election, it resigns, so that such a replica can lead.
  */
 import type { BackendEnv } from '../contract/backend.ts'
-import { pause } from '../waiting/settled.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
 import type { Leadership } from '../election/leadership.ts'
 import type { Decisions } from './decisions.ts'
 
@@ -29,7 +29,7 @@ export class GiveWay {
   async watch(leadership: Leadership): Promise<void> {
     const { signal } = leadership
     while (!signal.aborted) {
-      await pause(this.#env.clock, AFTER_MS, signal).catch(() => undefined)
+      await pauseAtMost(this.#env.clock, AFTER_MS, signal)
       if (signal.aborted) return
       const ticks = await this.#decisions.interrupted(leadership).then(String, () => undefined)
       const times = ticks === this.#last.ticks ? this.#last.times : 0

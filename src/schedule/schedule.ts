@@ -1,5 +1,6 @@
 import type { BackendCapabilities, Guarantee } from '../contract/backend.ts'
-import { answerWithin, deferred } from '../waiting/settled.ts'
+import { deferred } from '../waiting/deferred.ts'
+import { answerWithin } from '../waiting/within.ts'
 import { createElection } from '../election/election.ts'
 import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'

@@ -1,6 +1,6 @@
 /** Reads the signal from the options of a public call. In JavaScript these may be anything. */
+import { EventEmitter, getMaxListeners, setMaxListeners } from 'node:events'
 import { MandateError } from '../errors.ts'
-import { allowManyListeners } from './many-listeners.ts'
 
 /**
  * Accepts a signal in place of the options, because without it the call could wait for ever.
@@ -18,4 +18,15 @@ export function signalIn(options: unknown): AbortSignal | undefined {
 /** Checks the shape, because test environments and polyfills have classes of their own. */
 export function isSignal(value: unknown): value is AbortSignal {
   return typeof value === 'object' && value !== null && 'aborted' in value && 'addEventListener' in value
+}
+
+/** Stops the warning of Node 20 about more than ten listeners, for a signal that many calls share. */
+export function allowManyListeners(signal: AbortSignal): AbortSignal {
+  try {
+    // A limit of the caller stays. After a limit of 0, `getMaxListeners` would throw.
+    if (getMaxListeners(signal) === EventEmitter.defaultMaxListeners) setMaxListeners(Infinity, signal)
+  } catch {
+    // Node refuses the signal of a polyfill, which has no such warning.
+  }
+  return signal
 }

@@ -1,6 +1,6 @@
 /** The Lease changes in ways that no candidate has caused. */
 import { it } from 'vitest'
-import { pause } from '../../src/waiting/settled.ts'
+import { pause } from '../../src/waiting/pause.ts'
 import { held, quick, steadyStage } from './stage.ts'
 
 it.concurrent.for([

@@ -1,7 +1,7 @@
 /** The figures of `config print` hold for an outage that begins with a renewal, which is the worst case. */
 import { it } from 'vitest'
 import { resolvePace } from '../../src/backends/kubernetes/pace-options.ts'
-import { pause } from '../../src/waiting/settled.ts'
+import { pause } from '../../src/waiting/pause.ts'
 import { paceFigures } from '../../src/lease/pace.ts'
 import { quick, steadyStage } from './stage.ts'
 

@@ -1,6 +1,6 @@
 /** A candidate finds its own id in the Lease, as after a restart of its container. */
 import { it } from 'vitest'
-import { pause } from '../../src/waiting/settled.ts'
+import { pause } from '../../src/waiting/pause.ts'
 import { held, quick, steadyStage } from './stage.ts'
 
 it.concurrent.for([

@@ -2,7 +2,7 @@
  * The part of a Consul server that elections use, in memory, for orders of events that are rare on a real server. Its answers
  * are those of real servers, which `test/servers/consul` tests against.
  */
-import { pause } from '../../src/waiting/settled.ts'
+import { pause } from '../../src/waiting/pause.ts'
 import { MandateError } from '../../src/errors.ts'
 import type { ConsulReply, ConsulRequest, ConsulTransport } from '../../src/clients/consul/requests.ts'
 import { bigintOf, parseExact, stringifyExact } from '../../src/clients/consul/exact-json.ts'

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import { namePrefixOf, sessionListOf, waitForOthers, type Candidate } from './duplicates.ts'
 
 it.each([

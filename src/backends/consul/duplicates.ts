@@ -4,7 +4,8 @@ import type { ConsulApi } from '../../clients/consul/api.ts'
 import { duplicateId } from '../../errors.ts'
 import type { BackendEnv, Cancellable } from '../../contract/backend.ts'
 import { idInUse } from '../../runtime/session/failures.ts'
-import { pause, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { pause } from '../../waiting/pause.ts'
 import { SharedReads } from './shared-reads.ts'
 
 /** Reads all sessions within the given ms. The candidates of a process share the list, which grows with their number. */

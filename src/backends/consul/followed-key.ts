@@ -2,7 +2,9 @@
 import { isError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { isRefusal } from '../../runtime/session/failures.ts'
-import { answerWithin, deferred, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { deferred } from '../../waiting/deferred.ts'
+import { answerWithin } from '../../waiting/within.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 
 export class FollowedKey {

@@ -9,9 +9,10 @@ import { agentWith, closeIdleSockets, destroyAgents, exchange, isReset, textOf }
 import { pemOf } from '../../system/tls/pem.ts'
 import { MandateError, messageOf } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { allowManyListeners } from '../../waiting/many-listeners.ts'
-import { NoAnswer, requestWithin } from '../../waiting/request-within.ts'
-import { cancelled, pause } from '../../waiting/settled.ts'
+import { cancelled } from '../../waiting/abort.ts'
+import { allowManyListeners } from '../../waiting/call-signal.ts'
+import { pause } from '../../waiting/pause.ts'
+import { NoAnswer, requestWithin } from '../../waiting/within.ts'
 import type { ConsulSettings } from './options.ts'
 
 /** Ten thousand elections under one prefix are 5 MB. */

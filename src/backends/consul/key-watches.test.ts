@@ -4,7 +4,7 @@ import type { ConsulApi } from '../../clients/consul/api.ts'
 import { MandateError } from '../../errors.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import { KeyWatches } from './key-watches.ts'
 
 const denied = new MandateError('FORBIDDEN', 'lacks policy = "list"', { reason: 'denied' })

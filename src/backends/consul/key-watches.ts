@@ -3,14 +3,14 @@
  * prefix if there are more. An agent of Consul allows 200 connections for each client, too few for a thousand
  * elections.
  */
-import { allowManyListeners } from '../../waiting/many-listeners.ts'
+import { backOffMs } from '../../waiting/back-off.ts'
+import { allowManyListeners } from '../../waiting/call-signal.ts'
+import { pause, pauseAtMost } from '../../waiting/pause.ts'
 import type { KvEntry } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { MandateError } from '../../errors.ts'
-import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
 import { isForbidden, isRefusal } from '../../runtime/session/failures.ts'
-import { pause } from '../../waiting/settled.ts'
 import { SharedReads } from './shared-reads.ts'
 
 /** The state of one key, by a linearizable read. */
@@ -126,7 +126,7 @@ export class KeyWatches {
       } catch (error) {
         if (this.#over.signal.aborted) return
         follower.on.failed(error)
-        await pause(env.clock, RETRY_MAX_MS, this.#over.signal).catch(() => undefined)
+        await pauseAtMost(env.clock, RETRY_MAX_MS, this.#over.signal)
       }
     }
     if (!isOpen()) return
@@ -265,10 +265,10 @@ class Query {
         this.#tell((_name, { on, since }) => {
           if (since !== Infinity) on.failed(error)
         })
-        const maxMs = Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** ++failures)
+        failures++
         if (failures === REPORTED_FAILURES && !isRefusal(error))
           env.report({ during: `watching ${key}`, error })
-        restMs = between(env.random, maxMs / 2, maxMs)
+        restMs = backOffMs(env.random, failures + 1, RETRY_MIN_MS, RETRY_MAX_MS)
       } finally {
         this.#isReading = false
       }

@@ -19,7 +19,7 @@ import { between } from '../../seams/random.ts'
 import type { BackendEnv, Metadata } from '../../contract/backend.ts'
 import { isRefusal, sessionGone } from '../../runtime/session/failures.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
 import { FollowedKey } from './followed-key.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 import { LeftServerWait } from './departed-server.ts'
@@ -178,7 +178,7 @@ export class ConsulLock {
       this.#isOverwritten = false
       // The work may still be stopping, and an unlock has no lock delay.
       const { env, lockDelayMs, closed } = this.#options
-      await pause(env.clock, lockDelayMs, closed).catch(() => undefined)
+      await pauseAtMost(env.clock, lockDelayMs, closed)
       if (closed.aborted) return 'absent'
     }
     for (let held = this.#acquired?.current; ;) {

@@ -1,6 +1,6 @@
 /** Callers share a read until it is sent, so that frequent ones take one connection for each key. */
 import type { Clock } from '../../seams/clock.ts'
-import { answerWithin } from '../../waiting/settled.ts'
+import { answerWithin } from '../../waiting/within.ts'
 
 /** A read waits no longer for the one before, whose connection may be dead. */
 const WAIT_MS = 250

@@ -1,5 +1,5 @@
 /** After a fail-over from a silent machine, a pool lends its dead connections one by one. */
-import { cancelled } from '../../waiting/settled.ts'
+import { cancelled } from '../../waiting/abort.ts'
 
 export interface Lender<Lent> {
   borrow(): Promise<Lent>

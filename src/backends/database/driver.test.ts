@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createElection } from '../../election/election.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import { defineDatabase } from './define-database.ts'
 import type { ElectionTable, SeenElection } from './election-table.ts'
 

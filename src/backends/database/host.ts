@@ -1,5 +1,6 @@
 import type { BackendEnv, LeaseTiming } from '../../contract/backend.ts'
-import { deferred, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { deferred } from '../../waiting/deferred.ts'
 import type { Call, ElectionTable, LivingSession, ReadCall, SeenElection } from './election-table.ts'
 import type { Notices } from './notices.ts'
 import { RequestQueue } from './request-queue.ts'

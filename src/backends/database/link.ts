@@ -1,7 +1,7 @@
 /** One connection to a database. It is opened when it is first needed, and again after it was lost. */
 import type { Clock } from '../../seams/clock.ts'
-import { NoAnswer } from '../../waiting/request-within.ts'
-import { answerWithin, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { NoAnswer, answerWithin } from '../../waiting/within.ts'
 import type { Notices } from './notices.ts'
 
 export interface LinkOptions<Open> {

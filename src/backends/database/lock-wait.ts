@@ -2,7 +2,7 @@
  * Waits for the locks that the processes of leaders hold. When a process gives up its lock, it has released an election
  * or is dead. The readers of its elections are then woken. Each wait needs a connection of its own.
  */
-import { requestWithin } from '../../waiting/request-within.ts'
+import { requestWithin } from '../../waiting/within.ts'
 import { poolSizeOf, type TableEnv } from './define-database.ts'
 import type { Claimed } from './election-table.ts'
 import { Link } from './link.ts'

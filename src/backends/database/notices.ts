@@ -1,6 +1,6 @@
 /** Notices that an election has changed. A notice only wakes readers: what they read or write next decides. */
 import type { Clock } from '../../seams/clock.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
 
 export interface Notice {
   /** The session that changed the election. */
@@ -78,7 +78,7 @@ export class Notices {
         newest = undefined
         return notice
       },
-      rest: () => pause(this.#clock, REST_MS, signal).catch(() => undefined),
+      rest: () => pauseAtMost(this.#clock, REST_MS, signal),
       close,
     }
   }

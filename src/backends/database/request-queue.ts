@@ -5,10 +5,9 @@
  */
 import { isMandateError, MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { NoAnswer, requestWithin } from '../../waiting/request-within.ts'
-import type { RequestLimits } from '../../waiting/request-within.ts'
-import { cancelled, deferred, settledOrAborted } from '../../waiting/settled.ts'
-import type { Deferred } from '../../waiting/settled.ts'
+import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
+import { deferred, type Deferred } from '../../waiting/deferred.ts'
+import { NoAnswer, requestWithin, type RequestLimits } from '../../waiting/within.ts'
 
 export interface RequestOptions {
   /** Ends the wait of the caller. A request that was sent still blocks the next one until its answer arrives. */

@@ -3,7 +3,7 @@ import { between } from '../../seams/random.ts'
 import type { Cancellable, Metadata, SessionTicket } from '../../contract/backend.ts'
 import { otherExclusivity } from '../embedded/refusals.ts'
 import type { Claim, SessionDriver } from '../../runtime/session/store-driver.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import type {
   Call,
   Claimed,

@@ -2,7 +2,8 @@
 import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Cancellable } from '../../contract/backend.ts'
-import { deferred, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { deferred } from '../../waiting/deferred.ts'
 
 export interface Question<FromHolder, ToHolder, Answer> {
   readonly message: FromHolder

@@ -25,7 +25,7 @@ import {
 import { PeerQuestions } from './peer-questions.ts'
 import { reportingSlowLink } from './slow-link.ts'
 import { unreachableMessage } from './refusals.ts'
-import { deferred } from '../../waiting/settled.ts'
+import { deferred } from '../../waiting/deferred.ts'
 
 export type { ClusterView, StatusRequest } from './cluster-view.ts'
 

@@ -7,10 +7,12 @@ import { newerOf, type Memos, type TellStatus } from '../../cluster/wire/memos.t
 import { MandateError } from '../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { allowManyListeners } from '../../waiting/many-listeners.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { allowManyListeners } from '../../waiting/call-signal.ts'
+import { deferred } from '../../waiting/deferred.ts'
+import { pause } from '../../waiting/pause.ts'
 import type { BackendEnv, Cancellable, Memo, MemoChange } from '../../contract/backend.ts'
 import { SHOWN_MEMO } from '../../contract/memo.ts'
-import { deferred, pause, settledOrAborted } from '../../waiting/settled.ts'
 import type { ClusterAccess } from './cluster-access.ts'
 
 /** A question may wait for an election among the peers. */

@@ -4,7 +4,8 @@ import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-lin
 import { setPatientTimer } from '../../cluster/links/handshake-timeout.ts'
 import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
-import { deferred, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { deferred } from '../../waiting/deferred.ts'
 
 /** So many memos of the largest size fit into the queue of a connection. */
 const OPEN_MAX = 32

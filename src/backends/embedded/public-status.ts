@@ -1,6 +1,7 @@
 /** `status()` as users call it. */
 import type { ElectionStatus } from '../../cluster/wire/messages.ts'
-import { checkElectionName, signalIn, type Backend, type Guarantee } from '../../contract/backend.ts'
+import { checkElectionName, type Backend, type Guarantee } from '../../contract/backend.ts'
+import { signalIn } from '../../waiting/call-signal.ts'
 import { checkOptions } from '../../contract/option-problems.ts'
 import type { ClusterView, EmbeddedBackend, StatusRequest } from './cluster-view.ts'
 

@@ -6,7 +6,8 @@ import type { ErrorReply } from '../../cluster/wire/messages.ts'
 import { MandateError } from '../../errors.ts'
 import type { BackendEnv, Cancellable, LossReason } from '../../contract/backend.ts'
 import type { SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
-import { deferred, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { deferred } from '../../waiting/deferred.ts'
 import { sessionClosed } from './refusals.ts'
 
 export interface EmbeddedSessionOptions<FromHolder, ToHolder> {

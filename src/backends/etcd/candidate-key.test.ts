@@ -1,7 +1,7 @@
 /** When a candidate leads after the key before its own has disappeared. Tests with a real etcd are in `test/servers/etcd`. */
 import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 import { CandidateKey } from './candidate-key.ts'
 import type { EtcdApi } from './grpc.ts'

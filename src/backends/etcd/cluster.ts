@@ -6,14 +6,15 @@ import { unauthorized } from '../../clients/etcd/refusals.ts'
 import { SharedLogin } from '../../clients/etcd/shared-login.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { allowManyListeners } from '../../waiting/many-listeners.ts'
+import { cancelled, linkSignals } from '../../waiting/abort.ts'
+import { allowManyListeners } from '../../waiting/call-signal.ts'
+import { Limiter } from '../../waiting/limiter.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
+import { NoAnswer, requestWithin } from '../../waiting/within.ts'
 import { shuffled, type Random } from '../../seams/random.ts'
-import { NoAnswer, requestWithin } from '../../waiting/request-within.ts'
 import { retryDelayMs } from '../../runtime/session/failures.ts'
-import { cancelled, pause } from '../../waiting/settled.ts'
 import { wentBack } from '../../runtime/store-history.ts'
 import type { StoreHistory } from '../../runtime/store-history.ts'
-import { CallQueue, type QueueLimits } from '../../waiting/call-queue.ts'
 import { checkAnyEtcd, failureOf, reasonOf, unavailable, type Failure } from './failures.ts'
 import type { EtcdApi } from './grpc.ts'
 import type { Link } from './link.ts'
@@ -30,7 +31,12 @@ export interface CallContext {
 
 type Ask<T> = (api: EtcdApi, context: CallContext) => Promise<T>
 
-export interface CallLimits extends QueueLimits {
+/** Each call is an HTTP/2 stream, and proxies commonly allow 100. Thousands at once would also delay the renewals. */
+export const CALLS_MAX = 64
+
+export interface CallLimits {
+  /** `high` calls go before the waiting `normal` ones. `immediate` calls do not wait. @default 'normal' */
+  readonly priority?: 'normal' | 'high' | 'immediate'
   /** Also ends an attempt that is under way. */
   readonly signal?: AbortSignal | undefined
   /** Checked after a wait in the queue, and before each further attempt. An attempt that is under way continues. */
@@ -71,7 +77,7 @@ export class EtcdCluster {
   readonly #endpoints: readonly Endpoint[]
   readonly #login: SharedLogin | undefined
   readonly #closed = new AbortController()
-  readonly #queue: CallQueue
+  readonly #queue = new Limiter(CALLS_MAX)
   #index = 0
   #silentLogins = 0
   /** The newest term of the servers' own election in any answer so far. */
@@ -87,7 +93,6 @@ export class EtcdCluster {
     this.clock = clock
     this.random = random
     this.attemptMs = attemptMs
-    this.#queue = new CallQueue(clock)
     this.#endpoints = shuffled(endpoints, random)
     if (credentials !== undefined) this.#login = new SharedLogin(() => this.#logIn(credentials))
     // Each call adds a listener.
@@ -108,10 +113,16 @@ export class EtcdCluster {
    * errors that `isLeaseGone` accepts
    */
   call<T>(ask: Ask<T>, limits: CallLimits): Promise<T> {
-    return this.#queue.run((hasWaited) => {
+    const send = (hasWaited: boolean): Promise<T> => {
       if (hasWaited && limits.wanted?.() === false) throw cancelled(limits.signal)
       return this.#repeat(ask, limits)
-    }, limits)
+    }
+    if (limits.priority === 'immediate') return send(false)
+    return this.#queue.run(send, {
+      signal: limits.signal,
+      isUrgent: limits.priority === 'high',
+      deadlineMs: this.clock.monotonicMs() + limits.withinMs,
+    })
   }
 
   async #repeat<T>(ask: Ask<T>, limits: CallLimits): Promise<T> {
@@ -146,7 +157,7 @@ export class EtcdCluster {
       const waitMs = attempt === 0 ? 0 : retryDelayMs(this.random, attempt - 1)
       if (this.clock.monotonicMs() + waitMs >= endMs) {
         const error = unavailable(tried)
-        this.#queue.failOverdue(error)
+        this.#queue.rejectWaiting(error, this.clock.monotonicMs())
         throw error
       }
       await this.pause(waitMs, signal)
@@ -238,8 +249,9 @@ export class EtcdCluster {
 
   /** @throws CANCELLED, CLOSED */
   async pause(ms: number, signal?: AbortSignal): Promise<void> {
-    const ends = [this.#closed.signal, signal].filter((each) => each !== undefined)
-    if (ms > 0) await pause(this.clock, ms, AbortSignal.any(ends)).catch(() => undefined)
+    const ends = linkSignals([this.#closed.signal, signal && allowManyListeners(signal)])
+    if (ms > 0) await pauseAtMost(this.clock, ms, ends.signal)
+    ends.unlink()
     this.#checkOpen(signal)
   }
 

@@ -1,8 +1,7 @@
 /** Events on the Lease, as client-go writes them: `kubectl describe lease` shows who led when. */
 import { messageOf } from '../../errors.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
-import { requestWithin } from '../../waiting/request-within.ts'
-import { answerWithin } from '../../waiting/settled.ts'
+import { answerWithin, requestWithin } from '../../waiting/within.ts'
 import type { ApiClient } from './api-client.ts'
 import { microTime, secondsTime, type LockFormat } from './lock-format.ts'
 import { lacksRight } from './refusals.ts'

@@ -3,7 +3,7 @@
  * fix.
  */
 import type { Readable } from 'node:stream'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { ApiClient, ApiRequest } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'

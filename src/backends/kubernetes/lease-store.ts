@@ -10,7 +10,8 @@ import type {
   LeaseStore,
   LeaseWrite,
 } from '../../runtime/record-store/lease-store.ts'
-import { answerWithin, deferred, type Deferred } from '../../waiting/settled.ts'
+import { deferred, type Deferred } from '../../waiting/deferred.ts'
+import { answerWithin } from '../../waiting/within.ts'
 import { wentBack } from '../../runtime/store-history.ts'
 import { MandateError } from '../../errors.ts'
 import { isOwn, type Identity } from '../../lease/record.ts'

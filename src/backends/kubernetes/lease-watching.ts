@@ -1,7 +1,8 @@
 /** Follows one Lease through a watch of the API server. Reports once if watching is forbidden. */
 import type { Readable } from 'node:stream'
 import type { BackendEnv } from '../../contract/backend.ts'
-import { pause } from '../../waiting/settled.ts'
+import { exponentialMs } from '../../waiting/back-off.ts'
+import { pause } from '../../waiting/pause.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import { ApiFailure } from './api-failure.ts'
@@ -64,7 +65,7 @@ export async function watchLease(watch: LeaseWatch): Promise<never> {
     from = null
     failures++
     watch.lost()
-    const soonMs = Math.min(2 * retryMs, FIRST_PAUSE_MS * 2 ** Math.min(failures, 20))
+    const soonMs = exponentialMs(failures + 1, FIRST_PAUSE_MS, 2 * retryMs)
     await pause(env.clock, between(env.random, 0.8, 1.2) * (end === 'forbidden' ? retryMs : soonMs), signal)
   }
 }

@@ -9,8 +9,8 @@ import { messageOf } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
-import { requestWithin } from '../../waiting/request-within.ts'
-import { answerWithin, pause } from '../../waiting/settled.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
+import { answerWithin, requestWithin } from '../../waiting/within.ts'
 import type { ApiClient } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
 import type { Label } from './leader-label.ts'
@@ -95,7 +95,7 @@ export class PodLabel {
         if (led.aborted || (error instanceof ApiFailure && error.status === 404)) return
         if (attempt === 1)
           env.report({ during: `label of pod '${pod}'`, error: this.#told(error, null, pod) })
-        await pause(env.clock, Math.min(AGAIN_MAX_MS, attempt * AGAIN_FIRST_MS), led).catch(() => undefined)
+        await pauseAtMost(env.clock, Math.min(AGAIN_MAX_MS, attempt * AGAIN_FIRST_MS), led)
       }
     }
   }
@@ -167,7 +167,7 @@ export class PodLabel {
         if (status === 403 && wanted === null && givesUp) break
         this.#wake = new AbortController()
         const either = AbortSignal.any([this.#wake.signal, signal])
-        await pause(env.clock, between(env.random, againMs / 2, againMs), either).catch(() => undefined)
+        await pauseAtMost(env.clock, between(env.random, againMs / 2, againMs), either)
         againMs = Math.min(AGAIN_MAX_MS, againMs * 2)
       }
     }

@@ -7,8 +7,8 @@ import { connect, createServer } from 'node:net'
 import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import type { Clock } from '../../seams/clock.ts'
-import { allowManyListeners } from '../../waiting/many-listeners.ts'
-import { pause } from '../../waiting/settled.ts'
+import { allowManyListeners } from '../../waiting/call-signal.ts'
+import { pause } from '../../waiting/pause.ts'
 import { isFailedRead, type Folder } from './folder.ts'
 
 /** `ending`: the process is dead, and its guard may still have to stop what it started. */

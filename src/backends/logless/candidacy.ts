@@ -2,7 +2,8 @@
 import type { Exclusivity, LossReason, Metadata } from '../../contract/backend.ts'
 import { otherExclusivity } from '../embedded/refusals.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
-import { deferred, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { deferred } from '../../waiting/deferred.ts'
 
 /**
  * The requests that a candidacy sends through its engine. A wait ends after a lease without an answer, or by its

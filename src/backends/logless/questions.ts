@@ -1,6 +1,7 @@
 /** Questions to the cluster without an answer yet. Each stays open for a lease. After that its subject has expired. */
 import type { Clock } from '../../seams/clock.ts'
-import { answerWithin, deferred } from '../../waiting/settled.ts'
+import { deferred } from '../../waiting/deferred.ts'
+import { answerWithin } from '../../waiting/within.ts'
 
 interface Question<Answer> {
   readonly number: number

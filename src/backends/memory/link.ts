@@ -1,6 +1,5 @@
 import type { Clock, Timer } from '../../seams/clock.ts'
-import { deferred } from '../../waiting/settled.ts'
-import type { Deferred } from '../../waiting/settled.ts'
+import { deferred, type Deferred } from '../../waiting/deferred.ts'
 
 /** The pause before an unanswered question is sent again, in ms. */
 const RETRY_MS = 100

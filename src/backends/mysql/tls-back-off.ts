@@ -3,6 +3,7 @@
  * (`max_connect_errors`), and a wrong option would cause them within two minutes.
  */
 import { codeOf } from '../database/sql-failure.ts'
+import { exponentialMs } from '../../waiting/back-off.ts'
 
 /** So many failures cause no pause, because a server that stops breaks handshakes, too. */
 const FREE_FAILURES = 3
@@ -24,7 +25,7 @@ export function withTlsBackOff<Options, Open>(
       return open
     } catch (error) {
       if (/^HANDSHAKE_(SSL_ERROR|NO_SSL_SUPPORT)$/.test(codeOf(error)) && ++failures > FREE_FAILURES) {
-        const pauseMs = Math.min(PAUSE_MAX_MS, PAUSE_FIRST_MS * 2 ** (failures - FREE_FAILURES - 1))
+        const pauseMs = exponentialMs(failures - FREE_FAILURES, PAUSE_FIRST_MS, PAUSE_MAX_MS)
         last = { error, untilMs: nowMs() + pauseMs }
       }
       throw error

@@ -4,7 +4,7 @@ import type { TableEnv } from '../database/define-database.ts'
 import { Link } from '../database/link.ts'
 import type { LinkOptions } from '../database/link.ts'
 import type { SqlConnection } from '../database/sql-table.ts'
-import { answerWithin } from '../../waiting/settled.ts'
+import { answerWithin } from '../../waiting/within.ts'
 import type { ConnectionSource, ListeningConnection } from './clients.ts'
 import { withLockTimeout } from './lock-timeout.ts'
 

@@ -8,8 +8,8 @@ import type { ClusterView } from '../embedded/cluster-view.ts'
 import { missingQuorum, quorumFailure, SILENT_MS } from '../embedded/missing-quorum.ts'
 import { isAddress, isPeerId } from '../embedded/options.ts'
 import { checkOptions, isText, type OptionRules } from '../../contract/option-problems.ts'
-import { requestWithin } from '../../waiting/request-within.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
+import { requestWithin } from '../../waiting/within.ts'
 import type { MembersChange } from './raft-backend.ts'
 
 export interface MembersAccess {

@@ -24,7 +24,8 @@ import type { ClusterView, StatusRequest } from '../embedded/cluster-view.ts'
 import { missingQuorum, quorumFailure } from '../embedded/missing-quorum.ts'
 import type { ManagedSession } from '../../runtime/session/managed-session.ts'
 import { plainObserver } from '../../runtime/session/observations.ts'
-import { pause, settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
 import { ClusterLives, replaceAll, type ClusterLivesOptions, type Life } from './cluster-lives.ts'
 import { raftCapabilities } from './driver.ts'
 import { makeRoom } from './graceful-leave.ts'
@@ -204,7 +205,7 @@ export class DiscoveringDriver implements BackendDriver {
       if (failure !== undefined) this.#lives.report('looking for other replicas', failure.error)
       else if (this.#lives.current === undefined) this.#reportSilence()
       else this.#reportIfUnnamed()
-      await pause(this.#env.clock, this.#pauseMs, signal).catch(() => undefined)
+      await pauseAtMost(this.#env.clock, this.#pauseMs, signal)
     }
   }
 
@@ -219,7 +220,7 @@ export class DiscoveringDriver implements BackendDriver {
     const lookOften = async (): Promise<void> => {
       for (let looks = 0; looks < NEWS_LOOKS && !signal.aborted; looks++) {
         await this.#look().catch(() => undefined)
-        await pause(this.#env.clock, LOOK_MS, signal).catch(() => undefined)
+        await pauseAtMost(this.#env.clock, LOOK_MS, signal)
       }
     }
     this.#followingNews ??= lookOften().finally(() => (this.#followingNews = undefined))

@@ -8,7 +8,8 @@ import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { ClusterView, StatusRequest } from '../embedded/cluster-view.ts'
-import { answerWithin, pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
+import { answerWithin } from '../../waiting/within.ts'
 import type { ReplicaSearch } from './replica-search.ts'
 
 /** Docker kills a process that needs longer than 10 s. */

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { ShownReplica } from '../../cluster/wire/discovery-messages.ts'
 import type { Connector } from '../../seams/connector.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import { ReplicaSearch } from './replica-search.ts'
 
 it('the search times out if the `discover` function never settles', async () => {

@@ -15,7 +15,8 @@ import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Connector } from '../../seams/connector.ts'
-import { answerWithin, cancelled, settledOrAborted } from '../../waiting/settled.ts'
+import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
+import { answerWithin } from '../../waiting/within.ts'
 
 /** A replica that was named for so long without an answer is not just about to start. */
 const START_MS = 60_000

@@ -18,7 +18,7 @@ import {
 } from '../embedded/session-lifecycle.ts'
 import { sessionClosed, silentSession } from '../embedded/refusals.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
-import { deferred } from '../../waiting/settled.ts'
+import { deferred } from '../../waiting/deferred.ts'
 import { RaftLiveness } from './liveness.ts'
 import { FullLog } from './full-log.ts'
 import {

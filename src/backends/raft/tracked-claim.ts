@@ -3,7 +3,7 @@ import { MandateError } from '../../errors.ts'
 import type { FreedReason, RequestResult } from '../../registry/types.ts'
 import type { LossReason } from '../../contract/backend.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
-import type { Deferred } from '../../waiting/settled.ts'
+import type { Deferred } from '../../waiting/deferred.ts'
 import type { Pending } from './request-batches.ts'
 
 export interface TrackedClaim {

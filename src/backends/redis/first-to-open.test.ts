@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { deferred } from '../../waiting/settled.ts'
+import { deferred } from '../../waiting/deferred.ts'
 import { firstToOpen } from './first-to-open.ts'
 
 beforeEach(() => {

@@ -17,6 +17,7 @@ import { readable } from '../terminal/error-text.ts'
 import { reportSparingly } from '../diagnosis/throttled-report.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { untilStopped } from '../terminal/until-stopped.ts'
+import { onAbort } from '../../waiting/abort.ts'
 
 export async function peer(context: CommandContext): Promise<number> {
   const resolved = await resolveConfig(context)
@@ -93,10 +94,7 @@ function readyLine({ id, address, dataDir }: Identity, url: string | undefined):
 }
 
 function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve()
-    else signal.addEventListener('abort', () => resolve(), { once: true })
-  })
+  return new Promise((resolve) => onAbort(signal, () => resolve()))
 }
 
 function identityOf(description: BackendDescription): Identity {

@@ -1,6 +1,6 @@
 /** The requests that follow certain answers of the agent. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { ConsulApi } from './api.ts'
 import type { ConsulReply, ConsulRequest, ConsulTransport } from './requests.ts'

@@ -1,3 +1,5 @@
+import { onAbort } from '../../waiting/abort.ts'
+
 /**
  * The auth token that all calls of a process share. A login costs the servers a password hash and an entry in their
  * log. So there is one login at a time, and a refusal only drops the token that was refused.
@@ -17,9 +19,8 @@ export class SharedLogin {
     if (this.#newest !== undefined) return this.#newest.token
     const pending = (this.#pending ??= this.#renew().finally(() => (this.#pending = undefined)))
     return new Promise((resolve, reject) => {
-      const abort = (): void => reject(signal?.reason as Error)
-      signal?.addEventListener('abort', abort, { once: true })
-      pending.then(resolve, reject).finally(() => signal?.removeEventListener('abort', abort))
+      const unlisten = onAbort(signal, () => reject(signal?.reason as Error))
+      pending.then(resolve, reject).finally(unlisten)
     })
   }
 

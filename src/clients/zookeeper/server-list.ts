@@ -1,5 +1,6 @@
-import { between, shuffled } from '../../seams/random.ts'
+import { shuffled } from '../../seams/random.ts'
 import type { Random } from '../../seams/random.ts'
+import { backOffMs } from '../../waiting/back-off.ts'
 
 const FIRST_DELAY_MS = 50
 const LONGEST_DELAY_MS = 500
@@ -58,11 +59,8 @@ export class ServerList {
     this.#reasons.set(server, reason)
     this.#failures += 1
     if (this.#failures % this.#servers.length !== 0) return 0
-    const pauseMs = Math.min(
-      LONGEST_DELAY_MS,
-      FIRST_DELAY_MS * 2 ** Math.max(0, this.rounds - this.#quickRounds),
-    )
-    return between(this.#random, pauseMs / 2, pauseMs)
+    const attempt = 1 + Math.max(0, this.rounds - this.#quickRounds)
+    return backOffMs(this.#random, attempt, FIRST_DELAY_MS, LONGEST_DELAY_MS)
   }
 
   /** The time ended while this server was tried. An earlier error says more, so it stays. */

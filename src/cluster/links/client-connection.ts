@@ -7,6 +7,7 @@ import { dial, type DialFailure } from './dial.ts'
 import { maxGatewayBytes, maxClientBytes } from '../tcp/frame.ts'
 import { clientHello, messageIn } from './handshake.ts'
 import type { Wire } from '../wire/wire.ts'
+import { cancelled } from '../../waiting/abort.ts'
 
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024
 /** The kernel repeats a lost SYN after 1 s. */
@@ -20,10 +21,10 @@ export function connectClientOf<FromHolder, ToHolder>(
   return (request) =>
     new Promise((resolve, reject) => {
       const { address, cluster, events, role, signal } = request
-      if (signal?.aborted === true) return reject(cancelled(signal))
+      if (signal?.aborted === true) return reject(cancelled(signal, 'connecting'))
       const cancel = (): void => {
         attempt.cancel()
-        reject(cancelled(signal))
+        reject(cancelled(signal, 'connecting'))
       }
       const hello = clientHello(cluster ?? null, wire.engine, role)
       const connecting = {
@@ -71,10 +72,6 @@ function sendable(payload: Uint8Array): Uint8Array {
     `a request of ${payload.length} bytes is too large, at most ${maxClientBytes} can be sent; send fewer at once`,
     { limit: 'frame bytes', value: payload.length, max: maxClientBytes },
   )
-}
-
-function cancelled(signal: AbortSignal | undefined): MandateError<'CANCELLED'> {
-  return new MandateError('CANCELLED', 'connecting was cancelled', { reason: signal?.reason })
 }
 
 function failureOf(address: string, { kind, reason, error }: DialFailure): MandateError {

@@ -9,6 +9,7 @@ import type { Random } from '../../seams/random.ts'
 import type { Role } from '../../seams/connector.ts'
 import type { ClientConnection, ConnectClient, ConnectRequest } from '../../seams/transport.ts'
 import type { GatewayLink, GatewayLinkEvents } from '../wire/gateway-link.ts'
+import { exponentialMs } from '../../waiting/back-off.ts'
 
 export interface ClientOptions<FromHolder, ToHolder> {
   /** id → address. A peer may move, so each attempt reads its address again. */
@@ -244,7 +245,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     // The callback may have closed this client.
     if (this.#ended.signal.aborted) return
     const [min, max] = this.#mayLead ? leaderBackOffMs : backOffMs
-    const delayMs = Math.min(max, min * 2 ** this.#failedRounds) * (0.5 + this.#options.random.next())
+    const delayMs = exponentialMs(this.#failedRounds + 1, min, max) * (0.5 + this.#options.random.next())
     this.#failedRounds++
     this.#timer = this.#options.clock.setTimer(delayMs, () => this.#dial())
   }

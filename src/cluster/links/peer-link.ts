@@ -8,6 +8,7 @@ import type { Lane } from '../../seams/transport.ts'
 import type { Connection, Connector, Frame } from '../../seams/connector.ts'
 import { dial, type Dial, type DialFailure } from './dial.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
+import { exponentialMs } from '../../waiting/back-off.ts'
 import { unexpected, type Welcome } from './handshake.ts'
 
 const FIRST_PAUSE_MS = 20
@@ -257,10 +258,7 @@ export class PeerLink {
     const dying = failure.kind === 'broken' && this.#refusalIsEvidence && this.#attempts <= DYING_ATTEMPTS
     if (dying) this.#connect()
     else if (failure.kind === 'rejected') this.#pauseThenConnect(LONGEST_PAUSE_MS)
-    else
-      this.#pauseThenConnect(
-        Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** Math.min(this.#attempts - 1, 16)),
-      )
+    else this.#pauseThenConnect(exponentialMs(this.#attempts, FIRST_PAUSE_MS, LONGEST_PAUSE_MS))
     if (failure.kind === 'rejected') this.#options.events.rejected(failure)
     if (failure.kind === 'refused' && this.#refusalIsEvidence) {
       this.#refusalIsEvidence = false

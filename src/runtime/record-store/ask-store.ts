@@ -1,5 +1,5 @@
 import { MandateError } from '../../errors.ts'
-import { NoAnswer, requestWithin } from '../../waiting/request-within.ts'
+import { NoAnswer, requestWithin } from '../../waiting/within.ts'
 
 /** Like `requestWithin`, but a store that is silent fails with BACKEND_UNAVAILABLE. */
 export const askStore: typeof requestWithin = (clock, limits, send) =>

@@ -20,7 +20,7 @@ import type { BackendEnv, Metadata } from '../../contract/backend.ts'
 import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from './lease-store.ts'
 import { isForbidden } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
-import { deferred } from '../../waiting/settled.ts'
+import { deferred } from '../../waiting/deferred.ts'
 import { askStore } from './ask-store.ts'
 import type { RecordWatches, WatchShare } from './lease-watch.ts'
 

@@ -1,6 +1,6 @@
 import type { BackendEnv } from '../../contract/backend.ts'
 import type { LeaseSeen, LeaseStore } from './lease-store.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 
 /** The record changed. `seen`: the new version, if the watch included it. It is newer than every answer so far. */
 type Changed<Version> = (seen?: LeaseSeen<Version>) => void

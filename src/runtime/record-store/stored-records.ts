@@ -3,7 +3,7 @@ import { fieldsOf, isFields, jsonIn } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
 import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from './lease-store.ts'
-import { settledOrAborted } from '../../waiting/settled.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
 
 interface Call {
   /** Aborts when the answer is not needed any more. Pass it on if your client takes a signal. */

@@ -1,8 +1,8 @@
 import { MandateError, isMandateError, lastingCause, messageOf, shown } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
-import { between } from '../../seams/random.ts'
 import type { Random } from '../../seams/random.ts'
 import type { BackgroundFailure } from '../../contract/backend.ts'
+import { backOffMs } from '../../waiting/back-off.ts'
 
 const RETRY_FIRST_MS = 50
 const RETRY_MAX_MS = 1000
@@ -33,8 +33,7 @@ export function sessionGone(): MandateError<'BACKEND_UNAVAILABLE'> {
  * together.
  */
 export function retryDelayMs(random: Random, tries: number): number {
-  const maxMs = Math.min(RETRY_MAX_MS, RETRY_FIRST_MS * 2 ** tries)
-  return between(random, maxMs / 2, maxMs)
+  return backOffMs(random, tries + 1, RETRY_FIRST_MS, RETRY_MAX_MS)
 }
 
 /** All elections of one candidate share one session. */

@@ -5,7 +5,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { sessionOver } from '../../../test/support/driver-session.ts'
 import type { OperatorRequest } from '../../contract/backend.ts'
-import { deferred, type Deferred } from '../../waiting/settled.ts'
+import { deferred, type Deferred } from '../../waiting/deferred.ts'
 import type { ManagedSession } from './managed-session.ts'
 import type { SessionDriver, SessionEvents } from './store-driver.ts'
 

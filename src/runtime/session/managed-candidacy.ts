@@ -11,7 +11,7 @@ import type {
 } from '../../contract/backend.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { LateSignal } from '../../seams/late-signal.ts'
-import { deferred } from '../../waiting/settled.ts'
+import { deferred } from '../../waiting/deferred.ts'
 import { asOutage } from './close-driver.ts'
 import { checkToken, isForbidden, isRefusal, newFailures } from './failures.ts'
 import type { Claim, SessionDriver } from './store-driver.ts'

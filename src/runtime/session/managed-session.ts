@@ -14,8 +14,10 @@ import type {
   SessionTicket,
 } from '../../contract/backend.ts'
 import type { Instant } from '../../seams/clock.ts'
-import { allowManyListeners } from '../../waiting/many-listeners.ts'
-import { answerWithin, deferred, pause } from '../../waiting/settled.ts'
+import { allowManyListeners } from '../../waiting/call-signal.ts'
+import { deferred } from '../../waiting/deferred.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
+import { answerWithin } from '../../waiting/within.ts'
 import { closeDriver } from './close-driver.ts'
 import { earlyEvents } from './early-events.ts'
 import { entryProblem, refusedCandidacy } from './entry-rules.ts'
@@ -215,7 +217,7 @@ export class ManagedSession implements Session {
     this.#ended('session-lost', cause)
     const { clock } = this.#options.env
     const lease = (): Promise<void> =>
-      pause(clock, this.#renewals.leaseMs * FORGET_LEASES, this.#unused.signal).catch(() => undefined)
+      pauseAtMost(clock, this.#renewals.leaseMs * FORGET_LEASES, this.#unused.signal)
     // The store has refused this session already, and that was reported.
     const close = (): Promise<boolean> => this.#closeDriver({}, () => undefined)
     // The leaders of its other elections get the rest of their lease to stop.
@@ -249,8 +251,7 @@ export class ManagedSession implements Session {
         this.#renewals.hurry()
       },
       ended: (candidacy, released) => this.#forget(candidacy, released),
-      pause: (tries) =>
-        pause(env.clock, retryDelayMs(env.random, tries), this.#over.signal).catch(() => undefined),
+      pause: (tries) => pauseAtMost(env.clock, retryDelayMs(env.random, tries), this.#over.signal),
       answer: (promise, o) => this.#answer(promise, o),
       abandon: (cause) => this.#abandon(cause),
       report: (during, error) => env.report({ during, error }),

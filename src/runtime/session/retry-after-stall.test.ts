@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { MandateError } from '../../errors.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { pause } from '../../waiting/settled.ts'
+import { pause } from '../../waiting/pause.ts'
 import { retryAfterStall } from './retry-after-stall.ts'
 
 const timeout = new MandateError('TIMEOUT', 'no answer', { afterMs: 5000 })

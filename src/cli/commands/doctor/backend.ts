@@ -1,7 +1,7 @@
 /** Checks of what arbitrates: a store, or the peers of a cluster. */
 import type { Backend, BackgroundFailure, Guarantee } from '../../../contract/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../../backends/embedded/cluster-view.ts'
-import { settledOrAborted } from '../../../waiting/settled.ts'
+import { settledOrAborted } from '../../../waiting/abort.ts'
 import { isMandateError, type MandateError } from '../../../errors.ts'
 import { createElection } from '../../../election/election.ts'
 import type { Election } from '../../../election/election.ts'

@@ -1,7 +1,7 @@
 /** The version and the clock of a store, if it reports them to a client with these rights. */
 import type { ClusterAccess } from '../../../backends/kubernetes/access/access.ts'
 import { loadIoRedis, typedKeys } from '../../../backends/redis/client-of-url.ts'
-import { settledOrAborted } from '../../../waiting/settled.ts'
+import { settledOrAborted } from '../../../waiting/abort.ts'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import type {

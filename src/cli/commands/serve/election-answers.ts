@@ -1,6 +1,6 @@
 /** What `serve` and `run` answer over HTTP about their election: who leads, whether this process is healthy, and metrics. */
 import type { Backend } from '../../../contract/backend.ts'
-import { pause } from '../../../waiting/waiting.ts'
+import { pauseAtMost } from '../../../waiting/pause.ts'
 import type { Election } from '../../../index.ts'
 import { ElectionMetrics } from '../../../observability/election-metrics.ts'
 import { Counter } from '../../../observability/prometheus-text.ts'
@@ -114,7 +114,7 @@ export class ElectionAnswers {
         log.warn('observe', readable(cause))
         this.#view.observe({ type: 'unknown', since: Date.now(), cause })
         this.publish()
-        await pause(backend.env.clock, OBSERVE_AGAIN_MS, signal)
+        await pauseAtMost(backend.env.clock, OBSERVE_AGAIN_MS, signal)
       }
     }
   }

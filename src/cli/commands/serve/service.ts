@@ -1,7 +1,7 @@
 /** One `serve`: its candidate, its answers, and the order in which they begin and end. */
 import type { Backend, BackgroundFailure } from '../../../contract/backend.ts'
-import { deferred } from '../../../waiting/settled.ts'
-import { within } from '../../../waiting/waiting.ts'
+import { deferred } from '../../../waiting/deferred.ts'
+import { answerWithin } from '../../../waiting/within.ts'
 import type { Leadership } from '../../../election/leadership.ts'
 import { createElection } from '../../../index.ts'
 import type { Election } from '../../../index.ts'
@@ -210,6 +210,6 @@ export class Service {
   }
 
   async #within(limitMs: number, promise: Promise<unknown>): Promise<void> {
-    await within(promise, this.#backend.env.clock, limitMs)
+    await answerWithin(promise, undefined, { clock: this.#backend.env.clock, ms: limitMs })
   }
 }

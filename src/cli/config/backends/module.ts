@@ -1,7 +1,7 @@
 /** Makes the backend of a module of the user's own. */
 import { isAbsolute } from 'node:path'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
-import { deferred } from '../../../waiting/settled.ts'
+import { deferred } from '../../../waiting/deferred.ts'
 import { isMandateError, MandateError } from '../../../errors.ts'
 import { formatDuration } from '../../../input/duration.ts'
 import { importUserModule } from './user-module.ts'

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
-import { timeLimit } from './time-limit.ts'
+import { timeLimit } from './within.ts'
 
 it('aborts a combined signal after a garbage collection', async () => {
   setFlagsFromString('--expose-gc')

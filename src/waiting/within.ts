@@ -1,3 +1,4 @@
+/** Time limits for promises and requests. */
 import type { Clock, Timer } from '../seams/clock.ts'
 
 export interface RequestLimits {
@@ -51,4 +52,44 @@ export async function requestWithin<Answer>(
     timer?.cancel()
     for (const each of [signal, closed]) each?.removeEventListener('abort', cancel)
   }
+}
+
+/**
+ * Resolves with what `promise` gives, or with `otherwise` after `ms` or when `signal` aborts. The work behind the
+ * promise continues.
+ */
+export function answerWithin<T, U>(
+  promise: Promise<T>,
+  otherwise: U,
+  {
+    clock,
+    ms,
+    signal,
+  }: { readonly clock: Clock; readonly ms: number; readonly signal?: AbortSignal | undefined },
+): Promise<T | U> {
+  return new Promise((resolve, reject) => {
+    const settle = (how: () => void): void => {
+      timer.cancel()
+      signal?.removeEventListener('abort', giveUp)
+      how()
+    }
+    const giveUp = (): void => settle(() => resolve(otherwise))
+    const timer = clock.setTimer(ms, giveUp)
+    signal?.addEventListener('abort', giveUp, { once: true })
+    promise.then(
+      (value) => settle(() => resolve(value)),
+      (error: unknown) => settle(() => reject(error)),
+    )
+    if (signal?.aborted === true) giveUp()
+  })
+}
+
+/**
+ * As `AbortSignal.timeout`, for use in `AbortSignal.any`. That holds its signals weakly, so on Node.js 20 a time-out
+ * without a listener may be collected before it fires.
+ */
+export function timeLimit(ms: number): AbortSignal {
+  const limit = AbortSignal.timeout(ms)
+  limit.addEventListener('abort', () => undefined)
+  return limit
 }
