@@ -1,7 +1,9 @@
 /**
- * The one error class of Mandate. Match on `code`, never on the message.
+ * The one error class of Mandate. Match on `code` and `kind`, never on the message.
  * Expected outcomes (a refused transfer, a lost leadership) are returned as unions; what is thrown is one of these.
  */
+import { isTlsFailure, type FailureKind } from './errors/kinds.ts'
+import { systemKind } from './errors/system-errors.ts'
 
 /** The content of `details` for each code. Codes without an entry carry any record. */
 export interface MandateErrorDetails {
@@ -58,6 +60,32 @@ export const mandateErrorCodes = [
   'INTERNAL',
 ] as const satisfies readonly MandateErrorCode[]
 
+/** The kind of an error that names none. */
+export const kindOfCode: Readonly<Record<MandateErrorCode, FailureKind>> = {
+  INVALID_OPTIONS: 'invalid-input',
+  INVALID_NAME: 'invalid-input',
+  DUPLICATE_ID: 'duplicate-id',
+  NOT_A_PEER: 'unknown-peer',
+  CLUSTER_MISMATCH: 'other-cluster',
+  INSECURE_LISTENER: 'insecure-listener',
+  ADDRESS_IN_USE: 'address-in-use',
+  DATA_DIR_IN_USE: 'folder-in-use',
+  DATA_CORRUPT: 'corrupt-data',
+  DISK_FULL: 'disk-full',
+  BACKEND_UNAVAILABLE: 'unavailable',
+  UNAUTHORIZED: 'credentials',
+  FORBIDDEN: 'permissions',
+  TIMEOUT: 'timeout',
+  CANCELLED: 'cancelled',
+  CLOSED: 'closed',
+  NOT_LEADER: 'not-leader',
+  LEADERSHIP_LOST: 'not-leader',
+  LIMIT_EXCEEDED: 'limit',
+  PROTOCOL_ERROR: 'protocol',
+  UNSUPPORTED: 'unsupported',
+  INTERNAL: 'internal',
+}
+
 /** `Symbol.for`, so that an error is recognised across two copies of the package. */
 const brand: unique symbol = Symbol.for('mandate.error') as never
 
@@ -65,18 +93,43 @@ export class MandateError<Code extends MandateErrorCode = MandateErrorCode> exte
   override readonly name = 'MandateError'
   readonly [brand] = true
   readonly code: Code
+  /** Why it happened, in more detail than `code`. */
+  readonly kind: FailureKind
   readonly details: MandateErrorDetails[Code]
 
   constructor(
     code: Code,
     message: string,
     details: MandateErrorDetails[Code],
-    options?: { cause?: unknown },
+    options?: { cause?: unknown; kind?: FailureKind | undefined },
   ) {
     super(message, options)
     this.code = code
+    this.kind = options?.kind ?? inheritedKind(code, options?.cause) ?? kindOfCode[code]
     this.details = details
   }
+}
+
+/** An unavailable backend has the kind of its cause, unless that cause only says that somebody stopped waiting. */
+function inheritedKind(code: MandateErrorCode, cause: unknown): FailureKind | undefined {
+  const kind = code === 'BACKEND_UNAVAILABLE' ? kindOf(cause) : undefined
+  return kind === 'cancelled' || kind === 'closed' || kind === 'timeout' ? undefined : kind
+}
+
+/** An error may be its own cause. */
+const CAUSES_MAX = 5
+
+/** The kind of any thrown value. Undefined unless it, or one of its causes, comes from Mandate or from the system. */
+export function kindOf(thrown: unknown): FailureKind | undefined {
+  let kind: FailureKind | undefined
+  let error = thrown
+  for (let depth = 0; error !== undefined && depth < CAUSES_MAX; depth++) {
+    // An older copy of the package sets no kind.
+    if (isMandateError(error)) return error.kind ?? kindOfCode[error.code]
+    kind ??= systemKind(textOfError(error) ?? '')
+    error = isError(error) ? error.cause : undefined
+  }
+  return kind
 }
 
 /** The message for two live processes that use one candidate id. `other`: what is known of the other process. */
@@ -105,13 +158,23 @@ export function isError(value: unknown): value is Error {
   )
 }
 
-/** The kind of a failure that needs an operator. Undefined for an outage, which has many texts and may end by itself. */
-export function lastingCause(error: unknown): string | undefined {
-  const codes = ['FORBIDDEN', 'UNAUTHORIZED', 'PROTOCOL_ERROR'] as const
-  const named = /certificate(?![\w-]|[.:]\w)|\bSSL\b|secure connection|ENOTFOUND|only reads|READONLY/.exec(
-    textOfError(error) ?? '',
-  )?.[0]
-  return codes.find((code) => isMandateError(error, code)) ?? named
+const lastingKinds: ReadonlySet<FailureKind | undefined> = new Set([
+  'credentials',
+  'permissions',
+  'election-permissions',
+  'policy',
+  'tables-lost',
+  'protocol',
+  'unknown-host',
+  'read-only',
+  'peer-credentials',
+  'peer-identity',
+] as const)
+
+/** The kind of a failure that needs an operator. Undefined for an outage, which may end by itself. */
+export function lastingCause(error: unknown): FailureKind | undefined {
+  const kind = kindOf(error)
+  return lastingKinds.has(kind) || isTlsFailure(kind) ? kind : undefined
 }
 
 /** The text of an error, also of a thrown object. Undefined if it has none. */

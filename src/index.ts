@@ -35,6 +35,7 @@ export { shutdownSignal } from './election/shutdown-signal.ts'
 
 export { MandateError, isMandateError, mandateErrorCodes } from './errors.ts'
 export type { MandateErrorCode, MandateErrorDetails } from './errors.ts'
+export type { FailureKind } from './errors/kinds.ts'
 
 // For authors of backends.
 export { defineStore } from './runtime/define-store.ts'

@@ -41,6 +41,14 @@ export {
 export interface BackgroundFailure {
   /** The activity that failed, as a noun phrase: `renewal`, `connection to b`. */
   readonly during: string
+  /** Identifies the activities that a program may want to treat specially. The wording of `during` can change. */
+  readonly activity?:
+    | 'connect'
+    | 'open-session'
+    | 'await-lease'
+    | 'await-quorum'
+    | 'release'
+    | 'close-session'
   readonly error: unknown
   /** A function that you passed in threw the error, such as the work of `lead()`. */
   readonly fromCallback?: true

@@ -320,6 +320,6 @@ export async function leave(candidacy: Candidacy, { name, backend }: ElectionSet
       {},
     )
   } catch (error) {
-    backend.env.report({ during: `release of election '${name}'`, error })
+    backend.env.report({ during: `release of election '${name}'`, activity: 'release', error })
   }
 }

@@ -233,7 +233,8 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
           return { session: this.#withRules(session, request.candidateId), driver }
         }),
       close: ({ session, driver }, o) => inTurn(() => session.close(o), driver),
-      closeFailed: (error) => this.env.report({ during: 'close of a session', error }),
+      closeFailed: (error) =>
+        this.env.report({ during: 'close of a session', activity: 'close-session', error }),
       ended: ({ session }) => session.ended,
     })
     this.#sessions.set(key, shared)

@@ -14,6 +14,7 @@ import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { pause } from '../../waiting/pause.ts'
 import { NoAnswer, requestWithin } from '../../waiting/within.ts'
 import type { ConsulSettings } from './options.ts'
+import { connectionKind } from '../../errors/system-errors.ts'
 
 /** Ten thousand elections under one prefix are 5 MB. */
 const REPLY_BYTES_MAX = 64 * 1024 * 1024
@@ -61,7 +62,10 @@ export class ConsulHttp implements ConsulTransport {
         const reason = `${messageOf(error)} (${method} ${path})`
         const details = { tried: [{ target, reason }] }
         const text = `Consul at ${target} does not answer: ${reason}`
-        throw new MandateError('BACKEND_UNAVAILABLE', text, details, { cause: error })
+        throw new MandateError('BACKEND_UNAVAILABLE', text, details, {
+          kind: connectionKind(messageOf(error)),
+          cause: error,
+        })
       }
     }
   }

@@ -126,7 +126,11 @@ export class DatabaseHost {
     if (leasesLeft <= STANDBY_LEASES + 1 || now < this.#slowClockUntil) return
     this.#slowClockUntil = now + freeInMs
     const message = `the server's clock is behind, or was set back: if the leader is dead, nobody wins for ${Math.ceil(freeInMs / 1000)} s. Synchronise the clocks of the database's machines`
-    this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
+    this.env.report({
+      during: 'waiting for a lease to end',
+      activity: 'await-lease',
+      error: new Error(message),
+    })
   }
 
   /** For a candidate that waits although nobody leads. Reports it once for all elections. */
@@ -136,7 +140,11 @@ export class DatabaseHost {
     this.#quietUntil = now + leftMs
     const hint = clockHint(leftMs, Math.max(this.timing.leaseMs, ...this.ownLeases.values()))
     const message = `the server was just started or replaced, and may have lost a leader: nobody wins for ${Math.ceil(leftMs / 1000)} s${hint}`
-    this.env.report({ during: 'waiting for a lease to end', error: new Error(message) })
+    this.env.report({
+      during: 'waiting for a lease to end',
+      activity: 'await-lease',
+      error: new Error(message),
+    })
   }
 
   /**

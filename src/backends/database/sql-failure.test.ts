@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { inspect } from 'node:util'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { mysqlSchema } from '../mysql.ts'
 import { MYSQL } from '../mysql/table.ts'
 import { sqlFailure } from './sql-failure.ts'
@@ -64,12 +64,4 @@ it.each([
 ])('a missing database %s is blamed on the option that names it', (name, fix) => {
   const error = Object.assign(new Error(`Unknown database '${name}'`), { code: 'ER_BAD_DB_ERROR' })
   expect(String(sqlFailure(error, MYSQL, mysqlSchema('ops.mandate')))).toContain(fix)
-})
-
-it('a refused password is blamed on a line break in PGPASSWORD', () => {
-  onTestFinished(() => void vi.unstubAllEnvs())
-  vi.stubEnv('PGPASSWORD', 'secret\r')
-  const server = { name: 'PostgreSQL', codes: { ...MYSQL.codes, login: /^28/ } }
-  const error = Object.assign(new Error('password authentication failed'), { code: '28P01' })
-  expect(String(sqlFailure(error, server, []))).toContain('PGPASSWORD ends with a line break')
 })

@@ -1,6 +1,8 @@
 /** Translates the errors of PostgreSQL and MySQL. */
 import { isError, MandateError, messageOf } from '../../errors.ts'
 import type { MandateErrorCode, MandateErrorDetails } from '../../errors.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
+import { connectionKind } from '../../errors/system-errors.ts'
 
 export const ROW_SECURITY_FIX =
   'turn it off for the tables of the elections, or give this user a policy for all of their rows'
@@ -47,10 +49,7 @@ export function sqlFailure(
       const message = `${name} refuses the login: ${hidden}. If *** is the password, write user:password@ with a plain colon`
       return new MandateError('UNAUTHORIZED', message, { reason: hidden })
     }
-    // The client reads this variable itself.
-    const hasBreak = codeOf(error) === '28P01' && /[\r\n]$/.test(process.env['PGPASSWORD'] ?? '')
-    const fix = hasBreak ? '; PGPASSWORD ends with a line break: if it is used, remove that' : ''
-    return failure('UNAUTHORIZED', `${name} refuses the login: ${reason}${fix}`, { reason })
+    return failure('UNAUTHORIZED', `${name} refuses the login: ${reason}`, { reason })
   }
   // `pg` gives this error no code.
   if (/^SASL: .*password must be/.test(reason))
@@ -76,26 +75,31 @@ export function sqlFailure(
       expected,
     })
   }
-  const unavailable = (problem: string): unknown =>
-    failure('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {})
+  const unavailable = (kind: FailureKind, problem: string): unknown =>
+    new MandateError('BACKEND_UNAVAILABLE', `${problem}: ${reason}`, {}, { kind, cause: error })
   if (is('locked'))
-    return unavailable('an open transaction holds the row of the election, or its table is locked')
+    return unavailable('locked', 'an open transaction holds the row of the election, or its table is locked')
   if (is('foreign'))
     return unavailable(
+      'server-error',
       `${name} refuses it: a table whose name begins with \`prefix\` has other columns. Repair it, or give all processes another prefix at once`,
     )
   if (is('readOnly') && !reason.includes('accepting connections'))
-    return unavailable('this server only reads, as a replica does')
+    return unavailable('read-only', 'this server only reads, as a replica does')
   if (Reflect.get(error, 'syscall') === 'open') {
     const problem = 'a file that the URL names cannot be read'
     // The path may be a private key, perhaps in base64.
-    if (!/-----BEGIN|LS0tLS1CRUdJTi/.test(reason)) return unavailable(problem)
-    return new MandateError('BACKEND_UNAVAILABLE', `${problem}: give its path, and not its content`, {})
+    if (!/-----BEGIN|LS0tLS1CRUdJTi/.test(reason)) return unavailable('unreadable-file', problem)
+    return new MandateError(
+      'BACKEND_UNAVAILABLE',
+      `${problem}: give its path, and not its content`,
+      {},
+      { kind: 'unreadable-file' },
+    )
   }
   // Only an answer of the server has one of these members.
-  return unavailable(
-    'severity' in error || 'sqlState' in error ? `${name} refuses it` : `${name} does not answer`,
-  )
+  if ('severity' in error || 'sqlState' in error) return unavailable('server-error', `${name} refuses it`)
+  return unavailable(connectionKind(messageOf(error)), `${name} does not answer`)
 }
 
 /** After a wrong separator, the server's message has the password in the name of the user. */

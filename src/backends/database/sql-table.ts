@@ -190,7 +190,7 @@ export abstract class SqlTable<
     if (nowMs - this.#emptySinceMs < this.options.leaseMs)
       return new MandateError('BACKEND_UNAVAILABLE', EMPTIED, {})
     const reason = `${EMPTIED}: ${TABLE_DROPPED}`
-    return new MandateError('FORBIDDEN', reason, { reason })
+    return new MandateError('FORBIDDEN', reason, { reason }, { kind: 'tables-lost' })
   }
 
   async take(bid: Bid, o: Call): Promise<bigint | undefined> {
@@ -255,7 +255,7 @@ export abstract class SqlTable<
       if (!this.#hadTables || !codes.missing.test(codeOf(error)))
         throw sqlFailure(error, this.#server, statements.schema)
       const reason = `${(error as Error).message}: ${TABLE_DROPPED}`
-      throw new MandateError('FORBIDDEN', reason, { reason }, { cause: error })
+      throw new MandateError('FORBIDDEN', reason, { reason }, { kind: 'tables-lost', cause: error })
     }
   }
 

@@ -150,7 +150,7 @@ export class EtcdCluster {
         if (failure.is === 'final') throw failure.error
         if (wanted?.() === false) throw cancelled(signal)
         tried.set(endpoint.link.authority, failure)
-        if (failure.is === 'busy' && failure.isLasting) throw unavailable(tried)
+        if (failure.is === 'busy' && failure.isFull) throw unavailable(tried)
         // An earlier answer of etcd proves that the addresses are right, so the call goes on trying.
         if (this.#clusterId === undefined) checkAnyEtcd(tried, this.#endpoints.length)
       }

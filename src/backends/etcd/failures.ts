@@ -2,6 +2,7 @@
 import { refusalOf } from '../../clients/etcd/refusals.ts'
 import type { EtcdRefusal } from '../../clients/etcd/refusals.ts'
 import { isError, isMandateError, MandateError } from '../../errors.ts'
+import { connectionKind } from '../../errors/system-errors.ts'
 
 /** A `ConnectError`. It is recognised by its shape, so that only `grpc.ts` imports its library. */
 interface RpcError extends Error {
@@ -47,6 +48,8 @@ export function failureOf(error: unknown): Failure {
   return refusalOf(error.rawMessage) ?? { is: 'broken', reason: reasonOf(error) }
 }
 
+export const isFull = (failure: Failure): boolean => failure.is === 'busy' && failure.isFull === true
+
 export function isLeaseGone(error: unknown): boolean {
   return failureOf(error).is === 'lease-gone'
 }
@@ -74,10 +77,18 @@ export function unavailable(failures: ReadonlyMap<string, Failure>): MandateErro
   }))
   const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
   const isSilent = [...failures.values()].every(({ is }) => is === 'broken')
-  const message = isSilent
-    ? `no etcd endpoint answers: ${reasons}; check the addresses, the TLS settings, and that a majority of the servers runs`
-    : `etcd cannot serve just now: ${reasons}`
-  return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
+  if (isSilent) {
+    const message = `no etcd endpoint answers: ${reasons}; check the addresses, the TLS settings, and that a majority of the servers runs`
+    const kind = connectionKind(...tried.map(({ reason }) => reason))
+    return new MandateError('BACKEND_UNAVAILABLE', message, { tried }, { kind })
+  }
+  const kind = [...failures.values()].some(isFull) ? 'store-full' : 'server-error'
+  return new MandateError(
+    'BACKEND_UNAVAILABLE',
+    `etcd cannot serve just now: ${reasons}`,
+    { tried },
+    { kind },
+  )
 }
 
 /** @throws PROTOCOL_ERROR if none of the `count` endpoints is an etcd server */

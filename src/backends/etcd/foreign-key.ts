@@ -8,5 +8,5 @@ export const isStray = ({ lease }: KeyValue): boolean => lease === 0n
 export function strayKey(name: string, key: KeyValue): MandateError<'INVALID_NAME'> {
   const reason = `the key '${nameOf(key)}' has no lease, so it belongs to no candidate and never expires`
   const message = `nobody can lead election '${name}' while ${reason}: choose another name or prefix, or delete the key (\`etcdctl del\`)`
-  return new MandateError('INVALID_NAME', message, { name, reason })
+  return new MandateError('INVALID_NAME', message, { name, reason }, { kind: 'foreign-data' })
 }

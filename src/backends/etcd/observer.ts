@@ -23,7 +23,14 @@ export function observeQueue(
         const [first] = keys.values()
         if (first === undefined) news.vacant()
         else if (isStray(first))
-          news.unknown(new MandateError('BACKEND_UNAVAILABLE', strayKey(options.election, first).message, {}))
+          news.unknown(
+            new MandateError(
+              'BACKEND_UNAVAILABLE',
+              strayKey(options.election, first).message,
+              {},
+              { kind: 'foreign-data' },
+            ),
+          )
         else news.led(leaderIn(first, options.tokenBase))
       },
       unknown: (cause) => news.unknown(cause),

@@ -1,12 +1,12 @@
 /** The few transactions that an election needs. Each of them is safe to repeat. */
 import type { MessageInitShape } from '@bufbuild/protobuf'
-import { messageOf } from '../../errors.ts'
 import { rangeEnd } from '../../clients/etcd/layout.ts'
 import type { CallContext } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
 import { bytes, text } from './key-value.ts'
 import type { KeyValue, RequestOpSchema, TxnResponse } from './rpc.generated.ts'
 import type { WatchTarget } from './watch-hub.ts'
+import { failureOf, isFull } from './failures.ts'
 
 type Op = MessageInitShape<typeof RequestOpSchema>
 type Ask<T> = (api: EtcdApi, context: CallContext) => Promise<T>
@@ -70,7 +70,7 @@ export function withdraw(key: string, revision: bigint | undefined, next?: KeyVa
         if (reply.succeeded) return true
       } catch (error) {
         // A store that is full still deletes.
-        if (!messageOf(error).includes('space exceeded')) throw error
+        if (!isFull(failureOf(error))) throw error
       }
     }
     const reply = await kv.txn({ compare, success: [remove] }, context)

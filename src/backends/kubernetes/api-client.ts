@@ -2,7 +2,7 @@
  * The few requests that an election sends to an API server. It shares no pool with the application, so that no other
  * request can delay a renewal. A connection that hung once is never used again.
  */
-import { messageOf } from '../../errors.ts'
+import { messageOf, kindOf, MandateError } from '../../errors.ts'
 import { isReset, textOf } from '../../clients/http.ts'
 import { pemOf } from '../../system/tls/pem.ts'
 import { version } from '../../version.ts'
@@ -12,6 +12,7 @@ import { unusableCertificate } from './access/client-certificate.ts'
 import { ApiFailure, failureOf } from './api-failure.ts'
 import { ConnectionPool } from './connection-pool.ts'
 import type { HttpAnswer } from './shared-connection.ts'
+import { isTlsFailure } from '../../errors/kinds.ts'
 
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
@@ -123,7 +124,7 @@ export class ApiClient {
       },
     }
     const answer = await pool.send(options).catch(async (error: unknown) => {
-      if (/certificate/.test(messageOf(error))) await access.distrusted?.()
+      if (isTlsFailure(kindOf(error))) await access.distrusted?.()
       return this.#failed(pool, signal, error)
     })
     return answer === undefined ? this.#send(request) : { answer, credentials, pool }
@@ -163,7 +164,15 @@ export class ApiClient {
     }
     const isSecure = this.#base.protocol === 'https:'
     const problem = isSecure ? unusableCertificate(credentials) : undefined
-    if (problem !== undefined) throw new ApiFailure(0, problem)
+    if (problem !== undefined) {
+      const cause = new MandateError(
+        'UNAUTHORIZED',
+        problem,
+        { reason: problem },
+        { kind: 'client-certificate' },
+      )
+      throw new ApiFailure(0, problem, { cause })
+    }
     const pool = new ConnectionPool(this.#base, isSecure ? { ...tls, minVersion: 'TLSv1.2' } : undefined)
     this.#current = { key, pool }
     return pool

@@ -64,7 +64,7 @@ export class LeaseEvents {
       const why = messageOf(cause)
       this.#report(
         about,
-        new Error(`${why}${lacksRight.test(why) ? ' (the Role needs: events, create)' : ''}`, { cause }),
+        new Error(`${why}${lacksRight(why) ? ' (the Role needs: events, create)' : ''}`, { cause }),
       )
     }
   }

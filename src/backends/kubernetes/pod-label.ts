@@ -211,7 +211,7 @@ export class PodLabel {
     const { namespace } = this.#options
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
-      403: lacksRight.test(why) ? `\nThis Role allows it:\n${labelRoleFor(namespace)}` : '',
+      403: lacksRight(why) ? `\nThis Role allows it:\n${labelRoleFor(namespace)}` : '',
       404: this.#hasWorked ? '' : '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',
     }
     const hint = cause instanceof ApiFailure ? (hints[cause.status] ?? '') : ''

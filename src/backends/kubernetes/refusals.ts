@@ -3,6 +3,7 @@ import { isMandateError, MandateError } from '../../errors.ts'
 import { ApiFailure } from './api-failure.ts'
 import type { LockFormat } from './lock-format.ts'
 import { roleFor } from './role.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface Target {
   readonly server: string
@@ -18,10 +19,17 @@ interface Refused extends Target {
 }
 
 /**
- * The text of the authorizer for a user without the right. Quotas, webhooks, policies and a namespace that is being
+ * Recognizes the text of the authorizer for a user without the right. Quotas, webhooks, policies and a namespace that is being
  * deleted also cause a 403. A Role does not help there, nor without credentials.
  */
-export const lacksRight = /User "(?!system:anonymous")[^"]*" cannot /
+export const lacksRight = (message: string): boolean =>
+  /User "(?!system:anonymous")[^"]*" cannot /.test(message)
+
+function kindOfForbidden({ message }: ApiFailure): FailureKind {
+  return /exceeded quota|is being terminated|denied (the )?request/.test(message)
+    ? 'policy'
+    : 'election-permissions'
+}
 
 const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
   400: invalid,
@@ -31,9 +39,14 @@ const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
   },
   403: ({ error, ...target }) => {
     const { server, what } = target
-    const hint = lacksRight.test(error.message) ? `\nThis Role allows it:\n${roleFor(target)}` : ''
+    const hint = lacksRight(error.message) ? `\nThis Role allows it:\n${roleFor(target)}` : ''
     const message = `${server} forbids it (${what}): ${error.message}${hint}`
-    return new MandateError('FORBIDDEN', message, { reason: error.message }, { cause: error })
+    return new MandateError(
+      'FORBIDDEN',
+      message,
+      { reason: error.message },
+      { kind: kindOfForbidden(error), cause: error },
+    )
   },
   404: (refused) => {
     const { server, namespace, what, error } = refused

@@ -279,7 +279,12 @@ export function folderFailure(error: unknown, folder: string): unknown {
   // The text of ENOSPC has a random file name, so each repetition would be reported as new.
   const message = `the folder ${folder} cannot be used: ${code === 'ENOSPC' ? 'its disk is full (ENOSPC)' : reason}`
   if (!['EACCES', 'EPERM', 'EROFS', 'EEXIST', 'ENOTDIR'].includes(code))
-    return new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause: error })
+    return new MandateError(
+      'BACKEND_UNAVAILABLE',
+      message,
+      {},
+      { kind: code === 'ENOSPC' ? 'store-full' : 'unusable-folder', cause: error },
+    )
   const expected = 'a folder that this user may read and write, with all that is in it'
   const details = { option: 'folder', value: folder, expected }
   return new MandateError('INVALID_OPTIONS', `${message}; expected ${expected}`, details, { cause: error })

@@ -98,7 +98,9 @@ export class LocalSession implements SessionDriver {
     const { folder, env } = this.#host
     folder.leave(placeOf('candidates', this.#open.candidateId), this.#open.id)
     const close = (): void =>
-      void this.close().catch((error: unknown) => env.report({ during: 'close of a session', error }))
+      void this.close().catch((error: unknown) =>
+        env.report({ during: 'close of a session', activity: 'close-session', error }),
+      )
     this.#closeTimer ??= env.clock.setTimer(this.grantedMs, close)
     this.check()
     // A process that starts now waits only for a guard. Without one it may lead at once, which is a revocation.

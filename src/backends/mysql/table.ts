@@ -109,7 +109,7 @@ export class MysqlTable extends SqlTable<Connection, Statements> {
     this.options.onReadOnly?.()
     await this.#abandon(o)
     const message = 'this server only reads, as a replica does: read_only is set'
-    throw new MandateError('BACKEND_UNAVAILABLE', message, {})
+    throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { kind: 'read-only' })
   }
 
   protected override async inspect(o: Call): Promise<void> {

@@ -18,6 +18,7 @@ import {
   sentinelsFrom,
   subscribeToSentinels,
 } from './sentinels.ts'
+import { isRedisError } from './failures.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -117,10 +118,11 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
     const refused = (error: unknown): never => {
       // A former master keeps its connections: as a replica, without one, or outside of its cluster. A new connection
       // may reach the new master. The true master may lack its replica, too.
-      const codes = performance.now() - openedMs < CHECK_MS ? /READONLY/ : /READONLY|NOREPLICAS|CLUSTERDOWN/
-      if (codes.test(String(error))) lost()
+      const isSettled = performance.now() - openedMs >= CHECK_MS
+      const isIsolated = isSettled && isRedisError(error, 'no-replicas', 'cluster-down')
+      if (isIsolated || isRedisError(error, 'read-only')) lost()
       // For a cluster client a redirection is an outage, and not a wrong option.
-      if (isCluster(database) && /MOVED|ASK /.test(String(error)))
+      if (isCluster(database) && isRedisError(error, 'redirected'))
         throw new Error('the cluster still names a master that is gone, or moves the keys')
       throw error
     }
@@ -137,8 +139,7 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
   } catch (error) {
     await close()
     if (signal.aborted) throw signal.reason
-    const isReset = /^(\w+ ECONNRESET|Socket closed)/.test(messageOf(error))
-    throw isReset
+    throw isRedisError(error, 'reset')
       ? new Error(`the connection was closed at once: ${messageOf(error)}`, { cause: error })
       : error
   } finally {
@@ -158,7 +159,7 @@ export function checkOf(ears: Pick<Client, 'ping'>, lost: () => void): <T>(answe
   let isAnswered = true
   const answered = (): void => void (isAnswered = true)
   // The client may have a time limit of its own.
-  const refused = (error: unknown): void => void (isAnswered = !/timed? ?out/i.test(String(error)))
+  const refused = (error: unknown): void => void (isAnswered = !isRedisError(error, 'timeout'))
   return (answer) => {
     if (performance.now() - askedMs < CHECK_MS) return answer
     askedMs = performance.now()

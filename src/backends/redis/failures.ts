@@ -1,7 +1,32 @@
-/** Translates the errors of Redis. */
+/** Translates the errors of Redis and its clients, which have no codes. No other file reads their texts. */
 import { isError, MandateError, messageOf } from '../../errors.ts'
+import type { Problem } from '../../errors/kinds.ts'
+import { connectionKind } from '../../errors/system-errors.ts'
 
-/** Looks for a word in the message, because errors of a script have their code in the middle. */
+/** Most patterns are not anchored, because the error of a script has its code in the middle. */
+const CONDITIONS = {
+  'wrong-login': /WRONGPASS|NOAUTH|invalid password|invalid username/,
+  'no-permission': /NOPERM|No permissions|can't run this command/i,
+  'unknown-command': /^ERR unknown/,
+  'read-only': /READONLY/,
+  'no-replicas': /NOREPLICAS/,
+  'cluster-down': /CLUSTERDOWN/,
+  redirected: /MOVED|ASK /,
+  'unknown-master': /No such master/,
+  'master-down': /no valid master node/,
+  'no-sentinel': /None of the sentinels/,
+  'no-root-node': /root nodes/,
+  'cannot-connect': /\b(connect|getaddrinfo) E/,
+  reset: /^(\w+ ECONNRESET|Socket closed)/,
+  timeout: /timed? ?out/i,
+}
+
+/** True if an error of the client reports one of these conditions. */
+export function isRedisError(error: unknown, ...conditions: readonly (keyof typeof CONDITIONS)[]): boolean {
+  const message = messageOf(error)
+  return conditions.some((condition) => CONDITIONS[condition].test(message))
+}
+
 export function failureOf(error: unknown, prefix: string): unknown {
   if (error instanceof MandateError || !isError(error)) return error
   // `ioredis` says that no node answers, also if one has refused.
@@ -11,9 +36,9 @@ export function failureOf(error: unknown, prefix: string): unknown {
   // `ioredis` 5 names the command, whose arguments may hold the password.
   Reflect.deleteProperty(error, 'command')
   const cause = { cause: error }
-  if (/WRONGPASS|NOAUTH|invalid password|invalid username/.test(message))
+  if (isRedisError(message, 'wrong-login'))
     return new MandateError('UNAUTHORIZED', `Redis refuses the login: ${message}`, { reason: message }, cause)
-  if (/NOPERM|No permissions|can't run this command/i.test(message)) {
+  if (isRedisError(message, 'no-permission')) {
     const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
     const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
     const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
@@ -28,16 +53,22 @@ export function failureOf(error: unknown, prefix: string): unknown {
   }
   if (/CROSSSLOT/.test(message))
     return wrong('a client whose keyPrefix has no braces: they decide where keys are', error)
-  if (/MOVED|ASK /.test(message))
+  if (isRedisError(message, 'redirected'))
     return wrong(
       'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one. The commands take it from a module: see "Redis Cluster" in docs/redis.md',
       error,
     )
-  const known = Object.entries(MEANINGS).find(([code]) => message.includes(code))?.[1]
-  const meaning = known ?? (/^[A-Z]{3,} /.test(message) ? 'Redis refuses it' : 'Redis does not answer')
+  const { kind, reason } = meaningOf(message)
   // `ioredis` drops the reason that a server sends before it closes a new connection.
   const hint = /write EPIPE|^the connection was closed/.test(message) ? CLOSED_AT_ONCE : ''
-  return new MandateError('BACKEND_UNAVAILABLE', `${meaning}: ${message}${hint}`, {}, cause)
+  return new MandateError('BACKEND_UNAVAILABLE', `${reason}: ${message}${hint}`, {}, { kind, cause: error })
+}
+
+function meaningOf(message: string): Problem {
+  const known = Object.entries(MEANINGS).find(([words]) => message.includes(words))
+  if (known !== undefined) return known[1]
+  if (/^[A-Z]{3,} /.test(message)) return { kind: 'server-error', reason: 'Redis refuses it' }
+  return { kind: connectionKind(message), reason: 'Redis does not answer' }
 }
 
 const CLOSED_AT_ONCE =
@@ -46,19 +77,34 @@ const CLOSED_AT_ONCE =
 const SENTINEL =
   'this server is a sentinel, or has EVAL switched off. For Sentinel, pass a client: see "In the commands" in docs/custom-backend.md'
 
-const MEANINGS = {
-  READONLY:
-    'this server is a replica, and only its master grants: connect to the master, or with the help of Sentinel',
-  OOM: "the memory of Redis is full, so nobody can win: raise 'maxmemory'",
-  "unknown command 'eval'": SENTINEL,
-  'unknown command `eval`': SENTINEL,
-  'No such master': 'the sentinel knows no master with this name: check the name',
-  'no valid master node': 'the sentinels report that the master is down, or that a fail-over is under way',
+const MEANINGS: Readonly<Record<string, Problem>> = {
+  READONLY: {
+    kind: 'read-only',
+    reason:
+      'this server is a replica, and only its master grants: connect to the master, or with the help of Sentinel',
+  },
+  OOM: { kind: 'store-full', reason: "the memory of Redis is full, so nobody can win: raise 'maxmemory'" },
+  "unknown command 'eval'": { kind: 'server-error', reason: SENTINEL },
+  'unknown command `eval`': { kind: 'server-error', reason: SENTINEL },
+  'No such master': {
+    kind: 'server-error',
+    reason: 'the sentinel knows no master with this name: check the name',
+  },
+  'no valid master node': {
+    kind: 'unavailable',
+    reason: 'the sentinels report that the master is down, or that a fail-over is under way',
+  },
   // The address of a node that was only found may belong to another Redis by now.
-  'All sentinels are unreachable':
-    'no listed sentinel names a master, and the backend asks no others: list them all, and check their password and TLS options',
-  'Failed to refresh slots cache':
-    'no start node answers, and the backend asks no others: list several, and check the TLS options in redisOptions',
+  'All sentinels are unreachable': {
+    kind: 'unavailable',
+    reason:
+      'no listed sentinel names a master, and the backend asks no others: list them all, and check their password and TLS options',
+  },
+  'Failed to refresh slots cache': {
+    kind: 'unavailable',
+    reason:
+      'no start node answers, and the backend asks no others: list several, and check the TLS options in redisOptions',
+  },
 }
 
 function wrong(expected: string, cause: Error): MandateError<'INVALID_OPTIONS'> {

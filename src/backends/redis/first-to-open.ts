@@ -1,12 +1,10 @@
 /** Tries the next sentinel while one is silent or names no master. The clients would keep asking that one. */
+import { isRedisError } from './failures.ts'
 
 /** An attempt that takes longer gets a rival, which begins at the next sentinel. */
 const HEAD_START_MS = 1000
 /** The head start passes in steps, so a blocked event loop hardly counts. A rival would only add to the load. */
 const STEP_MS = 50
-
-/** The error of the package `redis` if its sentinel has lost the master, or performs a fail-over. */
-const NO_MASTER = 'no valid master node'
 
 interface Attempt {
   readonly signal: AbortSignal
@@ -52,7 +50,7 @@ export function firstToOpen<Open extends { close(): Promise<void> }>(
       const failed = (error: unknown): void => {
         // The end of a rival says nothing.
         if (attempt.signal.aborted && !signal.aborted) return
-        if (!signal.aborted && String(error).includes(NO_MASTER)) {
+        if (!signal.aborted && isRedisError(error, 'master-down')) {
           attempt.abort()
           if (attempts.length < sentinels) return begin()
           if (attempts.some((rival) => !rival.signal.aborted)) return

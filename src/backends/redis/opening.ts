@@ -1,5 +1,6 @@
 /** Opens and closes one client of `ioredis` or `redis`, and finds the cause of a failure in its events. */
 import { isError, messageOf } from '../../errors.ts'
+import { isRedisError } from './failures.ts'
 
 /** The members that are used. */
 export interface Client {
@@ -40,7 +41,7 @@ export function opened(client: Client, lost: () => void): Promise<unknown> {
   client.on('refresh', () => (closed = new Error('the cluster is not ready: see CLUSTER INFO')))
   client.on('node error', (error: unknown) => {
     if (isRefusal(error)) refusal ??= error
-    else if (/\b(connect|getaddrinfo) E/.test(String(error))) closed = nodeFailure(error)
+    else if (isRedisError(error, 'cannot-connect')) closed = nodeFailure(error)
   })
   return new Promise((resolve, reject) => {
     for (const event of ['error', 'close', 'end', 'reconnecting'])
@@ -56,15 +57,16 @@ export function opened(client: Client, lost: () => void): Promise<unknown> {
   })
 }
 
-const isRefusal = (error: unknown): boolean => /WRONGPASS|NOAUTH|NOPERM|No such master/.test(String(error))
+const isRefusal = (error: unknown): boolean =>
+  isRedisError(error, 'wrong-login', 'no-permission', 'unknown-master')
 
 /** The errors of the root nodes explain a failure only if all of them failed. A refusal says more than a dead node. */
 function reasonOf(error: unknown, skipped: readonly unknown[] = []): unknown {
   const errors = skipped.filter(isError)
   const reason = errors.find(isRefusal) ?? errors.at(-1) ?? error
-  if (String(error).includes('None of the sentinels'))
+  if (isRedisError(error, 'no-sentinel'))
     return new Error(`All sentinels are unreachable. Last error: ${messageOf(reason)}`)
-  return String(error).includes('root nodes') ? reason : error
+  return isRedisError(error, 'no-root-node') ? reason : error
 }
 
 /** Resolves when the sockets are closed. */

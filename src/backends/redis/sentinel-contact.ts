@@ -1,5 +1,6 @@
 /** Decides whether a fail-over would have been noticed. Without contact to a sentinel, the master may be a former one. */
 import { MandateError, messageOf } from '../../errors.ts'
+import { isRedisError } from './failures.ts'
 
 const FORBIDDEN =
   'a sentinel refuses SUBSCRIBE, so a fail-over may go unnoticed, and two may lead. Give its user +subscribe &+switch-master &+promoted-slave'
@@ -57,11 +58,11 @@ export class SentinelContact {
     return {
       subscribed,
       failed: (error) => {
-        if (String(error).includes('NOPERM')) {
+        if (isRedisError(error, 'no-permission')) {
           this.#warnOnce(FORBIDDEN)
           return subscribed()
         }
-        if (/WRONGPASS|NOAUTH/.test(String(error))) this.#warnOnce(UNAUTHORIZED)
+        if (isRedisError(error, 'wrong-login')) this.#warnOnce(UNAUTHORIZED)
         this.#doubt(listener, 'the contact was interrupted')
       },
       // It is too early to look up the master, because the other sentinels may still name the old one.
@@ -99,7 +100,8 @@ export class SentinelContact {
     const failure = this.#doubts.get(listener) ?? refusal
     this.#asked.delete(listener)
     // A refusal of the command is an answer, too.
-    if (failure === undefined || /^(NOPERM|ERR unknown)/.test(failure)) this.#confirmed(askedAt)
+    if (failure === undefined || isRedisError(failure, 'no-permission', 'unknown-command'))
+      this.#confirmed(askedAt)
     else if (this.#asked.size === 0 && this.#waiters.length > 0) {
       this.#reject(refusal ?? failure)
       this.#events.lost()

@@ -98,7 +98,12 @@ class Observation {
     if (!stat.isEphemeral) {
       // A candidate behind it may wait, or may have won before it was created.
       if (children.some((child) => dialect.guidOf(child) !== undefined))
-        throw new MandateError('BACKEND_UNAVAILABLE', strayText(this.#election, path), {})
+        throw new MandateError(
+          'BACKEND_UNAVAILABLE',
+          strayText(this.#election, path),
+          {},
+          { kind: 'foreign-data' },
+        )
       return undefined
     }
     return { id: data.toString('utf8'), token: tokenBase + stat.czxid, metadata }

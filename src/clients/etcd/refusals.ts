@@ -15,8 +15,8 @@ export type EtcdRefusal =
   | { readonly is: 'lease-gone' }
   /** Repeating the request gives the same error. */
   | { readonly is: 'final'; readonly error: MandateError }
-  /** The error may pass, or another server may give an answer. `isLasting`: all servers refuse until an operator acts. */
-  | { readonly is: 'busy'; readonly reason: string; readonly isLasting?: true }
+  /** The error may pass, or another server may give an answer. `isFull`: all servers refuse until an operator frees space. */
+  | { readonly is: 'busy'; readonly reason: string; readonly isFull?: true }
 
 const final = (error: MandateError): EtcdRefusal => ({ is: 'final', error })
 
@@ -31,7 +31,7 @@ const table: readonly (readonly [words: RegExp, meaning: (said: string) => EtcdR
   [/permission denied/, (said) => final(forbidden(said))],
   [/too many operations|request is too large|message larger than max/, (said) => final(tooLarge(said))],
   [/duplicate key|key is not provided/, (said) => final(malformed(said))],
-  [/space exceeded/, (said) => ({ is: 'busy', reason: `${said}; ${FULL}`, isLasting: true })],
+  [/space exceeded/, (said) => ({ is: 'busy', reason: `${said}; ${FULL}`, isFull: true })],
   [/^etcdserver:/, (said) => ({ is: 'busy', reason: said })],
 ]
 
@@ -59,7 +59,12 @@ function namedCertificate(said: string): MandateError<'UNAUTHORIZED'> {
 function forbidden(said: string): MandateError<'FORBIDDEN'> {
   const fix =
     'grant the user read and write on PREFIX/NAME/, for a schedule also on PREFIX/.mandate/NAME, and for a guard on the keys that it writes, with `etcdctl role grant-permission --prefix`'
-  return new MandateError('FORBIDDEN', `etcd denies it: ${said}; ${fix}`, { reason: said })
+  return new MandateError(
+    'FORBIDDEN',
+    `etcd denies it: ${said}; ${fix}`,
+    { reason: said },
+    { kind: 'election-permissions' },
+  )
 }
 
 /** etcd's error has the limit, but not the size of the request. */

@@ -4,6 +4,7 @@ import type { ZooKeeperClient } from './client.ts'
 import { ZooKeeperError, isZooKeeperError } from './error-codes.ts'
 import type { Acl } from './records.ts'
 import type { SessionEnd } from './session-types.ts'
+import { connectionKind } from '../../errors/system-errors.ts'
 
 export interface Attempt {
   /** The attempted action, as a verb phrase. */
@@ -99,7 +100,8 @@ export function endError(end: SessionEnd): MandateError {
         .join(', ')
       const hint = /EPIPE|ECONNRESET|server closed/.test(list) ? CLOSED_AT_ONCE : ''
       const message = `no ZooKeeper server takes a session: tried ${list}${hint}`
-      return new MandateError('BACKEND_UNAVAILABLE', message, { tried })
+      const kind = connectionKind(...tried.map(({ reason }) => reason))
+      return new MandateError('BACKEND_UNAVAILABLE', message, { tried }, { kind })
     }
     default:
       return end satisfies never

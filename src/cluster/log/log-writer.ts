@@ -5,6 +5,7 @@ import type { LogRecord } from '../wire/messages.ts'
 import { codeOf } from './error-code.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from './log-format.ts'
 import { logWorkerSource } from './log-worker.generated.ts'
+import { isProcessLimit } from '../../errors/system-errors.ts'
 
 export interface LogWriterOptions {
   /** Open for writing. The caller closes it. */
@@ -120,7 +121,7 @@ function threadError(dataDir: string, cause: unknown): MandateError<'INTERNAL'> 
   const fix =
     (cause as NodeJS.ErrnoException).code === 'ERR_ACCESS_DENIED'
       ? 'Start Node.js with --allow-worker'
-      : message.includes('EAGAIN')
+      : isProcessLimit(message)
         ? 'Raise the limit on processes, which counts threads, too'
         : 'If this program is a bundle, leave mandate out of it: mark it as external'
   const reason = `the worker thread that writes the log in ${dataDir} failed (${message}); the disk is not the cause. ${fix}`

@@ -15,13 +15,17 @@ export function asOutage(cause: unknown): unknown {
 export async function closeDriver(
   driver: SessionDriver,
   answer: (closed: Promise<boolean>) => Promise<boolean | 'unknown'>,
-  report: (during: string, error: unknown) => void,
+  report: (during: string, error: unknown, activity: 'close-session') => void,
 ): Promise<boolean> {
   const limit = new AbortController()
   const closed = driver.close({ signal: limit.signal }).then(
     () => true,
     (error: unknown) => {
-      report('close of a session, which ends with its lease', limit.signal.aborted ? asOutage(error) : error)
+      report(
+        'close of a session, which ends with its lease',
+        limit.signal.aborted ? asOutage(error) : error,
+        'close-session',
+      )
       return false
     },
   )

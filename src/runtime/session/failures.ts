@@ -1,8 +1,9 @@
-import { MandateError, isMandateError, lastingCause, messageOf, shown } from '../../errors.ts'
+import { MandateError, isMandateError, messageOf, shown, kindOf } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { BackgroundFailure } from '../../contract/backend.ts'
 import { backOffMs } from '../../waiting/back-off.ts'
+import { isTlsFailure } from '../../errors/kinds.ts'
 
 const RETRY_FIRST_MS = 50
 const RETRY_MAX_MS = 1000
@@ -49,7 +50,7 @@ export function twoLeases(id: string, leaseMs: number, other: number): MandateEr
 /** The report of a wait for another session with this candidate id, whose process may be dead. */
 export function idInUse(id: string, waitMs: number, hint = ''): BackgroundFailure {
   const message = `another process has, or had, the id '${id}': waiting up to ${Math.ceil(waitMs / 1000)} s for its session to end. Each process needs an id of its own, also in another election${hint}`
-  return { during: 'opening a session', error: new Error(message) }
+  return { during: 'opening a session', activity: 'open-session', error: new Error(message) }
 }
 
 /** A driver in JavaScript may answer `false` for a lock that another one has. That is no win. @throws INVALID_OPTIONS */
@@ -73,20 +74,19 @@ const REPORTS_MAX = 5
 /** After this time without a failure, each cause is reported again. */
 const INCIDENT_GAP_MS = 600_000
 
-/** Gives a function that is true for each failure of a repeated call with a new text. An outage may end in a refusal. */
+/** Returns a filter that passes each distinct failure of a repeated call once, because an outage may end in a refusal. */
 export function newFailures(clock: Clock): (error: unknown) => boolean {
-  const told = new Set<string>()
+  const told = new Set<string | undefined>()
   let failedAtMs = 0
   return (error) => {
     if (clock.monotonicMs() - failedAtMs > INCIDENT_GAP_MS) told.clear()
     failedAtMs = clock.monotonicMs()
-    // A wrong port or scheme shows in these words.
-    const cause = lastingCause(error) ?? /\bTLS\b|Parse Error/.exec(messageOf(error))?.[0] ?? ''
-    const text = messageOf(error)
-      .replace(/does not answer.*/s, cause)
-      .replaceAll(/\d+/g, '')
-    if (told.has(text) || told.size >= REPORTS_MAX) return false
-    told.add(text)
+    const kind = kindOf(error)
+    // A connection fails with many different texts, which all mean the same.
+    const isOfConnection = kind === 'unreachable' || kind === 'unknown-host' || isTlsFailure(kind)
+    const key = isOfConnection ? kind : messageOf(error).replaceAll(/\d+/g, '')
+    if (told.has(key) || told.size >= REPORTS_MAX) return false
+    told.add(key)
     return true
   }
 }

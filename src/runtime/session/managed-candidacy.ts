@@ -15,6 +15,7 @@ import { deferred } from '../../waiting/deferred.ts'
 import { asOutage } from './close-driver.ts'
 import { checkToken, isForbidden, isRefusal, newFailures } from './failures.ts'
 import type { Claim, SessionDriver } from './store-driver.ts'
+import type { BackgroundFailure } from '../../contract/backend.ts'
 
 type LeaveResult = 'left' | 'was-not-holder' | 'unknown'
 
@@ -36,7 +37,7 @@ export interface CandidacyHost {
   answer<T>(promise: Promise<T>, o: Cancellable): Promise<T | 'unknown'>
   /** The store forbids a release, so the session must not be renewed any more. */
   abandon(cause: unknown): void
-  report(during: string, error: unknown): void
+  report(during: string, error: unknown, activity?: BackgroundFailure['activity']): void
 }
 
 /** Made once, because an exception with its stack costs as much as the rest of a release. */
@@ -275,7 +276,11 @@ export class ManagedCandidacy implements Candidacy {
         this.hasReported = true
         answer('unknown')
         if (isNews(error))
-          report(`release of election '${this.claim.election}'`, over.aborted ? asOutage(error) : error)
+          report(
+            `release of election '${this.claim.election}'`,
+            over.aborted ? asOutage(error) : error,
+            'release',
+          )
         if (isForbidden(error)) return abandon(error)
         await pause(tries)
       }

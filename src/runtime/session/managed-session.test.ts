@@ -9,6 +9,7 @@ import type { BackendCapabilities, BackgroundFailure, CandidacyEvents } from '..
 import { memory, memorySpace } from '../../backends/memory.ts'
 import { defineStore } from '../define-store.ts'
 import type { Claim, SessionDriver, SessionEvents, StoreDriver } from './store-driver.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 const capabilities: BackendCapabilities = {
   guarantee: 'linearizable',
@@ -89,14 +90,16 @@ function alone(replaced: Partial<SessionDriver>) {
   return { clock, session, heard, enter }
 }
 
+const unavailable = (message: string, kind: FailureKind): Error =>
+  new MandateError('BACKEND_UNAVAILABLE', message, {}, { kind })
+
 it.each([
-  ['acquire', 'certificate has expired'],
-  ['renew', 'certificate has expired'],
-  ['renew', 'this server only reads'],
-])('reports that %s meets "%s" after an outage', async (call, lasting) => {
-  const causes = ['reset', 'refused']
-  const fail = (): Promise<never> =>
-    Promise.reject(new Error(`it does not answer: ${causes.shift() ?? lasting}`))
+  ['acquire', 'invalid-certificate'],
+  ['renew', 'invalid-certificate'],
+  ['renew', 'read-only'],
+] as const)('%s reports an outage once, and then the %s failure that follows it', async (call, lasting) => {
+  const outage = [unavailable('reset', 'unreachable'), unavailable('refused', 'unreachable')]
+  const fail = (): Promise<never> => Promise.reject(outage.shift() ?? unavailable(lasting, lasting))
   const { clock, work, reports } = stage(() => sessionWith({ [call]: fail }))
   work('e')
   await clock.advanceAsync(10_000)
@@ -104,8 +107,9 @@ it.each([
 })
 
 it('a campaign reports an outage once, and then the refusal that follows it', async () => {
-  const texts = ['it does not answer: reset', 'it does not answer: refused', 'it only reads']
-  const acquire = (): Promise<never> => Promise.reject(new Error(texts.shift() ?? 'it only reads'))
+  const outage = [unavailable('reset', 'unreachable'), unavailable('refused', 'unreachable')]
+  const acquire = (): Promise<never> =>
+    Promise.reject(outage.shift() ?? unavailable('it only reads', 'read-only'))
   const { clock, work, reports } = stage(() => sessionWith({ acquire }))
   work('e')
   await clock.advanceAsync(10_000)

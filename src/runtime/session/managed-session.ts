@@ -254,7 +254,7 @@ export class ManagedSession implements Session {
       pause: (tries) => pauseAtMost(env.clock, retryDelayMs(env.random, tries), this.#over.signal),
       answer: (promise, o) => this.#answer(promise, o),
       abandon: (cause) => this.#abandon(cause),
-      report: (during, error) => env.report({ during, error }),
+      report: (during, error, activity) => env.report({ during, error, ...(activity && { activity }) }),
     }
   }
 

@@ -2,6 +2,7 @@ import { fsync } from 'node:fs'
 import { open, type FileHandle } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { messageOf } from '../../errors.ts'
+import { isNotImplemented } from '../../errors/system-errors.ts'
 
 /** Waits until the disk has the content of `file`. */
 export async function flush(file: FileHandle, how: 'sync' | 'datasync'): Promise<void> {
@@ -9,7 +10,7 @@ export async function flush(file: FileHandle, how: 'sync' | 'datasync'): Promise
     await file[how]()
   } catch (error) {
     // The file handles of Yarn's Plug'n'Play cannot flush, and throw this text without a code.
-    if (!messageOf(error).includes('Method not implemented')) throw error
+    if (!isNotImplemented(messageOf(error))) throw error
     await promisify(fsync)(file.fd)
   }
 }

@@ -6,6 +6,7 @@ import { MandateError } from '../../../errors.ts'
 import type { FromGuard, ToGuard } from './guard-protocol.ts'
 import { killUnreported, ProcessTree, unmarked } from './process-tree.ts'
 import { Watchdog } from './watchdog.ts'
+import { isProcessLimit } from '../../../errors/system-errors.ts'
 
 const YARN_LOADER = /--(require|experimental-loader)[ =]("[^"]*\.pnp\.[^"]*"|\S*\.pnp\.\S*)/g
 
@@ -21,7 +22,7 @@ const AT_LIMIT = 'the limit on processes and threads may be reached'
 const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left, or ${AT_LIMIT}`
 
 function guardFailure(reason: string): MandateError {
-  const hint = /EAGAIN|SIGABRT/.test(reason) ? `; ${AT_LIMIT}` : ''
+  const hint = isProcessLimit(reason) ? `; ${AT_LIMIT}` : ''
   return new MandateError('INTERNAL', `The guard process ${reason}${hint}.`, { reason: 'guard' })
 }
 

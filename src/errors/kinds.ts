@@ -1,0 +1,92 @@
+/** Why an operation failed. `docs/errors.md` describes each kind, and `cli/diagnosis/advice.ts` has the fix for it. */
+export const failureKinds = [
+  // The connection
+  'unavailable',
+  'unreachable',
+  'unknown-host',
+  'connect-timeout',
+  'timeout',
+  'protocol',
+  'tls',
+  'untrusted-certificate',
+  'invalid-certificate',
+  'certificate-not-yet-valid',
+  'client-certificate',
+  // The store
+  'credentials',
+  'permissions',
+  'election-permissions',
+  'policy',
+  'read-only',
+  'store-full',
+  'locked',
+  'tables-lost',
+  'foreign-data',
+  'server-error',
+  // The peers of an embedded cluster
+  'handshake-closed',
+  'peer-credentials',
+  'peer-identity',
+  'wrong-address',
+  'unknown-peer',
+  'removed-peer',
+  'duplicate-peer',
+  'other-cluster',
+  'other-cluster-name',
+  'other-peer-list',
+  'blank-peer',
+  'blank-peer-awaits-lease',
+  'unclean-restart',
+  'peer-not-ready',
+  // This process and its machine
+  'invalid-input',
+  'duplicate-id',
+  'insecure-listener',
+  'address-in-use',
+  'folder-in-use',
+  'unusable-folder',
+  'unreadable-file',
+  'corrupt-data',
+  'disk-full',
+  'backend-module',
+  'limit',
+  'unsupported',
+  'not-leader',
+  'cancelled',
+  'closed',
+  'internal',
+] as const
+
+/**
+ * Why an operation failed, in more detail than the error's `code`. For example, `BACKEND_UNAVAILABLE` has the kind
+ * `read-only` when the server is a replica. Later releases may add kinds, so give a `switch` over them a default.
+ */
+export type FailureKind = (typeof failureKinds)[number]
+
+/** A failure that is passed on as data instead of being thrown. Code decides by `kind`, and people read `reason`. */
+export interface Problem {
+  readonly kind: FailureKind
+  readonly reason: string
+}
+
+const outages: ReadonlySet<FailureKind | undefined> = new Set([
+  'unavailable',
+  'unreachable',
+  'unknown-host',
+  'connect-timeout',
+  'timeout',
+  'handshake-closed',
+] as const)
+
+/** True if the other side may be down. Every other kind shows that it answered, or that the problem is local. */
+export const isOutage = (kind: FailureKind | undefined): boolean => outages.has(kind)
+
+const tlsFailures: ReadonlySet<FailureKind | undefined> = new Set([
+  'tls',
+  'untrusted-certificate',
+  'invalid-certificate',
+  'certificate-not-yet-valid',
+  'client-certificate',
+] as const)
+
+export const isTlsFailure = (kind: FailureKind | undefined): boolean => tlsFailures.has(kind)
