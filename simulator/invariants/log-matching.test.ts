@@ -17,6 +17,27 @@ describe('log-matching', () => {
     expect(evaluations).toBe(5)
   })
 
+  it('holds if one write appends an entry and then replaces its predecessor', () => {
+    const evaluations = judge(logMatching, (story) => {
+      story.process('a').appends(entries(entry(1, 4), entry(2, 4)))
+      const b = story.process('b')
+      b.appends(entries(entry(1, 4)))
+      b.appends(entries(entry(2, 4)), entries(entry(1, 5), entry(2, 5)))
+    })
+    expect(evaluations).toBe(2)
+  })
+
+  it('fails if an entry follows the wrong one, although the same write replaces both', () => {
+    expect(() =>
+      judge(logMatching, (story) => {
+        story.process('a').appends(entries(entry(1, 2), entry(2, 3)))
+        const b = story.process('b')
+        b.appends(entries(entry(1, 1)))
+        b.appends(entries(entry(2, 3)), entries(entry(1, 2)))
+      }),
+    ).toThrow(/entry 2 of term 3/)
+  })
+
   it('fails if one index and term has two contents', () => {
     expect(() =>
       judge(logMatching, (story) => {

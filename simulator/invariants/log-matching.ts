@@ -4,8 +4,8 @@
  */
 import type { LogRecord } from '../../src/cluster/wire/messages.ts'
 import type { HistoryEvent } from '../history/history.ts'
-import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
-import { disksOf, diskEvents, type Disks } from './models/disks.ts'
+import { ensure, type Checker, type Invariant } from './invariant.ts'
+import { Folder } from './models/disks.ts'
 import { same, show } from './models/same.ts'
 
 export const logMatching: Invariant = {
@@ -13,8 +13,8 @@ export const logMatching: Invariant = {
   claim:
     'Two entries with the same index and term have the same content and follow the same entry, in all logs that ' +
     'were written or read (Raft §5.3, S16).',
-  types: diskEvents,
-  check: (context) => new LogMatching(context),
+  types: ['appended', 'recovered'],
+  check: () => new LogMatching(),
 }
 
 type LogEntry = Extract<LogRecord, { type: 'entries' }>['entries'][number]
@@ -27,31 +27,21 @@ interface Known {
 
 class LogMatching implements Checker {
   evaluations = 0
-  readonly #disks: Disks
+  /** By process. The shared model of the disks shows a log only after a whole write, which is too late here. */
+  readonly #logs = new Map<string, Folder>()
   /** Index i is at i - 1: all entries that were ever written there, one for each term. */
   readonly #known: Known[][] = []
 
-  constructor(context: CheckContext) {
-    this.#disks = disksOf(context)
-  }
-
   observe(event: HistoryEvent): void {
-    this.#disks.observe(event)
-    if (event.type === 'appended') {
-      const { terms } = this.#disks.of(event.process).written
-      for (const record of event.records) {
-        if (record.type === 'entries') this.#compare(event, record.entries, terms)
-      }
-    }
-    if (event.type === 'recovered') {
-      const terms: number[] = []
-      for (const record of event.records) {
-        if (record.type !== 'entries') continue
-        const first = record.entries[0]?.index ?? terms.length + 1
-        terms.length = Math.min(terms.length, first - 1)
-        for (const { term } of record.entries) terms.push(term)
-        this.#compare(event, record.entries, terms)
-      }
+    if (event.type !== 'appended' && event.type !== 'recovered') return
+    if (event.type === 'recovered') this.#logs.delete(event.process)
+    const log = this.#logs.get(event.process) ?? new Folder()
+    this.#logs.set(event.process, log)
+    // Each record is compared with the log that it extends, since a later record of the same write may truncate that.
+    for (const record of event.records) {
+      if (record.type !== 'entries') continue
+      this.#compare(event, record.entries, log.terms)
+      log.write(record)
     }
   }
 
