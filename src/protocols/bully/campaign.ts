@@ -8,7 +8,7 @@ import { announceLeader } from './announcing.ts'
 import { blockersOf, isHeardByMajority, isReplaceable, majorityNamesBetter } from './answers.ts'
 import { freedIn } from './ballots.ts'
 import { betterThan, compareCandidates, successorOf } from './ranking.ts'
-import { contestedMs, defer, fail, giveUp, newRound, wait } from './retries.ts'
+import { contestedMs, defer, fail, giveUp, isStalemate, newRound, wait } from './retries.ts'
 import { epochOf, EVERY_EPOCH, isSilent, learn } from './sessions.ts'
 import {
   newVacancy,
@@ -232,7 +232,7 @@ export function onVoteReply(bully: Bully, from: PeerId, reply: Message<'vote-rep
   round.votes.set(from, reply.granted)
   const result = voteResult(bully.configuration, round.votes)
   if (result === 'won') win(bully, election, round, local)
-  else if (result === 'lost') fail(bully, election, local)
+  else if (result === 'lost' || isStalemate(bully, round)) fail(bully, election, local)
 }
 
 function win(bully: Bully, election: Election, { epoch }: Round, local: LocalCandidate): void {

@@ -1,9 +1,10 @@
 /** How a round ends without a win, and how long the candidate waits before the next one. */
 import { grantorSilenceMs } from '../../lease/deadline.ts'
+import { hasMajorityWithout } from '../quorum/majority.ts'
 import { silentSince } from '../support/voter.ts'
 import { free } from './announcing.ts'
 import { betterThan } from './ranking.ts'
-import type { Bully, Election, LocalCandidate, Round } from './state.ts'
+import { isAway, type Bully, type Election, type LocalCandidate, type Round } from './state.ts'
 import { holderOf } from './views.ts'
 
 export function contestedMs({ options }: Bully): number {
@@ -45,17 +46,29 @@ export function giveUp(bully: Bully, election: Election): void {
   if (round?.phase === 'voting') free(bully, election, { session: round.session, epoch: round.epoch })
 }
 
+/**
+ * True if the vote is split and only voters that are away could still decide it. Waiting for them would block the rival
+ * too, whereas giving up is always safe.
+ */
+export function isStalemate(bully: Bully, { votes }: Round): boolean {
+  const { voters } = bully.options
+  const refused = voters.filter((peer) => votes.get(peer) === false)
+  if (refused.length === 0) return false
+  const away = voters.filter((peer) => !votes.has(peer) && isAway(bully, peer))
+  return !hasMajorityWithout([...refused, ...away], bully.configuration)
+}
+
+/**
+ * The first retry goes by rank, because the others would defer to the best candidate anyway. If that fails too, the
+ * peers may disagree about ranks, so later retries go by slot.
+ */
 export function fail(bully: Bully, election: Election, local: LocalCandidate): void {
   giveUp(bully, election)
   const { options } = bully
   const { vacancy } = election
   vacancy.failures += 1
-  wait(
-    bully,
-    election,
-    local,
-    options.rankStepMs * (1 + slotOf(options)) * 2 ** Math.min(vacancy.failures, 4),
-  )
+  const ahead = vacancy.failures === 1 ? betterThan(bully, election, local.candidate).length : slotOf(options)
+  wait(bully, election, local, options.rankStepMs * (1 + ahead) * 2 ** Math.min(vacancy.failures, 4))
 }
 
 /** Gives a better candidate the time that it needs to win. */

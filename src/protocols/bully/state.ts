@@ -150,6 +150,16 @@ export interface Bully {
   postponed: { readonly from: PeerId; readonly message: BullyMessage }[]
 }
 
+/** After a silence of this many heartbeats, a peer is probably down or cut off. */
+const AWAY_HEARTBEATS = 5
+
+/** True if the peer seems dead or cut off. This is a hint on which only progress depends. */
+export function isAway({ contacts, now, options }: Bully, peer: PeerId): boolean {
+  const contact = contacts.get(peer)
+  if (contact === undefined) return false
+  return contact.isSuspect || now - contact.receivedAt > AWAY_HEARTBEATS * options.heartbeatMs
+}
+
 export function electionOf(bully: Bully, name: string): Election {
   let election = bully.elections.get(name)
   if (election === undefined) {

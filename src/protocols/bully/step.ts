@@ -6,7 +6,7 @@ import { advance, onAnswer, onRival, onVoteReply } from './campaign.ts'
 import { onCampaign, onLeave, onProclaim } from './requests.ts'
 import { giveUp } from './retries.ts'
 import { endSession, isSilenceInDoubt, learn } from './sessions.ts'
-import { electionOf, send, sendToAll, tell, type Bully, type Election } from './state.ts'
+import { electionOf, isAway, send, sendToAll, tell, type Bully, type Election } from './state.ts'
 import {
   onKeepalive,
   onLocalOpen,
@@ -24,8 +24,6 @@ import { answerAgain, onAsk, onLed, onVote } from './voting.ts'
 
 /** Further questions are dropped. Their senders repeat them. */
 const POSTPONED_MAX = 20_000
-/** After a silence of so many heartbeats, a peer may have missed announcements. */
-const AWAY_HEARTBEATS = 5
 
 /**
  * Changes `bully` in place and returns the effects in order. `now` is `clock.monotonicMs()`, read after the input
@@ -169,13 +167,14 @@ function handle(bully: Bully, from: PeerId, message: BullyMessage): void {
 function onContact(bully: Bully, peer: PeerId, incarnation = 0): void {
   const contact = bully.contacts.get(peer)
   if (contact === undefined) return
-  const { receivedAt, isSuspect, deadIncarnation } = contact
+  const { isSuspect, deadIncarnation } = contact
+  const wasAway = isAway(bully, peer)
   // This process is alive. Earlier ones are still dead.
   if (deadIncarnation >= incarnation) contact.deadIncarnation = Math.max(0, incarnation - 1)
   contact.receivedAt = bully.now
   contact.isSuspect = false
   if (isSuspect) introduceTo(bully, peer)
-  else if (bully.now - receivedAt > AWAY_HEARTBEATS * bully.options.heartbeatMs) repeatTo(bully, peer)
+  else if (wasAway) repeatTo(bully, peer)
 }
 
 function onEvidence(bully: Bully, peer: PeerId, incarnation = Number.MAX_SAFE_INTEGER): void {
