@@ -16,12 +16,13 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freePorts } from '../dist/src/cli/commands/demo/free-ports.js'
+import { entries } from './entries.mjs'
 
 const root = resolve(fileURLToPath(import.meta.url), '../..')
 const folder = mkdtempSync(join(tmpdir(), 'mandate-matrix-'))
 const TOOLS = [
   ...['typescript@5.9', '@types/node@20', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
-  ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1'],
+  ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1', 'rollup@4', '@rollup/plugin-node-resolve@16'],
 ]
 /** The list includes early releases, because their libuv behaves differently. */
 const NODE_VERSIONS = ['20.19', '22.3', '22.14', '22', '24.0', '24', '26']
@@ -89,9 +90,9 @@ async function jest() {
   return withPeers(app, [tool('jest/bin/jest.js'), '--rootDir', app, '--testMatch', '**/job.test.cjs'])
 }
 
-async function esbuild(out, format) {
+async function esbuild(out, format, entry = ES_JOB) {
   const flags = ['--bundle', '--platform=node', `--format=${format}`, `--outfile=${join(out, 'job.js')}`]
-  await run(app, tool('esbuild/bin/esbuild'), [ES_JOB, ...flags])
+  await run(app, tool('esbuild/bin/esbuild'), [entry, ...flags])
 }
 
 async function webpack(out) {
@@ -114,12 +115,32 @@ async function rolldown(out) {
   await node(app, tool('rolldown/bin/cli.mjs'), ES_JOB, '--platform', 'node', '--dir', out)
 }
 
+/** Without the CommonJS plugin, which the ES build must not need. */
+async function rollup(out) {
+  await node(app, tool('rollup/dist/bin/rollup'), ES_JOB, '--plugin', 'node-resolve', '--dir', out)
+}
+
+/** No database client is installed in `app`, and a bundler must not insist on one. */
+async function bundleWithoutClients() {
+  for (const [file, load] of [
+    ['entries.cjs', 'require'],
+    ['entries.mjs', 'import'],
+  ]) {
+    const out = project(`bundled ${file}`, 'commonjs')
+    const lines = entries.map(({ specifier }) => `console.log(${load}('${specifier}'))`)
+    writeFileSync(join(app, file), lines.join('\n'))
+    await esbuild(out, 'cjs', join(app, file))
+    await node(out, 'job.js')
+  }
+}
+
 const BUNDLERS = [
   { name: 'esbuild (esm)', type: 'module', write: (out) => esbuild(out, 'esm') },
   { name: 'esbuild (cjs)', type: 'commonjs', write: (out) => esbuild(out, 'cjs') },
   { name: 'webpack', type: 'commonjs', write: webpack },
   { name: 'vite', type: 'module', write: vite },
   { name: 'rolldown', type: 'module', write: rolldown },
+  { name: 'rollup', type: 'module', write: rollup },
 ]
 
 async function bundleAndRun({ name, type, write }) {
@@ -215,6 +236,7 @@ const runtimeSteps = [
     name: `bundled by ${bundler.name}`,
     check: () => bundleAndRun(bundler),
   })),
+  { name: 'every entry bundled without the optional clients', check: bundleWithoutClients },
   ...NODE_VERSIONS.map((version) => ({ name: `Node.js ${version}`, check: () => onNode(version) })),
   { name: "yarn 4 with Plug'n'Play", check: withPlugAndPlay },
 ]

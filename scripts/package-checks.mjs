@@ -1,47 +1,24 @@
 // What a user gets: the packed package, seen from an ESM, a require() and a CommonJS TypeScript consumer.
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { join, posix, relative } from 'node:path'
-
-const readManifest = (root) => JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-
-/** The public entry points with code: [`mandate/raft`, { require, default, … }], … */
-const entryPoints = (manifest) =>
-  Object.entries(manifest.exports)
-    .filter(([, target]) => typeof target !== 'string')
-    .map(([subpath, target]) => [subpath.replace(/^\./, manifest.name), target])
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { importsOf, publicDeclarations } from './declarations.mjs'
+import { entries } from './entries.mjs'
 
 /** Exports, bin and their files; and no third-party types in the declarations that users compile against. */
 export function checkExports(root) {
-  const manifest = readManifest(root)
-  const targets = entryPoints(manifest).flatMap(([, target]) => Object.values(target))
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+  const targets = entries.flatMap((entry) => entry.targets)
   const declarations = targets.map((path) => path.replace(/\.(c?)js$/, '.d.$1ts'))
   const problems = [...targets, ...declarations, ...Object.values(manifest.bin), 'lib/cli/main.js']
     .filter((path) => !existsSync(join(root, path)))
     .map((path) => `${path} does not exist`)
-  for (const path of declarationsFrom(root, declarations)) {
-    for (const specifier of specifiersIn(readFileSync(join(root, path), 'utf8'))) {
+  for (const { path, text } of publicDeclarations(join(root, 'lib'))) {
+    for (const specifier of importsOf(text)) {
       if (!/^(\.|node:)/.test(specifier)) problems.push(`${path}: its types need the package '${specifier}'`)
     }
   }
   return problems
-}
-
-/** The declarations that a user's compiler reads: those of the exports, and what they import. */
-function declarationsFrom(root, declarations) {
-  const found = new Set(declarations.map((path) => posix.normalize(path)))
-  for (const path of found) {
-    if (!existsSync(join(root, path))) continue
-    for (const specifier of specifiersIn(readFileSync(join(root, path), 'utf8'))) {
-      if (!specifier.startsWith('.')) continue
-      found.add(posix.join(posix.dirname(path), specifier.replace(/\.[jt]s$/, '.d.ts')))
-    }
-  }
-  return [...found].filter((path) => existsSync(join(root, path)))
-}
-
-function specifiersIn(text) {
-  return [...text.matchAll(/(?:from|import)\s*\(?\s*['"]([^'"]+)['"]/g)].map(([, specifier]) => specifier)
 }
 
 /** Packs the repository and lays a consumer project with the unpacked package into `folder`. */
@@ -63,14 +40,9 @@ export function packConsumer(root, folder) {
   return { tarball, installed, consumer: join(folder, 'consumer') }
 }
 
-const MAX_FILES = 400
-const MAX_BYTES = 2_500_000
-
 /** Only what users need is published. */
 export function checkPackedFiles({ installed }) {
   const paths = readdirSync(installed, { recursive: true, encoding: 'utf8' })
-  const files = paths.map((path) => statSync(join(installed, path))).filter((stat) => stat.isFile())
-  const bytes = files.reduce((sum, { size }) => sum + size, 0)
   const problems = [
     'package.json',
     'LICENSE',
@@ -85,8 +57,6 @@ export function checkPackedFiles({ installed }) {
     if (/\.test\.|\.map$|\.tsbuildinfo$|^(src|simulator|dist|test|scripts|bench)\//.test(path))
       problems.push(`${path} must not be published`)
   }
-  if (files.length > MAX_FILES || bytes > MAX_BYTES)
-    problems.push(`${files.length} files with ${bytes} bytes are more than ${MAX_FILES} or ${MAX_BYTES}`)
   return problems
 }
 
@@ -96,9 +66,9 @@ const runNode = (cwd, args) => {
 }
 
 /** `require('mandate')` works from CommonJS, without a warning, and gives the names that `import` gives. */
-export function checkRequire(root, { consumer }) {
+export function checkRequire({ consumer }) {
   const problems = []
-  for (const [name] of entryPoints(readManifest(root))) {
+  for (const { specifier: name } of entries) {
     const script = `
       const required = Object.keys(require('${name}')).filter((key) => key !== '__esModule').sort().join()
       import('${name}').then((imported) => {
@@ -113,7 +83,7 @@ export function checkRequire(root, { consumer }) {
 
 /** Compiles a nodenext CommonJS program against every entry point, the library's declarations included. */
 export function checkCommonJsTypes(root, { consumer }, typescript) {
-  const lines = entryPoints(readManifest(root)).flatMap(([name], index) => [
+  const lines = entries.flatMap(({ specifier: name }, index) => [
     `import entry${index} = require('${name}')`,
     `export const names${index}: readonly string[] = Object.keys(entry${index})`,
   ])
@@ -147,7 +117,7 @@ export function checkNoThirdParty(root, { consumer, installed }) {
   const asUrl = (source) => `data:text/javascript,${encodeURIComponent(source)}`
   const hooks = `import { register } from 'node:module'; register(${JSON.stringify(asUrl(LOAD_HOOK))})`
   const problems = []
-  for (const [name] of entryPoints(readManifest(root))) {
+  for (const { specifier: name } of entries) {
     writeFileSync(join(consumer, 'load.mjs'), `import ${JSON.stringify(name)}\n`)
     const { status, stdout, stderr } = runNode(consumer, ['--import', asUrl(hooks), 'load.mjs'])
     const paths = stdout

@@ -1,6 +1,7 @@
 // Compiles every ```ts block of the README and the docs against the sources, so that no example can rot.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { entries } from './entries.mjs'
 
 /**
  * The ```ts blocks of a page, each with the line it starts at. A block that leans on names of its surroundings gets
@@ -40,17 +41,6 @@ function pagesOf(root) {
   return pages
 }
 
-/** The source of each public entry point: `mandate/raft` is built from src/backends/raft.ts. */
-export function sourcePaths(manifest) {
-  const paths = {}
-  for (const [subpath, target] of Object.entries(manifest.exports)) {
-    if (typeof target === 'string') continue
-    const source = target.default.replace(/^\.\/lib\//, './src/').replace(/\.js$/, '.ts')
-    paths[subpath.replace(/^\./, manifest.name)] = [source]
-  }
-  return paths
-}
-
 /**
  * Writes one module a snippet and a tsconfig.json into `folder`, inside the repository; returns how many snippets.
  * A module's line numbers are those of its page.
@@ -67,9 +57,7 @@ export function writeSnippetProject(root, folder) {
       count += 1
     }
   }
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-  const paths = {}
-  for (const [name, [source]] of Object.entries(sourcePaths(manifest))) paths[name] = [join(root, source)]
+  const paths = Object.fromEntries(entries.map(({ specifier, source }) => [specifier, [join(root, source)]]))
   const config = {
     extends: join(root, 'tsconfig.base.json'),
     compilerOptions: { noEmit: true, noUnusedLocals: false, noUnusedParameters: false, paths },

@@ -66,7 +66,7 @@ const packageSteps = [
     name: 'attw',
     check: () => tool(attw, consumer().tarball, '--no-emoji', '--no-color'),
   },
-  { name: 'require() from CommonJS', check: () => checkRequire(root, consumer()) },
+  { name: 'require() from CommonJS', check: () => checkRequire(consumer()) },
   { name: 'types from CommonJS (nodenext)', check: () => checkCommonJsTypes(root, consumer(), tsc) },
   { name: 'import loads no third-party code', check: () => checkNoThirdParty(root, consumer()) },
 ]

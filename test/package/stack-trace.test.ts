@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
-import { resolve } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 
 const root = resolve(import.meta.dirname, '../..')
@@ -10,6 +11,18 @@ test('an uncaught error of the built package shows a line of code that can be re
     cwd: root,
     encoding: 'utf8',
   })
-  expect(stderr).toContain('MandateError: option backend is not valid')
+  expect(stderr).toContain('INVALID_OPTION')
   expect(Math.max(...stderr.split('\n').map((line) => line.length))).toBeLessThan(300)
 })
+
+test.each(['.js', '.cjs'])(
+  'the %s build keeps the names of the source and loads only its own format',
+  (extension) => {
+    const folder = join(root, 'lib/chunks')
+    const files = readdirSync(folder).filter((file) => file.endsWith(extension))
+    const code = files.map((file) => readFileSync(join(folder, file), 'utf8')).join('\n')
+    expect(code.match(/^function isMandateError\b.*/m)?.[0]).toBe('function isMandateError(error, code) {')
+    const loaded = code.matchAll(/(?:from |require\()"\.[^"]+(\.c?js)"/g)
+    expect(new Set([...loaded].map((match) => match[1]))).toEqual(new Set([extension]))
+  },
+)

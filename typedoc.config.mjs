@@ -1,0 +1,10 @@
+import { entries } from './scripts/entries.mjs'
+
+export default {
+  name: 'Mandate',
+  entryPoints: entries.map(({ source }) => source),
+  tsconfig: 'tsconfig.build.json',
+  out: 'dist/api',
+  plugin: ['./scripts/api-names.mjs'],
+  intentionallyNotExported: ['Arbiter', 'Call', 'Field', 'Link', 'Meter', 'Tracer'],
+}
