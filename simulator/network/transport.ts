@@ -111,6 +111,7 @@ export function simulatedTransport<ToPeer extends AnyPeerMessage, FromHolder, To
       if (process.touch('send')) transport.sendToClient(client, message)
     },
     problem: (peer) => transport.problem(peer),
+    problemKind: (peer) => transport.problemKind?.(peer),
     followPeers: () => {
       if (process.touch('dial')) transport.followPeers?.()
     },

@@ -90,3 +90,17 @@ const tlsFailures: ReadonlySet<FailureKind | undefined> = new Set([
 ] as const)
 
 export const isTlsFailure = (kind: FailureKind | undefined): boolean => tlsFailures.has(kind)
+
+/** The kinds that explain best why no peer serves a process, in that order. The other peers may just be down. */
+const telling: readonly FailureKind[] = [
+  'other-peer-list',
+  'other-cluster-name',
+  'peer-credentials',
+  'handshake-closed',
+]
+
+/** One kind for an attempt that failed at every peer. */
+export function commonKind(problems: readonly Problem[]): FailureKind {
+  const kinds = problems.map(({ kind }) => kind)
+  return telling.find((kind) => kinds.includes(kind)) ?? kinds.find(isTlsFailure) ?? 'unavailable'
+}

@@ -1,6 +1,7 @@
 /** Messages between peers, and with clients. They may be lost with a connection. Within one lane they stay in order. */
 
 import type { Role } from './connector.ts'
+import type { FailureKind } from '../errors/kinds.ts'
 
 /** `urgent`: votes, heartbeats, keepalives. `bulk`: log entries. Bulk never delays urgent. */
 export type Lane = 'urgent' | 'bulk'
@@ -28,6 +29,8 @@ export interface Transport<PeerMessage, FromClient, ToClient> {
   sendToClient(client: ClientId, message: ToClient): void
   /** Why a peer is not connected, for `status` and the no-quorum line; undefined while it is. */
   problem(peer: string): string | undefined
+  /** The kind of `problem`. */
+  problemKind?(peer: string): FailureKind | undefined
   /** Whether the peer has a connection on which it sends to this one. @default true */
   receivesFrom?(peer: string): boolean
   /** Other peers are the members: connects to the new ones, and refuses those that are gone. */

@@ -84,7 +84,5 @@ it.each(['a', 'a b c'])('peers that wait for a long lease say so: %s', async (id
   const [a] = await Promise.all(
     Object.keys(peers).map((id) => stage.peer(peers, id, { timing: { leaseMs: 300_000 } })),
   )
-  await expect
-    .poll(async () => missingQuorum(await a!.status({})), { timeout: 60_000 })
-    .toContain('Peers without data wait for the longest lease (300 s)')
+  await expect.poll(async () => missingQuorum(await a!.status({})), { timeout: 60_000 }).toContain('(300 s)')
 })

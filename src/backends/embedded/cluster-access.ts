@@ -26,6 +26,7 @@ import { PeerQuestions } from './peer-questions.ts'
 import { reportingSlowLink } from './slow-link.ts'
 import { unreachableMessage } from './refusals.ts'
 import { deferred } from '../../waiting/deferred.ts'
+import { commonKind, type Problem } from '../../errors/kinds.ts'
 
 export type { ClusterView, StatusRequest } from './cluster-view.ts'
 
@@ -101,7 +102,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
       return (events) =>
         connect({
           up: () => events.up(),
-          down: (reason) => events.down(reason),
+          down: (reason, kind) => events.down(reason, kind),
           gone: (error) => events.gone(error),
           message: (message) => {
             this.#added.heard(message)
@@ -134,13 +135,13 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   async status({ isEnough, ...request }: StatusRequest): Promise<ClusterView> {
     const { peers } = this.#options
     const { length } = Object.keys(peers)
-    const enough = deferred<string>()
+    const enough = deferred<Problem>()
     let isOver = false
-    const ask = async (peer: string): Promise<PeerStatus | string> => {
+    const ask = async (peer: string): Promise<PeerStatus | Problem> => {
       const answer = await Promise.race([this.ask(peer, request), enough.promise])
-      if (typeof answer === 'string') return answer
+      if ('reason' in answer) return answer
       isOver ||= isEnough?.(answer.status) === true
-      if (isOver) enough.resolve('another peer has answered')
+      if (isOver) enough.resolve({ kind: 'unavailable', reason: 'another peer has answered' })
       return answer.status
     }
     const view = await askPeers(peers, ask)
@@ -163,12 +164,12 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   }
 
   /** The answer of one peer, or why there is none. */
-  async ask(peer: string, { signal, election, timeoutMs, memo }: Question): Promise<TellStatus | string> {
+  async ask(peer: string, { signal, election, timeoutMs, memo }: Question): Promise<TellStatus | Problem> {
     const isOwn = this.#peer !== null && peer === this.#options.self
     const failure = isOwn ? this.#peer?.failure : undefined
     if (failure !== undefined) return stoppedByItself(failure)
     const status = isOwn ? this.#peer?.blankStatus : undefined
-    if (typeof status === 'string') return status
+    if (status !== undefined && 'reason' in status) return status
     if (status !== undefined) return { type: 'status', id: 1, status }
     const mayWaitLonger = timeoutMs === undefined && memo === undefined
     return (memo === undefined ? this.#questionsTo(peer, 'observer') : this.#memoQuestionsTo(peer)).ask({
@@ -190,7 +191,10 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
 
   #questionsTo(peer: string, role: Role): PeerQuestions {
     return new PeerQuestions(
-      (unreachable) => this.connectTo(peer, role, ([tried]) => unreachable(tried?.reason ?? 'no answer')),
+      (unreachable) =>
+        this.connectTo(peer, role, ([tried]) =>
+          unreachable(tried ?? { kind: 'unreachable', reason: 'no answer' }),
+        ),
       this.#env.clock,
     )
   }
@@ -201,7 +205,13 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     unreachable: NonNullable<ClientOptions<FromHolder | AskStatus, ToHolder>['unreachable']> = (tried) =>
       this.#env.report({
         during: 'connecting to the cluster',
-        error: new MandateError('BACKEND_UNAVAILABLE', unreachableMessage(tried), { tried }),
+        activity: 'connect',
+        error: new MandateError(
+          'BACKEND_UNAVAILABLE',
+          unreachableMessage(tried),
+          { tried },
+          { kind: commonKind(tried) },
+        ),
       }),
     round?: PeerRound,
   ): ConnectGateway<FromHolder | AskStatus, ToHolder> {

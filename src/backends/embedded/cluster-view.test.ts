@@ -6,7 +6,7 @@ it('lists a peer as silent if its address is a second one of another peer', asyn
   const view = await askPeers({ a: 'localhost:1', b: '127.0.0.1:1' }, () => ({ peer: 'b' }) as PeerStatus)
   expect(view).toMatchObject({
     answers: [{ peer: 'b' }],
-    silent: [{ peer: 'a', reason: expect.stringContaining("peer 'b' answers there") }],
+    silent: [{ peer: 'a', kind: 'wrong-address' }],
   })
 })
 

@@ -2,6 +2,7 @@ import { messageOf } from '../../errors.ts'
 import { otherPeerAnswers } from '../../cluster/wire/refusals.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import type { Backend, Cancellable, Guarantee } from '../../contract/backend.ts'
+import type { FailureKind, Problem } from '../../errors/kinds.ts'
 
 /** A backend whose arbiter is made of processes of the user's own. */
 export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends Backend<G> {
@@ -18,7 +19,12 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
 /** One report from each peer, not merged. `JSON.stringify` writes the tokens as text. */
 export interface ClusterView {
   readonly answers: readonly PeerStatus[]
-  readonly silent: readonly { readonly peer: string; readonly address: string; readonly reason: string }[]
+  readonly silent: readonly {
+    readonly peer: string
+    readonly address: string
+    readonly kind: FailureKind
+    readonly reason: string
+  }[]
   /** The voters that this client last heard of. Absent if a peer answers. */
   readonly lastVoters?: readonly string[] | undefined
   /** True if the cluster uses `discover` instead of a list of peers. */
@@ -48,10 +54,10 @@ export interface StatusRequest extends Cancellable {
 /** `ask` gives a peer's view, or why there is none. */
 export async function askPeers(
   peers: Readonly<Record<string, string>>,
-  ask: (peer: string, address: string) => PeerStatus | string | Promise<PeerStatus | string>,
+  ask: (peer: string, address: string) => PeerStatus | Problem | Promise<PeerStatus | Problem>,
 ): Promise<ClusterView> {
   const answers: PeerStatus[] = []
-  const silent: { peer: string; address: string; reason: string }[] = []
+  const silent: ClusterView['silent'][number][] = []
   const results = await Promise.all(
     Object.entries(peers).map(async ([peer, address]) => ({
       peer,
@@ -62,11 +68,11 @@ export async function askPeers(
   // Two addresses may lead to one peer. It counts once, at its own address if possible.
   const askedAs = new Map<string, string>()
   for (const { peer, answer } of results)
-    if (typeof answer !== 'string' && askedAs.get(answer.peer) !== answer.peer) askedAs.set(answer.peer, peer)
+    if ('peer' in answer && askedAs.get(answer.peer) !== answer.peer) askedAs.set(answer.peer, peer)
   for (const { peer, address, answer } of results) {
-    if (typeof answer === 'string') silent.push({ peer, address, reason: answer })
+    if ('reason' in answer) silent.push({ peer, address, kind: answer.kind, reason: answer.reason })
     else if (askedAs.get(answer.peer) === peer) answers.push(answer)
-    else silent.push({ peer, address, reason: otherPeerAnswers(peer, answer.peer) })
+    else silent.push({ peer, address, kind: 'wrong-address', reason: otherPeerAnswers(peer, answer.peer) })
   }
   const byPeer = (a: { readonly peer: string }, b: { readonly peer: string }): number =>
     a.peer < b.peer ? -1 : 1
@@ -79,6 +85,6 @@ export function newestVoters({ answers }: Pick<ClusterView, 'answers'>): readonl
   return newestFirst.find(({ members }) => members?.voters.length)?.members?.voters
 }
 
-export function stoppedByItself(failure: unknown): string {
-  return `it stopped by itself: ${messageOf(failure)}`
+export function stoppedByItself(failure: unknown): Problem {
+  return { kind: 'unavailable', reason: `it stopped by itself: ${messageOf(failure)}` }
 }

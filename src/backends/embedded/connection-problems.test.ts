@@ -41,6 +41,6 @@ it.each([
   ["peer 'c' has no data yet, and waits", []],
 ])('names the link to a peer without data only if it is blocked: %s', (problem, expected) => {
   const a = { peer: 'a', quorum: true, peers: [{ id: 'c', reachable: false, problem }] }
-  const silent = [{ peer: 'c', address: 'h:3', reason: "peer 'c' has no data yet, and waits" }]
+  const silent = [{ peer: 'c', address: 'h:3', kind: 'blank-peer' as const, reason: 'it waits' }]
   expect(connectionProblems({ answers: [a] as never, silent })).toEqual(expected)
 })

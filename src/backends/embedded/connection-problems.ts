@@ -1,6 +1,6 @@
 /** Why peers that run cannot reach each other. */
-import { blankReason } from '../../cluster/wire/refusals.ts'
 import type { ClusterView } from './cluster-view.ts'
+import { isBlank, problemKindOf } from '../../cluster/wire/peer-problem.ts'
 
 export function connectionProblems(view: ClusterView): readonly string[] {
   const found = (problemOf: typeof wrongAddress): readonly string[] =>
@@ -16,10 +16,10 @@ export function connectionProblems(view: ClusterView): readonly string[] {
 
 /** A peer without data only says that it waits. The others know whether their connections to it arrive. */
 export function unreachedWithoutData(peer: string, { answers, silent }: ClusterView): string | undefined {
-  if (!silent.some((each) => each.peer === peer && each.reason.includes(blankReason(peer)))) return undefined
+  if (!silent.some((each) => each.peer === peer && isBlank(each.kind))) return undefined
   for (const other of answers) {
     const problem = other.peers.find(({ id }) => id === peer)?.problem ?? ''
-    if (other.quorum && problem.startsWith('no answer from'))
+    if (other.quorum && problemKindOf(other, peer) === 'connect-timeout')
       return `${peer} has no data yet, and ${other.peer} cannot reach it to let it in (${problem}): check the firewall between them`
   }
   return undefined

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { wrongCluster, wrongEngine, wrongProtocol } from '../../cluster/wire/refusals.ts'
-import { NO_ROOT } from '../../system/tls/credential-files.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { raftWorld } from '../../../test/support/raft-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
@@ -8,6 +7,9 @@ import { defineBackend } from '../../runtime/define-backend.ts'
 import { RaftDriver } from '../raft/driver.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { quorumFailure, watchQuorum } from './missing-quorum.ts'
+import { kindOfReply } from '../../cluster/wire/error-reply.ts'
+import { socketProblem } from '../../cluster/tcp/socket-errors.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 function client() {
   const world = raftWorld({ timing: 'default' })
@@ -86,18 +88,17 @@ it('a peer that the others cannot reach reports that once, and later the loss of
   ])
 })
 
-it.each([
-  [['connection refused'], true],
-  [['no answer from secret-store:7401 in 1500 ms'], true],
-  [['the two sides have different secrets', 'connection refused'], true],
-  [['the two sides have different secrets'], false],
-  [['the certificate there is not signed by the authority in caFile'], false],
-  [['connection closed at once; perhaps only that side has `tls` or a secret'], true],
-  [[NO_ROOT], false],
-  [[wrongCluster('one', { self: 'a', cluster: 'two', peers: [] })!.message], false],
-  [[wrongEngine('a', 'paxos', 'raft')!.message], false],
-  [[wrongProtocol(1)!.message], false],
-])('after %j, the advice to start the peers is given: %s', (reasons, isGiven) => {
-  const silent = reasons.map((reason) => ({ peer: 'a', address: 'h:1', reason }))
+const ofSocket = (code: string): FailureKind => socketProblem(Object.assign(new Error(), { code })).kind
+
+it.each<[FailureKind[], boolean]>([
+  [[ofSocket('ERR_SSL_BINDER_DOES_NOT_VERIFY'), ofSocket('ECONNREFUSED')], true],
+  [[ofSocket('ERR_SSL_BINDER_DOES_NOT_VERIFY')], false],
+  [[ofSocket('UNABLE_TO_GET_ISSUER_CERT')], false],
+  [['handshake-closed'], true],
+  [[kindOfReply(wrongCluster('one', { self: 'a', cluster: 'two', peers: [] })!)], false],
+  [[kindOfReply(wrongEngine('a', 'paxos', 'raft')!)], false],
+  [[kindOfReply(wrongProtocol(1)!)], false],
+])('after %j, the advice to start the peers is given: %s', (kinds, isGiven) => {
+  const silent = kinds.map((kind) => ({ peer: 'a', address: 'h:1', kind, reason: '' }))
   expect(String(quorumFailure('no quorum', silent).error).includes('Start the other peers')).toBe(isGiven)
 })

@@ -5,8 +5,7 @@ import type { SessionEvents } from '../../runtime/session/store-driver.ts'
 import { newestVoters, type ClusterView } from './cluster-view.ts'
 import { connectionProblems } from './connection-problems.ts'
 import { mayBeDown } from './refusals.ts'
-
-const LOOKING = 'looking for a quorum'
+import { problemKindOf } from '../../cluster/wire/peer-problem.ts'
 
 /** A session that no majority answers for longer waits for peers, and its user wants to know for which. */
 export const SILENT_MS = 5000
@@ -45,20 +44,16 @@ export function missingQuorum(
 
 /** Peers without data refuse each other until a lease is over. That looks like a fault of the network. */
 export function waitIn(answers: ClusterView['answers']): string {
-  const problems = answers.flatMap(({ peers }) => peers.map(({ problem }) => problem ?? ''))
-  const [wait] = /for the longest lease.*/.exec(problems.join('\n')) ?? []
-  return wait === undefined ? '' : `. Peers without data wait ${wait}`
+  const [waiting] = answers.flatMap((answer) =>
+    answer.peers.filter(({ id }) => problemKindOf(answer, id) === 'blank-peer-awaits-lease'),
+  )
+  return waiting === undefined ? '' : `; ${waiting.problem}`
 }
 
 /** `silent`: the peers that `line` names as silent. */
 export function quorumFailure(line: string, silent: ClusterView['silent'] = []): BackgroundFailure {
   const advice = silent.some(mayBeDown) ? '. Start the other peers, or check their addresses' : ''
-  return { during: LOOKING, error: new Error(line + advice) }
-}
-
-/** For commands that watch the quorum by themselves, and report more about it. */
-export function isQuorumFailure({ during }: BackgroundFailure): boolean {
-  return during === LOOKING
+  return { during: 'looking for a quorum', activity: 'await-quorum', error: new Error(line + advice) }
 }
 
 /** Reports once why no majority answers a session. `on`: for the driver of that session. */

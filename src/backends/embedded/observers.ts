@@ -1,12 +1,11 @@
 /** The observers on one link. Each gets the present state of its election, and then the changes. */
-import type { ObservedState } from '../../cluster/wire/messages.ts'
 import type { ObserveEvents } from '../../contract/backend.ts'
 import type { Observation } from '../../runtime/session/observations.ts'
-import { tellObserver } from './notify-observer.ts'
+import { tellObserver, type ObserverState } from './notify-observer.ts'
 
 interface Observed {
   readonly observers: Set<ObserveEvents>
-  state: ObservedState | null
+  state: ObserverState | null
 }
 
 interface ObserversCallbacks {
@@ -52,7 +51,7 @@ export class Observers {
     }
   }
 
-  tell(election: string, state: ObservedState): void {
+  tell(election: string, state: ObserverState): void {
     const observed = this.#observed.get(election)
     if (observed === undefined) return
     observed.state = state

@@ -21,7 +21,7 @@ function threePeers() {
       (peer, { memo = {} }) =>
         new Promise((resolve) => {
           const question: AskStatus = { type: 'status', id: 1, election: 'jobs', memo }
-          if (!reachable.includes(peer)) resolve('no answer')
+          if (!reachable.includes(peer)) resolve({ kind: 'unreachable', reason: 'no answer' })
           else if (answerOf !== undefined) resolve(answerOf(question, peer))
           else peers.get(peer)?.answer({ send: resolve }, question, { ...status, peer })
         }),
@@ -105,7 +105,7 @@ it('a peer passes its memos on to another one, also if that one answers only lat
   const taken: unknown[] = []
   let isUp = false
   const memos = new PeerMemos({}, async (peer, { election, memo = {} }) => {
-    if (!isUp) return 'no answer'
+    if (!isUp) return { kind: 'unreachable', reason: 'no answer' }
     taken.push([peer, election, memo.newest?.text])
     return { type: 'status', id: 1, status, memo }
   })

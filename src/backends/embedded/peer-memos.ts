@@ -78,7 +78,7 @@ export class PeerMemos implements Memo {
     this.#passing.set(peer, memos)
     const give = async ([election, newest]: Memos['all'][number]): Promise<boolean> => {
       const answer = await this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } })
-      return typeof answer !== 'string' && counts(answer)
+      return 'status' in answer && counts(answer)
     }
     try {
       for (let next = 0, failures = 0; next < memos.length && failures < PASS_TRIES;) {
@@ -105,6 +105,7 @@ export class PeerMemos implements Memo {
     let voters: readonly string[] = Object.keys(this.#peers)
     const answers = new Map<string, MemoVersion | undefined>()
     const silent: string[] = []
+    let hasTimedOut = false
     const heard = (): number => voters.filter((peer) => answers.has(peer)).length
     const question = {
       election,
@@ -114,7 +115,10 @@ export class PeerMemos implements Memo {
     }
     const asked = Object.keys(this.#peers).map(async (peer) => {
       const answer = await this.#ask(peer, question)
-      if (typeof answer === 'string') return void silent.push(`${peer}: ${answer}`)
+      if ('reason' in answer) {
+        hasTimedOut ||= answer.kind === 'timeout'
+        return void silent.push(`${peer}: ${answer.reason}`)
+      }
       if (!counts(answer)) return
       if (answer.memo === undefined) this.#reportOld(peer)
       // Two addresses of a wrong list may lead to one peer.
@@ -125,7 +129,7 @@ export class PeerMemos implements Memo {
     })
     void Promise.allSettled(asked).then(() => {
       const reason = `${heard()} of ${voters.length} peers answer, and ${majoritySize(voters.length)} are needed`
-      const hint = silent.some((each) => each.includes('no answer within')) ? [DISK_HINT] : []
+      const hint = hasTimedOut ? [DISK_HINT] : []
       reject(new MandateError('BACKEND_UNAVAILABLE', [reason, ...silent.toSorted(), ...hint].join('; '), {}))
     })
     return promise

@@ -3,12 +3,15 @@ import type { GatewayLinkEvents } from '../../cluster/wire/gateway-link.ts'
 import type { AskStatus } from '../../cluster/wire/memos.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { PeerQuestions } from './peer-questions.ts'
+import type { Problem } from '../../errors/kinds.ts'
+
+const refused: Problem = { kind: 'unreachable', reason: 'connection refused' }
 
 function stage() {
   const clock = manualClock()
   const link = { sent: [] as AskStatus[], isClosed: false }
   let peer!: GatewayLinkEvents<{ readonly type: string; readonly id: number }>
-  let unreachable!: (reason: string) => void
+  let unreachable!: (problem: Problem) => void
   const questions = new PeerQuestions(
     (told) => (events) => {
       ;[unreachable, peer] = [told, events]
@@ -46,7 +49,7 @@ it('a link that left a question unanswered takes no new one, because it may be d
   void ask('mails')
   expect(questions.hasRoom).toBe(true)
   await clock.advanceAsync(500)
-  expect([await first, questions.hasRoom]).toEqual(['no answer within 1000 ms', false])
+  expect([await first, questions.hasRoom]).toEqual([expect.objectContaining({ kind: 'timeout' }), false])
 })
 
 it('open questions are repeated on a new connection, and end if there is none', async () => {
@@ -56,8 +59,8 @@ it('open questions are repeated on a new connection, and end if there is none', 
   peer.down('closed')
   peer.up()
   expect(link.sent.map(({ id }) => id)).toEqual([1, 2, 1, 2])
-  unreachable('refused')
-  expect(await Promise.all(answers)).toEqual(['refused', 'refused'])
+  unreachable(refused)
+  expect(await Promise.all(answers)).toEqual([refused, refused])
 })
 
 it('a slow name server is not taken for a silent peer', async () => {
@@ -65,5 +68,5 @@ it('a slow name server is not taken for a silent peer', async () => {
   const answer = ask('jobs')
   peer.resolving?.(true)
   await clock.advanceAsync(1000)
-  expect(await answer).toBe('its host name was not resolved within 1000 ms')
+  expect(await answer).toMatchObject({ kind: 'unknown-host' })
 })

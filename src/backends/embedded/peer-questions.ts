@@ -6,6 +6,7 @@ import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { deferred } from '../../waiting/deferred.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 /** So many memos of the largest size fit into the queue of a connection. */
 const OPEN_MAX = 32
@@ -21,7 +22,7 @@ export interface PeerQuestion {
 
 interface OpenQuestion {
   send(): void
-  settle(answer: TellStatus | string): void
+  settle(answer: TellStatus | Problem): void
 }
 
 export class PeerQuestions {
@@ -37,18 +38,20 @@ export class PeerQuestions {
 
   /** `connect` calls `unreachable` when it cannot reach the peer. */
   constructor(
-    connect: (unreachable: (reason: string) => void) => ConnectGateway<AskStatus, { readonly type: string }>,
+    connect: (
+      unreachable: (problem: Problem) => void,
+    ) => ConnectGateway<AskStatus, { readonly type: string }>,
     clock: Clock,
   ) {
     this.#clock = clock
-    this.#link = connect((reason) => this.#fail(reason))({
+    this.#link = connect((problem) => this.#fail(problem))({
       resolving: (isResolving) => void (this.#isResolving = isResolving),
       up: () => {
         this.#isUp = true
         for (const question of this.#open.values()) question.send()
       },
       down: () => void (this.#isUp = false),
-      gone: (error) => this.#fail(error.message),
+      gone: ({ kind, message }) => this.#fail({ kind, reason: message }),
       message: (message) => {
         if (isStatus(message)) this.#open.get(message.id)?.settle(message)
       },
@@ -61,14 +64,16 @@ export class PeerQuestions {
   }
 
   /** The answer, or why there is none. */
-  async ask({ election, memo, signal, timeoutMs, connectedMs }: PeerQuestion): Promise<TellStatus | string> {
-    const { promise: answer, resolve: settle } = deferred<TellStatus | string>()
+  async ask({ election, memo, signal, timeoutMs, connectedMs }: PeerQuestion): Promise<TellStatus | Problem> {
+    const { promise: answer, resolve: settle } = deferred<TellStatus | Problem>()
     let timer: Timer | undefined
     const wait = (ms: number): void => {
       timer?.cancel()
       timer = setPatientTimer(this.#clock, ms, () => {
         this.#isSpent = true
-        settle(`${this.#isResolving ? 'its host name was not resolved' : 'no answer'} within ${ms} ms`)
+        if (this.#isResolving)
+          settle({ kind: 'unknown-host', reason: `its host name was not resolved within ${ms} ms` })
+        else settle({ kind: 'timeout', reason: `no answer within ${ms} ms` })
       })
     }
     wait(timeoutMs)
@@ -93,9 +98,9 @@ export class PeerQuestions {
     }
   }
 
-  #fail(reason: string): void {
+  #fail(problem: Problem): void {
     this.#isSpent = true
-    for (const question of this.#open.values()) question.settle(reason)
+    for (const question of this.#open.values()) question.settle(problem)
   }
 }
 

@@ -2,6 +2,7 @@
 import type { PeerProblem } from '../../cluster/links/client.ts'
 import { MandateError } from '../../errors.ts'
 import type { CandidacyRequest, Exclusivity } from '../../contract/backend.ts'
+import { isOutage, type Problem } from '../../errors/kinds.ts'
 
 export function otherExclusivity(
   { election, exclusivity }: CandidacyRequest,
@@ -23,9 +24,9 @@ export function silentSession(): MandateError<'CLOSED'> {
   return new MandateError('CLOSED', 'the session was silent for its lease, and ended', { what: 'session' })
 }
 
-/** False if the reason shows that the peer runs: it has other credentials, or has answered with a refusal. */
-export function mayBeDown({ reason }: { readonly reason: string }): boolean {
-  return !/ certificate |caFile |side uses TLS|the two sides have|peer '|protocol \d/.test(reason)
+/** False if the problem shows that the peer runs: it has other credentials, or has answered with a refusal. */
+export function mayBeDown({ kind }: Problem): boolean {
+  return isOutage(kind)
 }
 
 export function unreachableMessage(tried: readonly PeerProblem[]): string {
@@ -34,7 +35,7 @@ export function unreachableMessage(tried: readonly PeerProblem[]): string {
     .map(({ target, reason }) => `${target} (${reason})`)
     .toSorted()
     .join(', ')
-  return tried.every((problem) => problem.code === 'BACKEND_UNAVAILABLE' && mayBeDown(problem))
+  return tried.every(mayBeDown)
     ? `No peer answers: ${reasons}. Start the peers, or check their addresses.`
     : `No peer serves this process: ${reasons}.`
 }

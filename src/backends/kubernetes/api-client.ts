@@ -171,7 +171,7 @@ export class ApiClient {
         { reason: problem },
         { kind: 'client-certificate' },
       )
-      throw new ApiFailure(0, problem, { cause })
+      throw new ApiFailure(0, `cannot log in: ${problem}`, { cause })
     }
     const pool = new ConnectionPool(this.#base, isSecure ? { ...tls, minVersion: 'TLSv1.2' } : undefined)
     this.#current = { key, pool }

@@ -12,6 +12,7 @@ import { Observers } from '../embedded/observers.ts'
 import type { Observation } from '../../runtime/session/observations.ts'
 import type { ObserverCore, ObserverEffect, ObserverOptions } from './engine.ts'
 import { RequestBatcher } from './request-batcher.ts'
+import type { FailureKind, Problem } from '../../errors/kinds.ts'
 
 export class LoglessObserver<Request, Reply> implements ClusterObserver {
   readonly #options: ObserverOptions
@@ -26,7 +27,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
    */
   #wasUp = false
   /** The reason why no peer can be reached, after all were tried. */
-  #problem: string | null = null
+  #problem: Problem | null = null
   /** The elections whose state is unknown. `split`: a majority answers, but does not agree. */
   readonly #unknown = new Map<string, 'split' | 'silent'>()
   /** When the present peer was connected, in `clock.monotonicMs()`. */
@@ -50,7 +51,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
     })
     this.#link = connect({
       up: () => this.#up(),
-      down: (reason) => this.#down(reason),
+      down: (reason, kind) => this.#down(reason, kind),
       gone: (error) => this.#down(error.message),
       message: (message) => {
         if (message.type !== 'answer' || message.session !== key) return
@@ -86,9 +87,9 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   }
 
   /** Once the link has worked, the engine notices silence itself. */
-  #down(reason: string): void {
+  #down(reason: string, kind: FailureKind = 'unavailable'): void {
     if (this.#wasUp) return
-    this.#problem = reason
+    this.#problem = { kind, reason }
     for (const election of this.#observers.elections) this.#begin(election)
   }
 
@@ -96,8 +97,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
     if (this.#wasUp) {
       this.#execute(this.#core.begin(election, this.#now))
       if (this.#timer === undefined) this.#beat()
-    } else if (this.#problem !== null)
-      this.#observers.tell(election, { is: 'unknown', reason: this.#problem })
+    } else if (this.#problem !== null) this.#observers.tell(election, { is: 'unknown', ...this.#problem })
   }
 
   #beat(): void {

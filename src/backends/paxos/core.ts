@@ -8,7 +8,6 @@ import {
 } from '../../cluster/logless/core.ts'
 import type { Leaderships } from '../../cluster/wire/founding.ts'
 import type { ElectionStatus } from '../../cluster/wire/messages.ts'
-import { CRASHED } from '../../cluster/wire/peer-problem.ts'
 import { longestClientLeaseMs } from '../../lease/timing-rules.ts'
 import type { Timing } from '../../lease/timing.ts'
 import {
@@ -20,6 +19,7 @@ import {
 import { expiresAt, isUnsure, queueOf, type Entry } from '../../protocols/paxos/acceptor/state.ts'
 import { electionInstance, electionOf } from '../../protocols/paxos/proposer/state.ts'
 import type { AcceptorRecord, Instance, PaxosReply, PaxosRequest } from '../../protocols/paxos/types.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorRecord> {
   readonly #acceptor: Acceptor
@@ -58,10 +58,11 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
     return stopAcceptor(this.#acceptor, now)
   }
 
-  problem(now: number): string | undefined {
+  problem(now: number): Problem | undefined {
     if (!isUnsure(this.#acceptor, now)) return undefined
     const seconds = Math.ceil(this.#acceptor.recovered.longestLeaseMs / 1000)
-    return `${CRASHED}, and votes again ${seconds} s after its start: the longest lease that was in use. A restart begins that time anew`
+    const reason = `it was not stopped cleanly, and votes again ${seconds} s after its start: the longest lease that was in use. A restart begins that time anew`
+    return { kind: 'unclean-restart', reason }
   }
 
   leaderships(): Leaderships {

@@ -169,7 +169,11 @@ it('reports a missing quorum once, and then still refuses to replace a stranger'
   const access: MembersAccess = {
     clock: withBothNames(clock),
     pauseMs: 100,
-    status: () => Promise.resolve({ answers, silent: [{ peer: 'a', address: 'a:1', reason: 'refused' }] }),
+    status: () =>
+      Promise.resolve({
+        answers,
+        silent: [{ peer: 'a', address: 'a:1', kind: 'unreachable' as const, reason: 'refused' }],
+      }),
     ask: () => Promise.resolve(null),
     report: ({ error }) => reports.push(String(error)),
   }
@@ -190,7 +194,11 @@ it('reports a member for which a removal waits', async () => {
   const access: MembersAccess = {
     clock: withBothNames(clock),
     pauseMs: 100,
-    status: () => Promise.resolve({ answers, silent: [{ peer: 'c', address: 'c:1', reason: 'refused' }] }),
+    status: () =>
+      Promise.resolve({
+        answers,
+        silent: [{ peer: 'c', address: 'c:1', kind: 'unreachable' as const, reason: 'refused' }],
+      }),
     ask: () => (clock.trueMs() < 10_000 ? Promise.reject(new Error('no answer')) : Promise.resolve(null)),
     report: ({ error }) => reports.push(String(error)),
   }

@@ -4,13 +4,14 @@ import { peerTransport } from '../../cluster/links/transport.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import type { PeerIdentity, PeerTap, TuningMode } from '../../cluster/peer/peer-options.ts'
 import { raftWire } from '../../cluster/wire/wire.ts'
-import { messageOf } from '../../errors.ts'
+import { kindOf } from '../../errors.ts'
 import type { Timing } from '../../lease/timing.ts'
 import type { Connector } from '../../seams/connector.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
 import { DiscoveringDriver } from './discovering-driver.ts'
 import { RaftDriver, type RaftEdges } from './driver.ts'
 import { startReplica, type ReplicaProcess, type ReplicaProcessOptions } from './replica-process.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface DiscoverySettings {
   readonly cluster: string
@@ -35,7 +36,7 @@ export interface DiscoveryEdges {
 }
 
 /** Links refuse each other like this while a vote moves to another replica. The search finds real duplicates. */
-const MOVED_VOTE = /answers there, not|with another folder/
+const MOVED_VOTE = new Set<FailureKind | undefined>(['wrong-address', 'duplicate-peer'])
 
 export function discoveringDriver(
   settings: DiscoverySettings,
@@ -51,7 +52,7 @@ export function discoveringDriver(
     random,
     // After each founding, voters that are gone are expected. Whoever waits for a quorum is told why there is none.
     report: (failure) => {
-      if (failure.during !== 'connecting to the cluster') env.report(failure)
+      if (failure.activity !== 'connect') env.report(failure)
     },
   }
   /** `name`: only replicas that accepted the same plan work together. */
@@ -60,7 +61,7 @@ export function discoveringDriver(
     const options = { self, cluster: name, peers, heartbeatMs: timing.heartbeatMs, clock, random }
     const { listener, asked } = own
     const report: BackendEnv['report'] = (failure) => {
-      if (!MOVED_VOTE.test(messageOf(failure.error))) env.report(failure)
+      if (!MOVED_VOTE.has(kindOf(failure.error))) env.report(failure)
     }
     return (identity: PeerIdentity) =>
       peerTransport(raftWire, {

@@ -7,6 +7,7 @@ import type { ObserveEvents } from '../../contract/backend.ts'
 import type { ClusterObserver } from '../embedded/embedded-driver.ts'
 import { Observers } from '../embedded/observers.ts'
 import type { Observation } from '../../runtime/session/observations.ts'
+import type { FailureKind, Problem } from '../../errors/kinds.ts'
 
 interface Observed {
   readonly election: string
@@ -34,7 +35,7 @@ export class RaftObserver implements ClusterObserver {
   #lastId = 0
   #isUp = false
   /** Why the state is unknown. Null: it is known, or no gateway was reached or missed yet. */
-  #problem: string | null = null
+  #problem: Problem | null = null
   #timer: Timer | undefined
   #isAnswerAwaited = false
   /** The peers without data that were tried since the last state. */
@@ -45,7 +46,7 @@ export class RaftObserver implements ClusterObserver {
     this.#options = options
     this.#link = options.connect({
       up: () => this.#up(),
-      down: (reason) => this.#down(reason),
+      down: (reason, kind) => this.#down(reason, kind),
       gone: (error) => this.#down(error.message),
       message: (message) => this.#received(message),
     })
@@ -87,10 +88,10 @@ export class RaftObserver implements ClusterObserver {
   }
 
   /** The gateway is lost, or no peer could be reached. */
-  #down(reason: string): void {
+  #down(reason: string, kind: FailureKind = 'unavailable'): void {
     this.#isUp = false
     if (this.#problem !== null || this.#isSkipping) return
-    this.#problem = reason
+    this.#problem = { kind, reason }
     for (const observed of this.#observed.values()) this.#tellProblem(observed)
   }
 
@@ -108,7 +109,7 @@ export class RaftObserver implements ClusterObserver {
   }
 
   #tellProblem(observed: Observed): void {
-    if (this.#problem !== null) this.#tell(observed, { is: 'unknown', reason: this.#problem })
+    if (this.#problem !== null) this.#tell(observed, { is: 'unknown', ...this.#problem })
   }
 
   /** Reports once that the state is unknown, whichever gateway reports it. */

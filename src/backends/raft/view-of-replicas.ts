@@ -22,11 +22,12 @@ export function viewOfReplicas(view: ClusterView, replicas: ReadonlyMap<string, 
       }),
     }
   })
-  const silent = view.silent.map(({ peer, address, reason }) => {
+  const silent = view.silent.map(({ peer, address, kind, reason }) => {
     const isKnown = replicas.has(peer)
     return {
       peer: nameOf(peer),
       address,
+      kind,
       reason: isKnown ? reason : `${reason}; another replica may have taken over its vote`,
     }
   })
@@ -42,7 +43,12 @@ export function viewOfReplicas(view: ClusterView, replicas: ReadonlyMap<string, 
 /** Removes the answer of a replaced voter, and lists its successor at `address` as silent. */
 export function withoutFormerVoter(view: ClusterView, voter: string, address: string): ClusterView {
   const isOther = ({ peer }: { readonly peer: string }): boolean => peer !== voter
-  const successor = { peer: voter, address, reason: 'it has taken over the vote of this replica' }
+  const successor = {
+    peer: voter,
+    address,
+    kind: 'unavailable',
+    reason: 'it has taken over the vote of this replica',
+  } as const
   return {
     ...view,
     answers: view.answers.filter(isOther),

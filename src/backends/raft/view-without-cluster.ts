@@ -2,8 +2,7 @@
 import { replicasIn, type Answer, type View } from '../../cluster/wire/discovery-messages.ts'
 import { version } from '../../version.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
-
-export const IN_OTHER_CLUSTER = 'runs there in another cluster'
+import type { Problem } from '../../errors/kinds.ts'
 
 /** `cluster`: the name that this process looks for. `own`: why this process waits, if it is a replica. */
 export function viewWithoutCluster(view: View, cluster: string, own?: string | null): ClusterView {
@@ -13,8 +12,8 @@ export function viewWithoutCluster(view: View, cluster: string, own?: string | n
   })
   const nothing = { commitIndex: 0, appliedIndex: 0, logBytes: 0, logBytesMax: Number.MAX_SAFE_INTEGER }
   const silent = [...view].flatMap(([address, answer]) => {
-    const reason = problemOf(answer, cluster)
-    return reason === undefined ? [] : { peer: address, address, reason }
+    const problem = problemOf(answer, cluster)
+    return problem === undefined ? [] : { peer: address, address, ...problem }
   })
   return {
     answers: replicas.map(({ replica: { id } }) => {
@@ -27,10 +26,12 @@ export function viewWithoutCluster(view: View, cluster: string, own?: string | n
 }
 
 /** A replica of another cluster may have a quorum, so it is not shown as one without. */
-function problemOf(answer: Answer, cluster: string): string | undefined {
-  if (answer.is !== 'replica') return answer.is === 'silent' ? answer.reason : 'no process listens there'
+function problemOf(answer: Answer, cluster: string): Problem | undefined {
+  if (answer.is === 'refused') return { kind: 'unreachable', reason: 'no process listens there' }
+  if (answer.is === 'silent') return { kind: answer.kind ?? 'unreachable', reason: answer.reason }
   const { id, cluster: theirs } = answer.replica
-  return theirs === cluster ? undefined : `${id} ${IN_OTHER_CLUSTER}: to use that one, set cluster=${theirs}`
+  const reason = `${id} runs there in another cluster: to use that one, set cluster=${theirs}`
+  return theirs === cluster ? undefined : { kind: 'other-cluster-name', reason }
 }
 
 /** Most replicas see the same, and give the same reason. */

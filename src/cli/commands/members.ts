@@ -13,7 +13,7 @@ import type { CommandContext } from '../config/command.ts'
 import { invalidConfiguration, resolveConfig, wantsJson } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode, UsageError } from '../terminal/exit-codes.ts'
-import { OTHER_LIST, statusOf } from '../diagnosis/peer-lists.ts'
+import { statusOf } from '../diagnosis/peer-lists.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { backendType, openReader } from '../diagnosis/read-only-backend.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
@@ -159,7 +159,9 @@ export function outcomeOf(
 /** What to do when a change takes too long. */
 function nextStep(view: ClusterView): string {
   const problem = missingQuorum(view, true)
-  if (problem?.includes(OTHER_LIST)) return `${problem}. Repeat the command with the list that the peers have`
+  const hasOtherList = view.silent.some(({ kind }) => kind === 'other-peer-list')
+  if (problem !== undefined && hasOtherList)
+    return `${problem}. Repeat the command with the list that the peers have`
   if (problem !== undefined) {
     const allRun = view.noCluster === undefined && !view.silent.some(mayBeDown)
     return `${problem}. ${allRun ? 'Repeat the command when there is a quorum' : 'Start the other peers, and repeat the command'}`

@@ -3,7 +3,6 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { clusterIdOf, type ClusterId } from '../../backends/embedded/cluster-id.ts'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { orderReplica } from '../../cluster/discovery/ask-replica.ts'
-import { BLANK_REASON } from '../../cluster/wire/refusals.ts'
 import { credentialsOf } from '../../cluster/tcp/credentials.ts'
 import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../../errors.ts'
@@ -23,6 +22,7 @@ import { engineOf, statusOf } from '../diagnosis/peer-lists.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { readerOf } from '../diagnosis/read-only-backend.ts'
 import { printJson, tell } from '../terminal/streams.ts'
+import { isBlank } from '../../cluster/wire/peer-problem.ts'
 
 /** Until the voters have left their cluster, and the leases that they knew are over. */
 const LIMIT_MS = 15_000
@@ -118,7 +118,7 @@ async function recoverWith(
 /** A peer that was given up may run already, and its new folder must stay. */
 function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemove: boolean): void {
   const absent = silent
-    .filter(({ peer, reason }) => lost.includes(peer) && !BLANK_REASON.test(reason))
+    .filter(({ peer, kind }) => lost.includes(peer) && !isBlank(kind))
     .map(({ peer }) => peer)
   if (absent.length === 0) return
   const remove = canRemove ? `, or run: mandate members remove ${absent.join(' ')}` : ''

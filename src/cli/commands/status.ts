@@ -15,7 +15,6 @@ import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import { TEST_ELECTION } from './doctor/test-election.ts'
 import { checkElectionName, holdsPassword } from '../config/election-name.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
-import { troubleOf } from '../diagnosis/explain.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
 import { statusOf } from '../diagnosis/peer-lists.ts'
@@ -32,6 +31,8 @@ import {
 import { hideSecrets } from '../../input/secrets.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
+import { isOutage } from '../../errors/kinds.ts'
+import { kindOf } from '../../errors.ts'
 
 /** Between two looks of `--wait`. */
 const pauseMs = 250
@@ -115,7 +116,7 @@ async function lookAt(
   if (!hasStatus(backend)) {
     const report = await plainReport(context, backend, name)
     const { reachable, problem } = report.backend
-    return { report, missing: reachable ? [] : [`the backend ${troubleOf(problem)} (${problem})`] }
+    return { report, missing: reachable ? [] : [`the backend ${troubleOf(report.backend)} (${problem})`] }
   }
   const view = await statusOf(backend, { election: name })
   const report = reportOf(backend, view, name, Date.now())
@@ -161,7 +162,14 @@ async function plainReport(
   const problem = asked.problem === undefined ? null : reasonOf(asked.problem)
   return {
     at: Date.now(),
-    backend: { type, guarantee, tokenSource, reachable: problem === null, problem },
+    backend: {
+      type,
+      guarantee,
+      tokenSource,
+      reachable: problem === null,
+      problem,
+      problemKind: kindOf(asked.problem),
+    },
     cluster: null,
     elections: asked.election === undefined ? [] : [asked.election],
   }
@@ -208,6 +216,10 @@ async function plainElection(backend: Backend<Guarantee>, name: string, servers:
   }
 }
 
+function troubleOf({ problemKind = 'unavailable' }: StatusReport['backend']): string {
+  return isOutage(problemKind) ? 'does not answer' : 'cannot be used'
+}
+
 /** The innermost cause. */
 function reasonOf(problem: unknown): string {
   let error = problem
@@ -220,7 +232,7 @@ function printReport({ cluster, elections, backend }: StatusReport): void {
   if (cluster === null)
     print(
       printable(
-        `backend: ${backend.type}, ${backend.reachable ? 'answers' : `${troubleOf(backend.problem)}: ${backend.problem}`}`,
+        `backend: ${backend.type}, ${backend.reachable ? 'answers' : `${troubleOf(backend)}: ${backend.problem}`}`,
       ),
     )
   else {

@@ -40,11 +40,6 @@ export function clientHint(backend: BackendDescription): string | undefined {
   return `this process is a client, which does not vote; ${howToBePeer(backend)}`
 }
 
-/** Whether a peer gives this reason because it has another list of peers. */
-export function isOtherCluster(reason: string): boolean {
-  return reason.includes('belongs to cluster') || reason.includes('another list of peers')
-}
-
 export const isVoterOfSeveral = (backend: EmbeddedDescription): boolean =>
   isPeer(backend) && backend.quorum !== false && (backend.expect ?? Object.keys(backend.peers).length) > 1
 

@@ -1,5 +1,5 @@
-import { isMandateError } from '../../errors.ts'
-import { fixOf } from './explain.ts'
+import { isMandateError, kindOf } from '../../errors.ts'
+import { fixOf } from './advice.ts'
 import { readable } from '../terminal/error-text.ts'
 
 /** The result of one check. */
@@ -20,7 +20,7 @@ export function failed(name: string, error: unknown, fix = fixOf(error)): Check 
   while (cause instanceof Error && isMandateError(cause.cause)) cause = cause.cause
   const found = readable(cause)
   // The error of a module of the user's own.
-  const foreign = /backend module|createBackend/.test(found) ? (cause as Error).cause : undefined
+  const foreign = kindOf(cause) === 'backend-module' ? (cause as Error).cause : undefined
   return {
     name,
     ok: false,

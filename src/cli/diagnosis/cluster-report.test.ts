@@ -50,7 +50,7 @@ test('a deposed leader that does not know it yet is not reported', () => {
 
 test('with a quorum the election is led, and its token is a decimal string', () => {
   const best = peerStatus('a', { role: 'leader', quorum: true, elections: [election] })
-  const silent = [{ peer: 'c', address: 'h:3', reason: 'ECONNREFUSED' }]
+  const silent = [{ peer: 'c', address: 'h:3', kind: 'unreachable' as const, reason: 'ECONNREFUSED' }]
   const report = reportOf(backend, { answers: [best, peerStatus('b', {})], silent }, undefined, 7)
   expect(report.elections[0]).toMatchObject({
     state: 'led',
@@ -128,7 +128,7 @@ test('an election without candidates is vacant', () => {
 })
 
 test('a missing quorum is one line: the peers that answer, and the reason for each of the others', () => {
-  const silent = [{ peer: 'b', address: 'h:2', reason: 'ECONNREFUSED' }]
+  const silent = [{ peer: 'b', address: 'h:2', kind: 'unreachable' as const, reason: 'ECONNREFUSED' }]
   const line = missingQuorum({ answers: [peerStatus('a', { role: 'candidate' })], silent }, true)
   expect(line).toBe(
     'no quorum yet: 1 of 2 peers answer, 2 must. Answered: a (candidate); no answer from b at h:2 (ECONNREFUSED)',
@@ -138,20 +138,25 @@ test('a missing quorum is one line: the peers that answer, and the reason for ea
 
 test('a peer that does not vote yet does not count for the quorum', () => {
   const members = { voters: ['a', 'b', 'c'], learners: [], wanted: {}, isCommitted: true }
-  const silent = ['b', 'c', 'd'].map((peer) => ({ peer, address: 'h:2', reason: 'ECONNREFUSED' }))
+  const silent = ['b', 'c', 'd'].map((peer) => ({
+    peer,
+    address: 'h:2',
+    kind: 'unreachable' as const,
+    reason: 'ECONNREFUSED',
+  }))
   const line = missingQuorum({ answers: [peerStatus('a', { members })], silent })
   expect(line).toContain('1 of 3 voters answer, 2 must')
 })
 
 test('a peer that answers at two addresses counts once', () => {
-  const silent = [{ peer: 'c', address: 'h:2', reason: 'ECONNREFUSED' }]
+  const silent = [{ peer: 'c', address: 'h:2', kind: 'unreachable' as const, reason: 'ECONNREFUSED' }]
   const answers = [peerStatus('a', {}), peerStatus('a', {})]
   expect(missingQuorum({ answers, silent })).toContain('1 of 3 peers answer, 2 must')
 })
 
 test('a quorum of peers that are not connected yet is not reported as missing, and only Raft has roles', () => {
   const answers = [peerStatus('b', {}), peerStatus('c', {})]
-  const silent = [{ peer: 'a', address: 'h:1', reason: 'ECONNREFUSED' }]
+  const silent = [{ peer: 'a', address: 'h:1', kind: 'unreachable' as const, reason: 'ECONNREFUSED' }]
   expect(missingQuorum({ answers, silent })).toBe(
     'no quorum yet: 2 of 3 peers answer, but not yet each other. Answered: b, c; no answer from a at h:1 (ECONNREFUSED)',
   )
@@ -198,7 +203,7 @@ test('a peer is missing if it is silent, has no quorum, or has no connection to 
   expect(reportOf(backend, complete, undefined, 7).cluster?.missing).toEqual([])
   const view = {
     answers: [{ ...connected, peers: [link('b', true), link('c', false)] }, peerStatus('b', {})],
-    silent: [{ peer: 'c', address: 'h:3', reason: 'refused' }],
+    silent: [{ peer: 'c', address: 'h:3', kind: 'unreachable' as const, reason: 'refused' }],
   }
   expect(reportOf(backend, view, undefined, 7).cluster?.missing).toEqual([
     'c does not answer (refused)',

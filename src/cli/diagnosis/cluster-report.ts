@@ -6,6 +6,7 @@ import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import { ownProblem } from '../../cluster/wire/peer-problem.ts'
 import { electionReports, electionsOf, type ElectionReport } from './election-reports.ts'
 import { unreachedWithoutData, wrongAddress } from '../../backends/embedded/connection-problems.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface PeerReport {
   readonly id: string
@@ -35,6 +36,7 @@ export interface StatusReport {
     readonly reachable: boolean
     /** Why it cannot be reached. In a cluster, each peer has its own problem instead. */
     readonly problem: string | null
+    readonly problemKind?: FailureKind | undefined
   }
   readonly cluster: null | {
     readonly id: string

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { TABLE_DROPPED } from '../../backends/database/sql-failure.ts'
 import { MandateError } from '../../errors.ts'
-import { explain, troubleOf } from './explain.ts'
+import { explain } from './explain.ts'
+import { advice } from './advice.ts'
 
 const unavailable = (message: string, cause?: unknown): MandateError =>
   new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
@@ -51,7 +51,9 @@ test('statements for a database can be copied', () => {
 })
 
 test('rights are not the fix for a dropped table', () => {
-  expect(explain(new MandateError('FORBIDDEN', TABLE_DROPPED, { reason: '' }))).not.toContain('fix:')
+  expect(
+    explain(new MandateError('FORBIDDEN', 'gone', { reason: '' }, { kind: 'tables-lost' })),
+  ).not.toContain('fix:')
 })
 
 test('a failure of the machine is not called a defect', () => {
@@ -65,34 +67,11 @@ test('passwords within addresses are not repeated', () => {
   expect(explain(unavailable('no answer from postgres://app:hunter2@db/x'))).toContain('app:***@db/x')
 })
 
-test('a peer with another secret is not said to be down', () => {
-  const cause = new Error('no peer answers (a: the two sides have no secret or certificate in common)')
-  expect(explain(unavailable('x', cause))).toMatch(/fix: .* the same secret or certificates$/)
+test('the fix follows the kind of the cause', () => {
+  const cause = new MandateError('BACKEND_UNAVAILABLE', 'x', {}, { kind: 'read-only' })
+  expect(explain(unavailable('the leader is unknown', cause))).toContain(advice['read-only'])
 })
 
-test.each([
-  ['the folder /a cannot be used: its disk is full (ENOSPC)', 'free some space'],
-  ['the folder /a cannot be used: EIO', 'check the folder'],
-  ['this server only reads, as a replica does: read_only is set', 'give the address of the primary, and a'],
-  ['the key has no lease, so it belongs to no candidate', 'keep other data out'],
-  ['PostgreSQL refuses it: sorry, too many clients already', 'the server can be reached'],
-  ['PostgreSQL does not answer: ECONNREFUSED', 'check that what --backend names runs'],
-])('the fix fits the cause: %s', (message, fix) => {
-  for (const error of [unavailable(message), unavailable('the leader is unknown', unavailable(message))])
-    expect(explain(error)).toContain(`fix: ${fix}`)
-  expect(troubleOf(message)).toBe(message.includes('ECONNREFUSED') ? 'does not answer' : 'cannot be used')
-})
-
-test.each([
-  ['namespace jobs because it is being terminated', 'more rights do not help'],
-  ['exceeded quota: small', 'more rights do not help'],
-  ['admission webhook "names" denied the request', 'more rights do not help'],
-  ['User "app" cannot get resource "leases"', 'give these credentials the rights'],
-])('the fix fits the refusal: %s', (reason, fix) => {
-  expect(explain(new MandateError('FORBIDDEN', reason, { reason }))).toContain(`fix: ${fix}`)
-})
-
-test('the failure of a module is not blamed on --backend', () => {
-  const error = unavailable("createBackend of './mongo.mjs' has failed", new Error('Authentication failed.'))
-  expect(explain(error)).toContain('fix: check this module, and the address and credentials that it uses')
+test('the words of a message do not change the fix', () => {
+  expect(explain(unavailable("the leader of 'ENOSPC' is unknown"))).toContain(advice.unavailable)
 })

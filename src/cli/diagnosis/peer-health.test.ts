@@ -1,6 +1,5 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
-import { CRASHED } from '../../cluster/wire/peer-problem.ts'
 import { prometheusText } from '../../observability/prometheus-text.ts'
 import { PeerHealth } from './peer-health.ts'
 
@@ -33,7 +32,7 @@ it('a spare replica shows the quorum of its cluster, so that it raises no alert'
 })
 
 it.each([
-  [`${CRASHED}, and waits`, false],
+  ['it was not stopped cleanly, and waits', false],
   ['it cannot write its memos', true],
 ])('a peer that says "%s" is ready: %s', (problem, isReady) => {
   health = new PeerHealth('a')
@@ -52,7 +51,7 @@ it('a new replica is not ready while a vote is left, for a minute at most', () =
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
   health = new PeerHealth('c', 3)
-  const silent = [{ peer: 'c', address: 'c:1', reason: 'refused' }]
+  const silent = [{ peer: 'c', address: 'c:1', kind: 'unreachable' as const, reason: 'refused' }]
   health.update({ answers: [answer('a', true, 1), answer('b', true, 1)], silent })
   expect(health.notReady()).toContain('no replica has taken over its vote')
   vi.advanceTimersByTime(60_000)

@@ -4,7 +4,7 @@ import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
-import { CRASHED, ownProblem } from '../../cluster/wire/peer-problem.ts'
+import { ownProblem, problemKindOf } from '../../cluster/wire/peer-problem.ts'
 import type { ChannelMessages } from '../../observability/channels.ts'
 import { Counter, gauge, Histogram } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
@@ -75,7 +75,7 @@ export class PeerHealth {
     if (view === undefined) return 'it has just started'
     const own = this.#own
     const problem = ownProblem(own)
-    if (problem?.startsWith(CRASHED) === true) return problem
+    if (own && problem && problemKindOf(own, own.peer) === 'unclean-restart') return problem
     if (own?.quorum === true) return undefined
     if (this.#expect > 0) {
       if (view.isUnnamed === true) return '`discover` does not name it yet, so it can take over no vote'

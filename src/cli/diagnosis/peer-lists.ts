@@ -8,11 +8,13 @@ import type { EngineName } from '../../cluster/wire/refusals.ts'
 import { tcpClient } from '../../cluster/tcp/tcp-transport.ts'
 import { raftWire } from '../../cluster/wire/wire.ts'
 import { systemClock } from '../../system/clock.ts'
-import { isOtherCluster } from '../config/pitfalls.ts'
 
 type Peers = Readonly<Record<string, string>>
 
-export const OTHER_LIST = 'it has another list of peers'
+/** `difference` says how the list of a peer differs from ours, if that peer told us its list. */
+export interface ComparedView extends ClusterView {
+  readonly silent: readonly (ClusterView['silent'][number] & { readonly difference?: string })[]
+}
 
 /** A peer without a quorum looks for one before it answers. */
 const answerLimitMs = 3000
@@ -23,14 +25,17 @@ const noElection = '-'
 export async function statusOf(
   backend: EmbeddedBackend<Guarantee>,
   request: StatusRequest,
-): Promise<ClusterView> {
+): Promise<ComparedView> {
   const view = await backend.status(request)
+  // Replicas that still look for each other have no list to compare.
+  if (view.noCluster !== undefined) return view
   const told = view.silent.map(async (peer) => {
-    if (!isOtherCluster(peer.reason)) return peer
+    if (peer.kind !== 'other-peer-list' && peer.kind !== 'other-cluster-name') return peer
     const theirs = await listOf(backend, peer.address).catch(() => undefined)
-    return theirs === undefined
-      ? peer
-      : { ...peer, reason: differenceOf(theirs, backend.peers) ?? peer.reason }
+    const difference = theirs && differenceOf(theirs, backend.peers)
+    if (difference === undefined) return peer
+    const reason = `it has another list of peers: ${difference}; give all processes the same`
+    return { ...peer, kind: 'other-peer-list', reason, difference } as const
   })
   return { ...view, silent: await Promise.all(told) }
 }
@@ -76,5 +81,5 @@ export function differenceOf(theirs: Peers, ours: Peers): string | undefined {
     return [here === undefined ? `${id} is missing here` : `${id} is ${there} there and ${here} here`]
   })
   if (differences.length === 0) return undefined
-  return `${OTHER_LIST}: ${differences.join(', ')}; give all processes the same`
+  return differences.join(', ')
 }

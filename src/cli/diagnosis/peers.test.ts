@@ -2,9 +2,14 @@ import { expect, it } from 'vitest'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { differenceOf } from './peer-lists.ts'
 import { peersCheck } from './peers.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
+import { advice } from './advice.ts'
 
 /** `lost`: the peers to which each one that answers has no connection. */
-function view(lost: Readonly<Record<string, string>>, silent: Readonly<Record<string, string>>): ClusterView {
+function view(
+  lost: Readonly<Record<string, string>>,
+  silent: Readonly<Record<string, FailureKind>>,
+): ClusterView {
   const ids = [...Object.keys(lost), ...Object.keys(silent)]
   const answers = Object.entries(lost).map(([peer, without]) => ({
     peer,
@@ -13,34 +18,40 @@ function view(lost: Readonly<Record<string, string>>, silent: Readonly<Record<st
   }))
   return {
     answers: answers as unknown as ClusterView['answers'],
-    silent: Object.entries(silent).map(([peer, reason]) => ({ peer, address: `${peer}:7401`, reason })),
+    silent: Object.entries(silent).map(([peer, kind]) => ({
+      peer,
+      address: `${peer}:7401`,
+      kind,
+      reason: `${kind} at ${peer}:7401`,
+    })),
   }
 }
 
 it('each missing peer is named once', () => {
-  const refused = { b: 'connection refused at b:7401', c: 'connection refused at c:7401' }
-  expect(peersCheck(view({ a: 'bc' }, refused)).found).toBe('b, c do not answer (connection refused)')
+  const refused = { b: 'unreachable', c: 'unreachable' } as const
+  expect(peersCheck(view({ a: 'bc' }, refused)).found).toBe('b, c do not answer (unreachable)')
   expect(peersCheck(view({ a: 'b', b: 'a', c: '' }, {})).found).toBe('a has no connection to b')
   expect(peersCheck(view({ a: '', b: '', c: '' }, {})).ok).toBe(true)
 })
 
 it('for another list of peers, the fix is the list', () => {
-  const reason = differenceOf({ a: 'a:7401', b: 'b:7401' }, { a: 'a:7401', b: 'b:7402' }) ?? ''
-  const { found, fix } = peersCheck(view({}, { a: reason, b: 'connection refused at b:7402' }))
+  const difference = differenceOf({ a: 'a:7401', b: 'b:7401' }, { a: 'a:7401', b: 'b:7402' }) ?? ''
+  const { silent } = view({}, { a: 'other-peer-list', b: 'unreachable' })
+  const { found, fix } = peersCheck({ answers: [], silent: silent.map((peer) => ({ ...peer, difference })) })
   expect(found).toBe('another list of peers on a: b is b:7401 there and b:7402 here')
   expect(fix).toMatch(/^give all processes the same list/)
 })
 
-it.each([
-  ['the certificate there has expired; renew it', /^renew the certificates/],
-  ["the credentials of 'z' are not those of peer 'a'; use a certificate", /give these peers their own/],
-  ['they have no secret in common', /^give this command the credentials/],
-  ["peer 'a' has no data yet, and waits", /A lost disk/],
-  ['the other belongs to cluster x, and needs the same `cluster`', /the same `cluster`/],
-  ["peer 'a' was removed from the cluster: stop it", /^stop the removed peers/],
-  ['connection refused', /^start them/],
-])('for peers that say "%s", the fix is %s', (reason, fix) => {
-  expect(peersCheck(view({}, { a: reason })).fix).toMatch(fix)
+it.each(['invalid-certificate', 'peer-identity', 'blank-peer', 'removed-peer'] as const)(
+  'gives the advice for %s',
+  (kind) => {
+    expect(peersCheck(view({}, { a: kind })).fix).toBe(advice[kind])
+  },
+)
+
+it('the name of a host does not change the advice', () => {
+  const fixFor = (host: string) => peersCheck(view({}, { [host]: 'connect-timeout' })).fix
+  expect(fixFor('secret-rotator-1')).toBe(fixFor('billing-1'))
 })
 
 it('a peer that is shut out is named with the reason', () => {
@@ -58,12 +69,12 @@ it('names the problem that a peer has itself', () => {
 })
 
 it('names the one peer that refuses the credentials which the others accept', () => {
-  const { fix } = peersCheck(view({ a: 'c', b: 'c' }, { c: 'they have no secret in common' }))
+  const { fix } = peersCheck(view({ a: 'c', b: 'c' }, { c: 'peer-credentials' }))
   expect(fix).toMatch(/^compare the credentials of c /)
 })
 
 it('does not advise to start replicas that run in another cluster', () => {
-  const strangers = view({}, { a: 'a runs there in another cluster' })
+  const strangers = view({}, { a: 'other-cluster-name' })
   expect(peersCheck({ ...strangers, noCluster: 'give it cluster=x' })).toMatchObject({
     found: 'no cluster yet: give it cluster=x',
     fix: 'see docs/discovery.md',

@@ -1,23 +1,28 @@
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { waitIn } from '../../backends/embedded/missing-quorum.ts'
-import { IN_OTHER_CLUSTER } from '../../backends/raft/view-without-cluster.ts'
-import { BLANK_REASON } from '../../cluster/wire/refusals.ts'
-import { ownProblems } from '../../cluster/wire/peer-problem.ts'
-import { isOtherCluster } from '../config/pitfalls.ts'
+import { ownProblems, isBlank } from '../../cluster/wire/peer-problem.ts'
 import { bad, good } from './check.ts'
 import type { Check } from './check.ts'
+import { advice } from './advice.ts'
+import { isTlsFailure, type FailureKind } from '../../errors/kinds.ts'
+import type { ComparedView } from './peer-lists.ts'
 
 /** Names each missing peer once, although every other peer reports it too. */
-export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
-  const anyRuns = answers.length > 0 || silent.some(({ reason }) => reason.includes(IN_OTHER_CLUSTER))
+export function peersCheck({ answers, silent, noCluster }: ComparedView): Check {
+  const otherNames = silent.filter(({ kind }) => kind === 'other-cluster-name')
+  const anyRuns = answers.length > 0 || otherNames.length > 0
   if (noCluster !== undefined && anyRuns)
     return bad('peers', `no cluster yet: ${noCluster}`, 'see docs/discovery.md')
-  const strangers = silent.filter(({ reason }) => isOtherCluster(reason))
+  const strangers = silent.filter(({ kind }) => kind === 'other-peer-list')
   // With a wrong list, the other peers may be silent only because their addresses are wrong.
-  if (strangers.some(({ reason }) => reason.includes('the same `cluster`')))
-    return bad('peers', outages(strangers).join('; '), 'give all processes the same `cluster`')
+  if (otherNames.length > 0)
+    return bad(
+      'peers',
+      outages([...otherNames, ...strangers]).join('; '),
+      'give all processes the same `cluster`',
+    )
   if (strangers.length > 0) {
-    const [, difference = ''] = /(: .+);/.exec(strangers[0]?.reason ?? '') ?? []
+    const difference = strangers[0]?.difference === undefined ? '' : `: ${strangers[0].difference}`
     const orBase = difference === '' ? ' or token base' : ''
     const found = `another list of peers${orBase} on ${strangers.map(({ peer }) => peer).join(', ')}${difference}`
     const fix = `give all processes the same list of peers, letter by letter${orBase && ', and the same token base'}`
@@ -31,31 +36,34 @@ export function peersCheck({ answers, silent, noCluster }: ClusterView): Check {
   if (missing.length === 0 && own.length > 0)
     return bad('peers', own.join('; '), 'restart no other peer until `mandate status --wait` ends')
   if (missing.length === 0) return good('peers', `all ${answers.length} answer and have caught up`)
-  const allSay = (words: RegExp): boolean =>
-    silent.length > 0 && silent.every(({ reason }) => words.test(reason))
-  if (allSay(/certificate there (has expired|is not for)/))
-    return bad('peers', missing.join('; '), 'renew the certificates of the peers, or their authority')
-  if (allSay(/are not those of peer/))
-    return bad('peers', missing.join('; '), 'check the addresses, or give these peers their own credentials')
-  if (allSay(/secret|certificate/)) {
-    const odd = silent.map(({ peer }) => peer).join(' and ')
-    const fix =
-      answers.length === 0
-        ? 'give this command the credentials of the peers'
-        : `compare the credentials of ${odd} with those of this command, which the other peers accept`
-    return bad('peers', missing.join('; '), fix)
-  }
   if (silent.length === 0 && waitIn(answers) !== '')
-    return bad('peers', `no quorum yet${waitIn(answers)}`, 'wait, because a restart begins that time anew')
-  if (silent.some(({ reason }) => reason.includes('was removed from the cluster')))
-    return bad('peers', missing.join('; '), "stop the removed peers, and give this command today's list")
-  const allRun = allSay(BLANK_REASON)
-  const isStuck = silent.length > 0 && answers.length > 0 && late.length === answers.length
+    return bad('peers', `no quorum yet${waitIn(answers)}`, advice['blank-peer-awaits-lease'])
+  return bad('peers', missing.join('; '), fixOfMissing({ answers, silent }))
+}
+
+const CREDENTIAL_KINDS: readonly FailureKind[] = [
+  'credentials',
+  'permissions',
+  'peer-credentials',
+  'peer-identity',
+  'handshake-closed',
+]
+
+function fixOfMissing({ answers, silent }: ClusterView): string {
+  const all = (matches: (kind: FailureKind) => boolean): boolean =>
+    silent.length > 0 && silent.every(({ kind }) => matches(kind))
+  for (const shared of ['invalid-certificate', 'peer-identity'] as const)
+    if (all((kind) => kind === shared)) return advice[shared]
+  if (all((kind) => isTlsFailure(kind) || CREDENTIAL_KINDS.includes(kind))) {
+    if (answers.length === 0) return 'give this command the credentials of the peers'
+    const odd = silent.map(({ peer }) => peer).join(' and ')
+    return `compare the credentials of ${odd} with those of this command, which the other peers accept`
+  }
+  if (silent.some(({ kind }) => kind === 'removed-peer')) return advice['removed-peer']
+  if (all(isBlank)) return advice['blank-peer']
+  const isStuck = silent.length > 0 && answers.length > 0 && !answers.some(({ quorum }) => quorum)
   const lastResort = isStuck ? '; if peers of Raft never return, see `mandate recover`' : ''
-  const fix = allRun
-    ? 'check that all peers can reach each other, and see "A lost disk" in docs/raft.md'
-    : `start them and read what they print, or check the network between them${lastResort}`
-  return bad('peers', missing.join('; '), fix)
+  return `start them and read what they print, or check the network between them${lastResort}`
 }
 
 /** One sentence for all peers with the same reason. */

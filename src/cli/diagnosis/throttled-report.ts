@@ -1,6 +1,5 @@
 /** Reports background failures, which may come ten times a second while a peer is down. */
 import type { Backend, BackgroundFailure, Guarantee } from '../../contract/backend.ts'
-import { isQuorumFailure } from '../../backends/embedded/missing-quorum.ts'
 import { Repetitions } from '../../runtime/warn.ts'
 import { createElection, isMandateError } from '../../index.ts'
 import { readable } from '../terminal/error-text.ts'
@@ -40,7 +39,7 @@ export function reportSparingly(
     say('the backend answers again')
   }
   return (failure) => {
-    if (isQuorumFailure(failure)) return
+    if (failure.activity === 'await-quorum') return
     const { during, error } = failure
     const reason = readable(error)
     const isOutage = isMandateError(error, 'BACKEND_UNAVAILABLE')

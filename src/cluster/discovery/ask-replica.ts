@@ -32,7 +32,7 @@ export async function askReplicas(
 /** Sends the order of an operator. @throws FORBIDDEN if the credentials are not an operator's */
 export async function orderReplica(address: string, asking: Asking): Promise<void> {
   const answer = await askReplica(address, asking)
-  if (answer.is === 'silent' && answer.isForbidden === true)
+  if (answer.is === 'silent' && answer.kind === 'permissions')
     throw new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason })
 }
 
@@ -55,14 +55,18 @@ export function askReplica(address: string, { connector, clock, question, engine
           timer.cancel()
           timer = setPatientTimer(clock, ANSWER_MS, giveUp)
         },
-        failed: ({ kind, reason, error }) => {
-          if (kind === 'refused') finish({ is: 'refused' })
-          else finish({ is: 'silent', reason, ...(error?.code === 'FORBIDDEN' && { isForbidden: true }) })
+        failed: ({ ending, kind, reason }) => {
+          if (ending === 'refused') finish({ is: 'refused' })
+          else finish({ is: 'silent', reason, kind })
         },
         welcomed: (connection, { replica, peer, cluster }) => {
           connection.destroy()
           const reason = `peer '${peer}' of cluster '${cluster}' runs there with a fixed list of peers`
-          finish(replica === undefined ? { is: 'silent', reason } : { is: 'replica', replica })
+          finish(
+            replica === undefined
+              ? { is: 'silent', reason, kind: 'other-cluster' }
+              : { is: 'replica', replica },
+          )
         },
       },
     )

@@ -87,7 +87,7 @@ describe('PeerIdentities', () => {
     const identities = identitiesOf()
     identities.admit('b', shown('disk', 3, 'x'), 0, false)
     const beside = identities.admit('b', shown('disk', 4, 'y', 'x'), 100, true)
-    expect(beside).toEqual({ is: 'refused', message: expect.stringContaining('is a copy') })
+    expect(beside).toMatchObject({ is: 'refused', kind: 'duplicate-id' })
     expect(identities.admit('b', shown('disk', 3, 'x'), 100, true)).toEqual({ is: 'same' })
     // After a power failure the old connection was never closed. It must not keep the restarted peer out for long.
     expect(identities.admit('b', shown('disk', 4, 'y', 'x'), 2101, true)).toEqual({ is: 'new', first: false })
@@ -97,9 +97,9 @@ describe('PeerIdentities', () => {
     const written: PeerRecord[] = []
     const identities = new PeerIdentities([], (record) => written.push(record), 100)
     identities.admit('b', shown('disk', 3, 'x'), 0, false)
-    expect(identities.admit('b', shown('other', 1, 'y'), 100, true)).toEqual({
+    expect(identities.admit('b', shown('other', 1, 'y'), 100, true)).toMatchObject({
       is: 'refused',
-      message: expect.stringContaining('with another folder'),
+      kind: 'duplicate-peer',
     })
     expect(identities.admit('b', shown('other', 1, 'y'), 1e9, false)).toEqual({ is: 'new', first: false })
     expect(written.at(-1)).toMatchObject({ storageId: 'other' })

@@ -9,6 +9,7 @@
  */
 import type { ProcessIdentity, Start } from '../../seams/storage.ts'
 import type { PeerRecord } from '../wire/messages.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 /**
  * A process with a connection counts as running for this time after its last frame. A process may pause for so long at
@@ -33,7 +34,7 @@ export type Admission =
   | { readonly is: 'same' }
   /** Restarted, or seen for the first time. */
   | { readonly is: 'new'; readonly first: boolean }
-  | { readonly is: 'refused'; readonly message: string }
+  | { readonly is: 'refused'; readonly kind: FailureKind; readonly message: string }
 
 export class PeerIdentities {
   readonly #known = new Map<string, Known>()
@@ -76,7 +77,8 @@ export class PeerIdentities {
     const known = this.#known.get(peer)
     const isLive = this.isLive(peer, nowMs, connected)
     const message = known === undefined ? undefined : objection(peer, known, shown, isLive)
-    if (message !== undefined) return { is: 'refused', message }
+    const kind = known?.storageId === shown.storageId ? 'duplicate-id' : 'duplicate-peer'
+    if (message !== undefined) return { is: 'refused', kind, message }
     if (known !== undefined && known.run === shown.run) return { is: 'same' }
     const { storageId, incarnation, run } = shown
     this.#known.set(peer, { storageId, incarnation, run, heardAtMs: nowMs })

@@ -8,6 +8,7 @@ import { maxGatewayBytes, maxClientBytes } from '../tcp/frame.ts'
 import { clientHello, messageIn } from './handshake.ts'
 import type { Wire } from '../wire/wire.ts'
 import { cancelled } from '../../waiting/abort.ts'
+import { toError } from '../wire/error-reply.ts'
 
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024
 /** The kernel repeats a lost SYN after 1 s. */
@@ -74,9 +75,8 @@ function sendable(payload: Uint8Array): Uint8Array {
   )
 }
 
-function failureOf(address: string, { kind, reason, error }: DialFailure): MandateError {
-  // The details came over the wire: they fit the code if the other side is honest, and are only read by people.
-  if (error !== undefined) return new MandateError(error.code, reason, error.details ?? { reason })
-  if (kind === 'rejected') return new MandateError('PROTOCOL_ERROR', reason, { reason })
-  return new MandateError('BACKEND_UNAVAILABLE', reason, { tried: [{ target: address, reason }] })
+function failureOf(address: string, { ending, kind, reason, error }: DialFailure): MandateError {
+  if (error !== undefined) return toError(error)
+  if (ending === 'rejected') return new MandateError('PROTOCOL_ERROR', reason, { reason }, { kind })
+  return new MandateError('BACKEND_UNAVAILABLE', reason, { tried: [{ target: address, reason }] }, { kind })
 }

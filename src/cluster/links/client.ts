@@ -2,7 +2,7 @@
  * A client of a cluster. It keeps a connection to one of the peers, in a random order. It changes to the next one if
  * the connection breaks, or if the peer turns out to be cut off from the others.
  */
-import { isMandateError, MandateError, messageOf, type MandateErrorCode } from '../../errors.ts'
+import { isMandateError, MandateError, messageOf, type MandateErrorCode, kindOf } from '../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
@@ -10,6 +10,7 @@ import type { Role } from '../../seams/connector.ts'
 import type { ClientConnection, ConnectClient, ConnectRequest } from '../../seams/transport.ts'
 import type { GatewayLink, GatewayLinkEvents } from '../wire/gateway-link.ts'
 import { exponentialMs } from '../../waiting/back-off.ts'
+import { commonKind, type Problem } from '../../errors/kinds.ts'
 
 export interface ClientOptions<FromHolder, ToHolder> {
   /** id → address. A peer may move, so each attempt reads its address again. */
@@ -38,9 +39,8 @@ export interface PeerRound {
   position: number
 }
 
-export interface PeerProblem {
+export interface PeerProblem extends Problem {
   readonly target: string
-  readonly reason: string
   /** `BACKEND_UNAVAILABLE`: the peer did not answer, or cannot serve anybody at present. */
   readonly code: MandateErrorCode
 }
@@ -224,7 +224,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   #failed(target: string, error: unknown): void {
     const reason = messageOf(error)
     const code = isMandateError(error) ? error.code : 'BACKEND_UNAVAILABLE'
-    this.#problems.push({ target, reason, code })
+    this.#problems.push({ target, reason, code, kind: kindOf(error) ?? 'unreachable' })
     if (this.#problems.length < this.#round.order.length) {
       this.#dial()
       return
@@ -241,6 +241,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     this.#options.unreachable?.(problems)
     this.#events.down(
       `no peer answers (${problems.map(({ target: peer, reason: why }) => `${peer}: ${why}`).join('; ')})`,
+      commonKind(problems),
     )
     // The callback may have closed this client.
     if (this.#ended.signal.aborted) return

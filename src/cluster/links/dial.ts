@@ -1,12 +1,15 @@
 /** One attempt to reach a process: connect, send a hello, read the answer. It has exactly one outcome. */
 import type { Clock, Timer } from '../../seams/clock.ts'
-import type { Connection, Connector, Frame } from '../../seams/connector.ts'
+import type { Connection, ConnectionEvents, Connector, Frame } from '../../seams/connector.ts'
 import type { ErrorReply } from '../wire/messages.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { strangerProblem } from './identity.ts'
 import { readAnswer, type Welcome } from './handshake.ts'
 import { setPatientTimer } from './handshake-timeout.ts'
-import { BLANK_REASON } from '../wire/refusals.ts'
+import type { Problem } from '../../errors/kinds.ts'
+import { kindOfReply } from '../wire/error-reply.ts'
+import { isBlank } from '../wire/peer-problem.ts'
+import { idOfOlderBlankPeer } from '../wire/older-peers.ts'
 
 const CONNECT_MS = 1000
 const HANDSHAKE_MS = 2000
@@ -23,13 +26,12 @@ export interface DialRequest {
   readonly busyMs?: number | undefined
 }
 
-export interface DialFailure {
-  readonly reason: string
+export interface DialFailure extends Problem {
   /**
    * `refused`: the host answered that no process listens. `broken`: the connection was accepted, and closed without an
    * answer.
    */
-  readonly kind: 'refused' | 'broken' | 'rejected' | 'unreachable'
+  readonly ending: 'refused' | 'broken' | 'rejected' | 'unreachable'
   /** The answer of the other side, if it was `rejected`. */
   readonly error?: ErrorReply
 }
@@ -55,18 +57,21 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
   let cleanUp = (): void => timer?.cancel()
   let settled = false
 
-  function fail(reason: string, kind: DialFailure['kind'], error?: ErrorReply): void {
+  function fail({ kind, reason }: Problem, ending: DialFailure['ending'], error?: ErrorReply): void {
     if (settled) return
     settled = true
     cleanUp()
-    outcome.failed({ reason, kind, ...(error !== undefined && { error }) })
+    outcome.failed({ kind, reason, ending, ...(error !== undefined && { error }) })
   }
 
   function awaitProcess(ms: number): void {
     outcome.progressed?.()
     timer?.cancel()
     timer = setPatientTimer(clock, ms, () =>
-      fail(`${address} accepts connections but gives no answer in ${ms} ms`, 'unreachable'),
+      fail(
+        { kind: 'unreachable', reason: `${address} accepts connections but gives no answer in ${ms} ms` },
+        'unreachable',
+      ),
     )
   }
 
@@ -76,14 +81,14 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
       timer?.cancel()
       connection.destroy()
     }
-    const events = {
-      closed: (reason: string, garbage: boolean) =>
-        fail(`${reason} at ${address}`, garbage ? 'unreachable' : 'broken'),
+    const events: ConnectionEvents = {
+      closed: (reason, garbage, kind = 'unreachable') =>
+        fail({ kind, reason: `${reason} at ${address}` }, garbage ? 'unreachable' : 'broken'),
       frame: (frame: Frame) => {
         const answer = readAnswer(frame)
         if (answer.is === 'reject') {
-          const message = neverLetIn(connection, answer.error, address) ?? answer.error.message
-          return fail(message, 'rejected', { ...answer.error, message })
+          const refusal = problemOfRefusal(connection, answer.error, address)
+          return fail(refusal, 'rejected', { ...answer.error, kind: refusal.kind, message: refusal.reason })
         }
         const problem = strangerProblem(connection.identity, answer.welcome.peer, address)
         if (problem !== undefined) return fail(problem, 'rejected')
@@ -100,12 +105,16 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
     connecting: () => {
       outcome.connecting?.()
       timer = setPatientTimer(clock, connectMs, () =>
-        fail(`no answer from ${address} in ${connectMs} ms`, 'unreachable'),
+        fail(
+          { kind: 'connect-timeout', reason: `no answer from ${address} in ${connectMs} ms` },
+          'unreachable',
+        ),
       )
     },
     accepted: () => awaitProcess(Math.max(CONNECT_MS, busyMs)),
     connected: greet,
-    failed: (reason, kind) => fail(`${reason} at ${address}`, kind),
+    failed: (reason, ending, kind = 'unreachable') =>
+      fail({ kind, reason: `${reason} at ${address}` }, ending),
   })
   cleanUp = () => {
     timer?.cancel()
@@ -121,7 +130,9 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
 }
 
 /** A peer without data says that it waits for the others. With the credentials of another peer, it waits in vain. */
-function neverLetIn({ identity }: Connection, { message }: ErrorReply, address: string): string | undefined {
-  const [, id] = BLANK_REASON.exec(message) ?? []
-  return id === undefined ? undefined : strangerProblem(identity, id, address)
+function problemOfRefusal({ identity }: Connection, reply: ErrorReply, address: string): Problem {
+  const problem = { kind: kindOfReply(reply), reason: reply.message }
+  const id = reply.details?.['peer'] ?? idOfOlderBlankPeer(reply.message)
+  if (!isBlank(problem.kind) || typeof id !== 'string') return problem
+  return strangerProblem(identity, id, address) ?? problem
 }

@@ -1,17 +1,19 @@
 /** Decides what the other end of a connection may do, by its credentials. */
 import { roles, type Connection, type Role } from '../../seams/connector.ts'
 import type { ErrorReply } from '../wire/messages.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 /** Why the other end is not the peer `id`; undefined if it is, or if connections are not authenticated. */
 export function strangerProblem(
   identity: Connection['identity'],
   id: string,
   address: string,
-): string | undefined {
+): Problem | undefined {
   if (identity === undefined) return undefined
-  if (typeof identity === 'string') return identity
+  if (typeof identity === 'string') return { kind: 'credentials', reason: identity }
   if (identity.role === 'peer' && identity.isPeer(id, address)) return undefined
-  return `the credentials of '${identity.name}' are not those of peer '${id}'; use a certificate that names '${id}' or its host, and has no role as its OU`
+  const reason = `the credentials of '${identity.name}' are not those of peer '${id}'; use a certificate that names '${id}' or its host, and has no role as its OU`
+  return { kind: 'peer-identity', reason }
 }
 
 export function mayActAs(identity: Connection['identity'], role: Role): boolean {

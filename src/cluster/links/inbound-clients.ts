@@ -9,11 +9,12 @@ import type { Wire } from '../wire/wire.ts'
 import { messageIn } from './handshake.ts'
 import { forbidden, mayActAs } from './identity.ts'
 import type { LinkFailures } from './link-failures.ts'
+import { unavailableReply } from '../wire/error-reply.ts'
 
 export interface InboundClientsOptions<FromHolder, ToHolder> {
   readonly self: string
   readonly maxClients: number
-  readonly membership: Pick<Membership, 'isShutOut' | 'reason' | 'hasMovedPeers'> | undefined
+  readonly membership: Pick<Membership, 'isShutOut' | 'problem' | 'hasMovedPeers'> | undefined
   readonly wire: Pick<Wire<never, FromHolder, ToHolder>, 'fromHolders' | 'toHolders' | 'roleFor'>
   readonly failures: LinkFailures
   readonly welcome: () => Frame
@@ -36,7 +37,7 @@ export class InboundClients<FromHolder, ToHolder> {
   accept(connection: Connection, role: Role): ErrorReply | undefined {
     const { self, maxClients: max, membership, wire, failures, welcome, events } = this.#options
     if (!mayActAs(connection.identity, role)) return forbidden(role)
-    if (membership?.isShutOut === true) return { code: 'BACKEND_UNAVAILABLE', message: membership.reason }
+    if (membership?.isShutOut === true) return unavailableReply(self, membership.problem)
     if (this.#connections.size >= max) {
       const message = `peer '${self}' serves ${max} clients already; connect to another peer`
       return { code: 'LIMIT_EXCEEDED', message, details: { limit: 'clients', value: max + 1, max } }

@@ -18,6 +18,8 @@ import { strangerProblem } from './identity.ts'
 import type { LinkFailures } from './link-failures.ts'
 import { Receipts } from './receipts.ts'
 import { ShownStarts } from './starts.ts'
+import type { Problem } from '../../errors/kinds.ts'
+import { unavailableReply } from '../wire/error-reply.ts'
 
 /** Connections of one peer: two lanes, and those that it has replaced but not closed yet. */
 const MAX_INBOUND = 8
@@ -100,26 +102,32 @@ export class InboundPeers<ToPeer> {
   }
 
   /** Why the process that answered at `address` may not act as `peer`; undefined if it may. */
-  objection(peer: string, address: string, welcome: Welcome): string | undefined {
+  objection(peer: string, address: string, welcome: Welcome): Problem | undefined {
     const { cluster } = this.#options
     if (welcome.cluster !== cluster)
-      return `cluster id at ${address} is '${welcome.cluster}', ours is '${cluster}'`
-    if (welcome.peer !== peer) return `peer '${welcome.peer}' answers at ${address}, not '${peer}'`
+      return {
+        kind: 'other-cluster',
+        reason: `cluster id at ${address} is '${welcome.cluster}', ours is '${cluster}'`,
+      }
+    if (welcome.peer !== peer)
+      return { kind: 'wrong-address', reason: `peer '${welcome.peer}' answers at ${address}, not '${peer}'` }
     return this.#admit(peer, welcome, true)
   }
 
   /** Welcomes the peer, or returns why not. */
   accept(hello: PeerHello, connection: Connection): ErrorReply | undefined {
     const { from, lane } = hello
-    const { membership, peers } = this.#options
+    const { self, membership, peers } = this.#options
     // A member that is not in the list of a blank peer shows its address, which its certificate must name.
     const stranger = strangerProblem(
       connection.identity,
       from,
       peers[from] || hello.membership?.address || '',
     )
-    if (stranger !== undefined)
-      return { code: 'UNAUTHORIZED', message: stranger, details: { reason: stranger } }
+    if (stranger !== undefined) {
+      const { kind, reason } = stranger
+      return { code: 'UNAUTHORIZED', kind, message: reason, details: { reason } }
+    }
     this.#starts.asked(from, hello.seen)
     const isNews = membership?.isNews(from, hello) === true
     const wasBlank = membership?.founding === null
@@ -130,14 +138,15 @@ export class InboundPeers<ToPeer> {
       return undefined
     }
     if (hello.membership?.founding === null && membership?.isVoter === false) {
-      const waits = `peer '${this.#options.self}' does not vote yet`
-      return { code: 'BACKEND_UNAVAILABLE', message: membership.isShutOut ? membership.reason : waits }
+      const waits: Problem = { kind: 'peer-not-ready', reason: `peer '${self}' does not vote yet` }
+      return unavailableReply(self, membership.isShutOut ? membership.problem : waits)
     }
-    const message = this.#admit(from, hello, false)
+    const problem = this.#admit(from, hello, false)
     // A refusal shows no founding. So this peer answers with its own hello, and the other one sees it, too.
     if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)
-    if (wasBlank) return { code: 'BACKEND_UNAVAILABLE', message: membership.reason }
-    if (message !== undefined) return { code: 'DUPLICATE_ID', message, details: { id: from } }
+    if (wasBlank) return unavailableReply(self, membership.problem)
+    if (problem !== undefined)
+      return { code: 'DUPLICATE_ID', kind: problem.kind, message: problem.reason, details: { id: from } }
     // Earlier connections of the same process stay open, because messages on them still count.
     this.#keepNewest(from, MAX_INBOUND - 1)
     this.#receive(from, lane, connection)
@@ -180,12 +189,12 @@ export class InboundPeers<ToPeer> {
   }
 
   /** Why the process may not act as `peer`; undefined if it may. `letsIn`: it has accepted this one. */
-  #admit(peer: string, shown: Welcome | PeerHello, letsIn: boolean): string | undefined {
+  #admit(peer: string, shown: Welcome | PeerHello, letsIn: boolean): Problem | undefined {
     const objection = this.#options.membership?.met(peer, shown, { ...this.#known(peer), letsIn })
-    if (objection !== undefined) return objection
+    if (objection !== undefined) return { kind: 'peer-not-ready', reason: objection }
     const now = this.#options.clock.monotonicMs()
     const admission = this.#identities.admit(peer, shown, now, this.isConnected(peer))
-    if (admission.is === 'refused') return admission.message
+    if (admission.is === 'refused') return { kind: admission.kind, reason: admission.message }
     this.#identities.heard(peer, now)
     // Otherwise messages of the earlier process would be taken for those of the new one.
     if (admission.is === 'new') this.#keepNewest(peer, 0)

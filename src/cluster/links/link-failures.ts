@@ -2,6 +2,7 @@
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { ErrorReply } from '../wire/messages.ts'
+import { toError } from '../wire/error-reply.ts'
 
 /** Failures of the same kind are not reported again sooner. */
 const REPORT_PAUSE_MS = 10_000
@@ -64,9 +65,4 @@ export class LinkFailures {
     this.#reportedAtMs.set(during, nowMs)
     this.#report({ during, error })
   }
-}
-
-export function toError({ code, message, details }: ErrorReply): MandateError {
-  // The details came over the wire. They fit the code if the other side is honest, and only people read them.
-  return new MandateError(code, message, details ?? { reason: message })
 }

@@ -10,6 +10,7 @@ import { dial, type Dial, type DialFailure } from './dial.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { exponentialMs } from '../../waiting/back-off.ts'
 import { unexpected, type Welcome } from './handshake.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 const FIRST_PAUSE_MS = 20
 const LONGEST_PAUSE_MS = 500
@@ -42,7 +43,7 @@ export interface LinkOptions {
   readonly address: string
   readonly hello: (lane: Lane) => Frame
   /** Why the answering process is not the expected one; undefined if it is. */
-  readonly objection: (welcome: Welcome) => string | undefined
+  readonly objection: (welcome: Welcome) => Problem | undefined
   readonly connector: Connector
   readonly clock: Clock
   readonly random: Random
@@ -58,8 +59,10 @@ interface Lanes {
   readonly sinceMs: number
 }
 
+const unreachable = (reason: string): Problem => ({ kind: 'unreachable', reason })
+
 export class PeerLink {
-  #problem = 'not connected yet'
+  #problem = unreachable('not connected yet')
   readonly #options: LinkOptions
   #lanes: Lanes | undefined
   #dial: Dial | undefined
@@ -79,9 +82,9 @@ export class PeerLink {
     return this.#lanes !== undefined
   }
 
-  get problem(): string | undefined {
+  get problem(): Problem | undefined {
     if (!this.up) return this.#problem
-    return this.isSilent ? `no answer any more at ${this.#options.address}` : undefined
+    return this.isSilent ? unreachable(`no answer any more at ${this.#options.address}`) : undefined
   }
 
   /**
@@ -132,7 +135,7 @@ export class PeerLink {
     if (this.#lanes === undefined || this.#dial !== undefined) return
     this.#dial = this.#dialBoth((failure) => {
       this.#dial = undefined
-      if (failure.kind === 'refused') this.#broken(failure.reason)
+      if (failure.ending === 'refused') this.#broken(failure.reason)
     })
   }
 
@@ -141,7 +144,7 @@ export class PeerLink {
     this.#stopTrying()
     const lanes = this.#lanes
     this.#lanes = undefined
-    this.#problem = 'closed'
+    this.#problem = unreachable('closed')
     if (lanes === undefined) return whenGone()
     lanes.urgent.end()
     lanes.bulk.end(() => lanes.urgent.end(whenGone))
@@ -185,10 +188,10 @@ export class PeerLink {
       welcomed: (first, welcome) => {
         urgent = first
         const objection = this.#options.objection(welcome)
-        if (objection !== undefined) return fail({ reason: objection, kind: 'rejected' })
+        if (objection !== undefined) return fail({ ...objection, ending: 'rejected' })
         first.handOver(
           {
-            closed: (reason) => fail({ reason, kind: 'broken' }),
+            closed: (reason) => fail({ reason, kind: 'unreachable', ending: 'broken' }),
             frame: (frame) => {
               throw unexpected(frame, 'silence')
             },
@@ -200,7 +203,7 @@ export class PeerLink {
           welcomed: (bulk, second) => {
             if (second.run === welcome.run) return this.#connected(first, bulk, welcome)
             bulk.destroy()
-            fail({ reason: 'the peer restarted', kind: 'broken' })
+            fail({ reason: 'the peer restarted', kind: 'unreachable', ending: 'broken' })
           },
         })
       },
@@ -242,7 +245,7 @@ export class PeerLink {
     if (lanes === undefined) return
     this.#stopTrying()
     this.#lanes = undefined
-    this.#problem = `${reason} at ${this.#options.address}`
+    this.#problem = unreachable(`${reason} at ${this.#options.address}`)
     lanes.urgent.destroy()
     lanes.bulk.destroy()
     if (this.#options.clock.monotonicMs() - lanes.sinceMs >= STEADY_MS) this.#connect()
@@ -253,14 +256,14 @@ export class PeerLink {
   #failed(failure: DialFailure): void {
     this.#dial = undefined
     if (this.#closed) return
-    this.#problem = failure.reason
+    this.#problem = failure
     this.#attempts += 1
-    const dying = failure.kind === 'broken' && this.#refusalIsEvidence && this.#attempts <= DYING_ATTEMPTS
+    const dying = failure.ending === 'broken' && this.#refusalIsEvidence && this.#attempts <= DYING_ATTEMPTS
     if (dying) this.#connect()
-    else if (failure.kind === 'rejected') this.#pauseThenConnect(LONGEST_PAUSE_MS)
+    else if (failure.ending === 'rejected') this.#pauseThenConnect(LONGEST_PAUSE_MS)
     else this.#pauseThenConnect(exponentialMs(this.#attempts, FIRST_PAUSE_MS, LONGEST_PAUSE_MS))
-    if (failure.kind === 'rejected') this.#options.events.rejected(failure)
-    if (failure.kind === 'refused' && this.#refusalIsEvidence) {
+    if (failure.ending === 'rejected') this.#options.events.rejected(failure)
+    if (failure.ending === 'refused' && this.#refusalIsEvidence) {
       this.#refusalIsEvidence = false
       this.#options.events.refused()
     }

@@ -13,10 +13,12 @@ import type { Wire } from '../wire/wire.ts'
 import { type Rival, isOtherCluster } from '../wire/refusals.ts'
 import { InboundClients } from './inbound-clients.ts'
 import { InboundPeers, type InboundPeersOptions } from './inbound-peers.ts'
-import { LinkFailures, toError, type LinkCounts, type ReportedFailure } from './link-failures.ts'
+import { LinkFailures, type LinkCounts, type ReportedFailure } from './link-failures.ts'
 import { busyMsOf } from './handshake-timeout.ts'
 import { PeerLink } from './peer-link.ts'
 import { PeerListener, type AnswerQuestion } from './listener.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
+import { toError } from '../wire/error-reply.ts'
 
 const SILENCE_CHECK_MS = 1000
 const DEFAULT_MAX_CLIENTS = 10_000
@@ -155,7 +157,11 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
   }
 
   problem(peer: string): string | undefined {
-    return this.#links.get(peer)?.problem
+    return this.#links.get(peer)?.problem?.reason
+  }
+
+  problemKind(peer: string): FailureKind | undefined {
+    return this.#links.get(peer)?.problem?.kind
   }
 
   receivesFrom(peer: string): boolean {
@@ -228,7 +234,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         up: (welcome) => this.#openEvents?.peerUp(peer, welcome.incarnation),
         down: (reason) => this.#openEvents?.peerDown(peer, reason),
         refused: () => this.#openEvents?.peerRefused(peer),
-        rejected: ({ reason, error }) => {
+        rejected: ({ kind, reason, error }) => {
           if (error?.code === 'NOT_A_PEER' && error.details?.['id'] === self)
             this.#options.membership?.blank.refused()
           if (error !== undefined && isOtherCluster(error)) this.#options.membership?.blank.metOtherCluster()
@@ -236,7 +242,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
           if (this.#isFounding(error)) return
           this.#failures.report(
             `connection to ${peer}`,
-            toError(error ?? { code: 'PROTOCOL_ERROR', message: reason }),
+            toError(error ?? { code: 'PROTOCOL_ERROR', kind, message: reason }),
           )
         },
       },

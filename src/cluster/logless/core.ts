@@ -17,6 +17,7 @@ import type { Leaderships } from '../wire/founding.ts'
 import type { AskStatus, TellStatus } from '../wire/memos.ts'
 import type { ElectionStatus, ErrorReply } from '../wire/messages.ts'
 import type { HandoverFromPeer, HandoverMessage, HandoverToPeer } from '../wire/handover-router.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 export type EngineName = 'paxos' | 'bully' | 'bully-classic'
 
@@ -86,7 +87,7 @@ export interface Core<Request, Reply, Record> {
   /** The elections for `status`. `election` null: all. */
   elections(election: string | null, now: number): readonly ElectionStatus[]
   /** Why this peer does not vote yet, for `status`. */
-  problem?(now: number): string | undefined
+  problem?(now: number): Problem | undefined
   /** The number of peers that must answer, for `status`. @default a majority */
   quorumSize?(peers: number): number
 }

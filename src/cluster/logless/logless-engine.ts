@@ -284,8 +284,9 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     const sound = status.peers.filter(({ reachable, problem }) => reachable && problem === null)
     const now = this.#options.clock.monotonicMs()
     const elections = this.#core.elections(election, now)
+    const own = this.#core.problem?.(now)
     return {
-      ...withOwnProblem(status, this.#core.problem?.(now)),
+      ...withOwnProblem(status, own?.reason, own?.kind),
       quorum: sound.length >= needed && this.#host.disk.problem === undefined,
       elections,
       ...(isCut(elections) && { hasMoreElections: true }),

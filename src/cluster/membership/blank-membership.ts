@@ -16,6 +16,7 @@ import { credible, type Founding, type Leaderships, type ShownMembership } from 
 import { blankReason, type Rival } from '../wire/refusals.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
 import type { Seen, SeenPeers, Shown } from './seen-peers.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 /**
  * A blank peer founds no cluster for so long after a member told it that there are other members, or refused it. They may be a
@@ -214,7 +215,7 @@ export class BlankMembership {
       // Some of them may not know the earlier folder.
       this.#join(founding, isNew || letIn.some(({ replaces }) => replaces === true))
     else this.found()
-    return this.reason
+    return this.problem.reason
   }
 
   get #isLaterList(): boolean {
@@ -223,26 +224,34 @@ export class BlankMembership {
   }
 
   /** The reason why this peer does not answer. */
-  get reason(): string {
+  get problem(): Problem {
     const blank = blankReason(this.#options.self)
+    const obstacle = this.#obstacle
+    if (obstacle === undefined && this.waitsForLongLease) {
+      const reason = `${blank} from its start for the longest lease (${this.#awaitedLeaseMs / 1000} s), because an earlier leader may still be valid`
+      return { kind: 'blank-peer-awaits-lease', reason }
+    }
+    const voters = this.#isLaterList ? `the first peers: ${this.#first.join(', ')}` : 'the peers'
+    return { kind: 'blank-peer', reason: `${blank} ${obstacle ?? `for a majority of ${voters}`}` }
+  }
+
+  /** What this peer waits for, other than a majority and the end of earlier leases. */
+  get #obstacle(): string | undefined {
     const hasMoved = this.#isRecent(this.#movedAt)
     if (this.#seen.hasOldVersion)
-      return `${blank} until the others let it in. A peer of version 0.1.0 can prevent that: upgrade it`
+      return `until the others let it in. A peer of version 0.1.0 can prevent that: upgrade it`
     if (this.#seen.hasMember)
-      return `${blank} until the others let it in or start over with it${hasMoved ? '. A removed peer that still runs can prevent that' : ''}`
-    if (this.#hasMetOtherCluster)
-      return `${blank} for a minute after it met another cluster at the address of a peer`
+      return `until the others let it in or start over with it${hasMoved ? '. A removed peer that still runs can prevent that' : ''}`
+    if (this.#hasMetOtherCluster) return `for a minute after it met another cluster at the address of a peer`
     if (this.hasRival)
-      return `${blank} for up to a minute after it met peer '${this.#rival.id}' of another cluster: give all processes the same peers`
+      return `for up to a minute after it met peer '${this.#rival.id}' of another cluster: give all processes the same peers`
     if (this.#first.length === 0)
-      return `${blank} for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
+      return `for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)
-      return `${blank} for all peers of its list. If some never return, run \`mandate recover\``
+      return `for all peers of its list. If some never return, run \`mandate recover\``
     if (this.#mayHaveMoved)
-      return `${blank} for a minute after it met a cluster with other members. If they never return, run \`mandate recover\``
-    if (this.waitsForLongLease)
-      return `${blank} from its start for the longest lease (${this.#awaitedLeaseMs / 1000} s), because an earlier leader may still be valid`
-    return `${blank} for a majority of ${this.#isLaterList ? `the first peers: ${this.#first.join(', ')}` : 'the peers'}`
+      return `for a minute after it met a cluster with other members. If they never return, run \`mandate recover\``
+    return undefined
   }
 
   get waitsForLongLease(): boolean {

@@ -183,7 +183,10 @@ describe('Membership', () => {
     list.clock.advance(aLease)
     list.meet('a', 'b')
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
-    expect(list.peers.get('a')?.blank.reason).toContain('for the longest lease (60 s)')
+    expect(list.peers.get('a')?.blank.problem).toEqual({
+      kind: 'blank-peer-awaits-lease',
+      reason: expect.stringContaining('60 s'),
+    })
     list.start('c')
     list.clock.advance(aLease)
     for (const _ of [1, 2]) list.meet('a', 'b', 'c')
@@ -390,9 +393,12 @@ describe('Membership', () => {
     list.start('a', { founding }, { hasLeft: () => true, movedPeers: () => ({ b: 'b:1', c: 'c:1' }) })
     const b = list.start('b')
     list.dial('a', 'b')
-    expect([b.isShutOut, b.reason]).toEqual([true, expect.stringContaining('A removed peer that still runs')])
+    expect([b.isShutOut, b.problem.reason]).toEqual([
+      true,
+      expect.stringContaining('A removed peer that still runs'),
+    ])
     list.clock.advance(3000)
-    expect([b.isShutOut, b.reason]).toEqual([false, expect.stringContaining('run `mandate recover`')])
+    expect([b.isShutOut, b.problem.reason]).toEqual([false, expect.stringContaining('run `mandate recover`')])
   })
 
   it('names the version of a peer that knows no foundings', () => {
@@ -442,7 +448,9 @@ describe('Membership', () => {
     list.start('c')
     list.meet('a', 'b', 'c')
     expect([list.foundingsOf('c'), list.startedOver]).toEqual([[undefined], []])
-    expect(list.peers.get('c')?.reason).toMatch(/waits until the others let it in or start over with it$/)
+    expect(list.peers.get('c')?.problem.reason).toMatch(
+      /waits until the others let it in or start over with it$/,
+    )
     list.clock.advance(60_000)
     list.meet('a', 'c')
     expect(list.startedOver).toContain('a')
@@ -603,7 +611,7 @@ describe('Membership', () => {
       list.clock.advance(1000)
     }
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
-    expect(list.peers.get('a')?.blank.reason).toContain('version 0.1.0 can prevent that: upgrade it')
+    expect(list.peers.get('a')?.blank.problem.reason).toContain('version 0.1.0 can prevent that: upgrade it')
     // It let both in, and so did another member.
     list.start('b', { founding: originalFounding })
     list.peers.get('a')?.met('c', { storageId: 'old' }, { ...old, letsIn: true })
@@ -679,7 +687,7 @@ describe('Membership', () => {
     for (const id of ['a', 'b']) list.start(id)
     list.clock.advance(10 * aLease)
     for (const peer of list.peers.values()) peer.blank.metOtherCluster()
-    expect(list.peers.get('a')?.reason).toContain('met another cluster')
+    expect(list.peers.get('a')?.problem.reason).toContain('met another cluster')
     list.meet('a', 'b')
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
     list.clock.advance(60_001)
@@ -717,7 +725,7 @@ describe('Membership', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'f', tokenFloor: 0, members: {} } })
     for (const id of ['b', 'c']) list.start(id, { firstPeers: [] })
-    expect(list.peers.get('b')?.reason).toContain('begin a new cluster')
+    expect(list.peers.get('b')?.problem.reason).toContain('begin a new cluster')
     list.meet('a', 'b', 'c')
     expect(list.foundingsOf('b', 'c')).toEqual(['f', 'f'])
   })

@@ -21,6 +21,7 @@ import { supersedes, type Founding, type ShownMembership } from '../wire/foundin
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
 import { SeenPeers, type Seen, type Shown } from './seen-peers.ts'
 import { startOverReason } from './start-over-reason.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 const START_OVER_PAUSE_MS = 60_000
 /** A member starts over after this time without a majority beside a peer that cannot join it. */
@@ -87,9 +88,12 @@ export class Membership {
   }
 
   /** The reason why this peer does not answer. */
-  get reason(): string {
-    if (this.#founding === null) return this.blank.reason
-    return `peer '${this.#options.self}' was removed from the cluster: stop it`
+  get problem(): Problem {
+    if (this.#founding === null) return this.blank.problem
+    return {
+      kind: 'removed-peer',
+      reason: `peer '${this.#options.self}' was removed from the cluster: stop it`,
+    }
   }
 
   get shown(): ShownMembership {

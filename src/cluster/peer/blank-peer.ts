@@ -2,6 +2,7 @@
 import type { Membership } from '../membership/membership.ts'
 import type { PeerStatus } from '../wire/messages.ts'
 import type { Link } from './peer-engine.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 /**
  * Only requests for the status are answered. Clients repeat all others, and get an answer once this peer takes part in
@@ -11,12 +12,12 @@ export function answerOfBlank<ToHolder>(
   link: Link<ToHolder>,
   message: unknown,
   membership: Membership | undefined,
-  status: PeerStatus | string | undefined,
+  status: PeerStatus | Problem | undefined,
 ): void {
   const { type, id } = message as Readonly<Record<string, unknown>>
   for (const leaseMs of leasesIn(message)) membership?.blank.foundLease(leaseMs)
   const reply: unknown = { type: 'status', id, status }
-  if (type === 'status' && typeof status === 'object') link.send(reply as ToHolder)
+  if (type === 'status' && status !== undefined && 'peer' in status) link.send(reply as ToHolder)
 }
 
 /** The leases of sessions that may still lead by a cluster that this peer has forgotten. */

@@ -18,6 +18,7 @@ import { stoppedError } from './stopped-error.ts'
 import { withOwnProblem } from '../wire/peer-problem.ts'
 import { peerStatus } from './peer-status.ts'
 import { createTurns, type Turns } from './turns.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 /** Opens the folder, recovers and listens. Resolves when the peer answers. It does not wait for a quorum. */
 export async function startEmbeddedPeer<ToPeer, FromHolder, ToHolder>(
@@ -209,7 +210,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   connect(events: GatewayLinkEvents<ToHolder>): GatewayLink<FromHolder> {
     const link = this.attach(events)
     const beats = (): boolean => this.#engine?.beats === true
-    const reason = this.#life.membership?.reason ?? 'this peer has no data'
+    const reason = this.#life.membership?.problem.reason ?? 'this peer has no data'
     if (this.#engine === null) this.#soon(() => events.down(reason))
     else this.#soon(() => events.up())
     return {
@@ -226,15 +227,16 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   }
 
   /** The status of a peer without data, or the reason why there is none. Undefined: ask the engine. */
-  get blankStatus(): PeerStatus | string | undefined {
+  get blankStatus(): PeerStatus | Problem | undefined {
     const { membership } = this.#life
     if (this.#engine !== null || membership === undefined) return undefined
-    if (membership.isShutOut) return membership.reason
+    if (membership.isShutOut) return membership.problem
     const status = peerStatus(this.#options, this.#life)
     // With several peers, the status of the others already shows why this one waits, unless they are of another cluster.
     const { hasRival, waitsForLongLease } = membership.blank
     const waitsAlone = hasRival || (status.peers.length === 1 && waitsForLongLease)
-    return waitsAlone ? withOwnProblem(status, membership.reason) : status
+    const { reason, kind } = membership.problem
+    return waitsAlone ? withOwnProblem(status, reason, kind) : status
   }
 
   /** The leaderships in the cluster of this peer. */

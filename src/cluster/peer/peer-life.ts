@@ -14,6 +14,7 @@ import type { LogRecord, PeerRecord, PeerStatus } from '../wire/messages.ts'
 import { PeerContacts } from './peer-contacts.ts'
 import type { HostOptions, Link, PeerEngine } from './peer-engine.ts'
 import { NamedTimers } from './timers.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 export interface PeerLife<ToPeer, FromHolder, ToHolder> {
   readonly recovered: Recovered<LogRecord>
@@ -156,7 +157,7 @@ export function linkEvents<ToPeer, FromHolder, ToHolder>(
   { contacts, clients, enqueue, membership, transport, peerRecords }: PeerLife<ToPeer, FromHolder, ToHolder>,
   clock: Clock,
   engine: () => PeerEngine<ToPeer, FromHolder, ToHolder> | null,
-  blankStatus: () => PeerStatus | string | undefined,
+  blankStatus: () => PeerStatus | Problem | undefined,
   onPeerUp: (peer: PeerId) => void,
 ): TransportEvents<ToPeer, FromHolder> {
   const linkOf = (client: ClientId): Link<ToHolder> => {

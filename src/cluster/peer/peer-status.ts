@@ -8,7 +8,7 @@ const ONE_WAY = 'it is reached, but does not connect back; check its list of pee
 
 interface StatusParts {
   readonly contacts: PeerContacts
-  readonly transport: Pick<Transport<never, never, never>, 'problem' | 'receivesFrom'>
+  readonly transport: Pick<Transport<never, never, never>, 'problem' | 'problemKind' | 'receivesFrom'>
   readonly disk: Pick<DiskQueue<never>, 'lastWriteMs' | 'problem'>
 }
 
@@ -42,6 +42,7 @@ export function peerStatus(
             reachable: contacts.isUp(id),
             lastHeardMs: contacts.silentMs(id, now),
             problem: transport.problem(id) ?? (transport.receivesFrom?.(id) === false ? ONE_WAY : null),
+            problemKind: transport.problemKind?.(id),
           },
     ),
   }

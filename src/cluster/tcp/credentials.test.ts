@@ -88,7 +88,7 @@ describe('a shared secret', () => {
   it('proves the id of a peer, and lets a client do everything except voting', async () => {
     const peer = identityOf((await meet(SECRET, SECRET, 'a')).there)
     expect(strangerProblem(peer, 'a', 'a:1')).toBeUndefined()
-    expect(strangerProblem(peer, 'c', 'c:1')).toContain("are not those of peer 'c'")
+    expect(strangerProblem(peer, 'c', 'c:1')).toMatchObject({ kind: 'peer-identity' })
 
     const { here, there } = await meet(SECRET, SECRET)
     expect(strangerProblem(identityOf(here), 'b', 'b:1')).toBeUndefined()

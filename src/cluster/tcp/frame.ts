@@ -5,6 +5,7 @@
 import { crc32 } from 'node:zlib'
 import { MandateError } from '../../errors.ts'
 import { frameTypes, type Frame, type FrameType } from '../../seams/connector.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 export type { Frame, FrameType } from '../../seams/connector.ts'
 
@@ -45,8 +46,8 @@ function checksum(header: Buffer, payload: Buffer): number {
   return crc32(payload, crc32(header.subarray(0, CHECKED_HEADER_BYTES)))
 }
 
-function refuse(reason: string): never {
-  throw new MandateError('PROTOCOL_ERROR', reason, { reason })
+function refuse(reason: string, kind?: FailureKind): never {
+  throw new MandateError('PROTOCOL_ERROR', reason, { reason }, { kind })
 }
 
 const HTTP = /^(GET |HEAD |POST |HTTP\/)/
@@ -85,7 +86,7 @@ export class FrameReader {
       const version = data[offset + 4]
       const type = frameTypes[data[offset + 5] ?? -1]
       if (isTls(data, offset))
-        refuse('only the other side uses TLS; give `tls` or `secretFile` to every process')
+        refuse('only the other side uses TLS; give `tls` or `secretFile` to every process', 'tls')
       if (version !== FRAME_VERSION && HTTP.test(data.toString('latin1', offset, offset + 5)))
         refuse('the other side speaks HTTP; check the port')
       // Checked first, because another version may have another layout.

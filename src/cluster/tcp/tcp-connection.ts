@@ -7,8 +7,9 @@ import type { Socket } from 'node:net'
 import { isMandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Frame, Identity } from '../../seams/connector.ts'
-import { NO_ROOT } from '../../system/tls/credential-files.ts'
 import { encodeFrame, FrameReader, maxClientBytes, maxHandshakeBytes } from './frame.ts'
+import { socketProblem } from './socket-errors.ts'
+import type { Problem } from '../../errors/kinds.ts'
 
 /** The time limit for sending the rest when a connection is closed. */
 const FAREWELL_MS = 250
@@ -64,9 +65,9 @@ export class TcpConnection implements Connection {
     socket.on('drain', () => this.#flush())
     socket.on('error', (error) => (failure = error))
     // The other side has closed its half. The other half is useless here.
-    socket.on('end', () => this.#state === 'open' && this.#fail(closedReason(socket), false))
+    socket.on('end', () => this.#state === 'open' && this.#fail(closedProblem(socket), false))
     socket.on('close', () =>
-      this.#fail(failure === undefined ? closedReason(socket) : reasonOf(failure), false),
+      this.#fail(failure === undefined ? closedProblem(socket) : socketProblem(failure), false),
     )
   }
 
@@ -90,7 +91,9 @@ export class TcpConnection implements Connection {
     this.#queuedBytes += frame.length
     if (this.#queuedBytes + this.#socket.writableLength > this.#maxQueuedBytes) {
       // Never called inside `send`, because the sender does not expect the end of the connection there.
-      queueMicrotask(() => this.#fail('the other side reads too slowly', false))
+      queueMicrotask(() =>
+        this.#fail({ kind: 'unreachable', reason: 'the other side reads too slowly' }, false),
+      )
       return false
     }
     if (!this.#flushing) {
@@ -139,14 +142,16 @@ export class TcpConnection implements Connection {
     } catch (error) {
       // Errors in the handler are not the fault of the other side.
       if (!isMandateError(error, 'PROTOCOL_ERROR')) throw error
-      this.#fail(error.details.reason, true)
+      this.#fail({ kind: error.kind, reason: error.details.reason }, true)
     }
     if (this.open && this.#reader.isWithinFrame) this.#unfinished ??= this.#limitFrame()
   }
 
   #limitFrame(): Timer {
     const ms = FRAME_MS * Math.max(1, this.#reader.maxPayloadBytes / maxClientBytes)
-    return this.#clock.setTimer(ms, () => this.#fail(`a frame was not complete after ${ms} ms`, true))
+    return this.#clock.setTimer(ms, () =>
+      this.#fail({ kind: 'unreachable', reason: `a frame was not complete after ${ms} ms` }, true),
+    )
   }
 
   #flush(): void {
@@ -173,59 +178,21 @@ export class TcpConnection implements Connection {
     if (queued.key !== undefined) this.#keyed.delete(queued.key)
   }
 
-  #fail(reason: string, garbage: boolean): void {
+  #fail({ kind, reason }: Problem, garbage: boolean): void {
     if (this.#state === 'closed') return
     const wasOpen = this.#state === 'open'
     this.destroy()
-    if (wasOpen) this.#events.closed(reason, garbage)
+    if (wasOpen) this.#events.closed(reason, garbage, kind)
   }
 }
 
-function closedReason({ bytesRead, bytesWritten }: Socket): string {
+function closedProblem({ bytesRead, bytesWritten }: Socket): Problem {
   const isRefused = bytesRead === 0 && bytesWritten > 0
   return isRefused
-    ? 'connection closed at once; perhaps only that side has `tls` or a secret, or it has too many open files'
-    : 'connection closed'
+    ? {
+        kind: 'handshake-closed',
+        reason:
+          'connection closed at once; perhaps only that side has `tls` or a secret, or it has too many open files',
+      }
+    : { kind: 'unreachable', reason: 'connection closed' }
 }
-
-/** The meaning of a socket error, for readers of `status`. */
-export function reasonOf(error: NodeJS.ErrnoException): string {
-  switch (error.code) {
-    case 'ECONNRESET':
-    case 'EPIPE':
-      return 'connection reset'
-    case 'ECONNREFUSED':
-      return 'connection refused'
-    case 'ETIMEDOUT':
-      return 'no answer'
-    case 'EHOSTUNREACH':
-    case 'ENETUNREACH':
-      return 'no route'
-    case 'EMFILE':
-    case 'ENFILE':
-      return 'this process has no file descriptor left (raise `ulimit -n`)'
-    default:
-      return tlsReasons.find(([code]) => code.test(error.code ?? ''))?.[1] ?? error.message
-  }
-}
-
-/** The reasons for errors of OpenSSL and for alerts of the other side, by their codes. */
-const tlsReasons: readonly (readonly [RegExp, string])[] = [
-  [
-    /WRONG_VERSION_NUMBER|HTTP_REQUEST/,
-    'only one side uses TLS; give `tls` or `secretFile` to every process',
-  ],
-  [
-    /BINDER_DOES_NOT_VERIFY|ALERT_ILLEGAL_PARAMETER|ALERT_DECRYPT_ERROR/,
-    'the two sides have different secrets',
-  ],
-  [
-    /NO_SUITABLE_SIGNATURE_ALGORITHM|ALERT_HANDSHAKE_FAILURE/,
-    'the two sides have no secret or certificate in common',
-  ],
-  [/CERT_HAS_EXPIRED/, 'the certificate there has expired, or its authority in caFile; renew it'],
-  [/CERT_NOT_YET_VALID/, 'the certificate there is not valid yet; compare the clocks of both machines'],
-  [/INVALID_PURPOSE/, 'the certificate there is not for servers; add serverAuth to its extended key usage'],
-  [/UNABLE_TO_GET_ISSUER_CERT$/, NO_ROOT],
-  [/CERT|ISSUER|VERIFY/, 'the certificate there is not signed by the authority in caFile'],
-]

@@ -8,7 +8,8 @@ import { setPatientTimer, STRANGER_MS } from '../links/handshake-timeout.ts'
 import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import type { Lookup } from './resolver.ts'
-import { reasonOf, TcpConnection } from './tcp-connection.ts'
+import { TcpConnection } from './tcp-connection.ts'
+import { socketProblem } from './socket-errors.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024
 /** Debian and Ubuntu give it to the name of the machine, in /etc/hosts. */
@@ -56,12 +57,12 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           // A refusal is evidence of death only at the address that was in use, and not at one that was guessed.
           const isFirstTelling = first?.code !== 'ECONNREFUSED' || !names.isGuessed(host)
           const error = isUnanswered && isFirstTelling ? (first ?? last) : last
-          const kind = kindOf(error)
-          const hint =
-            credentials && kind === 'broken'
-              ? '; perhaps only this side has `tls` or a secret, or that side has too many open files'
-              : ''
-          if (!cancelled) failed(`${reasonOf(error)}${hint}`, kind)
+          if (cancelled) return
+          const ending = endingOf(error)
+          const { kind, reason } = socketProblem(error)
+          const hint = 'perhaps only this side has `tls` or a secret, or that side has too many open files'
+          if (credentials && ending === 'broken') failed(`${reason}; ${hint}`, ending, 'handshake-closed')
+          else failed(reason, ending, kind)
         }
         socket.on('error', onError)
         if (credentials) socket.once('connect', () => accepted?.())
@@ -82,7 +83,8 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
         names.refresh(host, (problem) => {
           const resolved = names.ips(host)
           if (cancelled) return
-          if (resolved.length === 0) failed(problem ?? `cannot resolve ${host}`, 'unreachable')
+          if (resolved.length === 0)
+            failed(problem ?? `cannot resolve ${host}`, 'unreachable', 'unknown-host')
           else connectTo(resolved)
         })
       }
@@ -165,13 +167,13 @@ function secureServer(
     const { remoteAddress = 'unknown', remotePort = 0 } = socket
     socket.destroy()
     // Port scanners and health checks connect and send nothing.
-    if (error.code !== 'ECONNRESET') refused(`${remoteAddress}:${remotePort}`, reasonOf(error))
+    if (error.code !== 'ECONNRESET') refused(`${remoteAddress}:${remotePort}`, socketProblem(error).reason)
   })
 }
 
 const remoteOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`
 
-function kindOf({ code }: NodeJS.ErrnoException): ConnectFailure {
+function endingOf({ code }: NodeJS.ErrnoException): ConnectFailure {
   if (code === 'ECONNREFUSED') return 'refused'
   return code === 'ECONNRESET' || code === 'EPIPE' ? 'broken' : 'unreachable'
 }

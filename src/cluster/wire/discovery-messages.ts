@@ -3,6 +3,7 @@ import type { PeerId } from '../../protocols/quorum/types.ts'
 import { highestStart, type Leaderships } from './founding.ts'
 import { id } from './fields.ts'
 import { count, countTo, duration, flag, list, nullable, object, optional, text } from './shapes.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface Member {
   readonly id: PeerId
@@ -108,7 +109,7 @@ export const shownReplica = object<ShownReplica>({
 export type Answer =
   | { readonly is: 'replica'; readonly replica: ShownReplica }
   | { readonly is: 'refused' }
-  | { readonly is: 'silent'; readonly reason: string; readonly isForbidden?: true }
+  | { readonly is: 'silent'; readonly reason: string; readonly kind?: FailureKind }
 
 /** By address. */
 export type View = ReadonlyMap<string, Answer>

@@ -5,6 +5,7 @@
 import type { MandateError } from '../../errors.ts'
 import type { SessionHost } from '../../registry/types.ts'
 import type { HolderMessage, GatewayMessage } from './messages.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface GatewayLinkEvents<ToHolder = GatewayMessage> {
   /** Whether the link waits for the name server. */
@@ -14,7 +15,7 @@ export interface GatewayLinkEvents<ToHolder = GatewayMessage> {
    */
   up(): void
   /** The connection is lost, or none of the peers could be reached. */
-  down(reason: string): void
+  down(reason: string, kind?: FailureKind): void
   message(message: ToHolder): void
   /** Called at least once a heartbeat if the link `beats`, when the peer of this process sends messages anyway. */
   beat?(): void

@@ -37,6 +37,7 @@ import {
   type Fields,
   type Read,
 } from './shapes.ts'
+import { failureKinds, type FailureKind } from '../../errors/kinds.ts'
 
 /** More than any correct peer sends. The size of a frame is the real limit. */
 const MANY = 65_536
@@ -48,12 +49,18 @@ const token = decimal
 
 export interface ErrorReply {
   readonly code: MandateErrorCode
+  /** Absent if the code says it all, or if the sender is of an older release. Read it with `kindOfReply`. */
+  readonly kind?: FailureKind | undefined
   readonly message: string
   readonly details?: Readonly<Record<string, unknown>>
 }
 
+/** A kind that only a later release knows is dropped, and the rest of the message still counts. */
+const failureKind = optional((value) => failureKinds.find((kind) => kind === value))
+
 export const errorReply = object<ErrorReply>({
   code: oneOf(...mandateErrorCodes),
+  kind: failureKind,
   message: prose,
   details: optional(jsonRecord(8, 1024)),
 })
@@ -271,6 +278,8 @@ export interface PeerStatus {
     readonly reachable: boolean
     readonly lastHeardMs: number | null
     readonly problem: string | null
+    /** The kind of `problem`, if the peer names one. */
+    readonly problemKind?: FailureKind | undefined
   }[]
   readonly elections: readonly ElectionStatus[]
   /** True if `elections` has reached the size limit of an answer, and may be incomplete. */
@@ -333,6 +342,7 @@ export const peerStatus = object<PeerStatus>({
       reachable: flag,
       lastHeardMs: nullable(duration),
       problem: nullable(prose),
+      problemKind: failureKind,
     }),
     63,
   ),

@@ -1,7 +1,15 @@
 import type { PeerStatus } from './messages.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
+import { kindFromOlderPeer } from './older-peers.ts'
 
-/** Begins the problem of a peer that does not vote yet. */
-export const CRASHED = 'it was not stopped cleanly'
+/** The kind of the problem that a peer reports about the peer `id`, which may be itself. */
+export function problemKindOf({ peers }: PeerStatus, id: string): FailureKind | undefined {
+  const link = peers.find((each) => each.id === id)
+  return link?.problemKind ?? kindFromOlderPeer(link?.problem ?? '')
+}
+
+export const isBlank = (kind: FailureKind | undefined): boolean =>
+  kind === 'blank-peer' || kind === 'blank-peer-awaits-lease'
 
 /** What a peer says of itself, such as a disk that hangs. */
 export function ownProblem(answer: PeerStatus | undefined): string | null | undefined {
@@ -13,10 +21,14 @@ export function ownProblems(answers: readonly PeerStatus[]): readonly string[] {
 }
 
 /** A problem that the status names already comes first. */
-export function withOwnProblem(status: PeerStatus, problem: string | undefined): PeerStatus {
+export function withOwnProblem(
+  status: PeerStatus,
+  problem: string | undefined,
+  problemKind?: FailureKind,
+): PeerStatus {
   if (problem === undefined) return status
   const peers = status.peers.map((peer) =>
-    peer.id === status.peer ? { ...peer, problem: peer.problem ?? problem } : peer,
+    peer.id === status.peer && peer.problem === null ? { ...peer, problem, problemKind } : peer,
   )
   return { ...status, peers }
 }

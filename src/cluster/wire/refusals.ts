@@ -28,10 +28,8 @@ export interface Rival {
   readonly hasData: boolean
 }
 
-/** The beginning of each refusal by a peer without data. Released peers send these words, so they must not change. */
+/** The beginning of each refusal by a peer without data. Older peers recognize it by these words, so they must not change. */
 export const blankReason = (peer: string): string => `peer '${peer}' has no data yet, and waits`
-/** Finds `blankReason` in a text. The group is the id of the peer. */
-export const BLANK_REASON = /peer '([^']+)' has no data yet, and waits/
 
 export function wrongProtocol(theirs: number): ErrorReply | null {
   if (theirs === PROTOCOL) return null
@@ -61,12 +59,13 @@ export function wrongCluster(
     runs && !isTheirMember && engine === 'raft' && [ours, theirs].every((id) => /^[0-9a-f]{16}$/.test(id))
   const added = isUnnamed ? `; a peer that was added needs ?cluster=~${ours} in its URL` : ''
   const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : added
+  const names = differentNames(ours, theirs)
   const agree =
-    differentNames(ours, theirs) ??
-    `every process needs the same peers, letter by letter, and the same token base if any${fix}`
+    names ?? `every process needs the same peers, letter by letter, and the same token base if any${fix}`
   const both = runs && isTheirMember ? '. Both have begun, so each may have a leader: stop the wrong one' : ''
   const message = `peer '${self}' belongs to cluster '${ours}', not to '${theirs}'; ${agree}${both}`
-  return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours, runs } }
+  const kind = names === undefined ? 'other-peer-list' : 'other-cluster-name'
+  return { code: 'CLUSTER_MISMATCH', kind, message, details: { expected: theirs, actual: ours, runs } }
 }
 
 /** Undefined: both clusters have a list of peers, and the same name or none. Then their peers differ. */
@@ -94,7 +93,12 @@ export const otherPeerAnswers = (asked: string, other: string): string =>
 
 export function wrongAddress(to: string, self: string): ErrorReply | null {
   if (to === self) return null
-  return { code: 'NOT_A_PEER', message: otherPeerAnswers(to, self), details: { id: to, peers: [self] } }
+  return {
+    code: 'NOT_A_PEER',
+    kind: 'wrong-address',
+    message: otherPeerAnswers(to, self),
+    details: { id: to, peers: [self] },
+  }
 }
 
 export function stranger(
@@ -105,7 +109,8 @@ export function stranger(
   const details = { id: from, peers }
   const refuse = (message: string): ErrorReply => ({ code: 'NOT_A_PEER', message, details })
   if (from === self) return refuse(`two processes run as peer '${self}'; give each peer an id of its own`)
-  if (wasPeer?.(from) === true) return refuse(`peer '${from}' was removed from the cluster: stop it`)
+  if (wasPeer?.(from) === true)
+    return { ...refuse(`peer '${from}' was removed from the cluster: stop it`), kind: 'removed-peer' }
   const fix = engine === 'raft' ? `, or add it with \`mandate members add\`` : ''
   return refuse(
     `peer '${self}' knows the peers ${peers.join(', ')}, not '${from}'; every process needs the same list${fix}`,

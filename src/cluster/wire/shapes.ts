@@ -36,9 +36,7 @@ type Flat<T> = { [Key in keyof T]: T[Key] }
 
 /** The table for a type. The compiler requires each property, and `optional` exactly where the type has `?`. */
 export type Fields<T> = {
-  readonly [Key in keyof T]-?: object extends Pick<T, Key>
-    ? OptionalShape<NonNullable<T[Key]>>
-    : Shape<T[Key]>
+  readonly [Key in keyof T]-?: object extends Pick<T, Key> ? OptionalShape<Required<T>[Key]> : Shape<T[Key]>
 }
 
 type Variants<Union, Tag extends keyof Union> = {

@@ -40,7 +40,7 @@ export async function elects(
   const limitMs = answerLimitOf(backend)
   const signal = AbortSignal.timeout(limitMs)
   const startMs = performance.now()
-  const isQuiet = (): boolean => lastFailure()?.during === 'waiting for a lease to end'
+  const isQuiet = (): boolean => lastFailure()?.activity === 'await-lease'
   try {
     // With bully only the peers can win.
     const isOnlyRead = name !== undefined || (hasStatus(backend) && backend.engine === 'bully')
@@ -50,7 +50,7 @@ export async function elects(
     await election.close()
     // `resign()` and `close()` never reject. They may need other rights than a first win.
     const failure = lastFailure()
-    if (failure !== undefined && /^(release|close of a session)/.test(failure.during))
+    if (failure?.activity === 'release' || failure?.activity === 'close-session')
       return failed('backend', failure.error)
     const done = isOnlyRead ? `'${election.name}' can be read` : 'a test election was won and released'
     // A store may elect, and still warn: of a pooler, for example. The peers of a cluster have their own check.

@@ -8,7 +8,10 @@ afterEach(() => {
 
 function setUp() {
   vi.useFakeTimers()
-  const view = { answers: [], silent: [{ peer: 'n1', address: 'h:1', reason: 'refused' }] }
+  const view = {
+    answers: [],
+    silent: [{ peer: 'n1', address: 'h:1', kind: 'unreachable' as const, reason: 'refused' }],
+  }
   const status = vi.fn(() => Promise.resolve(view))
   const capabilities = { guarantee: 'linearizable', tokenSource: 'raft' }
   const answered = vi.fn()
