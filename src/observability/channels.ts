@@ -20,6 +20,16 @@ export interface ChannelMessages {
   'mandate:slow-renewal': About
   /** `reason` is a `LossReason`. */
   'mandate:lost': About & { readonly token: string; readonly reason: string }
+  /** This replica's part in a spread has changed. The other fields are those of `spread.state`. */
+  'mandate:spread': {
+    readonly spread: string
+    readonly candidateId: string
+    readonly isJoined: boolean
+    readonly replicas: number
+    readonly keys: number
+    readonly ledKeys: number
+    readonly failingKeys: number
+  }
   /** A peer of an embedded cluster has written to its log, and the write is durable. */
   'mandate:disk-write': { readonly peerId: string; readonly durationMs: number }
 }
@@ -30,6 +40,7 @@ const channels: { readonly [Name in keyof ChannelMessages]: Channel } = {
   'mandate:renewed': channel('mandate:renewed'),
   'mandate:slow-renewal': channel('mandate:slow-renewal'),
   'mandate:lost': channel('mandate:lost'),
+  'mandate:spread': channel('mandate:spread'),
   'mandate:disk-write': channel('mandate:disk-write'),
 }
 

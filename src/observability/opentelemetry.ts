@@ -4,9 +4,11 @@
  *
  * @module
  */
+import { spreadOfElection } from '../contract/spread-names.ts'
 import { version } from '../version.ts'
 import { isGivenUp, listen } from './channels.ts'
 import type { ChannelMessages } from './channels.ts'
+import { spreadInstruments } from './spread-instruments.ts'
 
 type Attributes = Readonly<Record<string, string>>
 
@@ -78,6 +80,7 @@ export class MandateInstrumentation {
       listen('mandate:elected', (message) => this.#elected(message)),
       listen('mandate:renewed', (message) => this.#renewed(message)),
       listen('mandate:lost', (message) => this.#lost(message)),
+      listen('mandate:spread', (message) => this.#instruments?.recordSpread(message)),
     ]
   }
 
@@ -104,12 +107,15 @@ export class MandateInstrumentation {
   }
 
   #campaigned(election: string): void {
+    // A spread has metrics of its own, instead of series and spans for hundreds of elections.
+    if (spreadOfElection(election) !== undefined) return
     this.#instruments?.campaigns.add(1, labelsOf(election))
     // Creates the series before the first win, so that an alert on the value 0 can fire.
     this.#instruments?.leaderships.add(0, labelsOf(election))
   }
 
   #elected({ election, candidateId, token }: ChannelMessages['mandate:elected']): void {
+    if (spreadOfElection(election) !== undefined) return
     const attributes = { ...labelsOf(election), 'mandate.candidate.id': candidateId, 'mandate.token': token }
     // A leadership can outlast the trace in which the campaign began by days.
     const span = this.#tracer?.startSpan('mandate.leadership', { root: true, attributes })
@@ -158,6 +164,7 @@ function labelsOf(election: string): Attributes {
 
 function instrumentsOf(meter: Meter) {
   return {
+    recordSpread: spreadInstruments(meter),
     leaderships: meter.createUpDownCounter('mandate.leaderships', {
       description:
         'Leaderships held now. Over all replicas, the sum is 1 for each election that has a leader.',

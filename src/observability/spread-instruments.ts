@@ -1,0 +1,34 @@
+import type { ChannelMessages } from './channels.ts'
+
+type State = ChannelMessages['mandate:spread']
+
+interface Meter {
+  createUpDownCounter(
+    name: string,
+    options: { readonly description: string; readonly unit: string },
+  ): { add(value: number, attributes: Readonly<Record<string, string>>): void }
+}
+
+const SUMS = [
+  ['keys', 'mandate.spread.keys.known', '{key}', 'Keys that this replica was given.'],
+  ['ledKeys', 'mandate.spread.keys.led', '{key}', 'Keys that this replica leads.'],
+  ['failingKeys', 'mandate.spread.keys.failing', '{key}', 'Keys that wait for another attempt here.'],
+  ['isJoined', 'mandate.spread.joined', '{replica}', '1 while the plan includes this replica.'],
+] as const
+
+/** Creates the OpenTelemetry metrics of spreads, and returns the function that records a new state. */
+export function spreadInstruments(meter: Meter): (state: State) => void {
+  const sums = SUMS.map(([field, name, unit, description]) => ({
+    field,
+    sum: meter.createUpDownCounter(name, { description, unit }),
+  }))
+  const recorded = new Map<string, State>()
+  return (state) => {
+    const attributes = { 'mandate.spread': state.spread, 'mandate.candidate.id': state.candidateId }
+    const id = JSON.stringify(attributes)
+    const before = recorded.get(id)
+    recorded.set(id, state)
+    for (const { field, sum } of sums)
+      sum.add(Number(state[field]) - Number(before?.[field] ?? 0), attributes)
+  }
+}
