@@ -13,7 +13,7 @@ const BACKENDS = [...CLUSTER, ...RUNTIME, 'runtime', 'cluster']
 const ELECTION = [...CLUSTER, 'contract']
 const METRICS = [...BACKENDS, 'backends', 'election']
 const LIBRARY = [...METRICS, 'metrics']
-const PRODUCT = [...LIBRARY, 'schedule', 'index', 'testing', 'cli']
+const PRODUCT = [...LIBRARY, 'schedule', 'url', 'index', 'testing', 'cli']
 
 /**
  * The rooms of src/, and simulator/, with what each may import besides itself.
@@ -38,6 +38,7 @@ export const ROOMS = {
   contract: { imports: [...BOTTOM, 'lease'], node: true, packages: false },
   runtime: { imports: RUNTIME, node: true, packages: false },
   backends: { imports: BACKENDS, node: true, packages: true },
+  url: { imports: [...BACKENDS, 'backends'], node: true, packages: false },
   election: { imports: ELECTION, node: true, packages: false },
   schedule: { imports: [...RUNTIME, 'runtime', 'election'], node: false, packages: false },
   metrics: { imports: METRICS, node: true, packages: true },
@@ -146,7 +147,7 @@ export function checkImports(files) {
     }
     const { specifiers, unread } = importsOf(text)
     // A path that is the user's to write: a module that a configuration names.
-    for (const line of path === 'src/cli/config/backends/user-module.ts' ? [] : unread)
+    for (const line of path === 'src/url/user-module.ts' ? [] : unread)
       problems.push(`${path}: this import cannot be read, write it with a literal path: ${line}`)
     const targets = new Set()
     for (const specifier of specifiers) {

@@ -10,7 +10,7 @@ import { classicEngine } from './bully/classic/engine.ts'
 import { bullyEngine } from './bully/engine.ts'
 import type { EmbeddedOptions } from './embedded/options.ts'
 import { loglessBackend, type LoglessBackend } from './assembly/logless-backend.ts'
-import { MandateError, shown } from '../errors.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 
 export type * from './embedded/public-types.ts'
 export type { LoglessBackend } from './assembly/logless-backend.ts'
@@ -47,18 +47,10 @@ export function bully({
   | ClassicBullyBackend {
   if (quorum === true) return loglessBackend(options, bullyEngine)
   if (quorum === false) return loglessBackend(withoutTokens(options), classicEngine)
-  throw invalid('quorum', quorum, 'true or false')
+  throw invalidOption('quorum', quorum, 'true or false')
 }
 
 function withoutTokens(options: EmbeddedOptions): EmbeddedOptions {
   if (options.tokenBase === undefined) return options
-  throw invalid('tokenBase', options.tokenBase, 'no tokenBase with quorum: false, which has no tokens')
-}
-
-function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
-  return new MandateError('INVALID_OPTIONS', `${option} is ${shown(value)}; expected ${expected}`, {
-    option,
-    value,
-    expected,
-  })
+  throw invalidOption('tokenBase', options.tokenBase, 'no tokenBase with quorum: false, which has no tokens')
 }

@@ -2,8 +2,8 @@ import { hostname } from 'node:os'
 import type { Backend, BackendEnv } from '../contract/backend.ts'
 import { checkLease } from '../contract/backend.ts'
 import type { KubeConfigLike } from './kubernetes/access/client-node.ts'
-import { anything, checkOptions, COMMON_RULES, oneOf } from '../contract/option-problems.ts'
-import type { OptionRule, OptionRules, StoreOptions } from '../contract/option-problems.ts'
+import { anything, checkOptions, oneOf } from '../contract/option-problems.ts'
+import type { OptionRule, OptionRules } from '../contract/option-problems.ts'
 import { findAccess } from './kubernetes/access/find-access.ts'
 import type { AnnouncementOptions } from './kubernetes/announcing.ts'
 import {
@@ -18,7 +18,8 @@ import { kubernetesPresets, resolvePace, type KubernetesPreset } from './kuberne
 import { ServerStart } from './kubernetes/server-start.ts'
 import { defineStore } from '../runtime/define-store.ts'
 import { withBothNames } from '../contract/clock-option.ts'
-import { systemClock } from '../system/clock.ts'
+import { STORE_RULES, type StoreOptions } from '../contract/common-options.ts'
+import { backendOptions, storeTiming } from '../runtime/common-options.ts'
 
 export type { KubeConfigLike, KubernetesLease, KubernetesPreset, LockKind }
 
@@ -68,8 +69,6 @@ export interface KubernetesOptions extends StoreOptions {
   readonly pod?: string | undefined
   /** Writes Events on the Lease, as client-go does. Needs the right to create `events`. @default false */
   readonly events?: boolean | undefined
-  /** The largest error of a clock's rate, as a share. @default 0.001 */
-  readonly maxClockDrift?: number | undefined
 }
 
 export interface KubernetesBackend extends Backend {
@@ -103,8 +102,7 @@ const rules: OptionRules<KubernetesOptions> = {
   leaderLabel: anything,
   pod: text,
   events: oneOf(true, false),
-  maxClockDrift: anything,
-  ...COMMON_RULES,
+  ...STORE_RULES,
 }
 
 /**
@@ -116,11 +114,12 @@ const rules: OptionRules<KubernetesOptions> = {
  */
 export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
   checkOptions(options, rules)
-  const clock = withBothNames(options.clock ?? systemClock())
   const pace = resolvePace(options)
   const { kubeconfig, context, namespace, lease, lock = 'lease', scope, tokenBase = 0n } = options
-  const timing = { leaseMs: pace.leaseMs, maxClockDrift: options.maxClockDrift ?? 0.001, tickMs: 1 }
+  const timing = storeTiming(options, pace.leaseMs)
   checkLease(timing.leaseMs, kubernetesCapabilities, timing)
+  const common = backendOptions(options, timing)
+  const clock = withBothNames(common.clock)
   const access: KubernetesDriverOptions['access'] = (ofDriver) =>
     findAccess({
       env: process.env,
@@ -135,8 +134,7 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
   const settings = { start, access, namespace, lease, lock, scope, timing, pace, tokenBase, announce }
   let driver: KubernetesDriver | undefined
   const create = (env: BackendEnv): KubernetesDriver => (driver = new KubernetesDriver(settings, env))
-  const { random, onBackgroundFailure } = options
-  const backend = defineStore(create, { clock, random, onBackgroundFailure, timing })
+  const backend = defineStore(create, common)
   return Object.assign(backend, { lease: (election: string) => driver?.lease(election) })
 }
 

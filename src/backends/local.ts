@@ -5,18 +5,17 @@
  */
 import { isAbsolute } from 'node:path'
 import { MandateError } from '../errors.ts'
-import type { ClockOption } from '../contract/clock-option.ts'
-import type { Random } from '../seams/random.ts'
-import { systemClock } from '../system/clock.ts'
-import type { Backend, BackgroundFailure } from '../contract/backend.ts'
+import type { Backend } from '../contract/backend.ts'
 import { LocalDriver, localCapabilities } from './local/driver.ts'
-import { hasLineEnd, checkOptions, COMMON_RULES, isWithin } from '../contract/option-problems.ts'
+import { hasLineEnd, checkOptions, isWithin } from '../contract/option-problems.ts'
 import type { OptionRules } from '../contract/option-problems.ts'
 import { defineStore } from '../runtime/define-store.ts'
 import { oddPath } from '../input/suspicious-names.ts'
 import { warningOnce } from '../runtime/option-warnings.ts'
+import { COMMON_RULES, type CommonOptions } from '../contract/common-options.ts'
+import { backendOptions, storeTiming } from '../runtime/common-options.ts'
 
-export interface LocalOptions {
+export interface LocalOptions extends CommonOptions {
   /**
    * A path that is the same for all candidates, such as `/run/billing`. It must be on a local disk or in memory. The
    * folder is created if it is missing.
@@ -28,10 +27,6 @@ export interface LocalOptions {
    * @default 10000
    */
   readonly leaseMs?: number | undefined
-  readonly clock?: ClockOption | undefined
-  readonly random?: Random | undefined
-  /** Receives failures that no call of yours can report. @default process.emitWarning */
-  readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
 }
 
 const LEASE_MAX_MS = 3_600_000
@@ -40,9 +35,7 @@ const LEASE_DEFAULT_MS = 10_000
 const FOLDER_BYTES_MAX = 73
 
 const RULES: OptionRules<LocalOptions> = {
-  clock: COMMON_RULES.clock,
-  random: COMMON_RULES.random,
-  onBackgroundFailure: COMMON_RULES.onBackgroundFailure,
+  ...COMMON_RULES,
   folder: [
     (value: unknown) =>
       typeof value === 'string' &&
@@ -71,13 +64,9 @@ export function local(options: LocalOptions): Backend {
     throw new MandateError('UNSUPPORTED', message, { feature: 'local' })
   }
   const { folder, leaseMs = LEASE_DEFAULT_MS } = options
-  const timing = { leaseMs, maxClockDrift: 0.001, tickMs: 1 }
+  const timing = storeTiming(options, leaseMs)
   const create = warningOnce([oddPath('folder', folder)], (env) => new LocalDriver(folder, env, leaseMs))
-  return defineStore(create, {
-    timing,
-    // No other process measures this lease, so steps of the wall clock are harmless.
-    clock: options.clock ?? systemClock({ onClockStep: 'ignore' }),
-    random: options.random,
-    onBackgroundFailure: options.onBackgroundFailure,
-  })
+  // No other process measures this lease, so steps of the wall clock are harmless.
+  const { onClockStep = 'ignore' } = options
+  return defineStore(create, backendOptions({ ...options, onClockStep }, timing))
 }

@@ -3,7 +3,6 @@
  *
  * @module
  */
-import { checkSslKey } from '../input/database-url.ts'
 import type { Backend, BackendCapabilities } from '../contract/backend.ts'
 import {
   checkDatabase,
@@ -58,7 +57,6 @@ const RULES = {
 export function postgres(options: PostgresOptions): Backend {
   checkDatabase(options, RULES)
   const { database, prefix = 'mandate' } = options
-  if (typeof database === 'string') checkSslKey(database)
   const channel = channelOf(prefix)
   const statements = statementsFor(prefix)
   const create = (o: TableEnv): PostgresTable => {

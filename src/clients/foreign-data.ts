@@ -1,14 +1,11 @@
 /** Reads data that another program, an older version or a user's editor may have written. */
+import { isRecord } from '../input/values.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 
-export function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
 /** Returns no fields for a value that is not an object. */
 export function fieldsOf(value: unknown): Fields {
-  return isFields(value) ? value : {}
+  return isRecord(value) ? value : {}
 }
 
 /** Returns undefined for a field that is missing, empty or not a string. */
@@ -28,5 +25,5 @@ export function jsonIn(text: string): unknown {
 
 /** True if this can be the metadata of a candidate: an object of strings. */
 export function isMetadata(value: unknown): value is Readonly<Record<string, string>> {
-  return isFields(value) && Object.values(value).every((each) => typeof each === 'string')
+  return isRecord(value) && Object.values(value).every((each) => typeof each === 'string')
 }

@@ -32,5 +32,7 @@ test.each([
 test.each(['secretFile', 'dataDir'])('the bytes of a file that is given as %s are not shown', (option) => {
   const create = () =>
     raft({ self: 'a', peers: { a: 'a:1' }, dataDir: 'd', [option]: Buffer.from('hunter2') })
-  expect(create).toThrow(`${option} is '…': expected`)
+  expect(create).toThrow(
+    expect.objectContaining({ details: expect.objectContaining({ option, value: '…' }) }),
+  )
 })

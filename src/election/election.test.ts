@@ -3,6 +3,7 @@ import { createElection } from './election.ts'
 import { memory } from '../backends/memory.ts'
 import { ScriptedArbiter, settle } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
+import { refusalOf } from '../../test/support/refusal.ts'
 
 describe('an election', () => {
   it('lets many calls share a signal without a warning, and accepts a polyfilled signal', async () => {
@@ -80,8 +81,7 @@ describe('an election', () => {
       election.current,
       async (o) => election.observe(o),
     ]
-    for (const call of calls)
-      await expect(call(asSignal)).rejects.toThrow(/option signal .* an AbortSignal, such as/)
+    for (const call of calls) await expect(call(asSignal)).rejects.toThrow(refusalOf('signal'))
     expect(await election.lead(() => 'done', { signal: controller.signal })).toBe('done')
     await election.close()
   })
@@ -89,11 +89,9 @@ describe('an election', () => {
   it('refuses unknown options', async () => {
     const election = createElection({ name: 'billing', backend: memory() })
     const misspelt = { timeout: 1000 } as never
-    await expect(election.campaign(misspelt)).rejects.toThrow(
-      /option timeout .* one of signal, onHandoverRequest/,
-    )
-    await expect(election.current(misspelt)).rejects.toThrow(/option timeout .* one of signal/)
-    expect(() => election.observe(misspelt)).toThrow(/option timeout .* one of signal/)
+    await expect(election.campaign(misspelt)).rejects.toThrow(refusalOf('timeout'))
+    await expect(election.current(misspelt)).rejects.toThrow(refusalOf('timeout'))
+    expect(() => election.observe(misspelt)).toThrow(refusalOf('timeout'))
     expect(() => election.observe((() => undefined) as never)).toThrow(/for await/)
     await election.close()
   })
@@ -101,11 +99,9 @@ describe('an election', () => {
   it('refuses a callback that is not a function, before it is needed', async () => {
     const election = createElection({ name: 'billing', backend: memory() })
     const onError = 'stop' as never
-    await expect(election.lead(() => 'done', { onError })).rejects.toThrow(/option onError .* a function/)
+    await expect(election.lead(() => 'done', { onError })).rejects.toThrow(refusalOf('onError'))
     const onHandoverRequest = true as never
-    await expect(election.campaign({ onHandoverRequest })).rejects.toThrow(
-      /option onHandoverRequest .* a function/,
-    )
+    await expect(election.campaign({ onHandoverRequest })).rejects.toThrow(refusalOf('onHandoverRequest'))
     await election.close()
   })
 

@@ -12,10 +12,11 @@ import { checkLeadOptions, leadUntilDone } from './lead.ts'
 import type { AnyWork, LeadOptions, Work } from './lead.ts'
 import { currentState, statesOf } from './observe.ts'
 import type { ElectionState, StateSource } from './observe.ts'
-import { checkCallback, electionSettings, invalid, signalOf } from './options.ts'
+import { checkCallback, electionSettings, signalOf } from './options.ts'
 import type { ElectionOptions, ElectionSettings } from './options.ts'
 import { MandateError, isMandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 
 /**
  * One candidate in one election. Keeps its session open, and its backend running, until `close()`.
@@ -156,7 +157,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   readonly observe = (o: Cancellable = {}): AsyncIterable<ElectionState<G>> => {
     if (typeof o === 'function')
-      throw invalid(
+      throw invalidOption(
         'options',
         o,
         'an object, not a callback: write `for await (const state of election.observe())`',

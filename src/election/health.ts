@@ -1,7 +1,8 @@
 import type { BackendEnv } from '../contract/backend.ts'
-import { MandateError, shown } from '../errors.ts'
+import { MandateError } from '../errors.ts'
 import { afterCheck, unchecked, type Hysteresis } from '../protocols/detector/hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 
 /**
  * Resolves if this process can do the leader's work, and rejects if it cannot. `signal` aborts after `timeoutMs`. A check that
@@ -32,40 +33,35 @@ const COUNT_MAX = 1000
 export function healthSettings(given: unknown, option: string): HealthSettings {
   if (typeof given === 'function') return healthSettings({ check: given }, option)
   if (typeof given !== 'object' || given === null)
-    throw invalid(option, given, 'a function, or an object such as { check, intervalMs: 2000 }')
+    throw invalidOption(option, given, 'a function, or an object such as { check, intervalMs: 2000 }')
   const defaults = { intervalMs: 2000, timeoutMs: 1000, failures: 3, successes: 2 }
   const known = ['check', ...Object.keys(defaults)]
   for (const [key, value] of Object.entries(given)) {
     if (!known.includes(key))
-      throw invalid(`${option}.${key}`, value, `no such option; they are ${known.join(', ')}`)
+      throw invalidOption(`${option}.${key}`, value, `no such option; they are ${known.join(', ')}`)
   }
   const settings = { ...defaults, ...withoutAbsent(given) } as HealthSettings
   const { check, intervalMs, timeoutMs, failures, successes } = settings
   const isMethod = typeof Reflect.get(given, 'check') === 'function'
   if (typeof check !== 'function')
-    throw invalid(
+    throw invalidOption(
       `${option}.check`,
       check,
       isMethod ? 'an arrow function that calls this method' : 'a function',
     )
   for (const [name, value] of Object.entries({ intervalMs, timeoutMs })) {
     if (Number.isFinite(value) && value >= 1 && value <= DURATION_MAX_MS) continue
-    throw invalid(`${option}.${name}`, value, `1 to ${DURATION_MAX_MS} ms`)
+    throw invalidOption(`${option}.${name}`, value, `1 to ${DURATION_MAX_MS} ms`)
   }
   for (const [name, value] of Object.entries({ failures, successes })) {
     if (Number.isSafeInteger(value) && value >= 1 && value <= COUNT_MAX) continue
-    throw invalid(`${option}.${name}`, value, `a whole number from 1 to ${COUNT_MAX}`)
+    throw invalidOption(`${option}.${name}`, value, `a whole number from 1 to ${COUNT_MAX}`)
   }
   return settings
 }
 
 function withoutAbsent(given: object): object {
   return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined))
-}
-
-function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `option ${option} is ${shown(value)}; expected ${expected}`
-  return new MandateError('INVALID_OPTIONS', message, { option, value, expected })
 }
 
 interface Run {

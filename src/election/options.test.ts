@@ -22,15 +22,15 @@ describe('createElection() refuses', () => {
     ['a control character', { ...valid, name: 'a\nb' }, 'INVALID_NAME', /control character/],
     ['half a surrogate pair', { ...valid, name: 'a\ud800' }, 'INVALID_NAME', /surrogate/],
     ['a name of 254 bytes', { ...valid, name: `${'ü'.repeat(126)}xx` }, 'INVALID_NAME', /254 bytes/],
-    ['a misspelt option', { ...valid, leaseMS: 5 }, 'INVALID_OPTIONS', /option leaseMS/],
+    ['a misspelt option', { ...valid, leaseMS: 5 }, 'INVALID_OPTIONS', /^leaseMS/],
     [
       'a misspelt option of the candidate',
       { ...valid, candidate: { ID: 'x' } },
       'INVALID_OPTIONS',
       /candidate\.ID/,
     ],
-    ['no backend', { name: 'billing' }, 'INVALID_OPTIONS', /option backend/],
-    ['no options', undefined, 'INVALID_OPTIONS', /option options/],
+    ['no backend', { name: 'billing' }, 'INVALID_OPTIONS', /^backend/],
+    ['no options', undefined, 'INVALID_OPTIONS', /^options/],
     ['an unknown mode', { ...valid, exclusivity: 'both' }, 'INVALID_OPTIONS', /'both'.*'time' or 'token'/],
     [
       'a lease that is too short',

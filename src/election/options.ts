@@ -8,11 +8,11 @@ import {
 } from '../contract/backend.ts'
 import { isSignal, signalIn } from '../waiting/call-signal.ts'
 import type { Backend, BackendCapabilities, Exclusivity, Guarantee, Metadata } from '../contract/backend.ts'
-import { MandateError } from '../errors.ts'
 import { healthSettings } from './health.ts'
 import type { HealthCheck, HealthOptions, HealthSettings } from './health.ts'
 import { loggerOf } from './logger.ts'
 import type { ElectionLogger } from './logger.ts'
+import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 
 export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
   /** 1 to 253 bytes without control characters. Some backends allow less. */
@@ -113,16 +113,20 @@ export function metadataOf(
 /** Refuses unknown keys, because a misspelt option would silently have its default. */
 export function checkKeys(options: unknown, known: readonly string[], prefix: string): void {
   if (typeof options !== 'object' || options === null) {
-    throw invalid(
+    throw invalidOption(
       prefix === '' ? 'options' : prefix.slice(0, -1),
-      typeof options === 'string' ? '…' : options,
+      typeof options === 'string' ? NOT_SHOWN : options,
       'an object',
     )
   }
   for (const key of Object.keys(options)) {
     if (known.includes(key)) continue
     // The option may be meant for a backend, and hold a password.
-    throw invalid(`${prefix}${key}`, '…', `one of ${known.map((each) => prefix + each).join(', ')}`)
+    throw invalidOption(
+      `${prefix}${key}`,
+      NOT_SHOWN,
+      `one of ${known.map((each) => prefix + each).join(', ')}`,
+    )
   }
 }
 
@@ -133,17 +137,12 @@ export function signalOf(options: object, known: readonly string[] = ['signal'])
 }
 
 export function checkCallback(option: string, value: unknown): void {
-  if (value !== undefined && typeof value !== 'function') throw invalid(option, value, 'a function')
+  if (value !== undefined && typeof value !== 'function') throw invalidOption(option, value, 'a function')
 }
 
 function checkBackend(backend: unknown): void {
   const isOne =
     typeof backend === 'object' && backend !== null && 'capabilities' in backend && 'share' in backend
   // The URL of a database, or its pool, would show a password.
-  if (!isOne) throw invalid('backend', typeof backend, 'what raft(), memory() or another backend returned')
-}
-
-export function invalid(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `option ${option} is not valid; expected ${expected}`
-  return new MandateError('INVALID_OPTIONS', message, { option, value, expected })
+  if (!isOne) throw invalidOption('backend', NOT_SHOWN, 'what raft(), memory() or another backend returned')
 }

@@ -21,13 +21,13 @@ import {
   checkStoreOptions,
   checkWriteFields,
   foreignScope,
-  invalidOption,
   isBytes,
   serverUrl,
   staleToken,
   unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
+import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
 export interface ConsulGuardOptions {
   /** @default 'http://127.0.0.1:8500' */
@@ -97,7 +97,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
   const { prefix = '', layout = 'lock', tokenBase = 0n } = options
   checkLayout(layout, ['lock', 'key'])
   if (/^\/|\/$/.test(prefix))
-    throw invalidOption('prefix', 'one without slashes at its ends, as that of the backend')
+    throw invalidOption('prefix', NOT_SHOWN, 'one without slashes at its ends, as that of the backend')
   const api = new ConsulApi(transportOf(options))
   const inTurn = atMost(CONCURRENT_MAX)
   let { datacenter } = options
@@ -118,6 +118,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       if (!Array.isArray(writes) || !writes.every(isWrite))
         throw invalidOption(
           'writes',
+          NOT_SHOWN,
           "a list such as [{ verb: 'set', key: 'a', value: 'text' }, { verb: 'delete', key: 'b' }]",
         )
       const operations = writes.map(operationOf)
@@ -129,7 +130,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       const Key = keyOf(fence.election, { prefix, layout })
       // Deleting this key would free the election while this leader is still valid.
       if (writes.some(({ verb, key }) => (verb === 'delete-tree' ? Key.startsWith(key) : key === Key)))
-        throw invalidOption('key', `one that leaves the election's own key '${Key}' alone`)
+        throw invalidOption('key', NOT_SHOWN, `one that leaves the election's own key '${Key}' alone`)
       // One turn for all requests of a write. Otherwise `proclaim` could change the entry while the transaction waits.
       return inTurn(signal, async (): Promise<ConsulWriteResult> => {
         const expected = await scopeNow(signal)
@@ -163,10 +164,10 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   const { url: given = 'http://127.0.0.1:8500', datacenter, namespace, fetch: send = fetch } = options
   const url = serverUrl(given)
   if (url === undefined)
-    throw invalidOption('url', 'one such as http://127.0.0.1:8500, without a path or a password')
+    throw invalidOption('url', NOT_SHOWN, 'one such as http://127.0.0.1:8500, without a path or a password')
   const token = consulToken(options.token)
   if (token !== undefined && !isConsulToken(token))
-    throw invalidOption('token', 'printable characters without spaces or line breaks')
+    throw invalidOption('token', NOT_SHOWN, 'printable characters without spaces or line breaks')
   return {
     target: url,
     datacenter,
@@ -210,7 +211,7 @@ function operationOf(write: ConsulWrite): KvOperation {
   checkWriteFields('consulGuard', write, ['verb', 'key', 'value', ...index])
   const value = 'value' in write ? write.value : undefined
   if ((Verb === 'set' || Verb === 'cas') && value === undefined)
-    throw invalidOption('value', `the text that '${Verb}' writes`)
+    throw invalidOption('value', NOT_SHOWN, `the text that '${Verb}' writes`)
   if (value === undefined) return { Verb, Key }
   return { Verb, Key, Value: encode64(value), ...('index' in write ? { Index: write.index } : {}) }
 }

@@ -18,13 +18,13 @@ import {
   checkStoreOptions,
   checkWriteFields,
   foreignScope,
-  invalidOption,
   isBytes,
   serverUrl,
   staleToken,
   unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
+import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
 export interface EtcdGuardOptions {
   /** `http://host:2379` or `https://…`. Give one for each member. They are tried one after the other. */
@@ -140,7 +140,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
 /** `queue` is the prefix of the candidates' keys. @throws INVALID_OPTIONS */
 function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unknown[] {
   const malformed = (): MandateError =>
-    invalidOption('writes', "a list such as [{ put: 'a', value: 'text' }, { delete: 'b' }]")
+    invalidOption('writes', NOT_SHOWN, "a list such as [{ put: 'a', value: 'text' }, { delete: 'b' }]")
   if (!Array.isArray(writes)) throw malformed()
   return writes.map((write) => {
     const { put, value, delete: deleted } = fieldsOf(write)
@@ -151,6 +151,7 @@ function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unk
     if (key.startsWith(queue))
       throw invalidOption(
         'put',
+        NOT_SHOWN,
         `a key outside of '${queue}', because '${key}' would count as a candidate that never resigns`,
       )
     return { request_put: { key: base64(put), value: base64(value) } }
@@ -178,8 +179,13 @@ class Gateway {
   constructor({ endpoints, user, password = '', fetch: fetchWith = fetch }: EtcdGuardOptions) {
     this.#endpoints = Array.isArray(endpoints) ? endpoints.flatMap((each) => serverUrl(each) ?? []) : []
     if (this.#endpoints.length === 0 || this.#endpoints.length < endpoints.length)
-      throw invalidOption('endpoints', "a list such as ['http://127.0.0.1:2379'], without passwords")
-    if (user !== undefined && typeof password !== 'string') throw invalidOption('password', 'a text')
+      throw invalidOption(
+        'endpoints',
+        NOT_SHOWN,
+        "a list such as ['http://127.0.0.1:2379'], without passwords",
+      )
+    if (user !== undefined && typeof password !== 'string')
+      throw invalidOption('password', NOT_SHOWN, 'a text')
     for (const endpoint of user === undefined ? [] : this.#endpoints)
       this.#logins.set(endpoint, new SharedLogin(() => this.#logIn(endpoint, { name: user, password })))
     this.#fetch = fetchWith

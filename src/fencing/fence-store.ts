@@ -8,6 +8,7 @@ import { decodeText } from '../input/text-file.ts'
 import { flush, flushFolder } from '../system/files/flush.ts'
 import { checkFence, checkPath, foreignScope, staleToken } from './guard.ts'
 import type { Fence } from './guard.ts'
+import { isRecord } from '../input/values.ts'
 
 export interface FenceStore {
   /**
@@ -153,8 +154,7 @@ function marksIn(content: unknown): Map<string, Mark> {
 }
 
 function recordOf(value: unknown): Readonly<Record<string, unknown>> {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value))
-    return value as Readonly<Record<string, unknown>>
+  if (isRecord(value)) return value
   throw new Error('it is incomplete')
 }
 

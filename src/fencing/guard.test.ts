@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { checkStoreOptions, checkFence, fenceFromEnvironment, fenceOf } from './guard.ts'
 import { httpGuard } from './http-guard.ts'
 import { postgresGuard } from './postgres-guard.ts'
+import { refusalOf } from '../../test/support/refusal.ts'
 
 const big = 2n ** 63n - 1n
 const fence = { token: big, scope: 's', election: 'billing' }
@@ -19,9 +20,7 @@ test('a fence keeps its whole token in JSON, and every guard accepts it', () => 
 test('the fence of a command under `mandate run` can be sent as JSON', () => {
   const variables = { MANDATE_TOKEN: '7', MANDATE_TOKEN_SCOPE: 's', MANDATE_ELECTION: 'billing' }
   expect(JSON.stringify(fenceFromEnvironment(variables))).toContain('"token":"7"')
-  expect(() => fenceFromEnvironment({})).toThrow(
-    /MANDATE_TOKEN is undefined: expected what `mandate run` sets/,
-  )
+  expect(() => fenceFromEnvironment({})).toThrow(refusalOf('MANDATE_TOKEN'))
 })
 
 test.each(['', '0', '-1', '1.5', '0x1f', '1e3', ' 7', 7, null, '9223372036854775808'])(
@@ -51,7 +50,7 @@ test('reports an option that the guard of a store ignores, and refuses a tokenBa
     'consulGuard() ignores address: its options are url, tokenBase',
   ])
   emitted.mockRestore()
-  expect(() => checkStoreOptions('etcdGuard', { tokenBase: '0' }, [])).toThrow("tokenBase is '0'")
+  expect(() => checkStoreOptions('etcdGuard', { tokenBase: '0' }, [])).toThrow(refusalOf('tokenBase'))
 })
 
 test('refuses the promise of a leadership', () => {

@@ -5,6 +5,7 @@
  */
 import { MandateError } from '../errors.ts'
 import { hasStrayLineEnd } from '../input/stray-line-end.ts'
+import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
 /**
  * The proof of leadership that a write carries. It is plain data, for headers, columns and job descriptions.
@@ -35,11 +36,15 @@ export function fenceOf(leadership: {
   readonly electionName: string
 }): Fence {
   if (typeof leadership !== 'object' || leadership === null)
-    throw wrong('leadership', leadership, 'a leadership: this process does not lead')
+    throw invalidOption('leadership', leadership, 'a leadership: this process does not lead')
   refuseAdvisory(leadership)
   const { token, tokenScope, electionName } = leadership
   if (token === undefined)
-    throw invalidOption('leadership', 'what `await election.campaign()` returns, which has a token')
+    throw invalidOption(
+      'leadership',
+      NOT_SHOWN,
+      'what `await election.campaign()` returns, which has a token',
+    )
   return fenceWith(token, tokenScope, electionName)
 }
 
@@ -56,7 +61,7 @@ export function fenceFromEnvironment(
     MANDATE_ELECTION: election = '',
   } = environment
   if (token === '')
-    throw wrong(
+    throw invalidOption(
       'MANDATE_TOKEN',
       environment['MANDATE_TOKEN'],
       'what `mandate run` sets for its command, in an election with a quorum',
@@ -69,15 +74,17 @@ export function fenceFromEnvironment(
  * @throws INVALID_OPTIONS
  */
 export function checkFence(fence: unknown): Fence {
-  if (typeof fence !== 'object' || fence === null) throw wrong('fence', fence, '{ token, scope, election }')
+  if (typeof fence !== 'object' || fence === null)
+    throw invalidOption('fence', fence, '{ token, scope, election }')
   refuseAdvisory(fence)
   const { token: given, scope, election } = fence as Record<string, unknown>
   const token = tokenOf(given)
   if (scope === undefined && 'tokenScope' in fence)
-    throw invalidOption('fence', 'fenceOf(leadership), and not the leadership itself')
-  if (typeof scope !== 'string' || scope === '') throw wrong('scope', scope, "the token's scope, a text")
+    throw invalidOption('fence', NOT_SHOWN, 'fenceOf(leadership), and not the leadership itself')
+  if (typeof scope !== 'string' || scope === '')
+    throw invalidOption('scope', scope, "the token's scope, a text")
   if (typeof election !== 'string' || election === '')
-    throw wrong('election', election, "the election's name, a text")
+    throw invalidOption('election', election, "the election's name, a text")
   return fenceWith(token, scope, election)
 }
 
@@ -85,7 +92,7 @@ export function checkFence(fence: unknown): Fence {
 export function tokenOf(given: unknown, end = 1n << 63n): bigint {
   const token = typeof given === 'string' && /^\d{1,20}$/.test(given) ? BigInt(given) : given
   if (typeof token === 'bigint' && token > 0n && token < end) return token
-  throw wrong('token', token, "a leadership's token, above 0: a bigint, or decimal text")
+  throw invalidOption('token', token, "a leadership's token, above 0: a bigint, or decimal text")
 }
 
 /** `JSON.stringify` refuses a bigint, so the fence has a `toJSON`. Copies made by `{ ...fence }` have none. */
@@ -96,7 +103,8 @@ function fenceWith(token: bigint, scope: string, election: string): Fence {
 
 /** Refuses a misspelt option, which would otherwise mean its default. @throws INVALID_OPTIONS */
 export function checkOptionNames(options: unknown, names: readonly string[]): void {
-  if (typeof options !== 'object' || options === null) throw wrong('options', typeof options, 'an object')
+  if (typeof options !== 'object' || options === null)
+    throw invalidOption('options', typeof options, 'an object')
   const option = Object.keys(options).find((name) => !names.includes(name))
   if (option === undefined) return
   const expected = `one of ${names.join(', ')}`
@@ -111,9 +119,10 @@ export function checkOptionNames(options: unknown, names: readonly string[]): vo
  * @throws INVALID_OPTIONS
  */
 export function checkStoreOptions(guard: string, options: object, names: readonly string[]): void {
-  if (typeof options !== 'object' || options === null) throw wrong('options', typeof options, 'an object')
+  if (typeof options !== 'object' || options === null)
+    throw invalidOption('options', typeof options, 'an object')
   const { tokenBase = 0n } = options as { readonly tokenBase?: unknown }
-  if (typeof tokenBase !== 'bigint') throw wrong('tokenBase', tokenBase, 'a bigint, such as 0n')
+  if (typeof tokenBase !== 'bigint') throw invalidOption('tokenBase', tokenBase, 'a bigint, such as 0n')
   const known = [...names, 'tokenBase']
   const others = Object.keys(options).filter((name) => !known.includes(name))
   if (others.length === 0) return
@@ -145,13 +154,13 @@ export function isBytes(value: unknown): value is string | Uint8Array {
 
 /** @throws INVALID_OPTIONS */
 export function checkLayout(layout: string, layouts: readonly string[]): void {
-  if (!layouts.includes(layout)) throw wrong('layout', layout, `'${layouts.join("' or '")}'`)
+  if (!layouts.includes(layout)) throw invalidOption('layout', layout, `'${layouts.join("' or '")}'`)
 }
 
 /** @throws INVALID_OPTIONS */
 export function checkPath(option: string, path: unknown): void {
   if (typeof path === 'string' && !hasStrayLineEnd(path)) return
-  throw invalidOption(option, 'a path as a string, without a line break at its end')
+  throw invalidOption(option, NOT_SHOWN, 'a path as a string, without a line break at its end')
 }
 
 /** TypeScript programs get this error from the compiler. */
@@ -211,18 +220,4 @@ export function foreignScope(
       `compared: ${fix}`,
     { expected, actual: scope },
   )
-}
-
-/** The error for an option whose value may be secret, or too large to show. */
-export function invalidOption(option: string, expected: string): MandateError<'INVALID_OPTIONS'> {
-  return new MandateError('INVALID_OPTIONS', `${option}: expected ${expected}`, { option, expected })
-}
-
-export function wrong(option: string, value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const shown = typeof value === 'bigint' || typeof value === 'string' ? `'${value}'` : String(value)
-  return new MandateError('INVALID_OPTIONS', `${option} is ${shown}: expected ${expected}`, {
-    option,
-    value,
-    expected,
-  })
 }

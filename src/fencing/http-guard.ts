@@ -8,8 +8,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { isMandateError, MandateError, messageOf, shown } from '../errors.ts'
 import type { FenceStore } from './fence-store.ts'
-import { checkFence, checkOptionNames, staleToken, wrong } from './guard.ts'
+import { checkFence, checkOptionNames, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 
 export interface HttpGuardOptions {
   readonly store: FenceStore
@@ -76,7 +77,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
   checkOptionNames(options, ['store', 'election', 'drainMs'])
   const { store, election, drainMs = 10_000 } = options
   if (typeof (store as FenceStore | undefined)?.raise !== 'function')
-    throw wrong('store', typeof store, "a FenceStore, such as fileFenceStore('./data/tokens.json')")
+    throw invalidOption('store', typeof store, "a FenceStore, such as fileFenceStore('./data/tokens.json')")
   if (!(Number.isFinite(drainMs) && drainMs > 0 && drainMs < 2 ** 31))
     throw new MandateError(
       'INVALID_OPTIONS',

@@ -2,10 +2,12 @@
  * Keeps the newest token in a row of PostgreSQL, and checks it in the transaction that writes. So only writes of the
  * newest leader are committed. No clock is involved.
  */
-import { fieldsOf, isFields } from '../clients/foreign-data.ts'
+import { fieldsOf } from '../clients/foreign-data.ts'
 import { MandateError, shown } from '../errors.ts'
-import { checkFence, checkOptionNames, foreignScope, invalidOption, staleToken, warnOnce } from './guard.ts'
+import { checkFence, checkOptionNames, foreignScope, staleToken, warnOnce } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
+import { isRecord } from '../input/values.ts'
+import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
 /** The members of a `pg` client that are used. It must be one connection, not a pool. */
 export interface PostgresClient {
@@ -140,8 +142,8 @@ function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
 /** TypeORM returns the rows themselves. Sequelize's `[rows, metadata]` must not count as two rows. */
 function rowsOf(result: { readonly rows: readonly unknown[] }): readonly unknown[] {
   if (Array.isArray(result?.rows)) return result.rows
-  if (Array.isArray(result) && result.every(isFields)) return result
-  throw invalidOption('client', 'one whose query() returns { rows }, or the rows themselves')
+  if (Array.isArray(result) && result.every(isRecord)) return result
+  throw invalidOption('client', NOT_SHOWN, 'one whose query() returns { rows }, or the rows themselves')
 }
 
 /** A schema may be named as a keyword is, such as `user`. */
@@ -184,7 +186,11 @@ function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'
  */
 async function assertInside(client: PostgresClient, table: string, fixIfMissing: string): Promise<void> {
   if (typeof client?.query !== 'function')
-    throw invalidOption('client', 'a connection with query(text, values), as a client of pg has it')
+    throw invalidOption(
+      'client',
+      NOT_SHOWN,
+      'a connection with query(text, values), as a client of pg has it',
+    )
   // An idle pool lends the same connection each time, so the server sees a transaction.
   if ('totalCount' in client)
     warnOfClient(
@@ -195,7 +201,7 @@ async function assertInside(client: PostgresClient, table: string, fixIfMissing:
       | PromiseLike<unknown>
       | undefined
     if (locked === undefined)
-      throw invalidOption('client', 'one whose query() returns the promise of its result')
+      throw invalidOption('client', NOT_SHOWN, 'one whose query() returns the promise of its result')
     await locked
   } catch (error) {
     // Programs may rely on the code in the error of the driver, so the advice is a warning.

@@ -11,11 +11,12 @@
  * is confirmed or refused.
  */
 import { MandateError } from '../errors.ts'
-import { tokenOf, wrong } from './guard.ts'
+import { tokenOf } from './guard.ts'
 import { damageIn, decodeSegment, encodeLine, encodeSeal } from './segment-format.ts'
 import type { Damage, Segment, SegmentLine } from './segment-format.ts'
 import { afterFailedWrite, segmentFolder } from './segment-folder.ts'
 import type { SegmentFolder, SegmentHandle } from './segment-folder.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 
 export interface SegmentedFileOptions {
   /** `never` survives the death of the process, but not a power failure. @default 'every-write' */
@@ -93,7 +94,8 @@ const TOKENS_END = 10n ** 20n
 /** The ledger of one election in `folder`, which must exist on a local file system. @throws INVALID_OPTIONS */
 export function segmentedFile(folder: string, options: SegmentedFileOptions = {}): SegmentedFile {
   const { sync = 'every-write', segments = segmentFolder(folder, sync) } = options
-  if (sync !== 'every-write' && sync !== 'never') throw wrong('sync', sync, "'every-write' or 'never'")
+  if (sync !== 'every-write' && sync !== 'never')
+    throw invalidOption('sync', sync, "'every-write' or 'never'")
   return {
     open: (token) => openSegment(segments, token),
     read: () => readLedger(segments),

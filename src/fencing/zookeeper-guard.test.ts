@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest'
 import { zookeeperGuard } from './zookeeper-guard.ts'
+import { refusalOf } from '../../test/support/refusal.ts'
 
 it.each([[[{ set: '/a', data: ['a', 'b'] }]], [[{ create: '/a', data: 17 }]], [[null]], [{ delete: '/a' }]])(
   'refuses the writes %j before it connects',
   async (writes) => {
     const guard = zookeeperGuard({ servers: ['127.0.0.1:1'] })
     const fence = { token: 1n, scope: 'zookeeper', election: 'billing' }
-    await expect(guard.write(fence, writes as never)).rejects.toThrow('writes: expected a list such as')
+    await expect(guard.write(fence, writes as never)).rejects.toThrow(refusalOf('writes'))
     await guard.close()
   },
 )
@@ -40,6 +41,6 @@ it.each([{ cert: 'cert.pem' }, { ca: ['ca.pem'] }])('refuses the path in tls: %j
 it.each([1n, 2 ** 31, Number.NaN])('refuses the version %s', async (version) => {
   const guard = zookeeperGuard({ servers: ['127.0.0.1:1'] })
   const fence = { token: 1n, scope: 'zookeeper', election: 'billing' }
-  await expect(guard.write(fence, [{ delete: '/a', version } as never])).rejects.toThrow('version: expected')
+  await expect(guard.write(fence, [{ delete: '/a', version } as never])).rejects.toThrow(refusalOf('version'))
   await guard.close()
 })

@@ -9,7 +9,7 @@ import { ZooKeeperError, isZooKeeperError, unlessRefused } from '../clients/zook
 import { frameBytesMax as frameBytesDefault } from '../clients/zookeeper/frame-reader.ts'
 import type { MultiOperation } from '../clients/zookeeper/operations.ts'
 import { aclOf, electionPath, ownPath, type AclPolicy } from '../clients/zookeeper/layout.ts'
-import { isServerAddress } from '../clients/zookeeper/server-list.ts'
+import { serverAddress } from '../clients/zookeeper/server-list.ts'
 import { refusalOf } from '../clients/zookeeper/refusals.ts'
 import type { TlsOptions } from '../clients/zookeeper/socket.ts'
 import { MandateError } from '../errors.ts'
@@ -20,12 +20,12 @@ import {
   checkStoreOptions,
   checkWriteFields,
   foreignScope,
-  invalidOption,
   isBytes,
   staleToken,
   unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
+import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
 export interface ZooKeeperGuardOptions {
   /** The servers of the backend, each as host:port. */
@@ -107,14 +107,16 @@ class Guard implements ZooKeeperGuard {
 
   constructor(options: ZooKeeperGuardOptions) {
     const { servers, chroot = '', auth, frameBytesMax = frameBytesDefault } = options
-    if (!Array.isArray(servers) || servers.length === 0 || !servers.every(isServerAddress))
-      throw invalidOption('servers', 'a list of host:port with ports of 1-65535')
-    if (chroot !== '' && !PATH.test(chroot)) throw invalidOption('chroot', "a path such as '/app'")
-    if (auth !== undefined && !/^[^:]+:./s.test(auth)) throw invalidOption('auth', "'user:password'")
+    if (!Array.isArray(servers) || servers.length === 0 || !servers.every(serverAddress))
+      throw invalidOption('servers', NOT_SHOWN, 'a list of host:port with ports of 1-65535')
+    if (chroot !== '' && !PATH.test(chroot)) throw invalidOption('chroot', NOT_SHOWN, "a path such as '/app'")
+    if (auth !== undefined && !/^[^:]+:./s.test(auth))
+      throw invalidOption('auth', NOT_SHOWN, "'user:password'")
     if (options.tls && !hasPemTexts(Object(options.tls) as object))
-      throw invalidOption('tls', `an object of ca, cert, key and servername; ${PEM_TEXTS}`)
+      throw invalidOption('tls', NOT_SHOWN, `an object of ca, cert, key and servername; ${PEM_TEXTS}`)
     const sessionMs = options.sessionMs ?? 1
-    if (!(sessionMs > 0 && sessionMs < 2 ** 31)) throw invalidOption('sessionMs', '1 ms to 24 days')
+    if (!(sessionMs > 0 && sessionMs < 2 ** 31))
+      throw invalidOption('sessionMs', NOT_SHOWN, '1 ms to 24 days')
     this.#options = { ...options, chroot, frameBytesMax }
   }
 
@@ -130,6 +132,7 @@ class Guard implements ZooKeeperGuard {
     if (stray !== undefined)
       throw invalidOption(
         'create',
+        NOT_SHOWN,
         `a path outside of '${queue}', because '${stray.path}' would count as a candidate`,
       )
     this.#checkSize(operations)
@@ -236,7 +239,7 @@ class Guard implements ZooKeeperGuard {
 const PATH = /^(\/[^/]+)+$/
 
 const malformed = (): MandateError =>
-  invalidOption('writes', "a list such as [{ set: '/a', data: 'text' }, { delete: '/b' }]")
+  invalidOption('writes', NOT_SHOWN, "a list such as [{ set: '/a', data: 'text' }, { delete: '/b' }]")
 
 /** New znodes belong to the guard's credentials, if it has any. Otherwise everybody has all rights. */
 function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
@@ -244,14 +247,14 @@ function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
   checkWriteFields('zookeeperGuard', write, ['create', 'set', 'delete', 'data', 'version'])
   const path = 'create' in write ? write.create : 'set' in write ? write.set : write.delete
   if (typeof path !== 'string' || !PATH.test(path))
-    throw invalidOption('writes', "paths such as '/jobs/last', below the chroot")
+    throw invalidOption('writes', NOT_SHOWN, "paths such as '/jobs/last', below the chroot")
   if (('create' in write || 'set' in write) && !isBytes(write.data)) throw malformed()
   if ('create' in write)
     return { op: 'create', path, data: Buffer.from(write.data), acl: aclOf(policy), mode: 'persistent' }
   const { version = -1 } = write
   // The encoder would throw in the middle of a frame, and spoil the next request.
   if (typeof version === 'bigint' || !(Math.abs(version) < 2 ** 31))
-    throw invalidOption('version', 'a 32-bit integer, not a bigint')
+    throw invalidOption('version', NOT_SHOWN, 'a 32-bit integer, not a bigint')
   return 'set' in write
     ? { op: 'setData', path, data: Buffer.from(write.data), version }
     : { op: 'delete', path, version }

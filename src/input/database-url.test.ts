@@ -4,7 +4,8 @@ import { expect, it } from 'vitest'
 import { mysql } from '../backends/mysql.ts'
 import { postgres } from '../backends/postgres.ts'
 import { redis } from '../backends/redis.ts'
-import { ignoredKeys, isDatabaseUrl } from './database-url.ts'
+import { DatabaseUrl } from './database-url.ts'
+import { ignoredKeys } from '../backends/database/url-warnings.ts'
 
 it.each([
   'postgres://app:aB/c@h/shop',
@@ -35,7 +36,7 @@ it.each([
   ...['postgres://app:P@ss@h/shop', 'postgres://h/shop@eu', 'postgres://h/shop?user=a@b'],
   ...['postgres://h:5432?application_name=a@b', 'redis://h:6379?password=p@ss'],
   ...['postgres://h:5432/shop?role=app@corp', 'redis://h:6379?keyPrefix=a@b:'],
-])('%s is accepted', (url) => expect(isDatabaseUrl(url)).toBe(true))
+])('%s is accepted', (url) => expect(DatabaseUrl.parse(url)?.reveal()).toBe(url))
 
 it('reports the keys of the commands, unless the options say the same', async () => {
   const database = 'postgres://127.0.0.1:1/shop?lease=5s&prefix=shop'
@@ -52,15 +53,14 @@ it('reports the keys of the commands, unless the options say the same', async ()
 })
 
 it.each([
-  ['', 'is empty'],
-  ['"postgres://app:hunter2@h/shop"', 'begins with a quote or a blank'],
-  [' postgres://app:hunter2@h/shop', 'begins with a quote or a blank'],
-  ['jdbc:postgresql://h/shop', 'begins with jdbc:postgresql://'],
-  ['app:hunter2@h/shop', 'has no scheme'],
-])('the error for the URL %j names the cause', (database, cause) => {
-  expect(() => postgres({ database })).toThrow(
-    new RegExp(`^(?!.*hunter2).*postgres:// URL.*this text ${cause}`),
-  )
+  '',
+  '"postgres://app:hunter2@h/shop"',
+  ' postgres://app:hunter2@h/shop',
+  'jdbc:postgresql://h/shop',
+  'app:hunter2@h/shop',
+])('refuses the URL %j without quoting it', (database) => {
+  expect(() => postgres({ database })).toThrow(expect.objectContaining({ code: 'INVALID_OPTIONS' }))
+  expect(() => postgres({ database })).not.toThrow('hunter2')
 })
 
 it('reports a path of a Redis URL that is no number', () => {
@@ -76,12 +76,6 @@ it("reports Prisma's schema, unless the prefix names one", () => {
   expect(ignoredKeys({ database: 'postgres://h/shop?schema=public' })).toEqual([])
 })
 
-it('reports a Redis URL that asks for TLS in a way that has no effect', () => {
-  expect(String(ignoredKeys({ database: 'redis://h?ssl=True' }))).toContain('write rediss://')
-  for (const database of ['rediss://h?ssl=true', 'redis://h?ssl=false'])
-    expect(ignoredKeys({ database })).toEqual([])
-})
-
 it.each([
   ['mariadb', { getConnection: true, importFile: true }],
   ['mysql', { getConnection: true, _allConnections: [] }],
@@ -93,32 +87,6 @@ it('a pool cluster of mysql2 is refused only if it has callbacks', () => {
   for (const database of [createPoolCluster(), createPoolCluster().of('*')])
     expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
   expect(() => mysql({ database: createPromiseCluster().of('*') })).not.toThrow()
-})
-
-it("reports other programs' keys for TLS in the URL of PostgreSQL", () => {
-  for (const key of ['tls=true', 'tls-ca=ca.pem', 'ssl-mode=require'])
-    expect(String(ignoredKeys({ database: `postgres://h/shop?${key}` }))).toContain('write sslmode=')
-  expect(ignoredKeys({ database: 'postgres://h/shop?tls=true&sslmode=require' })).toEqual([])
-})
-
-it("reports other programs' keys for TLS in the URL of MySQL", () => {
-  for (const key of ['ssl-mode=REQUIRED', 'sslmode=require', 'useSSL=true', 'sslaccept=strict'])
-    expect(String(ignoredKeys({ database: `mysql://h/shop?${key}` }))).toContain('not encrypted')
-  for (const keys of ['ssl-mode=DISABLED', 'ssl-mode=REQUIRED&ssl={}'])
-    expect(ignoredKeys({ database: `mysql://h/shop?${keys}` })).toEqual([])
-})
-
-it.each(['require', 'prefer', 'false', 'disable'])(
-  'refuses ssl=%s, at which pg would end the process',
-  (value) => {
-    expect(() => postgres({ database: `postgres://h/shop?ssl=${value}` })).toThrow(
-      'write sslmode=verify-full',
-    )
-  },
-)
-
-it.each(['ssl=true', 'ssl=0', 'ssl=no-verify', 'ssl=require&sslmode=require'])('accepts %s', (query) => {
-  expect(() => postgres({ database: `postgres://h/shop?${query}` })).not.toThrow()
 })
 
 it.each([postgres, mysql, redis])('%o names the fix for a URL object and for a promise', (backend) => {

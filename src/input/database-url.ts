@@ -1,34 +1,122 @@
-import { MandateError } from '../errors.ts'
+import { hidden, hideSecrets, isSecretName } from './secrets.ts'
 
-/** For errors that hide the password, which may be what is wrong. */
-export const PASSWORD_HINT =
-  'it names one host, and its options follow a ?; in its password, write / as %2F, # as %23, ? as %3F and % as %25; in an option, write @ as %40'
+/** Errors never quote a URL that cannot be parsed, so they state the rules instead. */
+export const URL_RULES =
+  'write scheme://user:password@host:port/name?key=value&key=value, without quotes or blanks around it; in its password, write / as %2F, # as %23, ? as %3F and % as %25; in an option, write @ as %40'
 
 /**
- * The login of `app:12?a=b@db/shop`, whose password reads as a port and a query. The values of a few keys often hold an
+ * The URL of a database. It hides its secrets however it is printed: in a template, as JSON or by `console.log`.
+ * Only `reveal()` returns the original text, which is meant for the database client.
+ */
+export class DatabaseUrl {
+  /** In lower case, without the colon. */
+  readonly scheme: string
+  /** Everything before the first `?`. */
+  readonly #address: string
+  /** The `key=value` pairs as they were written, because clients differ in how they decode them. */
+  readonly #pairs: readonly string[]
+
+  private constructor(address: string, pairs: readonly string[]) {
+    this.scheme = address.slice(0, address.indexOf(':')).toLowerCase()
+    this.#address = address
+    this.#pairs = pairs
+  }
+
+  /** Returns undefined if clients cannot read the text, or if they would take part of a password for something else. */
+  static parse(text: string): DatabaseUrl | undefined {
+    if (!isReadable(text)) return undefined
+    const [address = '', query = ''] = text.split(/\?(.*)/s)
+    return new DatabaseUrl(address, query.split('&').filter(Boolean))
+  }
+
+  /** The database's name or number, still percent-encoded. */
+  path(): string {
+    return this.#address.replace(/^[^:]*:(\/\/[^/]*)?\/?/, '').trimEnd()
+  }
+
+  /** The decoded query. Its values may be secret. */
+  keys(): URLSearchParams {
+    return new URLSearchParams(this.#pairs.join('&').trimEnd())
+  }
+
+  /** A copy without the keys that `isDropped` selects. */
+  without(isDropped: (key: string) => boolean): DatabaseUrl {
+    const kept = this.#pairs.filter((pair) => !isDropped(keyOf(pair)))
+    return new DatabaseUrl(this.#address, kept)
+  }
+
+  hasSecret(): boolean {
+    const query = this.#pairs.join('&')
+    return /^[^:]*:\/\/[^/]*:.*@/s.test(this.#address) || this.#shownQuery() !== query
+  }
+
+  reveal(): string {
+    return withQuery(this.#address, this.#pairs.join('&'))
+  }
+
+  toString(): string {
+    // `encodeURIComponent('user:password')` also encodes the colon.
+    const address = this.#address.replace(/^([^:]*:\/\/[^/]*?(?::|%3A)).*@/is, `$1${hidden}@`)
+    return withQuery(hideSecrets(address), this.#shownQuery())
+  }
+
+  toJSON(): string {
+    return this.toString()
+  }
+
+  #shownQuery(): string {
+    // A part without `=` belongs to the value before it, which may be a password with an unescaped `&`.
+    const pairs = this.#pairs.join('&').split(/&(?=[^&]*=)/)
+    return pairs.map((pair) => (isSecret(pair) ? `${keyOf(pair)}=${hidden}` : hideSecrets(pair))).join('&')
+  }
+}
+
+/** Any URL in a form that is safe to print. If it cannot be parsed, nobody knows where its password ends. */
+export function printableUrl(text: string): string {
+  return DatabaseUrl.parse(text)?.toString() ?? `${/^[\w+.-]+:\/\//.exec(text)?.[0] ?? ''}${hidden}`
+}
+
+const keyOf = (pair: string): string => pair.split('=', 1)[0] ?? ''
+const withQuery = (address: string, query: string): string => (query === '' ? address : `${address}?${query}`)
+
+function isSecret(pair: string): boolean {
+  if (!/=./s.test(pair)) return false
+  // `mysql2` takes a private key as JSON, and `pg` takes further settings in `options`.
+  return (
+    isSecretName(keyOf(pair)) ||
+    /^ssl=.*("|%22)(key|pfx|passphrase)("|%22)|password%3D|PRIVATE.{1,3}KEY-----/is.test(pair)
+  )
+}
+
+/**
+ * Matches `app:12?a=b@db/shop`, whose password reads as a port and a query. The values of a few keys often contain an
  * `@`, so they do not count.
  */
-export const LOGIN_AS_QUERY =
-  /^(\w+:\/\/[^:/?]*:)\d*[?#].*?(?<![?&][\w-]*(?:user|pass|name|options|host|ssl|path)[\w-]*=[^&]*)@(?=(?:[\w.%,:[\]-]*[\w\]])?(?:[/?]|$))/is
+const LOGIN_AS_QUERY =
+  /^[\w+]+:\/\/[^:/?]*:\d*[?#].*?(?<![?&][\w-]*(?:user|pass|name|options|host|ssl|path)[\w-]*=[^&]*)@(?=(?:[\w.%,:[\]-]*[\w\]])?(?:[/?]|$))/is
 
-/** Whether the clients of databases can read the URL. */
-export function isDatabaseUrl(text: string): boolean {
-  // Without a host, `pg` takes the one of the query.
-  if (!URL.canParse(text.replace('@/', '@host/'))) return false
-  const { protocol, username, password, host, pathname, search, hash } = new URL(text.replace('@/', '@host/'))
-  // A /, ? or # in the password has ended the address early, and a part of the password would be the host.
+/** The second and later hosts of a replica set. The clients of the three schemes named here take only one host. */
+const FURTHER_HOSTS =
+  /^((?!postgres|mysql|redis)[\w+]+:\/\/[^/?#]*?)(?:,(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?)+(?=[/?]|$)/i
+
+function isReadable(text: string): boolean {
+  // `URL` needs exactly one host. If there is none, `pg` takes it from the query.
+  const standard = text.replace('@/', '@host/').replace(FURTHER_HOSTS, '$1')
+  if (!/^[a-z]/i.test(text) || !URL.canParse(standard)) return false
+  const { protocol, username, password, host, pathname, search, hash } = new URL(standard)
+  if (protocol === 'local:') return true
+  const isRedis = protocol.startsWith('redis')
+  // A /, ? or # in the password has ended the address early, so part of the password would be the host.
   const isCut =
     hash.includes('@') ||
     /^[^=]*@/.test(search) ||
     LOGIN_AS_QUERY.test(text) ||
-    (protocol.startsWith('redis') ? /@/ : /@[^/]*[/:]/).test(pathname)
-  if (host !== '' && protocol !== 'local:' && isCut) return false
-  // After a slip for the // or the ?, a login or a key would be a part of the database's name.
-  const hasSlip =
-    /^\w+:((?!\/\/)|\/{3}[^?]*:)[^?]*@/.test(text) || /(&[\w-]+|password|passphrase)=/i.test(pathname)
-  if (hasSlip && protocol !== 'local:') return false
-  if (protocol === 'local:') return true
-  const [escaped = ''] = protocol.startsWith('redis') ? [`${username}:${password}`] : text.split(/[?#]/)
+    (isRedis ? /@/ : /@[^/]*[/:]/).test(pathname)
+  // Without the // or the ?, a login or a key would be part of the database's name.
+  const lacksSeparator =
+    /^[^:]+:((?!\/\/)|\/{3}[^?]*:)[^?]*@/.test(text) || /(&[\w-]+|password|passphrase)=/i.test(pathname)
+  if ((host !== '' && isCut) || lacksSeparator) return false
+  const [escaped = ''] = isRedis ? [`${username}:${password}`] : text.split(/[?#]/)
   // In a URL with a blank or a stray %, `pg` decodes only a % before two digits.
   const isLenient = protocol.startsWith('postgres') && / |%[\da-f]?[^\da-f]/i.test(text)
   return isDecodable(isLenient ? escaped.replaceAll(/%(?!\d\d)/g, '%25') : escaped)
@@ -41,69 +129,4 @@ export function isDecodable(text: string): boolean {
   } catch {
     return false
   }
-}
-
-/** Why a text was refused as the URL of a database. Errors do not show the text. */
-export function mistakeIn(text: string): string {
-  if (text.trim() === '') return 'this text is empty'
-  if (/^[\s"']/.test(text)) return 'this text begins with a quote or a blank: leave it out'
-  const [scheme] = /^[a-z][\w+:]{0,30}:\/\//i.exec(text) ?? []
-  if (scheme === undefined) return 'this text has no scheme'
-  return isDatabaseUrl(text) ? `this text begins with ${scheme}` : PASSWORD_HINT
-}
-
-/**
- * Other clients of PostgreSQL read `ssl=require`. `pg` throws for it in a socket's event, which ends the process.
- * @throws INVALID_OPTIONS
- */
-export function checkSslKey(url: string): void {
-  const keys = new URLSearchParams(url.split('?')[1])
-  const value = keys.getAll('ssl').at(-1) ?? ''
-  if (['', '0', '1', 'true', 'no-verify'].includes(value)) return
-  if (['sslmode', 'sslcert', 'sslkey', 'sslrootcert'].some((key) => keys.get(key))) return
-  const expected = 'sslmode=verify-full, sslmode=no-verify (TLS without a check) or sslmode=disable'
-  const message = `the client of PostgreSQL cannot read ssl='${value}' in the URL: write ${expected}`
-  throw new MandateError('INVALID_OPTIONS', message, { option: 'database', expected })
-}
-
-/**
- * An error for each key that the commands read in the URL, and the library does not. If it did, a program that is upgraded
- * would move to other tables, and lead beside its earlier version.
- */
-export function ignoredKeys({
-  database,
-  prefix = 'mandate',
-  leaseMs,
-}: {
-  readonly database?: unknown
-  readonly prefix?: string | undefined
-  readonly leaseMs?: number | undefined
-}): readonly MandateError[] {
-  const url = typeof database === 'string' ? database.trimEnd() : ''
-  const keys = new URLSearchParams(url.split('?')[1])
-  const problems = [
-    (keys.get('prefix') ?? prefix) !== prefix &&
-      `prefix=${keys.get('prefix')} counts only for the commands, so they and this program elect a leader each: give the option \`prefix\`, too`,
-    /^rediss?:\/\/[^/?]*\/(?!\d*\/?(\?|$))/.test(url) &&
-      'the path of a Redis URL is the number of a database, and text in it is ignored: to keep applications apart, give each a `prefix`',
-    /^redis:.*[?&](ssl(mode|-mode)?|tls-ca)=(?!false|0|disable)/i.test(url) &&
-      !keys.has('tls') &&
-      'ssl= and tls-ca= have no effect on Redis, so the connection is not encrypted: for TLS write rediss://',
-    /^postgres.*[?&](tls|tls-ca|ssl-mode|sslMode)=(?!false|0|disable)/.test(url) &&
-      !/[?&]ssl(mode)?=/.test(url) &&
-      'the client of PostgreSQL does not know the TLS key of this URL: for TLS write sslmode=verify-full, and sslrootcert=FILE',
-    /^mysql.*[?&](ssl-?mode|useSSL|sslaccept)=(?!false|0|disable)/i.test(url) &&
-      !keys.has('ssl') &&
-      'mysql2 does not know the TLS key of this URL, so the connection is not encrypted: for TLS write ssl={"verifyIdentity":true}',
-    url.startsWith('postgres') &&
-      (keys.get('schema') ?? 'public') !== 'public' &&
-      !prefix.includes('.') &&
-      `schema= has no effect on the election, so all schemas share its leader: to keep them apart, give the prefix '${keys.get('schema')}.${prefix}' to all processes at once`,
-    keys.has('lease') &&
-      leaseMs === undefined &&
-      'lease= counts only for the commands: give the option `leaseMs`, too',
-  ]
-  return problems
-    .filter((problem) => problem !== false)
-    .map((message) => new MandateError('INVALID_OPTIONS', message, { option: 'database' }))
 }

@@ -1,19 +1,25 @@
-/** Durations such as `3s`, `500 ms`, `1.5s` and `1h`. A number without a unit is refused. */
+/** Durations such as `3s`, `500 ms`, `1.5s` and `1h30m`. A number without a unit is refused. */
+import type { Parsed } from './values.ts'
 
-const unitMs = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const
+const unitMs = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const
 
 /** A timer of Node.js with a longer delay fires at once. */
 const maxDurationMs = 2 ** 31 - 1
 
-export type Parsed<Value> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly problem: string }
+/** Reads a duration as Go writes it: `1m0.5s` is 60500. Returns undefined for any other text. */
+export function durationMs(text: string): number | undefined {
+  if (!/^(?:\d+(?:\.\d+)? ?(?:h|ms|m|s|us|µs|ns))+$/.test(text)) return undefined
+  const parts = [...text.matchAll(/([\d.]+) ?(\D+)/g)]
+  return parts.reduce(
+    (sum, [, digits, unit]) => sum + Number(digits) * unitMs[unit as keyof typeof unitMs],
+    0,
+  )
+}
 
-/** In ms. */
+/** Reads a user's duration, which must be a whole number of ms that a timer can wait for. */
 export function parseDuration(text: string): Parsed<number> {
-  const match = /^(\d+(?:\.\d+)?) ?(ms|s|m|h)$/.exec(text.trim())
-  if (match === null) return { ok: false, problem: durationProblem(text) }
-  const exact = Number(match[1]) * unitMs[match[2] as keyof typeof unitMs]
+  const exact = durationMs(text.trim())
+  if (exact === undefined) return { ok: false, problem: durationProblem(text) }
   const value = Math.round(exact)
   if (Math.abs(exact - value) > 1e-6 * exact)
     return { ok: false, problem: `'${text}' is no whole number of ms: write ${value}ms` }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { hasLogin, hideSecrets, hideSecretsOfUrl, isSecretName } from './secrets.ts'
+import { hasLogin, hideSecrets, isSecretName } from './secrets.ts'
+import { printableUrl } from './database-url.ts'
 
 describe('names of secrets', () => {
   test.each([
@@ -88,6 +89,7 @@ describe('secrets in a text', () => {
     'http://[::1]:8500/x@y',
     'raft://a@h:port;b@h:7402',
     'postgres://app@db:5432/x?role=a@b',
+    'Basic authentication is required',
     'handed over to b, token: 5 leads',
     '{"election":"billing","token":"42"}, as --if-token=42 says',
     'no answer from a at 127.0.0.1:7401 (connect ECONNREFUSED)',
@@ -98,24 +100,21 @@ describe('secrets in a text', () => {
 })
 
 describe('secrets in the URL of a database', () => {
-  test.each(['correct horse battery', "it's", 'a"b', '1,a', '2024#a', '12/a', "it's#a", 'a@b', 'a?b', 'a:b'])(
-    'the password %s',
-    (password) => {
-      for (const user of ['app', 'admin@server', ''])
-        expect(hideSecretsOfUrl(`postgres://${user}:${password}@db:5432/x?lease=5s`)).toBe(
-          `postgres://${user}:***@db:5432/x?lease=5s`,
-        )
-    },
-  )
+  test.each(['correct horse battery', "it's", 'a"b', '1,a', 'a@b', 'a:b'])('the password %s', (password) => {
+    for (const user of ['app', 'admin@server', ''])
+      expect(printableUrl(`postgres://${user}:${password}@db:5432/x?lease=5s`)).toBe(
+        `postgres://${user}:***@db:5432/x?lease=5s`,
+      )
+  })
 
   test('values of its query', () => {
-    expect(hideSecretsOfUrl("postgres://db/x?sslpassword=a b&user=app&password=a;b'c")).toBe(
+    expect(printableUrl("postgres://db/x?sslpassword=a b&user=app&password=a;b'c")).toBe(
       'postgres://db/x?sslpassword=***&user=app&password=***',
     )
   })
 
   test.each(['{"passphrase":"a b"}', encodeURIComponent('{"cert":"c","key":"k"}')])('ssl=%s', (ssl) => {
-    expect(hideSecretsOfUrl(`mysql://db/x?ssl=${ssl}&lease=5s`)).toBe('mysql://db/x?ssl=***&lease=5s')
+    expect(printableUrl(`mysql://db/x?ssl=${ssl}&lease=5s`)).toBe('mysql://db/x?ssl=***&lease=5s')
   })
 
   test.each([
@@ -125,40 +124,40 @@ describe('secrets in the URL of a database', () => {
     'redis://[::1]:6379',
     'redis://cache/0?name=a@b',
     'local:///run/a:b@c',
-  ])('none in %s', (url) => expect(hideSecretsOfUrl(url)).toBe(url))
+  ])('none in %s', (url) => expect(printableUrl(url)).toBe(url))
 })
 
 test('hides a Redis login without a colon, because it may be the password', () => {
-  expect(hideSecretsOfUrl('redis://hunter2@cache:6379')).toBe('redis://***@cache:6379')
-  for (const password of ['hun/ter2=', 'hun?ter2'])
-    expect(hideSecretsOfUrl(`redis://${password}@cache`)).toBe('redis://***@cache')
+  expect(printableUrl('redis://hunter2@cache:6379')).toBe('redis://***@cache:6379')
 })
-
-test.each(['126?3NMq=IlQ', '?a=b&c', '12?a=b@c', '4#j?a=b'])(
-  'hides the password %s, which reads as a query',
-  (password) => {
-    expect(hideSecretsOfUrl(`postgres://app:${password}@db/shop`)).toBe('postgres://app:***@db/shop')
-  },
-)
 
 test.each([
   ['db:5432/shop?role=a@b&password=hun@ter22', 'db:5432/shop?role=a@b&password=***'],
   ['db/shop?options=-c%20password%3Dhunter2', 'db/shop?options=***'],
   ['db:5432?role=a@b&password=hun@ter22', 'db:5432?role=a@b&password=***'],
-  ['app:12?a=b@db/shop?password=se@cret99', 'app:***@db/shop?password=***'],
-  ['app:12?a=b@[::1]:5432/shop', 'app:***@[::1]:5432/shop'],
-  ['app:12?a=b@/shop?host=/run', 'app:***@/shop?host=/run'],
   ['db:5432?sslcert=/opt/pg@16/c.pem', 'db:5432?sslcert=/opt/pg@16/c.pem'],
-  ['app@server:12?a=b@db/shop', 'app@server:***@db/shop'],
 ])('hides each password of %s', (url, shown) => {
-  expect(hideSecretsOfUrl(`postgres://${url}`)).toBe(`postgres://${shown}`)
+  expect(printableUrl(`postgres://${url}`)).toBe(`postgres://${shown}`)
 })
 
-test('hides the password of a URL that was cut before its @', () => {
-  expect(hideSecretsOfUrl('postgres://app:hunter')).toBe('postgres://app:***')
-})
+test.each(['2024#a', '12/a', "it's#a", 'a?b', '126?3NMq=IlQ', '?a=b&c', '12?a=b@c', '4#j?a=b'])(
+  'shows only the scheme if the password %s makes the URL ambiguous',
+  (password) => {
+    for (const user of ['app', 'admin@server', ''])
+      expect(printableUrl(`postgres://${user}:${password}@db:5432/x?lease=5s`)).toBe('postgres://***')
+  },
+)
+
+test.each([
+  'redis://hun/ter2=@cache',
+  'redis://hun?ter2@cache',
+  'postgres://app:hunter',
+  'postgres://app:12?a=b@db/shop?password=se@cret99',
+  'postgres://app:12?a=b@[::1]:5432/shop',
+  'postgres://app:12?a=b@/shop?host=/run',
+])('shows only the scheme of %s', (url) => expect(printableUrl(url)).toBe(`${url.split(':')[0]}://***`))
 
 test.each(['my-app', 'postgres.abcd', 'mysql//app', 'me@server', '', ' app'])(
   'the password after %j is hidden in a URL without a scheme',
-  (start) => expect(hideSecretsOfUrl(`${start}:hunter22@db:3306/shop`)).toBe(`${start}:***@db:3306/shop`),
+  (start) => expect(printableUrl(`${start}:hunter22@db:3306/shop`)).toBe('***'),
 )

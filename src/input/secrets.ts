@@ -1,5 +1,4 @@
 /** Recognizes secrets, and hides them in all output. */
-import { LOGIN_AS_QUERY } from './database-url.ts'
 
 /**
  * Variables with a secret of a backend or of `serve`. No flag has one, because every user of the machine can read a
@@ -64,9 +63,8 @@ const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\?[\w-]+=)[^\s:@]{1,500}@/gi
 /** Ends at a closing quote. `digest:2181,` is a host. */
 const zookeeperLogin =
   /(?<![\w-])(digest:(?!\d+,)[^\s:"]{1,200}:).+?(?=(?<!\\)['"](?:[:,;.)]?(?:\s|$)|,"|[}\]])|$)/gm
-const httpLogin = /\b(bearer|basic) +[\w.~+/=-]{8,}/gi
-/** `mysql2` takes a private key and its passphrase as JSON in the URL, perhaps percent-encoded. */
-const tlsWithKey = /^ssl=.*("|%22)(key|pfx|passphrase)("|%22)/s
+/** In a sentence such as "Basic authentication is required", the next word is no secret. */
+const httpLogin = /\b(bearer|basic) +(?!(?:authentication|authorization|credentials)\b)[\w.~+/=-]{8,}/gi
 /** Shorter values may be ordinary words in a message. */
 const secretLengthMin = 8
 
@@ -88,26 +86,6 @@ export function hideSecrets(
     .replace(zookeeperLogin, `$1${hidden}`)
     .replace(httpLogin, `$1 ${hidden}`)
   return hideSettings(hiding).replace(unusualLogin, `$1${hidden}@`)
-}
-
-/**
- * For text that is one URL of a database, and nothing else. Its password ends at the last `@` before the query, and a value
- * of its query at the next key. So they may hold blanks and quotes, which end them in other text.
- */
-export function hideSecretsOfUrl(url: string): string {
-  return hideSecrets(
-    url
-      .replace(LOGIN_AS_QUERY, `$1${hidden}@`)
-      .replace(/^([^:]*:\/\/[^:/]*:)(?:(?!\?[\w-]+=).)*@/s, `$1${hidden}@`)
-      .replace(/^((?!\s*local:)[^:]*:)(?:(?!\/\/)|\/{3}[^?]*:)(?:(?!\?[\w-]+=).)*@/is, `$1${hidden}@`)
-      // `encodeURIComponent('user:password')` also encodes the colon.
-      .replace(/^(\w+:\/\/[^:/?@]*?%3A)[^/?]*@/i, `$1${hidden}@`)
-      // YAML cuts a URL at ` #`, also within the password.
-      .replace(/^([^:]*:\/\/[^:/@[]*:)(?!\d*(?:[/?,]|$))[^@]*$/s, `$1${hidden}`)
-      .replace(/(?<=[?&])([\w-]+)=(?:[^&]|&(?![^&]*=))+/g, (pair, name: string) =>
-        isSecretName(name) || tlsWithKey.test(pair) || /password%3D/i.test(pair) ? `${name}=${hidden}` : pair,
-      ),
-  )
 }
 
 /** A value may hold more settings, as in `options=password=x`. */

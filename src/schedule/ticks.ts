@@ -1,5 +1,6 @@
 /** Which ticks have run: what leaders write down, and what follows from it for a tick that is due. */
-import { fieldsOf, isFields, jsonIn } from '../clients/foreign-data.ts'
+import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
+import { isRecord } from '../input/values.ts'
 
 /** The newest tick of one job that a leader has begun. */
 export interface Begun {
@@ -78,13 +79,13 @@ export function readTicks(text: string | null): Ticks {
 }
 
 /** Leaders write nothing but objects. */
-export const isDamaged = (text: string | null): boolean => text !== null && !isFields(jsonIn(text))
+export const isDamaged = (text: string | null): boolean => text !== null && !isRecord(jsonIn(text))
 
 /** Any tick until `untilMs` may have been begun. */
 export const unknownUntil = (untilMs: number): Ticks => ({ [GAP]: { tick: untilMs, token: '0' } })
 
 function isBegun(value: unknown): boolean {
-  return isFields(value) && typeof value['tick'] === 'number' && typeof value['token'] === 'string'
+  return isRecord(value) && typeof value['tick'] === 'number' && typeof value['token'] === 'string'
 }
 
 /**

@@ -1,6 +1,6 @@
 /** How the CLI reads backends from URLs and files, for tests. Relative paths start at `/base`. */
-import { describeObject, describeUrl } from '../../src/cli/config/backends/index.ts'
-import type { BackendDescription } from '../../src/cli/config/backends/description.ts'
+import { describeObject, describeUrl } from '../../src/url/index.ts'
+import type { BackendDescription } from '../../src/url/description.ts'
 
 /** @throws Error with every problem of the URL */
 export function parse(url: string): BackendDescription {

@@ -6,7 +6,6 @@ import { listedIn, lookUpOf, type Discover } from '../../cluster/tcp/look-up.ts'
 import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../../errors.ts'
 import { resolveTiming } from '../../lease/timing.ts'
-import { systemClock } from '../../system/clock.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
 import { defineBackend } from '../../runtime/define-backend.ts'
 import { absolutePaths } from '../embedded/absolute-paths.ts'
@@ -22,6 +21,7 @@ import type { RaftBackend } from '../raft/raft-backend.ts'
 import { oddDataDir } from '../../input/suspicious-names.ts'
 import { warningOnce } from '../../runtime/option-warnings.ts'
 import { warn } from '../../runtime/warn.ts'
+import { backendOptions } from '../../runtime/common-options.ts'
 
 const EXPECT_MAX = 15
 /** `mandate run` has it by default, also as a client of replicas whose own lease is shorter. */
@@ -143,11 +143,8 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
     return driver
   }
   const backend = defineBackend(warningOnce(oddDataDir(options.dataDir), create), {
-    timing,
+    ...backendOptions(options, timing),
     defaultCandidateId: expect === undefined ? undefined : self,
-    clock: options.clock ?? systemClock({ onClockStep: options.onClockStep ?? 'lose' }),
-    random: options.random,
-    onBackgroundFailure: options.onBackgroundFailure,
   })
   const status = publicStatus(backend, (request) => driver.status(request))
   const changeMembers = (): Promise<never> => {

@@ -5,7 +5,6 @@
 import type { Wire } from '../../cluster/wire/wire.ts'
 import { MandateError } from '../../errors.ts'
 import { resolveTiming } from '../../lease/timing.ts'
-import { systemClock } from '../../system/clock.ts'
 import type { BackendEnv, Guarantee } from '../../contract/backend.ts'
 import { defineBackend } from '../../runtime/define-backend.ts'
 import type { EngineOptions } from '../logless/engine.ts'
@@ -18,6 +17,7 @@ import type { EmbeddedOptions } from '../embedded/options.ts'
 import { peerEdges, type PeerEdges } from '../embedded/peer-io.ts'
 import { oddDataDir } from '../../input/suspicious-names.ts'
 import { warningOnce } from '../../runtime/option-warnings.ts'
+import { backendOptions } from '../../runtime/common-options.ts'
 
 interface Typed {
   readonly type: string
@@ -70,11 +70,8 @@ export function embeddedBackend<
       return driver
     }),
     {
-      timing,
+      ...backendOptions(options, timing),
       defaultCandidateId: self,
-      clock: options.clock ?? systemClock({ onClockStep: options.onClockStep ?? 'lose' }),
-      random: options.random,
-      onBackgroundFailure: options.onBackgroundFailure,
     },
   )
   const status = publicStatus(backend, (request) => driver.status(request))

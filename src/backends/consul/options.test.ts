@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { durationMs } from '../../clients/consul/answers.ts'
 import { durationText } from '../../clients/consul/api.ts'
 import { keyOf } from '../../clients/consul/layout.ts'
 import {
@@ -11,6 +10,7 @@ import {
 } from '../../clients/consul/lock-value.ts'
 import { consulSettings } from './options.ts'
 import type { ConsulOptions } from './options.ts'
+import { durationMs } from '../../input/duration.ts'
 
 const variable = process.env['CONSUL_HTTP_TOKEN']
 afterEach(() => {

@@ -1,9 +1,11 @@
 import { consulToken, isConsulToken } from '../../clients/consul/token.ts'
-import { hasLineEnd, checkOptions, COMMON_RULES, isWithin, oneOf } from '../../contract/option-problems.ts'
-import { hasPemTexts, PEM_TEXTS } from '../../system/tls/pem-texts.ts'
-import type { OptionRule, OptionRules, StoreOptions } from '../../contract/option-problems.ts'
+import { hasLineEnd, checkOptions, isWithin, oneOf } from '../../contract/option-problems.ts'
+import type { OptionRule, OptionRules } from '../../contract/option-problems.ts'
 import { pathProblem } from '../../clients/consul/layout.ts'
 import type { ConsulLayout } from '../../clients/consul/layout.ts'
+import { STORE_RULES, type StoreOptions } from '../../contract/common-options.ts'
+import { TLS_RULE, tlsSettings } from '../../runtime/tls-option.ts'
+import { parseEndpoint } from '../../input/address.ts'
 
 /** PEM texts. They are read for each new connection, so assign renewed ones. */
 export interface ConsulTls {
@@ -51,11 +53,10 @@ export interface ConsulOptions extends StoreOptions {
   readonly namespace?: string | undefined
   /** ACL token. @default the variable CONSUL_HTTP_TOKEN */
   readonly token?: string | undefined
-  readonly tls?: ConsulTls | undefined
+  /** `true` trusts the authorities that Node.js trusts. @default true if the address is `https://` */
+  readonly tls?: boolean | ConsulTls | undefined
   /** Tokens compare only within one scope. @default 'consul:' and the datacentre */
   readonly scope?: string | undefined
-  /** The reaction of a leader when the wall clock jumps forward. @default 'lose' */
-  readonly onClockStep?: 'lose' | 'ignore' | undefined
 }
 
 /** The options with all defaults filled in. */
@@ -85,9 +86,6 @@ export const LEASE_MIN_MS = 1000
 const TTL_MAX_MS = 86_400_000
 const LOCK_DELAY_MAX_MS = 60_000
 
-const ADDRESS =
-  /^(?:(?<scheme>https?):\/\/)?(?:\[(?<ipv6>[0-9A-Fa-f:.]+)\]|(?<name>[A-Za-z0-9_.-]+))(?::(?<port>\d{1,5}))?\/?$/
-
 const printable: OptionRule = [
   (value: string) => /^[\x21-\x7e]{1,128}$/.test(value),
   '1-128 printable characters without spaces',
@@ -95,8 +93,7 @@ const printable: OptionRule = [
 
 const rules: OptionRules<ConsulOptions> = {
   address: [
-    (value: string) =>
-      isWithin(Number(ADDRESS.exec(value)?.groups?.['port'] ?? 1), 1, 65_535) && ADDRESS.test(value),
+    (value: unknown) => parseEndpoint(String(value)).ok,
     'host:port, with http:// or https:// or without',
   ],
   prefix: [
@@ -119,20 +116,17 @@ const rules: OptionRules<ConsulOptions> = {
   namespace: printable,
   scope: printable,
   token: [isConsulToken, 'printable characters without spaces', 'secret'],
-  tls: [
-    (value: unknown) => typeof value === 'object' && value !== null && hasPemTexts(value),
-    `an object of ca, cert, key and serverName; ${PEM_TEXTS}`,
-    'secret',
-  ],
-  onClockStep: oneOf('lose', 'ignore'),
-  ...COMMON_RULES,
+  tls: TLS_RULE,
+  ...STORE_RULES,
 }
 
 /** @throws INVALID_OPTIONS; one error lists every problem */
 export function consulSettings(options: ConsulOptions): ConsulSettings {
   const given = { ...options, token: consulToken(options?.token) }
-  const { address = '127.0.0.1:8500', ttlMs = TTL_DEFAULT_MS, checkMs, serfHealth = false, tls } = given
-  const { scheme, ipv6, name = '', port } = ADDRESS.exec(String(address))?.groups ?? {}
+  const { address = '127.0.0.1:8500', ttlMs = TTL_DEFAULT_MS, checkMs, serfHealth = false } = given
+  const tls = tlsSettings(given.tls)
+  const parsed = parseEndpoint(String(address))
+  const { scheme, host = '', port } = parsed.ok ? parsed.value : {}
   const lockDelayMs = given.lockDelayMs ?? defaultLockDelayMs({ ttlMs, checkMs, serfHealth })
   checkOptions(Object(options) === options ? given : options, rules, (add) => {
     if (checkMs !== undefined && !isWithin(checkMs, LEASE_MIN_MS, ttlMs))
@@ -147,8 +141,8 @@ export function consulSettings(options: ConsulOptions): ConsulSettings {
   const secure = scheme === undefined ? tls !== undefined : scheme === 'https'
   return {
     secure,
-    host: ipv6 ?? name,
-    port: Number(port ?? (secure ? 8501 : 8500)),
+    host,
+    port: port ?? (secure ? 8501 : 8500),
     prefix: given.prefix ?? '',
     layout: given.layout ?? 'lock',
     ttlMs,

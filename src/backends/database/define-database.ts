@@ -1,21 +1,21 @@
 /** The common part of all database backends: options, capabilities and timing. */
 import { MandateError } from '../../errors.ts'
-import { systemClock } from '../../system/clock.ts'
 import type { Backend, BackendEnv, BackendCapabilities } from '../../contract/backend.ts'
-import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../../contract/option-problems.ts'
-import type { CommonOptions, OptionRule, OptionRules } from '../../contract/option-problems.ts'
+import { checkOptions, isWithin } from '../../contract/option-problems.ts'
+import type { OptionRule, OptionRules } from '../../contract/option-problems.ts'
 import { defineStore } from '../../runtime/define-store.ts'
-import { ignoredKeys, isDatabaseUrl, mistakeIn } from '../../input/database-url.ts'
+import { DatabaseUrl, URL_RULES } from '../../input/database-url.ts'
 import { DatabaseDriver } from './driver.ts'
 import type { ElectionTable } from './election-table.ts'
 import { Notices } from './notices.ts'
 import { ServerHistory } from './server-history.ts'
+import { COMMON_RULES, type CommonOptions } from '../../contract/common-options.ts'
+import { backendOptions, storeTiming } from '../../runtime/common-options.ts'
+import { ignoredKeys } from './url-warnings.ts'
 
 export interface DatabaseOptions extends CommonOptions {
   /** In ms, 500 to 1 h. @default 10000 */
   readonly leaseMs?: number | undefined
-  /** The reaction of a leader when the wall clock of its machine jumps forward. @default 'lose' */
-  readonly onClockStep?: 'lose' | 'ignore' | undefined
 }
 
 const LEASE_MIN_MS = 500
@@ -35,11 +35,8 @@ export const databaseCapabilities: BackendCapabilities = {
 }
 
 const RULES: OptionRules<DatabaseOptions> = {
-  clock: COMMON_RULES.clock,
-  random: COMMON_RULES.random,
-  onBackgroundFailure: COMMON_RULES.onBackgroundFailure,
+  ...COMMON_RULES,
   leaseMs: [(value: unknown) => isWithin(value, LEASE_MIN_MS, LEASE_MAX_MS), '500 to 3600000 ms'],
-  onClockStep: oneOf('lose', 'ignore'),
 }
 
 /** For a URL with a scheme, or a client that has one of these members, or all members of one list. */
@@ -50,7 +47,7 @@ export const databaseRule = (
 ): OptionRule => [
   (value: unknown) =>
     typeof value === 'string'
-      ? scheme.test(value) && isDatabaseUrl(value)
+      ? scheme.test(value) && DatabaseUrl.parse(value) !== undefined
       : members.some((all) => [all].flat().every((member) => member in Object(value))),
   expected,
   'secret',
@@ -75,7 +72,7 @@ export function checkDatabase(
 }
 
 function hintFor(database: unknown): string {
-  if (typeof database === 'string') return `; ${mistakeIn(database)}`
+  if (typeof database === 'string') return `; ${URL_RULES}`
   if (database instanceof URL) return '; this is a URL object: give its `href`'
   return database instanceof Promise ? '; this is a promise: await it first' : ''
 }
@@ -93,9 +90,9 @@ export function defineDatabase(
   create: (o: TableEnv, history: ServerHistory) => ElectionTable,
   capabilities = databaseCapabilities,
 ): Backend {
-  const { leaseMs = LEASE_DEFAULT_MS, onClockStep = 'lose', clock, random, onBackgroundFailure } = options
+  const { leaseMs = LEASE_DEFAULT_MS } = options
   const connectMs = Math.max(CONNECT_MIN_MS, leaseMs / 2)
-  const timing = { leaseMs, maxClockDrift: 0.001, tickMs: 1 }
+  const timing = storeTiming(options, leaseMs)
   const unanswered = new Map<string, string>()
   const history = new ServerHistory()
   return defineStore(
@@ -108,7 +105,7 @@ export function defineDatabase(
       const table = create({ env, notices, leaseMs, connectMs }, history)
       return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered, history })
     },
-    { timing, clock: clock ?? systemClock({ onClockStep }), random, onBackgroundFailure },
+    backendOptions(options, timing),
   )
 }
 

@@ -3,19 +3,12 @@ import type { TlsFiles } from '../../cluster/tcp/credentials.ts'
 import { hasStrayLineEnd } from '../../input/stray-line-end.ts'
 import { MandateError } from '../../errors.ts'
 import type { TimingInput } from '../../lease/timing.ts'
-import type { Random } from '../../seams/random.ts'
-import type { BackgroundFailure } from '../../contract/backend.ts'
-import type { ClockOption } from '../../contract/clock-option.ts'
-import {
-  anything,
-  checkOptions,
-  COMMON_RULES,
-  isText,
-  oneOf,
-  type OptionRules,
-} from '../../contract/option-problems.ts'
+import { anything, checkOptions, isText, oneOf, type OptionRules } from '../../contract/option-problems.ts'
+import { ENVIRONMENT_RULES, STORE_RULES, type EnvironmentOptions } from '../../contract/common-options.ts'
+import { isAddress } from '../../input/address.ts'
+import { isRecord } from '../../input/values.ts'
 
-export interface EmbeddedOptions {
+export interface EmbeddedOptions extends EnvironmentOptions {
   /** This process's id among `peers`. Absent: a client of the cluster, without a vote and without data. */
   readonly self?: string | undefined
   /** Every voter, id → `host:port`, the same in every process. With Raft they can change (`docs/raft.md`). */
@@ -42,21 +35,16 @@ export interface EmbeddedOptions {
   readonly secretFile?: string | undefined
   /** Listen off loopback without `tls` and `secretFile`, in a network that you trust. @default false */
   readonly insecure?: boolean | undefined
-  /** The reaction of a leader when the wall clock jumps forward. @default 'lose' */
-  readonly onClockStep?: 'lose' | 'ignore' | undefined
-  readonly clock?: ClockOption | undefined
-  readonly random?: Random | undefined
-  /** Failures that belong to no call. @default process.emitWarning */
-  readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
 }
 
 const PEERS_MAX = 63
 const ADDRESS = 'host:port with a port of 1-65535'
 
 export const EMBEDDED_RULES: OptionRules<EmbeddedOptions> = {
-  ...COMMON_RULES,
+  ...ENVIRONMENT_RULES,
+  tokenBase: STORE_RULES.tokenBase,
   self: anything,
-  peers: [isRecord, 'an object, id → host:port'],
+  peers: [(value: unknown) => isRecord(value) && !(value instanceof Map), 'an object, id → host:port'],
   dataDir: [
     (value: string) => isText(value) && !hasStrayLineEnd(value),
     'a folder for the log of this peer, without a line break at its end',
@@ -70,7 +58,6 @@ export const EMBEDDED_RULES: OptionRules<EmbeddedOptions> = {
   tls: [isTlsFiles, 'the paths { certFile, keyFile, caFile }, all three', 'secret'],
   secretFile: [isText, 'the path of a file that holds the secret', 'secret'],
   insecure: oneOf(true, false),
-  onClockStep: oneOf('lose', 'ignore'),
 }
 
 /** @throws INVALID_OPTIONS (one error lists every problem), NOT_A_PEER, UNSUPPORTED */
@@ -126,18 +113,7 @@ function checkPeers(
 
 export const isPeerId = (id: string): boolean => /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(id)
 
-function isRecord(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Map)
-}
-
 function isTlsFiles(tls: unknown): boolean {
-  const names = isRecord(tls) ? Object.keys(tls as object) : []
+  const names = isRecord(tls) ? Object.keys(tls) : []
   return names.toSorted().join() === 'caFile,certFile,keyFile' && Object.values(tls as object).every(isText)
-}
-
-export function isAddress(address: unknown): boolean {
-  if (typeof address !== 'string') return false
-  const match = /^(?:\[[0-9A-Fa-f:.]+\]|[^\s:[\]/]+):(\d{1,5})$/.exec(address)
-  const port = Number(match?.[1])
-  return port >= 1 && port <= 65_535
 }

@@ -1,14 +1,9 @@
 import type { LayoutName } from '../../clients/etcd/layout.ts'
-import {
-  hasLineEnd,
-  checkOptions,
-  COMMON_RULES,
-  isText,
-  isWithin,
-  oneOf,
-} from '../../contract/option-problems.ts'
-import { hasPemTexts, PEM_TEXTS } from '../../system/tls/pem-texts.ts'
-import type { OptionRules, StoreOptions } from '../../contract/option-problems.ts'
+import { hasLineEnd, checkOptions, isText, isWithin, oneOf } from '../../contract/option-problems.ts'
+import type { OptionRules } from '../../contract/option-problems.ts'
+import { STORE_RULES, type StoreOptions } from '../../contract/common-options.ts'
+import { TLS_RULE } from '../../runtime/tls-option.ts'
+import { joinAddress, parseEndpoint } from '../../input/address.ts'
 
 /** PEM texts, as Node's `tls.connect` takes them. They are read for each new connection, so assign renewed ones. */
 export interface EtcdTls {
@@ -37,15 +32,9 @@ export interface EtcdOptions extends StoreOptions {
   readonly password?: string | undefined
   /** `true` trusts the authorities that Node trusts. @default true if an endpoint is `https://` */
   readonly tls?: boolean | EtcdTls | undefined
-  /** The largest error of a clock's rate, as a share. @default 0.001 */
-  readonly maxClockDrift?: number | undefined
-  /** @default host name and a random suffix */
-  readonly candidateId?: string | undefined
 }
 
 const ENDPOINTS_MAX = 64
-const ENDPOINT =
-  /^(?:(?<protocol>https?:)\/\/)?(?<host>\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9_][A-Za-z0-9._-]*)(?::(?<port>\d{1,5}))?\/?$/
 
 const isPath = (value: string): boolean =>
   isText(value) && value.length <= 200 && !value.endsWith('/') && !value.includes('//') && !hasLineEnd(value)
@@ -60,15 +49,8 @@ const rules: OptionRules<EtcdOptions> = {
   layout: oneOf('go', 'etcd3'),
   user: [isText, 'the name of an etcd user'],
   password: [(value: unknown) => typeof value === 'string', 'a string', 'secret'],
-  tls: [
-    (value: unknown) =>
-      typeof value === 'boolean' || (typeof value === 'object' && value !== null && hasPemTexts(value)),
-    `true, or an object of ca, cert, key and servername; ${PEM_TEXTS}`,
-    'secret',
-  ],
-  maxClockDrift: [(value: number) => isWithin(value, 0, 0.1) && value > 0, 'a ratio above 0 and below 0.1'],
-  candidateId: [isText, 'a text'],
-  ...COMMON_RULES,
+  tls: TLS_RULE,
+  ...STORE_RULES,
 }
 
 /** @throws INVALID_OPTIONS (one error lists every problem) */
@@ -77,10 +59,9 @@ export function checkEtcdOptions(options: EtcdOptions): void {
     const { endpoints, user, password, tls } = options
     if (endpoints === undefined) add('endpoints', endpoints, "a list of addresses such as 'etcd-1:2379'")
     for (const endpoint of Array.isArray(endpoints) ? (endpoints as readonly unknown[]) : []) {
-      const groups = typeof endpoint === 'string' ? ENDPOINT.exec(endpoint)?.groups : undefined
-      if (groups === undefined || !isWithin(Number(groups['port'] ?? 2379), 1, 65_535))
-        add('endpoints', endpoint, 'host:port, http://host:port or https://host:port')
-      else if (groups['protocol'] === 'http:' && tls !== undefined && tls !== false)
+      const parsed = parseEndpoint(endpoint)
+      if (!parsed.ok) add('endpoints', endpoint, 'host:port, http://host:port or https://host:port')
+      else if (parsed.value.scheme === 'http' && tls !== undefined && tls !== false)
         add('endpoints', endpoint, 'https://, because tls is given')
     }
     if ((user === undefined) !== (password === undefined))
@@ -92,10 +73,12 @@ export function checkEtcdOptions(options: EtcdOptions): void {
 
 /** The origin of each endpoint. The gRPC library refuses any other spelling, such as `https://host:443`. */
 export function authoritiesOf({ endpoints, tls }: EtcdOptions): readonly string[] {
-  const scheme = tls === undefined || tls === false ? 'http' : 'https'
-  return endpoints.map((endpoint) => {
-    const { protocol = `${scheme}:`, host = '', port = '2379' } = ENDPOINT.exec(endpoint)?.groups ?? {}
-    const url = `${protocol}//${host}:${port}`
+  const usual = tls === undefined || tls === false ? 'http' : 'https'
+  return endpoints.flatMap((endpoint) => {
+    const parsed = parseEndpoint(endpoint)
+    if (!parsed.ok) return []
+    const { scheme = usual, host, port = 2379 } = parsed.value
+    const url = `${scheme}://${joinAddress(host, port)}`
     return URL.canParse(url) ? new URL(url).origin : url
   })
 }

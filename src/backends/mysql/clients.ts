@@ -10,6 +10,7 @@ import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { HangingStatements } from './hanging-statements.ts'
+import { mysqlOptions } from '../database/client-tls.ts'
 
 interface Field {
   buffer(): Buffer | null
@@ -165,6 +166,7 @@ async function byUrl(
   { signal, lost }: ConnectOptions,
 ): Promise<Connection> {
   const { createConnection } = await loadMysql()
+  const options = mysqlOptions(uri)
   let socket: Socket | undefined
   // `mysql2` never destroys a socket. With a silent server it would keep this process alive.
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
@@ -183,7 +185,7 @@ async function byUrl(
     if (socket?.closed === false) await new Promise((resolve) => socket?.once('close', resolve))
   }
   try {
-    const connecting = createConnection({ uri, stream })
+    const connecting = createConnection({ ...options, stream })
     signal.addEventListener('abort', giveUp)
     const connection = await connecting
     const ready = await prepared(connection, lost, () => {
@@ -196,8 +198,7 @@ async function byUrl(
     if (socket === undefined) {
       // The value of `ssl` may hold a key or its passphrase.
       const reason = messageOf(error).replace(/^Unknown SSL profile.*/s, 'the value of ssl is not valid JSON')
-      const forTls =
-        '. For TLS write ssl={"verifyIdentity":true}, and in a shell put the URL in single quotes'
+      const forTls = '. For TLS write sslmode=verify-full'
       const message = `mysql2 refuses the URL: ${reason}${/[?&]ssl=/.test(uri) ? forTls : ''}`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'database' })
     }

@@ -5,6 +5,7 @@ import { borrowAlive } from '../database/borrow-alive.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
+import { pgOptions } from '../database/client-tls.ts'
 
 /** A connected client of `pg`. */
 export interface PgClient {
@@ -105,7 +106,7 @@ function fromClients(open: (signal: AbortSignal | undefined) => Promise<OpenClie
 async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
   const { default: pg } = await loadPg()
   const client = new pg.Client({
-    connectionString: url,
+    ...pgOptions(url),
     connectionTimeoutMillis: connectMs,
     stream: storeSocket,
     keepAlive: true,

@@ -8,6 +8,7 @@ import { withBothNames } from '../../contract/clock-option.ts'
 import { raft } from '../raft.ts'
 import { changeMembers, type MembersAccess } from './change-members.ts'
 import { RaftDriver } from './driver.ts'
+import { refusalOf } from '../../../test/support/refusal.ts'
 
 let world: RaftWorld
 afterEach(() => world.close())
@@ -88,7 +89,7 @@ it('the members survive a restart of all peers', async () => {
 
 it('an added peer needs an address, and another id than the one that it replaces', async () => {
   const backend = raft({ peers: { a: '127.0.0.1:1' } })
-  await expect(backend.changeMembers({ add: { d: 'here' } })).rejects.toThrow("'d=here' cannot be used")
+  await expect(backend.changeMembers({ add: { d: 'here' } })).rejects.toThrow(refusalOf('members'))
   const replaced = backend.changeMembers({ add: { a: '127.0.0.1:1' }, remove: ['a'] })
   await expect(replaced).rejects.toThrow("'a' cannot replace itself")
 })
@@ -183,7 +184,7 @@ it('reports a missing quorum once, and then still refuses to replace a stranger'
   const members = { voters: ['a'], learners: [], wanted: { a: 'a:1' } }
   answers.push({ peer: 'a', quorum: true, role: 'leader', members } as unknown as PeerStatus)
   await clock.advanceAsync(100)
-  expect(await ended).toContain("'A' cannot be used")
+  expect(await ended).toContain("members is 'A'")
 })
 
 it('reports a member for which a removal waits', async () => {

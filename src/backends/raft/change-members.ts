@@ -6,11 +6,13 @@ import type { Clock } from '../../seams/clock.ts'
 import type { BackgroundFailure, Cancellable } from '../../contract/backend.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 import { missingQuorum, quorumFailure, SILENT_MS } from '../embedded/missing-quorum.ts'
-import { isAddress, isPeerId } from '../embedded/options.ts'
+import { isPeerId } from '../embedded/options.ts'
 import { checkOptions, isText, type OptionRules } from '../../contract/option-problems.ts'
 import { pause } from '../../waiting/pause.ts'
 import { requestWithin } from '../../waiting/within.ts'
 import type { MembersChange } from './raft-backend.ts'
+import { invalidOption } from '../../input/invalid-option.ts'
+import { isAddress } from '../../input/address.ts'
 
 export interface MembersAccess {
   readonly clock: Clock
@@ -90,9 +92,10 @@ export function checkChange(change: MembersChange): void {
   checkOptions((given.add ?? given.remove) === undefined ? change : given, CHANGE_RULES)
   const { add = {}, remove = [] } = change
   for (const id of [...Object.keys(add), ...remove])
-    if (!isPeerId(id)) throw invalid(id, 'an id of 1-64 letters, digits, dots, dashes or underscores')
+    if (!isPeerId(id))
+      throw invalidOption('members', id, 'an id of 1-64 letters, digits, dots, dashes or underscores')
   for (const [id, address] of Object.entries(add)) {
-    if (!isAddress(address)) throw invalid(`${id}=${address}`, 'id=host:port')
+    if (!isAddress(address)) throw invalidOption('members', `${id}=${address}`, 'id=host:port')
     if (remove.includes(id)) {
       const message = `'${id}' cannot replace itself: with an empty folder it takes its place again when it starts at its old address. At another address, give the new peer another id`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'members', value: id })
@@ -120,7 +123,8 @@ function refuseStrangers(
   if (Object.keys(add).every((id) => wanted[id] !== undefined)) return
   const known = [...new Set([...voters, ...learners, ...Object.keys(wanted)])]
   const stranger = remove.find((id) => !known.includes(id))
-  if (stranger !== undefined) throw invalid(stranger, `one of the members: ${known.toSorted().join(', ')}`)
+  if (stranger !== undefined)
+    throw invalidOption('members', stranger, `one of the members: ${known.toSorted().join(', ')}`)
 }
 
 /** An address belongs to one peer. Another one that is added there could never start. */
@@ -133,11 +137,6 @@ function refuseTwins(
   for (const [id, address] of Object.entries(add)) {
     const twin = all.find(([other, place]) => other !== id && place === address)
     if (twin !== undefined)
-      throw invalid(`${id}=${address}`, `an address of its own: '${twin[0]}' has the same`)
+      throw invalidOption('members', `${id}=${address}`, `an address of its own: '${twin[0]}' has the same`)
   }
-}
-
-function invalid(value: string, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `'${value}' cannot be used: write ${expected}`
-  return new MandateError('INVALID_OPTIONS', message, { option: 'members', value, expected })
 }

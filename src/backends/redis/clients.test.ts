@@ -4,19 +4,10 @@ import { createServer } from 'node:tls'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { messageOf } from '../../errors.ts'
 import { redis } from '../redis.ts'
-import { typedKeys } from './client-of-url.ts'
 import { checkOf, connect } from './clients.ts'
 import { failureOf } from './failures.ts'
 import { keySlot } from './key-slot.ts'
 import { sentinelsFrom } from './sentinels.ts'
-
-it('gives the times and the family of a URL as numbers, and leaves out tls=false', () => {
-  expect(typedKeys('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
-    address: 'redis://h/2',
-    typed: { connectTimeout: 10_000, family: 0 },
-  })
-  expect(typedKeys('rediss://:a@h?commandTimeout=0')).toEqual({ address: 'rediss://:a@h', typed: {} })
-})
 
 it.each([
   ['answers', () => Promise.resolve('PONG'), 0],

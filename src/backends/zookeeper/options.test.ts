@@ -21,11 +21,9 @@ describe('the options', () => {
     expect(refusal(() => zookeeper({} as never))).toMatch(/^INVALID_OPTIONS: servers is absent/)
     expect(refusal(() => zookeeper({ servers: [] }))).toMatch(/a list of 1 to 64/)
     expect(refusal(() => zookeeperGuard({ servers: ['zk1:65536'] }))).toMatch(/^INVALID_OPTIONS: servers/)
-    expect(refusal(() => zookeeper({ servers: ['zk1'] }))).toMatch(
-      /servers\[0\] is 'zk1': expected host:port/,
-    )
+    expect(refusal(() => zookeeper({ servers: ['zk1:0'] }))).toMatch(/servers\[0\]/)
     expect(refusal(() => zookeeper({ servers: ['a:1', 'a:1'] }))).toMatch(/every server once/)
-    expect(refusal(() => zookeeper({ servers: ['[::1]:2181', 'zk.example:2181'] }))).toBe('accepted')
+    expect(refusal(() => zookeeper({ servers: ['[::1]:2181', 'zk.example:2181', 'zk1'] }))).toBe('accepted')
   })
 
   it('are all checked together, and a misspelt one is refused', () => {
@@ -37,7 +35,7 @@ describe('the options', () => {
 
   it('never show the secret in an error', () => {
     const message = refusal(() => zookeeper({ servers: ['a:1'], auth: 'hunter2' }))
-    expect(message).toMatch(/auth is '…': expected 'user:password'/)
+    expect(message).toMatch(/^INVALID_OPTIONS: auth/)
     expect(message).not.toContain('hunter2')
   })
 

@@ -1,17 +1,17 @@
-import { isFields } from '../../clients/foreign-data.ts'
 import { frameBytesMax } from '../../clients/zookeeper/frame-reader.ts'
 import type { AclPolicy } from '../../clients/zookeeper/layout.ts'
-import { isServerAddress } from '../../clients/zookeeper/server-list.ts'
+import { serverAddress } from '../../clients/zookeeper/server-list.ts'
 import type { TlsOptions } from '../../clients/zookeeper/socket.ts'
-import { checkOptions, COMMON_RULES, isWithin, oneOf } from '../../contract/option-problems.ts'
-import { hasPemTexts, PEM_TEXTS } from '../../system/tls/pem-texts.ts'
-import type { OptionRule, OptionRules, StoreOptions } from '../../contract/option-problems.ts'
+import { checkOptions, isWithin, oneOf } from '../../contract/option-problems.ts'
+import type { OptionRule, OptionRules } from '../../contract/option-problems.ts'
 import { dialects } from './dialects.ts'
 import type { ZooKeeperDialect } from './dialects.ts'
 import { chrootProblem } from './layout.ts'
+import { STORE_RULES, type StoreOptions } from '../../contract/common-options.ts'
+import { TLS_RULE } from '../../runtime/tls-option.ts'
 
 export interface ZooKeeperOptions extends StoreOptions {
-  /** The servers of one ensemble, each as host:port. They are tried in random order. */
+  /** The servers of one ensemble, each as host:port. The default port is 2181. They are tried in random order. */
   readonly servers: readonly string[]
   /** The path below which all elections are. It is created if it is missing. @default '' (the root) */
   readonly chroot?: string | undefined
@@ -42,8 +42,8 @@ export interface ZooKeeperOptions extends StoreOptions {
    * @default 'creator' with `auth`, else 'open'
    */
   readonly acl?: AclPolicy | undefined
-  /** TLS to the servers. Give contents, not file names. */
-  readonly tls?: TlsOptions | undefined
+  /** `true` trusts the authorities that Node.js trusts. An object takes PEM texts, not file names. @default false */
+  readonly tls?: boolean | TlsOptions | undefined
   /** How long to look for a first server, in ms. @default 5000 */
   readonly connectMs?: number | undefined
   /** The longest message that is accepted, as the servers' `jute.maxbuffer`. @default 1 MiB */
@@ -74,16 +74,12 @@ const rules: OptionRules<ZooKeeperOptions> = {
     'secret',
   ],
   acl: oneOf('open', 'creator'),
-  tls: [
-    (value: unknown) => isFields(value) && hasPemTexts(value),
-    `an object of ca, cert, key and servername; ${PEM_TEXTS}`,
-    'secret',
-  ],
+  tls: TLS_RULE,
   frameBytesMax: [
     (value: unknown) => Number.isInteger(value) && isWithin(value, 4096, 2 ** 31 - 1),
     `a whole number of bytes from 4096, such as ${frameBytesMax}`,
   ],
-  ...COMMON_RULES,
+  ...STORE_RULES,
 }
 
 /** @throws INVALID_OPTIONS: one error lists every problem */
@@ -92,7 +88,7 @@ export function checkZooKeeperOptions(options: ZooKeeperOptions): void {
     const { servers, chroot = '', acl, auth } = options
     if (servers === undefined) add('servers', servers, rules.servers[1])
     for (const [index, server] of Array.isArray(servers) ? servers.entries() : []) {
-      if (!isServerAddress(server)) add(`servers[${index}]`, server, 'host:port with a port of 1-65535')
+      if (!serverAddress(server)) add(`servers[${index}]`, server, 'host:port with a port of 1-65535')
       else if (servers.indexOf(server) < index) add(`servers[${index}]`, server, 'every server once')
     }
     const problem = typeof chroot === 'string' ? chrootProblem(chroot) : undefined

@@ -3,17 +3,18 @@ import { version } from '../../version.ts'
 import type { CommandContext } from '../config/command.ts'
 import { resolveConfig, wantsJson } from '../config/config.ts'
 import type { Resolved, Source } from '../config/config.ts'
-import type { BackendDescription } from '../config/backends/description.ts'
+import type { BackendDescription } from '../../url/description.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
-import { misspeltKeys } from '../config/backends/database.ts'
-import { defaultLeaseMs, leaseTimes } from '../config/backends/index.ts'
-import { hidden, hideSecrets, hideSecretsOfUrl, isSecretName, secretVariables } from '../../input/secrets.ts'
+import { misspeltKeys } from '../../url/database.ts'
+import { defaultLeaseMs, leaseTimes } from '../../url/index.ts'
+import { hidden, hideSecrets, isSecretName, secretVariables } from '../../input/secrets.ts'
 import { settingKeys, settings } from '../config/settings.ts'
 import type { Setting } from '../config/setting.ts'
 import type { SettingKey } from '../config/settings.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
+import { printableUrl } from '../../input/database-url.ts'
 
 interface Row {
   /** Its place in a configuration file. */
@@ -79,7 +80,7 @@ function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
   // In the options of a module, `pfx` and each name that ends in `key` may hold a secret.
   if (isSecretName(key.split('.').at(-1) ?? '') || /^backend\.options\..*(key|pfx)$/i.test(key))
     return [{ key, value: hidden, source }]
-  if (key === 'backend.url') return [{ key, value: hideSecretsOfUrl(String(value)), source }]
+  if (key === 'backend.url') return [{ key, value: printableUrl(String(value)), source }]
   const isLeaf = Array.isArray(value) ? !value.some(isObject) : !isObject(value)
   if (isLeaf) return [{ key, value: show(key, [value].flat()), source }]
   return Object.entries(value as BackendDescription).flatMap(([name, child]) =>
@@ -95,7 +96,7 @@ function show(key: string, values: readonly unknown[]): string {
   if (key.endsWith('Ms')) return values.map((ms) => formatDuration(Number(ms))).join('-')
   if (!key.startsWith('backend.options.')) return hideSecrets(values.join(','))
   const texts = values.map(String)
-  const list = texts.map((text) => (isUrl(text) ? hideSecretsOfUrl(text) : text)).join(',')
+  const list = texts.map((text) => (isUrl(text) ? printableUrl(text) : text)).join(',')
   // YAML also splits a list at a comma within a password. So only whole URLs are safe one by one.
   return texts.every(isUrl) ? list : hideSecrets(list)
 }

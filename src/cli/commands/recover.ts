@@ -8,11 +8,7 @@ import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../../errors.ts'
 import { systemClock } from '../../system/clock.ts'
 import { version } from '../../version.ts'
-import {
-  isEmbedded,
-  type BackendDescription,
-  type EmbeddedDescription,
-} from '../config/backends/description.ts'
+import { isEmbedded, type BackendDescription, type EmbeddedDescription } from '../../url/description.ts'
 import { found } from './bootstrap.ts'
 import type { CommandContext } from '../config/command.ts'
 import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'

@@ -1,7 +1,7 @@
-import { databaseObject } from './backends/database.ts'
-import { embeddedEngines, type BackendDescription } from './backends/description.ts'
-import { describeUrl } from './backends/index.ts'
-import { isRecord } from '../../input/file-values.ts'
+import { databaseObject } from '../../url/database.ts'
+import { embeddedEngines, type BackendDescription } from '../../url/description.ts'
+import { describeUrl } from '../../url/index.ts'
+import { isRecord } from '../../input/values.ts'
 
 const TYPES_WITH_TLS: readonly string[] = [...embeddedEngines, 'etcd', 'consul', 'zookeeper']
 

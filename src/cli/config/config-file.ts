@@ -1,10 +1,10 @@
 /** The configuration file: YAML or JSON, at the path that `--config` or `MANDATE_CONFIG` names. Paths in it count from the file. */
 import { dirname, resolve } from 'node:path'
-import type { BackendDescription } from './backends/description.ts'
-import { describeObject, describeUrl } from './backends/index.ts'
+import type { BackendDescription } from '../../url/description.ts'
+import { describeObject, describeUrl } from '../../url/index.ts'
 import { backendWarnings } from './backend-warnings.ts'
 import { readStructured } from './config-text.ts'
-import { describe, isRecord } from '../../input/file-values.ts'
+import { describe, isRecord } from '../../input/values.ts'
 import { settingKeys, settings } from './settings.ts'
 import type { SettingKey, SettingValues } from './settings.ts'
 
@@ -68,17 +68,9 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
     const names = new Set(others.map((place) => place.replace(/\..*/, '')))
     // Without a blank after the colon, the value is a part of the key, and it may be a secret.
     const shown = name.replace(/([:=]).+/s, '$1…')
-    problems.push(`there is no key '${shown}' (known: ${[...names].join(', ')})${placeOf(name)}`)
+    problems.push(`there is no key '${shown}' (known: ${[...names].join(', ')})`)
   }
   return flat
-}
-
-/** Names the place of a key that belongs into a section. */
-function placeOf(name: string): string {
-  if (['self', 'data', 'dataDir'].includes(name))
-    return ': add it to the URL of backend, as in ?self=a&data=./data'
-  const place = known.find((each) => each.endsWith(`.${name}`))
-  return place === undefined ? '' : `: it belongs under ${place.replace(/\..*/, '')}`
 }
 
 /** `written`: how the file spells the value. An id that looks like a number must stay as it is. */

@@ -2,7 +2,7 @@
 import { extname } from 'node:path'
 import type { Document } from 'yaml'
 import { decodeLines, oneDocument, yamlProblem } from '../../input/text-file.ts'
-import { isRecord } from '../../input/file-values.ts'
+import { isRecord } from '../../input/values.ts'
 import { readable } from '../terminal/error-text.ts'
 import { readFileOrPipe } from '../../system/files/stat-workaround.ts'
 
@@ -47,12 +47,12 @@ export async function readStructured(path: string, problems: string[]): Promise<
     const twice = document.errors.find(({ code }) => code === 'DUPLICATE_KEY')
     if (twice !== undefined) throw new Error(yamlProblem(twice))
     // JSON is YAML as well, so this document knows how the values of both are spelled.
-    const content: unknown = extension === '.json' ? json : fromYaml(document, text)
+    const content: unknown = extension === '.json' ? json : fromYaml(document)
     // A file may hold nothing but comments.
     if (content === null || content === undefined) return nothing
     if (!isRecord(content)) {
       const what = Array.isArray(content) ? 'a list' : 'a single value'
-      throw new Error(`it holds ${what} where a map is expected${oddBlankIn(text)}`)
+      throw new Error(`it holds ${what} where a map is expected`)
     }
     const written = (place: readonly string[]): string | undefined => {
       const node = document.getIn(place, true)
@@ -65,21 +65,14 @@ export async function readStructured(path: string, problems: string[]): Promise<
   }
 }
 
-function fromYaml(document: Document, text: string): unknown {
+function fromYaml(document: Document): unknown {
   try {
     const [error] = document.errors
     if (error !== undefined) throw error
     return document.toJS()
   } catch (error) {
-    throw new Error(`${yamlProblem(error as Error)}${oddBlankIn(text)}`)
+    throw new Error(yamlProblem(error as Error))
   }
-}
-
-/** Finds a blank that looks like a space but is another character, as in text from web pages. */
-function oddBlankIn(text: string): string {
-  const odd = /[\u00A0\u2000-\u200B\u3000]/.exec(text)
-  if (odd === null) return ''
-  return `; line ${lineAt(text, odd.index)} holds a blank of another kind (as web pages have them): type it anew`
 }
 
 function fromJson(text: string): unknown {

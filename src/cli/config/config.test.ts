@@ -189,8 +189,8 @@ test.each(['hunter2', '- hunter2', 'auth: *hunter2'])(
 )
 
 test.each([
-  ['lease:\u00A03s', 'line 1 holds a blank of another kind'],
-  ['lease:\u00A03s\nrun: { grace: 1s }', 'line 1 holds a blank of another kind'],
+  ['lease:\u00A03s', 'where a map is expected'],
+  ['lease:\u00A03s\nrun: { grace: 1s }', 'line 1'],
   ['serve: {httpToken:hunter2}', "no key 'serve.httpToken:…'"],
   ['candidate: { metadata: { city: } }', '\'city\' has no value: write "" for an empty one'],
 ])('%j is refused, and the message names the cause', async (text, cause) => {

@@ -2,16 +2,16 @@
 import { MandateError } from '../../errors.ts'
 import { readConfigFile } from './config-file.ts'
 import type { ConfigFile } from './config-file.ts'
-import { embeddedEngines, isEmbedded } from './backends/description.ts'
-import type { BackendDescription } from './backends/description.ts'
+import { embeddedEngines, isEmbedded } from '../../url/description.ts'
+import type { BackendDescription } from '../../url/description.ts'
 import { settingKeys, settings } from './settings.ts'
 import type { SettingKey, SettingValues } from './settings.ts'
-import { parseBoolean } from './setting.ts'
 import { flagKey, flagName, isQuoted, variableOf } from './variables.ts'
 import { resolve } from 'node:path'
-import { commandLineProblem } from './backends/database.ts'
-import { notAPeer } from './backends/embedded.ts'
-import { describeUrl } from './backends/index.ts'
+import { commandLineProblem } from '../../url/database.ts'
+import { notAPeer } from '../../url/embedded.ts'
+import { describeUrl } from '../../url/index.ts'
+import { parseBoolean } from '../../input/values.ts'
 
 /** `--json` or `MANDATE_JSON`. */
 export function wantsJson({ flags, env }: Pick<ConfigInput, 'flags' | 'env'>): boolean {

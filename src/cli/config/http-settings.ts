@@ -1,11 +1,11 @@
 /** The settings that only `serve` has. */
-import type { Parsed } from '../../input/duration.ts'
 import { isContent, NOT_A_PATH } from '../../input/inline-secret.ts'
 import type { Setting } from './setting.ts'
 import { boolean, duration, oneOf } from './setting.ts'
 import { parseListenAddress, showListenAddress } from './listen-address.ts'
 import type { ListenAddress } from './listen-address.ts'
 import { hidden } from '../../input/secrets.ts'
+import type { Parsed } from '../../input/values.ts'
 
 export type Compat = 'leader-elector'
 

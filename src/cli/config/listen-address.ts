@@ -1,7 +1,7 @@
 /** The address of a listening server: `127.0.0.1:4040`, `[::1]:4040`, or `:4040` for every address of the machine. */
 import { isLoopback } from '../../cluster/tcp/address.ts'
-import type { Parsed } from '../../input/duration.ts'
-import { joinAddress } from './backends/url-grammar.ts'
+import type { Parsed } from '../../input/values.ts'
+import { listenAddressIn, joinAddress } from '../../input/address.ts'
 
 export interface ListenAddress {
   /** '' for every address. */
@@ -11,12 +11,11 @@ export interface ListenAddress {
 }
 
 export function parseListenAddress(text: string): Parsed<ListenAddress> {
-  const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s/]*)):(\d{1,5})$/.exec(text)
-  const port = Number(match?.[3])
-  if (match === null || port > 65_535) {
+  const value = listenAddressIn(text)
+  if (value === undefined) {
     return { ok: false, problem: `'${text}' is not an address: write host:port, such as 127.0.0.1:4040` }
   }
-  return { ok: true, value: { host: match[1] ?? match[2] ?? '', port } }
+  return { ok: true, value }
 }
 
 export function showListenAddress({ host, port }: ListenAddress): string {

@@ -1,8 +1,8 @@
 /** Warnings about settings that do something else than most users expect. */
 import { TWO_PEERS, TWO_VOTERS } from '../../backends/embedded/missing-quorum.ts'
-import { isEmbedded } from './backends/description.ts'
-import type { BackendDescription, EmbeddedDescription } from './backends/description.ts'
-import { timingIn } from './backends/embedded.ts'
+import { isEmbedded } from '../../url/description.ts'
+import type { BackendDescription, EmbeddedDescription } from '../../url/description.ts'
+import { timingIn } from '../../url/embedded.ts'
 import { formatDuration } from '../../input/duration.ts'
 
 /** A lease of `run` that leaves a client the time to change to another peer. */

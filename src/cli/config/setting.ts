@@ -2,8 +2,7 @@
 import type { Metadata } from '../../contract/backend.ts'
 import { holdsControl } from '../../input/control-characters.ts'
 import { formatDuration, parseDuration } from '../../input/duration.ts'
-import type { Parsed } from '../../input/duration.ts'
-import { describe, isRecord } from '../../input/file-values.ts'
+import { describe, isRecord, parseBoolean, type Parsed } from '../../input/values.ts'
 
 export interface Setting<Value> {
   /** With its value, as `--help` shows it. */
@@ -55,14 +54,6 @@ function parseCount(value: unknown): Parsed<number> {
   const parsed = parsePriority(value)
   if (parsed.ok && parsed.value >= 1 && parsed.value <= 1000) return parsed
   return { ok: false, problem: `${describe(value)} is not a whole number from 1 to 1000` }
-}
-
-/** Also as Python, older YAML and shells write it. */
-export function parseBoolean(value: unknown): Parsed<boolean> {
-  const text = typeof value === 'string' || typeof value === 'boolean' ? String(value).toLowerCase() : ''
-  if (['true', 'yes', 'on', '1'].includes(text)) return { ok: true, value: true }
-  if (['false', 'no', 'off', '0'].includes(text)) return { ok: true, value: false }
-  return { ok: false, problem: `${describe(value)} is neither true nor false` }
 }
 
 /** A variable holds several `k=v` with commas between them. */

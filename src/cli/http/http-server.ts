@@ -8,9 +8,9 @@ import { createServer } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import { MandateError } from '../../errors.ts'
-import { joinAddress } from '../config/backends/url-grammar.ts'
 import { showListenAddress } from '../config/listen-address.ts'
 import type { ListenAddress } from '../config/listen-address.ts'
+import { joinAddress } from '../../input/address.ts'
 
 export interface Answer {
   readonly status: number

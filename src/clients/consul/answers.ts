@@ -1,6 +1,7 @@
 /** The answers of Consul as data, with every digit of their numbers. */
 import { fieldsOf, jsonIn } from '../foreign-data.ts'
 import { bigintOf, listOf, malformed, parseExact } from './exact-json.ts'
+import { durationMs } from '../../input/duration.ts'
 
 export interface KvEntry {
   readonly key: string
@@ -105,21 +106,4 @@ export function isLeavingIn(text: string): boolean {
 
 function textOf(value: unknown): string {
   return typeof value === 'string' ? value : ''
-}
-
-const UNIT_MS: Readonly<Record<string, number>> = {
-  h: 3_600_000,
-  m: 60_000,
-  s: 1000,
-  ms: 1,
-  us: 0.001,
-  µs: 0.001,
-  ns: 0.000_001,
-}
-
-/** Reads a duration in Go's format: `1m0.5s` is 60500. Returns undefined for any other text. */
-export function durationMs(text: string): number | undefined {
-  if (!/^(?:\d+(?:\.\d+)?(?:h|ms|m|s|us|µs|ns))+$/.test(text)) return undefined
-  const parts = [...text.matchAll(/([\d.]+)(\D+)/g)]
-  return parts.reduce((sum, [, digits, unit = '']) => sum + Number(digits) * (UNIT_MS[unit] ?? 0), 0)
 }

@@ -1,17 +1,19 @@
 import { shuffled } from '../../seams/random.ts'
 import type { Random } from '../../seams/random.ts'
 import { backOffMs } from '../../waiting/back-off.ts'
+import { joinAddress, parseServer } from '../../input/address.ts'
 
 const FIRST_DELAY_MS = 50
 const LONGEST_DELAY_MS = 500
 /** After a lost connection, the delay stays short for this many rounds, while the servers elect their leader. */
 const QUICK_ROUNDS = 16
 
-/** True for host:port with a valid port. */
-export function isServerAddress(address: unknown): boolean {
-  if (typeof address !== 'string') return false
-  const port = Number(/^(?:\[[0-9A-Fa-f:.]+\]|[^\s:[\]/@]+):(\d{1,5})$/.exec(address)?.[1])
-  return port >= 1 && port <= 65_535
+const CLIENT_PORT = 2181
+
+/** Returns `host:port` for a server that a user has named with or without its port, or undefined if it is not valid. */
+export function serverAddress(server: unknown): string | undefined {
+  const parsed = parseServer(server)
+  return parsed.ok ? joinAddress(parsed.value.host, parsed.value.port ?? CLIENT_PORT) : undefined
 }
 
 /**

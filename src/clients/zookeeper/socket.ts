@@ -5,6 +5,8 @@ import { pemOf } from '../../system/tls/pem.ts'
 import { anyServerLookup as lookup } from '../../system/store-lookup.ts'
 import { FrameReader } from './frame-reader.ts'
 import type { Frame } from './frame-reader.ts'
+import { addressIn } from '../../input/address.ts'
+import { serverAddress } from './server-list.ts'
 
 /** The options for `node:tls`. Give contents, not file names. They are read for each new connection. */
 export interface TlsOptions {
@@ -79,9 +81,8 @@ function undialled(reason: string, on: ConnectionEvents): Connection {
 }
 
 function dial(server: string, tls: TlsOptions | undefined): Socket {
-  const colon = server.lastIndexOf(':')
-  const host = server.slice(0, colon).replace(/^\[(.*)\]$/, '$1')
-  const port = Number(server.slice(colon + 1))
+  // The backend and the guard have checked their servers.
+  const { host, port } = addressIn(serverAddress(server)!)!
   if (tls === undefined) return connectTcp({ host, port, lookup })
   const { servername } = tls
   const [cert, key] = [tls.cert, tls.key].map((pem) => pem && pemOf(pem))

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { cachedNames, isLoopback, parseAddress } from './address.ts'
 import { sharedLookup, type Lookup } from './resolver.ts'
+import { refusalOf } from '../../../test/support/refusal.ts'
 
 describe('parseAddress', () => {
   it('reads names, IPv4 and bracketed IPv6', () => {
@@ -12,7 +13,7 @@ describe('parseAddress', () => {
   it.each(['', 'a', 'a:', ':1', '::1:80', 'a:65536', 'a:b', 'a b:1', '[zz]:1', 'a:1 '])(
     'refuses %j',
     (text) => {
-      expect(() => parseAddress(text)).toThrow('is no address; write host:port')
+      expect(() => parseAddress(text)).toThrow(refusalOf('address'))
     },
   )
 })

@@ -1,31 +1,14 @@
 /** Addresses as `host:port`, and names resolved once so that a dial never waits for the thread pool of libuv. */
 import { isIP } from 'node:net'
-import { MandateError } from '../../errors.ts'
 import { systemLookup, type Lookup } from './resolver.ts'
-
-export interface Address {
-  readonly host: string
-  readonly port: number
-}
-
-/** Undefined for anything but `host:port` or `[ipv6]:port`. For addresses that other peers name. */
-export function addressIn(text: string): Address | undefined {
-  const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s]+)):(\d{1,5})$/.exec(text)
-  const host = match?.[1] ?? match?.[2]
-  const port = Number(match?.[3])
-  return host === undefined || port > 65_535 ? undefined : { host, port }
-}
+import { addressIn, type Address } from '../../input/address.ts'
+import { invalidOption } from '../../input/invalid-option.ts'
 
 /** @throws INVALID_OPTIONS for anything but `host:port` or `[ipv6]:port` */
 export function parseAddress(text: string): Address {
   const address = addressIn(text)
   if (address !== undefined) return address
-  const message = `'${text}' is no address; write host:port, such as 127.0.0.1:7401`
-  throw new MandateError('INVALID_OPTIONS', message, {
-    option: 'address',
-    value: text,
-    expected: 'host:port',
-  })
+  throw invalidOption('address', text, 'host:port, such as 127.0.0.1:7401')
 }
 
 /** Whether only processes on this machine can reach a listener on `host`. */

@@ -8,7 +8,6 @@ import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
 import { beginsWithCertificate, damageIn, pemOf } from '../../system/tls/pem.ts'
-import { addressIn } from './address.ts'
 import { expiryCheck } from '../../system/tls/certificate-expiry.ts'
 import {
   fresh,
@@ -17,6 +16,7 @@ import {
   unusable,
   type ReportUnusable,
 } from '../../system/tls/credential-files.ts'
+import { addressIn } from '../../input/address.ts'
 
 /** Paths of PEM files. */
 export interface TlsFiles {

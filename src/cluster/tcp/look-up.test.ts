@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { lookUpOf, portOf, type Discover } from './look-up.ts'
+import { refusalOf } from '../../../test/support/refusal.ts'
 
 const names = {
   addresses: (name: string) =>
@@ -28,8 +29,8 @@ describe('lookUpOf', () => {
     '',
     ['a:7401', 'b'],
     [],
-  ])('refuses %j, and says what to write', (discover) => {
-    expect(() => lookUpOf(discover, names)).toThrow(/; write (dns:NAME:PORT|host:port|a list)/)
+  ])('refuses %j', (discover) => {
+    expect(() => lookUpOf(discover, names)).toThrow(refusalOf(/^(discover|address)$/))
   })
 
   it('names addresses that cannot be resolved, and refuses invalid results of a function', async () => {

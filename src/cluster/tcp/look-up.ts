@@ -1,7 +1,9 @@
 /** Finds the addresses of the replicas, again for each look-up, because replicas come and go. */
 import dns, { lookup, Resolver } from 'node:dns/promises'
 import { MandateError, messageOf } from '../../errors.ts'
-import { parseAddress, type Address } from './address.ts'
+import { parseAddress } from './address.ts'
+import { invalidOption } from '../../input/invalid-option.ts'
+import { isAddress, type Address } from '../../input/address.ts'
 
 /**
  * The place where the replicas of a cluster are found: `dns:NAME:PORT` for the addresses of a name, `dns:NAME` for its
@@ -75,23 +77,18 @@ function read(discover: string | readonly string[]): Named {
   if (typeof discover !== 'string') return { listed: checked(discover) }
   if (!discover.startsWith('dns:')) return { listed: checked(discover.split(',').map((each) => each.trim())) }
   const [, name, port] = /^dns:([\w.-]+)(?::(\d{1,5}))?$/.exec(discover) ?? []
-  if (name === undefined || Number(port ?? 1) < 1 || Number(port ?? 1) > 65_535)
-    throw invalid(discover, 'dns:NAME:PORT, or dns:NAME for SRV records')
+  if (name === undefined || (port !== undefined && !isAddress(`${name}:${port}`)))
+    throw invalidOption('discover', discover, 'dns:NAME:PORT, or dns:NAME for SRV records')
   return { name, ...(port !== undefined && { port: Number(port) }), listed: [] }
 }
 
 function checked(addresses: unknown): readonly string[] {
   if (!Array.isArray(addresses) || addresses.length === 0)
-    throw invalid(addresses, 'a list with the address of each replica, as host:port')
+    throw invalidOption('discover', addresses, 'a list with the address of each replica, as host:port')
   for (const address of addresses as readonly unknown[])
     if (parseAddress(String(address)).host.includes('@'))
-      throw invalid(address, 'host:port without an id, because each replica tells its own')
+      throw invalidOption('discover', address, 'host:port without an id, because each replica tells its own')
   return addresses as readonly string[]
-}
-
-function invalid(value: unknown, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `discover is ${JSON.stringify(value)}; write ${expected}`
-  return new MandateError('INVALID_OPTIONS', message, { option: 'discover', value, expected })
 }
 
 const joined = (host: string, port: number): string =>

@@ -5,11 +5,12 @@ import { MandateError } from '../../errors.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../seams/connector.ts'
 import { setPatientTimer, STRANGER_MS } from '../links/handshake-timeout.ts'
-import { addressIn, cachedNames, isLoopback, parseAddress } from './address.ts'
+import { cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import type { Lookup } from './resolver.ts'
 import { TcpConnection } from './tcp-connection.ts'
 import { socketProblem } from './socket-errors.ts'
+import { addressIn } from '../../input/address.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024
 /** Debian and Ubuntu give it to the name of the machine, in /etc/hosts. */

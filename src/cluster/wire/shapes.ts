@@ -2,6 +2,7 @@
  * Shapes check JSON of other processes. One table of shapes describes a message: the compiler derives the type from the
  * table, or compares the table with an existing type. Fields that are not in the table are removed.
  */
+import { isRecord } from '../../input/values.ts'
 
 /** Checks `value` and may change it in place. The caller must not use `value` any more. @throws Refusal */
 export type Shape<T> = (value: unknown) => T
@@ -151,14 +152,10 @@ export function list<T>(item: Shape<T>, max: number): Shape<readonly T[]> {
   }
 }
 
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
 /** Data of the user, with a limit for all keys and values together. `__proto__` is a normal key. */
 export function textRecord(maxBytes: number): Shape<Readonly<Record<string, string>>> {
   return (value) => {
-    if (!isObject(value)) refuse('an object', value)
+    if (!isRecord(value)) refuse('an object', value)
     let bytes = 0
     for (const [key, entry] of Object.entries(value)) {
       if (typeof entry !== 'string')
@@ -173,14 +170,14 @@ export function textRecord(maxBytes: number): Shape<Readonly<Record<string, stri
 /** JSON with an unknown meaning, with limits for its depth and its number of values. */
 export function jsonRecord(maxDepth: number, maxValues: number): Shape<Readonly<Record<string, unknown>>> {
   return (value) => {
-    if (!isObject(value)) refuse('an object', value)
+    if (!isRecord(value)) refuse('an object', value)
     let values = 0
     const copy = (json: unknown, depth: number): unknown => {
       values += 1
       if (depth > maxDepth) throw new Refusal(`expected at most ${maxDepth} levels`)
       if (values > maxValues) throw new Refusal(`expected at most ${maxValues} values`)
       if (Array.isArray(json)) return json.map((item) => copy(item, depth + 1))
-      if (!isObject(json)) return json
+      if (!isRecord(json)) return json
       return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, copy(item, depth + 1)]))
     }
     return copy(value, 0) as Record<string, unknown>
@@ -207,7 +204,7 @@ export function union(tag: string, variants: Readonly<Record<string, AnyFields>>
   const shapes = new Map<unknown, Shape<object>>()
   for (const [name, fields] of Object.entries(variants)) shapes.set(name, fielded(fields, { [tag]: name }))
   return (value) => {
-    if (!isObject(value)) refuse('an object', value)
+    if (!isRecord(value)) refuse('an object', value)
     const shape = shapes.get(value[tag])
     if (shape !== undefined) return shape(value)
     throw new Refusal(`expected one of ${names.join(', ')}, got ${shown(value[tag])}`).at(`.${tag}`)
@@ -218,7 +215,7 @@ function fielded(table: AnyFields, constants: Readonly<Record<string, string>>):
   const fields = Object.entries(table)
   const tags = Object.keys(constants).length
   return (value) => {
-    if (!isObject(value)) refuse('an object', value)
+    if (!isRecord(value)) refuse('an object', value)
     let known = tags
     for (const [key, field] of fields) {
       // Reads only own properties, because `constructor` and `toString` exist on every prototype.

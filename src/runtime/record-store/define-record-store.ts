@@ -1,12 +1,14 @@
 import { checkLease } from '../../contract/backend.ts'
 import type { Backend, BackendCapabilities } from '../../contract/backend.ts'
 import { memoIn } from '../../contract/memo.ts'
-import { anything, checkOptions, COMMON_RULES } from '../../contract/option-problems.ts'
-import type { CommonOptions, OptionRules } from '../../contract/option-problems.ts'
+import { anything, checkOptions } from '../../contract/option-problems.ts'
+import type { OptionRules } from '../../contract/option-problems.ts'
 import { defineStore } from '../define-store.ts'
 import { RecordSessions } from './record-sessions.ts'
 import { StoredRecords } from './stored-records.ts'
 import type { RecordStore } from './stored-records.ts'
+import { COMMON_RULES, type CommonOptions } from '../../contract/common-options.ts'
+import { backendOptions, storeTiming } from '../common-options.ts'
 
 export interface RecordStoreOptions extends CommonOptions {
   /** In ms, at least 1000. A leader writes its record three times per lease. @default 10000 */
@@ -16,8 +18,6 @@ export interface RecordStoreOptions extends CommonOptions {
    * @default a third of the lease; the whole lease if the store has a watch
    */
   readonly pollMs?: number | undefined
-  /** The largest error of a clock's rate, as a share. @default 0.001 */
-  readonly maxClockDrift?: number | undefined
 }
 
 export const recordStoreCapabilities: BackendCapabilities = {
@@ -34,10 +34,7 @@ export const recordStoreCapabilities: BackendCapabilities = {
 const RULES: OptionRules<RecordStoreOptions> = {
   leaseMs: anything,
   pollMs: anything,
-  maxClockDrift: anything,
-  clock: COMMON_RULES.clock,
-  random: COMMON_RULES.random,
-  onBackgroundFailure: COMMON_RULES.onBackgroundFailure,
+  ...COMMON_RULES,
 }
 
 /**
@@ -55,8 +52,8 @@ export function defineRecordStore<Version extends string | number>(
     for (const method of ['read', 'write'] as const)
       if (typeof store?.[method] !== 'function') add(`store.${method}`, undefined, 'a function')
   })
-  const { leaseMs = 10_000, maxClockDrift = 0.001, clock, random, onBackgroundFailure } = options
-  const timing = { leaseMs, maxClockDrift, tickMs: 1 }
+  const { leaseMs = 10_000 } = options
+  const timing = storeTiming(options, leaseMs)
   checkLease(leaseMs, recordStoreCapabilities, timing)
   const { pollMs = store.watch === undefined ? leaseMs / 3 : leaseMs } = options
   return defineStore(
@@ -80,6 +77,6 @@ export function defineRecordStore<Version extends string | number>(
         close: () => sessions.close(),
       }
     },
-    { clock, random, onBackgroundFailure, timing },
+    backendOptions(options, timing),
   )
 }

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
-import { fieldsOf, isFields, jsonIn } from '../../clients/foreign-data.ts'
+import { fieldsOf, jsonIn } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
 import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from './lease-store.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
+import { isRecord } from '../../input/values.ts'
 
 interface Call {
   /** Aborts when the answer is not needed any more. Pass it on if your client takes a signal. */
@@ -142,8 +143,8 @@ function replaced(version: string | number | null, record: LeaseRecord | null, t
 function parsed(name: string, text: string): StoredRecord {
   const stored = fieldsOf(jsonIn(text))
   const { holder, transitions, metadata, token } = stored
-  const isRecord = typeof holder === 'string' && Number.isInteger(transitions) && isFields(metadata)
-  if (isRecord && typeof token === 'string' && /^\d{1,19}$/.test(token))
+  const isLease = typeof holder === 'string' && Number.isInteger(transitions) && isRecord(metadata)
+  if (isLease && typeof token === 'string' && /^\d{1,19}$/.test(token))
     return stored as unknown as StoredRecord
   if (typeof text !== 'string')
     throw wrongAnswer('read', '{ text, version } with the text as it was written, or null')

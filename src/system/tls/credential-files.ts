@@ -41,6 +41,15 @@ export function fresh<Content>(
   }
 }
 
+/** @throws INVALID_OPTIONS */
+export function readCredential(file: string): string {
+  try {
+    return textIn(file)
+  } catch (error) {
+    throw error instanceof MandateError ? error : unreadable([file], error)
+  }
+}
+
 function textIn(file: string): string {
   const bytes = readFileSync(file)
   if (bytes[0] === DER_SEQUENCE && (bytes[1] ?? 0) >= 0x80)

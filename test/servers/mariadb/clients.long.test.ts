@@ -193,7 +193,7 @@ describe('mysql()', () => {
   })
 
   it('does not take a URL that its client refuses for an outage', async () => {
-    const election = candidate(`${url}?ssl=true`, 'refused')
+    const election = candidate(`${url}?ssl=7`, 'refused')
     await expect(election.lead(() => 'led')).rejects.toThrow(/mysql2 refuses the URL: SSL profile/)
     await election.close()
   })

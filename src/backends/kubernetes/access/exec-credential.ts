@@ -1,10 +1,11 @@
 /** Credentials that the program in the kubeconfig's `exec` entry prints (client.authentication.k8s.io). */
 import { execFile } from 'node:child_process'
-import { fieldsOf, isFields, jsonIn, textIn } from '../../../clients/foreign-data.ts'
+import { fieldsOf, jsonIn, textIn } from '../../../clients/foreign-data.ts'
 import { ApiFailure } from '../api-failure.ts'
 import type { Credentials } from './access.ts'
 import { refreshing } from './refreshing.ts'
 import type { Refreshed } from './refreshing.ts'
+import { isRecord } from '../../../input/values.ts'
 
 export interface ExecEntry {
   readonly apiVersion: string
@@ -90,7 +91,7 @@ const excerptOf = (stderr: string): string => stderr.trim().slice(0, 500)
 
 function credentialsOf(stdout: string, entry: ExecEntry): Refreshed<Credentials> {
   const { status } = fieldsOf(jsonIn(stdout))
-  if (!isFields(status)) {
+  if (!isRecord(status)) {
     const what = `the kubeconfig's exec program '${entry.command}' printed no ExecCredential with a status`
     throw new ApiFailure(0, what)
   }

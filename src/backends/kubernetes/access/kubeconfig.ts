@@ -1,7 +1,7 @@
 /** The API server of a kubeconfig: `KUBECONFIG`, a list that is merged as kubectl does, or `~/.kube/config`. */
 import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
-import { fieldsOf, isFields, textIn, type Fields } from '../../../clients/foreign-data.ts'
+import { fieldsOf, textIn, type Fields } from '../../../clients/foreign-data.ts'
 import { MandateError } from '../../../errors.ts'
 import { isContent } from '../../../input/inline-secret.ts'
 import { namedExports } from '../../../system/named-exports.ts'
@@ -11,6 +11,7 @@ import type { ClusterAccess } from './access.ts'
 import { execCredentials, type ExecEntry, type ExecSurroundings } from './exec-credential.ts'
 import { freshFile } from './fresh-file.ts'
 import { readFileOrPipe } from '../../../system/files/stat-workaround.ts'
+import { isRecord } from '../../../input/values.ts'
 
 export interface KubeconfigSurroundings extends ExecSurroundings {
   readonly env: Readonly<Record<string, string | undefined>>
@@ -167,7 +168,7 @@ async function mergedFiles(paths: readonly string[]): Promise<Merged> {
       for (const item of fieldsIn(content[list])) {
         const name = textIn(item, 'name')
         const fields = item[LISTS[list]]
-        if (name !== undefined && isFields(fields) && !known.has(name))
+        if (name !== undefined && isRecord(fields) && !known.has(name))
           known.set(name, { fields, folder: dirname(resolve(path)) })
       }
   }
@@ -226,7 +227,7 @@ function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigSurroundings): 
   const has = (...keys: readonly string[]): boolean => keys.some((key) => Boolean(textIn(fields, key)))
   const hasCertificate =
     has('client-certificate', 'client-certificate-data') && has('client-key', 'client-key-data')
-  if (isFields(fields['exec']) && !hasCertificate && !has('token', 'tokenFile', 'password'))
+  if (isRecord(fields['exec']) && !hasCertificate && !has('token', 'tokenFile', 'password'))
     return execCredentials(execEntryOf(fields['exec'], user.folder, cluster, o.nowMs), o)
   const certificate = textOrFile(user, 'client-certificate', o.nowMs)
   const key = textOrFile(user, 'client-key', o.nowMs)
@@ -313,7 +314,7 @@ function fileOf(
 }
 
 function fieldsIn(list: unknown): readonly Fields[] {
-  return Array.isArray(list) ? (list as readonly unknown[]).filter(isFields) : []
+  return Array.isArray(list) ? (list as readonly unknown[]).filter(isRecord) : []
 }
 
 function wrong({ files }: Merged, expected: string): MandateError<'INVALID_OPTIONS'> {

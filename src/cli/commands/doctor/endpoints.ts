@@ -1,6 +1,6 @@
 /** A process talks to one endpoint of etcd or ZooKeeper. Those of several clusters would elect a leader each, unnoticed. */
-import type { BackendDescription } from '../../config/backends/description.ts'
-import { backendFrom } from '../../config/backends/index.ts'
+import type { BackendDescription } from '../../../url/description.ts'
+import { backendFrom } from '../../../url/index.ts'
 import { bad, good, type Check } from '../../diagnosis/check.ts'
 
 const ANSWER_MS = 3000

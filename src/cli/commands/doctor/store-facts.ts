@@ -1,16 +1,13 @@
 /** The version and the clock of a store, if it reports them to a client with these rights. */
 import type { ClusterAccess } from '../../../backends/kubernetes/access/access.ts'
-import { loadIoRedis, typedKeys } from '../../../backends/redis/client-of-url.ts'
+import { loadIoRedis } from '../../../backends/redis/client-of-url.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import type {
-  BackendDescription,
-  KubernetesDescription,
-  TlsFiles,
-} from '../../config/backends/description.ts'
-import { readTls } from '../../config/backends/tls-files.ts'
-import { splitAddress } from '../../config/backends/url-grammar.ts'
+import type { BackendDescription, KubernetesDescription, TlsFiles } from '../../../url/description.ts'
+import { readTls } from '../../../url/tls-files.ts'
+import { parseEndpoint } from '../../../input/address.ts'
+import { mysqlOptions, pgOptions, redisOptions } from '../../../backends/database/client-tls.ts'
 
 export interface StoreFacts {
   readonly version?: string | undefined
@@ -72,12 +69,13 @@ async function get(
   { tls, signal, headers = {} }: Get,
 ): Promise<{ readonly text: string; readonly wallMs: number }> {
   const { agentWith, destroyAgents, exchange, textOf } = await import('../../../clients/http.ts')
-  const split = splitAddress(address)
-  if (typeof split === 'string') throw new Error(split)
-  const texts = await readTls(tls)
+  const split = parseEndpoint(address)
+  if (!split.ok) throw new Error(split.problem)
+  const { scheme, host, port } = split.value
+  const texts = await readTls(scheme === 'https' ? (tls ?? true) : tls)
   const agent = agentWith(texts === true ? {} : texts)
   try {
-    const answer = await exchange({ ...split, path, headers, signal, agent }, undefined)
+    const answer = await exchange({ host, port, path, headers, signal, agent }, undefined)
     return { text: await textOf(answer, TEXT_MAX_BYTES), wallMs: dateOf(answer.headers.date) }
   } finally {
     await destroyAgents([agent])
@@ -124,9 +122,9 @@ async function ofKubernetes(
 
 /** `srvr` is the one command that servers answer by default. */
 async function ofZooKeeper(address: string, signal: AbortSignal): Promise<StoreFacts> {
-  const split = splitAddress(address)
-  if (typeof split === 'string') return {}
-  const socket = connect({ host: split.host, port: split.port ?? 2181 })
+  const split = parseEndpoint(address)
+  if (!split.ok) return {}
+  const socket = connect({ host: split.value.host, port: split.value.port ?? 2181 })
   try {
     await once(socket, 'connect', { signal })
     socket.write('srvr')
@@ -139,7 +137,7 @@ async function ofZooKeeper(address: string, signal: AbortSignal): Promise<StoreF
 
 async function ofPostgres(url: string): Promise<StoreFacts> {
   const { default: pg } = await import('pg')
-  const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: 3000 })
+  const client = new pg.Client({ ...pgOptions(url), connectionTimeoutMillis: 3000 })
   client.on('error', () => undefined)
   await client.connect()
   try {
@@ -154,7 +152,7 @@ async function ofPostgres(url: string): Promise<StoreFacts> {
 
 async function ofMysql(uri: string): Promise<StoreFacts> {
   const { createConnection } = await import('mysql2/promise')
-  const connection = await createConnection({ uri, connectTimeout: 3000 })
+  const connection = await createConnection({ ...mysqlOptions(uri), connectTimeout: 3000 })
   try {
     const [rows] = await connection.query('select version() version, unix_timestamp(now(3)) * 1000 ms')
     const [row] = rows as { readonly version: string; readonly ms: string }[]
@@ -179,8 +177,8 @@ export function isLoginCached(createUser: string | undefined, config: object): b
 
 async function ofRedis(url: string, signal: AbortSignal): Promise<StoreFacts> {
   const Redis = await loadIoRedis()
-  const { address, typed } = typedKeys(url)
-  const client = new Redis(address, { ...typed, lazyConnect: true, retryStrategy: () => null })
+  const { address, options } = redisOptions(url)
+  const client = new Redis(address, { ...options, lazyConnect: true, retryStrategy: () => null })
   client.on('error', () => undefined)
   try {
     const [info, [seconds]] = await settledOrAborted(

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import type { ElectionOptions } from '../../../election/options.ts'
 import { CLIENT_LEASE_MAX_MS } from '../../../lease/timing-rules.ts'
-import { asClient, isEmbedded } from '../../config/backends/description.ts'
-import type { BackendDescription } from '../../config/backends/description.ts'
+import { asClient, isEmbedded } from '../../../url/description.ts'
+import type { BackendDescription } from '../../../url/description.ts'
 import type { Resolved } from '../../config/config.ts'
 
 export const TEST_ELECTION = 'mandate-doctor'

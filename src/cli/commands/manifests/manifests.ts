@@ -10,13 +10,13 @@ import { holdsControl } from '../../../input/control-characters.ts'
 import { jsonIn } from '../../../clients/foreign-data.ts'
 import { makeFolders } from '../../../system/files/make-folders.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
-import { parseBoolean } from '../../config/setting.ts'
 import { flagKey, variableOf } from '../../config/variables.ts'
 import { print, printError, printJson } from '../../terminal/streams.ts'
 import { kustomizationFor, objectsFor } from './documents.ts'
 import type { ManifestFile } from './documents.ts'
 import { checkedImage, checkedName, checkedNamespace, invalid } from './plan.ts'
 import type { ManifestPlan, Preset } from './plan.ts'
+import { parseBoolean } from '../../../input/values.ts'
 
 const presets: readonly Preset[] = ['fast', 'default', 'calm']
 const replicasMax = 1000

@@ -4,7 +4,7 @@
  */
 import { uptime } from 'node:os'
 import type { SessionTicket } from '../../../contract/backend.ts'
-import type { BackendDescription } from '../../config/backends/description.ts'
+import type { BackendDescription } from '../../../url/description.ts'
 
 export interface Deadline {
   /** Digits, because JSON has no bigint. */

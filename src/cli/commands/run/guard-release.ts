@@ -1,6 +1,6 @@
 /** Releases the session of a supervisor that is dead, after its command is dead too. */
-import { asClient } from '../../config/backends/description.ts'
-import { backendFrom } from '../../config/backends/index.ts'
+import { asClient } from '../../../url/description.ts'
+import { backendFrom } from '../../../url/index.ts'
 import type { ReleasePlan } from './guard-protocol.ts'
 
 /** For a long lease: a cluster that does not answer for this time is likely to stay away. */

@@ -1,4 +1,4 @@
-import type { BackendDescription } from '../../config/backends/description.ts'
+import type { BackendDescription } from '../../../url/description.ts'
 import type { SettingValues } from '../../config/settings.ts'
 import type { RunExclusivity } from './command-run.ts'
 import type { CommandLine } from './guard-protocol.ts'

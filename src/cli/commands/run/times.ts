@@ -1,9 +1,9 @@
 /** The lease, the grace and the margin of `run`. */
 import type { BackgroundFailure } from '../../../contract/backend.ts'
 import { isMandateError, MandateError } from '../../../errors.ts'
-import { isEmbedded, type BackendDescription } from '../../config/backends/description.ts'
-import { timingIn } from '../../config/backends/embedded.ts'
-import { defaultLeaseMs, leaseTimes } from '../../config/backends/index.ts'
+import { isEmbedded, type BackendDescription } from '../../../url/description.ts'
+import { timingIn } from '../../../url/embedded.ts'
+import { defaultLeaseMs, leaseTimes } from '../../../url/index.ts'
 import type { Resolved } from '../../config/config.ts'
 import { formatDuration } from '../../../input/duration.ts'
 import { CLIENT_LEASE_HEARTBEATS } from '../../config/pitfalls.ts'

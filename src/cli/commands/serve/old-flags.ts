@@ -4,6 +4,7 @@ import type { CommandContext, Flag } from '../../config/command.ts'
 import type { ConfigFile } from '../../config/config-file.ts'
 import { flagKey, variableOf } from '../../config/variables.ts'
 import { UsageError } from '../../terminal/exit-codes.ts'
+import { durationMs } from '../../../input/duration.ts'
 
 export const oldFlags: readonly Flag[] = [
   ['--election <name>', 'with --compat leader-elector: the name of the election'],
@@ -62,12 +63,9 @@ function withElection(context: CommandContext): CommandContext {
   )
 }
 
-const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
-
 /** In ms, of a duration as Go writes it: `10s`, `1m30s`, `1.5s`. @throws UsageError */
 function goDuration(text: string): number {
-  const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)]
-  const value = parts.reduce((sum, [, digits, unit = '']) => sum + Number(digits) * (unitMs[unit] ?? 0), 0)
-  if (parts.map(([part]) => part).join('') === text && value > 0) return Math.round(value)
+  const value = durationMs(text) ?? 0
+  if (value > 0) return Math.round(value)
   throw new UsageError(`--ttl: '${text}' is not a duration: write it as 10s or 1m30s`)
 }

@@ -1,8 +1,8 @@
 /** `mandate serve NAME`: a candidate that answers over HTTP whether it leads, for programs in any language. */
 import { oddName } from '../../../input/suspicious-names.ts'
 import { MandateError } from '../../../errors.ts'
-import { closingMs, isEmbedded } from '../../config/backends/description.ts'
-import { backendFrom } from '../../config/backends/index.ts'
+import { closingMs, isEmbedded } from '../../../url/description.ts'
+import { backendFrom } from '../../../url/index.ts'
 import type { CommandContext } from '../../config/command.ts'
 import { fileOf, requireBackend, resolveConfig, valuesOf, wantsJson } from '../../config/config.ts'
 import type { Resolved } from '../../config/config.ts'

@@ -1,9 +1,9 @@
 /** Makes the backend of a module of the user's own. */
 import { isAbsolute } from 'node:path'
-import type { Backend, Guarantee } from '../../../contract/backend.ts'
-import { deferred } from '../../../waiting/deferred.ts'
-import { isMandateError, MandateError } from '../../../errors.ts'
-import { formatDuration } from '../../../input/duration.ts'
+import type { Backend, Guarantee } from '../contract/backend.ts'
+import { deferred } from '../waiting/deferred.ts'
+import { isMandateError, MandateError } from '../errors.ts'
+import { formatDuration } from '../input/duration.ts'
 import { importUserModule } from './user-module.ts'
 import type { BackendContext } from './backend-kind.ts'
 import type { ModuleDescription } from './description.ts'

@@ -1,8 +1,8 @@
 /** Every backend that the CLI knows: reads its URL or its part of a configuration file, and makes it. */
 import { isAbsolute, resolve } from 'node:path'
-import type { Backend, Guarantee } from '../../../contract/backend.ts'
-import { describe, isRecord } from '../../../input/file-values.ts'
-import { hasLogin, isSecretName, refusedSecret } from '../../../input/secrets.ts'
+import type { Backend, Guarantee } from '../contract/backend.ts'
+import { describe, isRecord } from '../input/values.ts'
+import { hasLogin, isSecretName, refusedSecret } from '../input/secrets.ts'
 import type { BackendContext, BackendKind, LeaseTimes } from './backend-kind.ts'
 import { consulKind } from './consul.ts'
 import { databaseKinds, databaseObject } from './database.ts'
@@ -26,7 +26,7 @@ const memoryKind: BackendKind<MemoryDescription> = {
   describe: () => ({ type: 'memory' }),
   create: async (_description, { warn, onBackgroundFailure }) => {
     warn('memory:// lives in this process only: no other process will ever see this election')
-    return (await import('../../../backends/memory.ts')).memory({ onBackgroundFailure })
+    return (await import('../backends/memory.ts')).memory({ onBackgroundFailure })
   },
 }
 

@@ -1,10 +1,11 @@
 /** `consul://127.0.0.1:8500/prefix?ttl=10s`, and `{ type: consul, … }`. The ACL token comes from CONSUL_HTTP_TOKEN. */
-import { defaultLockDelayMs } from '../../../backends/consul/options.ts'
+import { defaultLockDelayMs } from '../backends/consul/options.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { ConsulDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
 import { renewedTls } from './tls-files.ts'
-import { serversOf, splitAddress } from './url-grammar.ts'
+import { serversOf } from './url-grammar.ts'
+import { parseEndpoint } from '../input/address.ts'
 
 const TTL_MS = 10_000
 
@@ -18,8 +19,7 @@ export const consulKind: BackendKind<ConsulDescription> = {
   },
   describe: (fields) => {
     const address = fields.text('address')?.trim()
-    const split = splitAddress(address?.replace(/^https?:\/\/|\/$/g, '') ?? 'localhost')
-    if (typeof split === 'string') fields.problem(`address: ${split}`)
+    if (address !== undefined) fields.server('address', address, parseEndpoint)
     return {
       type: 'consul',
       ...present({
@@ -49,10 +49,10 @@ export const consulKind: BackendKind<ConsulDescription> = {
     }
   },
   create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
-    const { consul } = await import('../../../backends/consul.ts')
+    const { consul } = await import('../backends/consul.ts')
     return consul({
       ...options,
-      tls: tls === true ? {} : await renewedTls(tls, onBackgroundFailure),
+      tls: await renewedTls(tls, onBackgroundFailure),
       tokenBase: bigIntOf(tokenBase),
       onBackgroundFailure,
     })

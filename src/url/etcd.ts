@@ -1,11 +1,11 @@
 /** `etcd://h1,h2,h3/prefix?ttl=5s`, and `{ type: etcd, … }`. The password comes from MANDATE_ETCD_PASSWORD. */
-import { MandateError } from '../../../errors.ts'
-import { cleanSettings } from '../variables.ts'
+import { MandateError } from '../errors.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { EtcdDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
 import { renewedTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
+import { parseEndpoint } from '../input/address.ts'
 
 const passwordVariable = 'MANDATE_ETCD_PASSWORD'
 
@@ -26,7 +26,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       fields.problem(`user:password is refused: give the user alone, and set ${passwordVariable}`)
     return {
       type: 'etcd',
-      endpoints: fields.addresses('endpoints', 2379),
+      endpoints: fields.addresses('endpoints', 2379, parseEndpoint),
       ...present({
         prefix,
         ttlMs,
@@ -40,12 +40,12 @@ export const etcdKind: BackendKind<EtcdDescription> = {
   // A third passes between two renewals.
   times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
   create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
-    const password = cleanSettings(process.env)[passwordVariable]
+    const password = process.env[passwordVariable]?.trim()
     if (options.user !== undefined && password === undefined) {
       const message = `the etcd user '${options.user}' needs a password: set ${passwordVariable}`
       throw new MandateError('INVALID_OPTIONS', message, { option: passwordVariable })
     }
-    const { etcd } = await import('../../../backends/etcd.ts')
+    const { etcd } = await import('../backends/etcd.ts')
     return etcd({
       ...options,
       password: options.user === undefined ? undefined : password,

@@ -1,4 +1,4 @@
-import type { Backend, BackgroundFailure, Guarantee } from '../../../contract/backend.ts'
+import type { Backend, BackgroundFailure, Guarantee } from '../contract/backend.ts'
 import type { BackendDescription } from './description.ts'
 import type { Fields } from './fields.ts'
 import type { BackendUrl } from './url-grammar.ts'

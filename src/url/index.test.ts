@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parse } from '../../../../test/support/backend-descriptions.ts'
+import { parse } from '../../test/support/backend-descriptions.ts'
 import { backendFrom, defaultLeaseMs, leaseTimes } from './index.ts'
 
 const left = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).leastRemainingMs

@@ -1,13 +1,11 @@
 /** The settings of a backend, read in the same way from a URL and from a configuration file. */
 import { resolve } from 'node:path'
-import { parseDuration, parseDurationRange } from '../../../input/duration.ts'
-import type { Parsed } from '../../../input/duration.ts'
-import { describe, isRecord, notText } from '../../../input/file-values.ts'
-import { parseBoolean } from '../setting.ts'
-import { isContent, NOT_A_PATH } from '../../../input/inline-secret.ts'
+import { parseDuration, parseDurationRange } from '../input/duration.ts'
+import { describe, isRecord, notText, type Parsed, parseBoolean } from '../input/values.ts'
+import { isContent, NOT_A_PATH } from '../input/inline-secret.ts'
 import type { TlsFiles } from './description.ts'
-import { joinAddress, splitAddress } from './url-grammar.ts'
 import type { BackendUrl } from './url-grammar.ts'
+import { joinAddress, parseServer, type Endpoint } from '../input/address.ts'
 
 interface FieldSource {
   /** By the names that the user wrote. Maps in a map are flat, as in `tls.caFile`. */
@@ -157,16 +155,24 @@ export class Fields {
   }
 
   /** `host:port` of each server. `port`: where an address has none. */
-  addresses(name: string, port: number): string[] {
+  addresses(name: string, port: number, parse = parseServer): string[] {
     const value = this.value(name)
     if (value === undefined) this.problem(`it names no server: give at least one, such as 127.0.0.1:${port}`)
     const list: readonly unknown[] = typeof value === 'string' ? value.split(',') : [value ?? []].flat()
-    return list.flatMap((each) => {
-      const address = typeof each === 'string' ? splitAddress(each) : `${describe(each)} is not an address`
-      if (typeof address !== 'string') return joinAddress(address.host, address.port ?? port)
-      this.problem(`${name}: ${address}`)
-      return []
+    return list.flatMap((each, index) => {
+      const server = this.server(`entry ${index + 1} of ${name}`, each, parse)
+      if (server === undefined) return []
+      const address = joinAddress(server.host, server.port ?? port)
+      return server.scheme === undefined ? address : `${server.scheme}://${address}`
     })
+  }
+
+  /** Parses one address. A problem calls it `name`, and does not quote it. */
+  server(name: string, value: unknown, parse = parseServer): Endpoint | undefined {
+    const parsed = parse(typeof value === 'string' ? value.trim() : value)
+    if (parsed.ok) return parsed.value
+    this.problem(`${name} is not an address: ${parsed.problem}`)
+    return undefined
   }
 
   /** Call it last: a name is known if it was asked for. */

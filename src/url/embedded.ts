@@ -2,16 +2,16 @@
  * `raft://a@h1:7401,b@h2:7401,…?self=a&data=./data/a`, also `paxos://` and `bully://`, and `{ type: raft, … }`. With Raft
  * `raft://?discover=dns:billing-peers:7401&expect=3`, too.
  */
-import { MandateError } from '../../../errors.ts'
-import { shortestLeaseMs } from '../../../lease/timing-rules.ts'
-import { timingPresets } from '../../../lease/timing.ts'
-import type { Timing } from '../../../lease/timing.ts'
-import { describe, isRecord } from '../../../input/file-values.ts'
+import { MandateError } from '../errors.ts'
+import { shortestLeaseMs } from '../lease/timing-rules.ts'
+import { timingPresets } from '../lease/timing.ts'
+import type { Timing } from '../lease/timing.ts'
+import { isRecord } from '../input/values.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { EmbeddedDescription, EmbeddedEngine } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
 import type { Fields } from './fields.ts'
-import { joinAddress, splitAddress } from './url-grammar.ts'
+import { joinAddress } from '../input/address.ts'
 
 export const embeddedKinds: readonly BackendKind<EmbeddedDescription>[] = [
   embeddedKind('raft'),
@@ -56,17 +56,17 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
         tokenBase: bigIntOf(tokenBase),
       }
       if (discover !== undefined) {
-        const { raft } = await import('../../../backends/raft.ts')
+        const { raft } = await import('../backends/raft.ts')
         return raft({ ...common, discover, expect, bootstrap, dataDir, listen, tuning })
       }
       const options = { ...common, peers, ...(self !== undefined && { dataDir, listen }) }
       switch (type) {
         case 'raft':
-          return (await import('../../../backends/raft.ts')).raft({ ...options, tuning })
+          return (await import('../backends/raft.ts')).raft({ ...options, tuning })
         case 'paxos':
-          return (await import('../../../backends/paxos.ts')).paxos(options)
+          return (await import('../backends/paxos.ts')).paxos(options)
         case 'bully': {
-          const { bully } = await import('../../../backends/bully.ts')
+          const { bully } = await import('../backends/bully.ts')
           return description.quorum === false ? bully({ ...options, quorum: false }) : bully(options)
         }
         default:
@@ -79,9 +79,8 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
 function describeEmbedded(type: EmbeddedEngine, fields: Fields): EmbeddedDescription {
   const self = fields.text('self')
   const listen = fields.text('listen')
-  const address = listen === undefined ? undefined : splitAddress(listen)
-  if (typeof address === 'string') fields.problem(`listen: ${address}`)
-  else if (address !== undefined && address.port === undefined)
+  const address = listen === undefined ? undefined : fields.server('listen', listen)
+  if (address !== undefined && address.port === undefined)
     fields.problem(`listen '${listen}' has no port: write host:port`)
   const own = present({ self, dataDir: fields.path('dataDir'), listen, timing: timingOf(fields) })
   const discovery = discoveryOf(type, fields)
@@ -144,9 +143,9 @@ function peersOf(type: EmbeddedEngine, fields: Fields): Record<string, string> {
   }
   const peers = new Map<string, string>()
   for (const [id, text] of Object.entries(given)) {
-    const address = typeof text === 'string' ? splitAddress(text) : `${describe(text)} is not an address`
-    if (typeof address === 'string') fields.problem(`peers.${id}: ${address}`)
-    else if (address.port === undefined)
+    const address = fields.server(`peers.${id}`, text)
+    if (address === undefined) continue
+    if (address.port === undefined)
       fields.problem(
         `peers.${id}: '${String(text)}' has no port: write host:port, such as ${String(text)}:7401`,
       )

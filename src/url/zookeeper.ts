@@ -1,6 +1,6 @@
 /** `zk://h1,h2/chroot?session=4s`, and `{ type: zookeeper, … }`. Credentials come from MANDATE_ZOOKEEPER_AUTH. */
-import { leastRemainingMs } from '../../../clients/zookeeper/session-renewal-proof.ts'
-import { MandateError } from '../../../errors.ts'
+import { leastRemainingMs } from '../clients/zookeeper/session-renewal-proof.ts'
+import { MandateError } from '../errors.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { ZooKeeperDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
@@ -46,12 +46,12 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
       const message = `${authVariable} is not of the form user:password`
       throw new MandateError('INVALID_OPTIONS', message, { option: authVariable })
     }
-    const { zookeeper } = await import('../../../backends/zookeeper.ts')
+    const { zookeeper } = await import('../backends/zookeeper.ts')
     return zookeeper({
       ...options,
       auth,
       tokenBase: bigIntOf(tokenBase),
-      tls: tls === true ? {} : await renewedTls(tls, onBackgroundFailure),
+      tls: await renewedTls(tls, onBackgroundFailure),
       onBackgroundFailure,
     })
   },

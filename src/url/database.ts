@@ -2,13 +2,13 @@
  * Databases: `postgres://user:password@host/name?lease=10s`, as people have it in DATABASE_URL, and `{ type: postgres, url: … }`.
  * The keys `lease` and `prefix` are ours. The client of the database gets the rest.
  */
-import type { Backend } from '../../../contract/backend.ts'
-import { isDatabaseUrl, isDecodable, PASSWORD_HINT } from '../../../input/database-url.ts'
-import { nearestName } from '../../../input/nearest-name.ts'
-import { hideSecretsOfUrl } from '../../../input/secrets.ts'
+import type { Backend } from '../contract/backend.ts'
+import { isDecodable, DatabaseUrl, URL_RULES } from '../input/database-url.ts'
+import { nearestName } from '../input/nearest-name.ts'
 import type { BackendContext, BackendKind } from './backend-kind.ts'
 import type { DatabaseDescription } from './description.ts'
 import { present } from './fields.ts'
+import { isTlsKey } from '../input/url-tls.ts'
 
 const LEASE_MS = 10_000
 const OUR_KEYS = ['lease', 'prefix']
@@ -21,19 +21,19 @@ interface Options extends Pick<BackendContext, 'onBackgroundFailure'> {
 
 export const databaseKinds: readonly BackendKind<DatabaseDescription>[] = [
   databaseKind('postgres', ['postgres', 'postgresql'], async (options) => {
-    const { postgres } = await import('../../../backends/postgres.ts')
+    const { postgres } = await import('../backends/postgres.ts')
     return postgres(options)
   }),
   databaseKind('mysql', ['mysql'], async (options) => {
-    const { mysql } = await import('../../../backends/mysql.ts')
+    const { mysql } = await import('../backends/mysql.ts')
     return mysql(options)
   }),
   databaseKind('redis', ['redis', 'rediss'], async (options) => {
-    const { redis } = await import('../../../backends/redis.ts')
+    const { redis } = await import('../backends/redis.ts')
     return redis(options)
   }),
   databaseKind('local', ['local'], async ({ database, leaseMs, onBackgroundFailure }) => {
-    const { local } = await import('../../../backends/local.ts')
+    const { local } = await import('../backends/local.ts')
     return local({ folder: decodeURIComponent(new URL(database).pathname), leaseMs, onBackgroundFailure })
   }),
 ]
@@ -50,10 +50,8 @@ function databaseKind(
     describe: (fields) => {
       const url = fields.text('url') ?? ''
       if (type === 'local' && url === '') fields.problem('url is missing: write local:///run/billing')
-      else if (!isDatabaseUrl(url))
-        fields.problem(
-          `'${hideSecretsOfUrl(url)}' is not a URL: write ${type}://${type === 'redis' ? 'host:6379/0' : 'user@host/name'}; ${PASSWORD_HINT}`,
-        )
+      else if (DatabaseUrl.parse(url) === undefined)
+        fields.problem(`it is not a URL: ${type === 'local' ? 'write local:///run/billing' : URL_RULES}`)
       else if (type === 'local' && !/^local:(\/\/(localhost)?)?\/(?!\/)/i.test(url))
         fields.problem(`'${url}' names no absolute folder: write three slashes, as in local:///run/billing`)
       else if (type === 'local' && (url.includes('#') || !isDecodable(url)))
@@ -73,20 +71,13 @@ function databaseKind(
   }
 }
 
-const TLS_HINTS = {
-  postgres: 'for TLS write sslmode=verify-full&sslrootcert=FILE',
-  mysql: 'for TLS write ssl={"verifyIdentity":true}',
-  redis:
-    'for TLS write rediss://, and name a private authority in the variable NODE_EXTRA_CA_CERTS. A client certificate needs a module: see "TLS" in docs/redis.md',
-  local: 'there is no connection',
-}
+const TLS_HINT = 'for TLS write sslmode=verify-full, and name files with sslrootcert, sslcert and sslkey'
 
 /** The key is not shown, because it may be the rest of a password. */
 const ESCAPED_AMPERSAND = "a key after '&amp;' in the URL of the backend has no effect: write '&'"
 
-/** True for a key that only our other backends read. On Redis `tls` is valid, because `ioredis` reads it. */
-const isOfOtherBackends = (type: string, key: string): boolean =>
-  /^(tls(-.+)?|secret-file|token-base|ttl)$/.test(key) && !(type === 'redis' && key === 'tls')
+const isOfOtherBackends = (key: string): boolean =>
+  /^(tls-.+|secret-file|token-base|ttl)$/.test(key) && !isTlsKey(key)
 
 const hasSeveralValues = (keys: URLSearchParams, key: string): boolean => new Set(keys.getAll(key)).size > 1
 
@@ -97,15 +88,15 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
   const [, lost] = /\?.*\?(lease|prefix)=/s.exec(url) ?? []
   if (lost !== undefined)
     return [`'${lost}' has no effect after a second '?' in the URL of the backend: write '&${lost}='`]
-  const keys = new URLSearchParams(url.split('?')[1])
+  const keys = keysOf(url)
   return [...new Set(keys.keys())].flatMap((key) => {
     if (OUR_KEYS.includes(key) && hasSeveralValues(keys, key))
       return [`'${key}' has several values in the URL of the backend, and the later ones have no effect`]
     const word = key.toLowerCase()
     const meant = OUR_KEYS.find((ours) => word.startsWith(ours)) ?? nearestName(word, OUR_KEYS)
     const text = `'${key}' in the URL of the backend has no effect on the election`
-    if (isOfOtherBackends(type, word))
-      return [`${text}: ${word.startsWith('tls') ? TLS_HINTS[type] : 'it is a key of other backends'}`]
+    if (isOfOtherBackends(word))
+      return [`${text}: ${word.startsWith('tls') ? TLS_HINT : 'it is a key of other backends'}`]
     if (word.startsWith('amp;')) return [ESCAPED_AMPERSAND]
     if (meant !== undefined) return [`${text}: did you mean '${meant}'?`]
     return type === 'local' ? [text] : []
@@ -116,27 +107,25 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
 export function databaseObject(text: string): Readonly<Record<string, unknown>> | undefined {
   const scheme = /^\s*([a-z]+):/i.exec(text)?.[1]?.toLowerCase() ?? ''
   if (!databaseKinds.some(({ schemes }) => schemes.includes(scheme))) return undefined
-  const keys = new URLSearchParams(text.trim().split(/\?(.*)/s)[1])
+  const keys = keysOf(text.trim())
   // A key with several values stays in the URL, so that `misspeltKeys` finds it.
   const taken = OUR_KEYS.filter((key) => !hasSeveralValues(keys, key))
   const url = withoutKeys(text.trim(), taken)
   return { type: scheme, url, lease: keys.get('lease'), prefix: keys.get('prefix') }
 }
 
-function withoutKeys(url: string, keys: readonly string[]): string {
-  const [address = '', query = ''] = url.split(/\?(.*)/s)
-  const rest = query
-    .split('&')
-    .filter((pair) => pair !== '' && !keys.some((key) => pair.startsWith(`${key}=`)))
-  return rest.length === 0 ? address : `${address}?${rest.join('&')}`
+const keysOf = (url: string): URLSearchParams => DatabaseUrl.parse(url)?.keys() ?? new URLSearchParams()
+
+/** A text that is no URL is returned as it is, and `describe` refuses it. */
+function withoutKeys(text: string, keys: readonly string[]): string {
+  const url = DatabaseUrl.parse(text)
+  return url?.without((key) => keys.includes(key)).reveal() ?? text
 }
 
 /** Why this URL must not be on a command line. */
 export function commandLineProblem(text: string): string | undefined {
-  const withoutUser = text.replace(/\/\/[^:/@]*@/, '//')
-  if (databaseObject(text) === undefined || hideSecretsOfUrl(withoutUser) === withoutUser) return undefined
-  if (/^[^@?]*:\d+&[\w-]+=[^@]*$/.test(withoutUser))
-    return "a key stands in the address: write '?' before the first key"
+  if (databaseObject(text) === undefined || DatabaseUrl.parse(text.trim())?.hasSecret() !== true)
+    return undefined
   return (
     'the URL holds a password, and everybody on this machine can read a command line: put it into the variable ' +
     "MANDATE_BACKEND, or into a configuration file as 'backend'"

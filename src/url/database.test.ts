@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { fromObject, parse } from '../../../../test/support/backend-descriptions.ts'
-import { resolveConfig } from '../config.ts'
-import { hideSecretsOfUrl } from '../../../input/secrets.ts'
-import { commandLineProblem } from './database.ts'
+import { fromObject, parse } from '../../test/support/backend-descriptions.ts'
+import { resolveConfig } from '../cli/config/config.ts'
 import { backendFrom } from './index.ts'
+import { printableUrl } from '../input/database-url.ts'
 
 const withLogin = 'postgres://app:s3cr-t!@db.example:5432/shop?sslmode=require'
 const inVariable = { env: { MANDATE_BACKEND: withLogin }, flags: {}, cwd: '/' }
 
 describe('the URL of a database', () => {
-  it('is not said to hold a password if a key follows its port', () => {
-    expect(commandLineProblem('redis://app@h:6379&prefix=shop')).toContain("write '?' before the first key")
-    expect(commandLineProblem('redis://app:12&a=b@h')).toContain('holds a password')
-  })
-
   it('is kept as its client reads it, without our own keys', () => {
     expect(parse(`${withLogin}&lease=5s&prefix=ops.mandate`)).toEqual({
       type: 'postgres',
@@ -24,13 +18,9 @@ describe('the URL of a database', () => {
     expect(parse(' postgresql://h/db\r\n')).toEqual({ type: 'postgres', url: 'postgresql://h/db' })
   })
 
-  it('reports the problem, and never its password', () => {
-    expect(() => parse('postgres://app:s3cr-t!@h:port/db?lease=5')).toThrow(
-      /postgres:\/\/app:\*\*\*@h:port\/db' is not a URL[^]*lease: /,
-    )
-  })
-
   it.each([
+    'postgres://app:s3cr-t@h:port/db?lease=5',
+    'redis://app:12&a=s3cr-t@h:port',
     'postgres:/app:s3cr-t@h/db',
     'postgres:///app:s3cr-t@h/db',
     'redis://h/0&password=s3cr-t',
@@ -45,7 +35,7 @@ describe('the URL of a database', () => {
   })
 
   it('of a socket may have an @ in its query', () => {
-    expect(hideSecretsOfUrl('postgres:///shop?host=/a:b&user=me@corp&password=Win@ter')).toBe(
+    expect(printableUrl('postgres:///shop?host=/a:b&user=me@corp&password=Win@ter')).toBe(
       'postgres:///shop?host=/a:b&user=me@corp&password=***',
     )
   })
@@ -93,7 +83,7 @@ describe('the URL of a database', () => {
     const own =
       'sslmode=require&options=-c%20a=b&application_name=x&keepalives=1&ssl=true&family=4&keyPrefix=a'
     expect(await warningsOf(`postgres://h/db?${own}&lease=5s`)).toEqual([])
-    expect(await warningsOf('postgres://h/db?tls-ca=ca.pem&token-base=7')).toEqual([
+    expect(await warningsOf('postgres://h/db?tls-name=db&token-base=7')).toEqual([
       expect.stringContaining('for TLS write sslmode='),
       expect.stringContaining('a key of other backends'),
     ])
@@ -119,6 +109,6 @@ describe('the URL of a database', () => {
 })
 
 it('hides all of a password with an unescaped &', () => {
-  expect(hideSecretsOfUrl('postgres://u%3Ahunter2@h/a')).toBe('postgres://u%3A***@h/a')
-  expect(hideSecretsOfUrl('postgres://h/a?password=x&y&user=u')).toBe('postgres://h/a?password=***&user=u')
+  expect(printableUrl('postgres://u%3Ahunter2@h/a')).toBe('postgres://u%3A***@h/a')
+  expect(printableUrl('postgres://h/a?password=x&y&user=u')).toBe('postgres://h/a?password=***&user=u')
 })

@@ -1,4 +1,8 @@
-/** Values of a configuration file whose type is not known yet. */
+/** Reads and describes values whose type is not known yet, such as those of a configuration file. */
+
+export type Parsed<Value> =
+  | { readonly ok: true; readonly value: Value }
+  | { readonly ok: false; readonly problem: string }
 
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -16,4 +20,12 @@ export function describe(value: unknown): string {
 export function notText(value: unknown): string {
   const fix = typeof value === 'number' || typeof value === 'boolean' ? ': put it in quotes' : ''
   return `${describe(value)} where a text is expected${fix}`
+}
+
+/** Also as Python, older YAML and shells write it. */
+export function parseBoolean(value: unknown): Parsed<boolean> {
+  const text = typeof value === 'string' || typeof value === 'boolean' ? String(value).toLowerCase() : ''
+  if (['true', 'yes', 'on', '1'].includes(text)) return { ok: true, value: true }
+  if (['false', 'no', 'off', '0'].includes(text)) return { ok: true, value: false }
+  return { ok: false, problem: `${describe(value)} is neither true nor false` }
 }

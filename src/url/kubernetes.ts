@@ -1,7 +1,7 @@
 /** `k8s://namespace?preset=fast`, and `{ type: kubernetes, … }`. For access see docs/kubernetes.md. */
-import { kubernetesPresets, scaledPace } from '../../../backends/kubernetes/pace-options.ts'
-import { intervalsOf, paceFigures } from '../../../lease/pace.ts'
-import { parseDuration } from '../../../input/duration.ts'
+import { kubernetesPresets, scaledPace } from '../backends/kubernetes/pace-options.ts'
+import { intervalsOf, paceFigures } from '../lease/pace.ts'
+import { parseDuration } from '../input/duration.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { KubernetesDescription } from './description.ts'
 import type { Fields } from './fields.ts'
@@ -56,7 +56,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
       warn(
         `lease=${options.lease} names the Lease object, so replicas without that key have another leader; for a duration write --lease 15s`,
       )
-    const { kubernetes } = await import('../../../backends/kubernetes.ts')
+    const { kubernetes } = await import('../backends/kubernetes.ts')
     return kubernetes({ ...options, tokenBase: bigIntOf(tokenBase), onBackgroundFailure })
   },
 }
@@ -64,7 +64,8 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
 /** With other backends the key `lease` is a duration. Here it would move the election to another Lease. */
 function leaseNameOf(fields: Fields): string | undefined {
   const name = fields.text('lease')
-  if (name !== undefined && parseDuration(name).ok)
+  // A name such as `1m30s` may be in use, so it only draws a warning.
+  if (name !== undefined && /^[\d.]+ ?(ms|s|m|h)$/.test(name) && parseDuration(name).ok)
     fields.problem(`'lease' names the Lease object here; for a duration write --lease ${name}`)
   return name
 }

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { backendFrom } from './index.ts'
 import type { EtcdDescription } from './description.ts'
-import { fromObject, parse, problemsOf } from '../../../../test/support/backend-descriptions.ts'
+import { fromObject, parse, problemsOf } from '../../test/support/backend-descriptions.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
@@ -58,7 +58,7 @@ describe('{ type: etcd }', () => {
       description: parse('etcd://h1,h2:1/p?ttl=5s&user=app&tls-ca=ca'),
     })
     const [problem] = fromObject({ type: 'etcd', endpoints: ['root:hunter2@h'] }).problems
-    expect(problem).toMatch(/^(?!.*hunter2).*user:password@ is refused/)
+    expect(problem).toMatch(/^(?!.*hunter2)entry 1 of endpoints/)
     const [url] = fromObject({ type: 'etcd', endpoints: ['http://root:hunter2@h'] }).problems
     expect(url).toBe(problem)
     expect(fromObject({ type: 'etcd', endpoints: 'h1, h2:1', tls: 'True' })).toEqual({

@@ -1,12 +1,12 @@
 /** The files of a TLS setting, as texts. */
 import { readFile, stat } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
-import type { BackgroundFailure } from '../../../contract/backend.ts'
-import { damagedAuthority } from '../../../runtime/option-warnings.ts'
-import { pemOf } from '../../../system/tls/pem.ts'
-import { READING_AGAIN, unreadable } from '../../../system/tls/credential-files.ts'
-import { MandateError } from '../../../errors.ts'
-import { decodeText } from '../../../input/text-file.ts'
+import type { BackgroundFailure } from '../contract/backend.ts'
+import { damagedAuthority } from '../runtime/option-warnings.ts'
+import { pemOf } from '../system/tls/pem.ts'
+import { READING_AGAIN, unreadable } from '../system/tls/credential-files.ts'
+import { MandateError } from '../errors.ts'
+import { decodeText } from '../input/text-file.ts'
 import type { TlsFiles } from './description.ts'
 
 interface TlsTexts {

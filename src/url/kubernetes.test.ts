@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { fromObject, parse } from '../../../../test/support/backend-descriptions.ts'
+import { fromObject, parse } from '../../test/support/backend-descriptions.ts'
 import type { KubernetesDescription } from './description.ts'
 import { backendFrom } from './index.ts'
 

@@ -123,7 +123,7 @@ export interface KubernetesDescription {
   readonly tokenBase?: string
 }
 
-/** The URL may hold a password, so it is printed with `hideSecrets`. */
+/** The URL may hold a password, so it is printed with `printableUrl`. */
 export interface DatabaseDescription {
   readonly type: 'postgres' | 'mysql' | 'redis' | 'local'
   readonly url: string

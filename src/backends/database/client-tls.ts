@@ -1,0 +1,82 @@
+/**
+ * Turns the URL of a database into the options of its client, with the TLS that the URL asks for. Call these functions
+ * for each connection, so that renewed certificates are picked up.
+ */
+import { MandateError, messageOf } from '../../errors.ts'
+import { DatabaseUrl, URL_RULES } from '../../input/database-url.ts'
+import { invalidOption, NOT_SHOWN } from '../../input/invalid-option.ts'
+import { tlsOf, type UrlTls } from '../../input/url-tls.ts'
+import { readCredential } from '../../system/tls/credential-files.ts'
+import { pemOf } from '../../system/tls/pem.ts'
+
+/** The options of `node:tls` that all three clients pass on. */
+interface SocketTls {
+  ca?: string
+  cert?: string
+  key?: string
+  rejectUnauthorized?: false
+  checkServerIdentity?: () => undefined
+}
+
+/** For `new pg.Client()`. */
+export function pgOptions(url: string): { connectionString: string; ssl?: SocketTls | false } {
+  const tls = tlsOf(parsed(url))
+  const ssl = tls.mode === 'off' ? false : socketTls(tls)
+  if (ssl === undefined) return { connectionString: tls.rest.reveal() }
+  // If `pg` finds this key in the URL, it replaces `ssl` with its defaults.
+  const sslnegotiation = tls.rest.keys().get('sslnegotiation')
+  const connectionString = tls.rest.without((key) => key === 'sslnegotiation').reveal()
+  return { connectionString, ssl, ...(sslnegotiation !== null && { sslnegotiation }) }
+}
+
+/** For `createConnection()` of `mysql2`. */
+export function mysqlOptions(url: string): { uri: string; ssl?: SocketTls & { verifyIdentity: boolean } } {
+  const tls = tlsOf(parsed(url))
+  const uri = tls.rest.reveal()
+  const ssl = socketTls(tls)
+  return ssl === undefined ? { uri } : { uri, ssl: { ...ssl, verifyIdentity: tls.mode === 'verify-full' } }
+}
+
+/** For `new Redis(address, options)` of `ioredis`. */
+export function redisOptions(url: string): { address: string; options: object } {
+  const tls = tlsOf(parsed(url))
+  // `ioredis` leaves the values of a query as text, and then throws when it uses one as a timeout.
+  const numbers = [...tls.rest.keys()].filter(
+    ([key, value]) => /^(\w+Timeout|keepAlive|family)$/.test(key) && /^\d+$/.test(value),
+  )
+  const options: Record<string, unknown> = {}
+  for (const [key, value] of numbers) {
+    // People write 0 for no limit, and `ioredis` would give up immediately.
+    if (value !== '0' || !/^(command|socket)Timeout$/.test(key)) options[key] = Number(value)
+  }
+  const secure = socketTls(tls)
+  if (secure !== undefined) options['tls'] = secure
+  return { address: tls.rest.without((key) => numbers.some(([name]) => name === key)).reveal(), options }
+}
+
+function parsed(text: string): DatabaseUrl {
+  const url = DatabaseUrl.parse(text)
+  if (url === undefined) throw invalidOption('database', NOT_SHOWN, `a URL; ${URL_RULES}`)
+  return url
+}
+
+function socketTls({ mode, caFile, certFile, keyFile }: UrlTls): SocketTls | undefined {
+  if (mode === 'off' || mode === 'optional' || mode === 'client') return undefined
+  const tls: SocketTls = {}
+  if (caFile !== undefined) tls.ca = readPem(caFile)
+  if (certFile !== undefined) tls.cert = readPem(certFile)
+  if (keyFile !== undefined) tls.key = readPem(keyFile)
+  if (mode === 'encrypt') tls.rejectUnauthorized = false
+  if (mode === 'verify-ca') tls.checkServerIdentity = () => undefined
+  return tls
+}
+
+/** A missing file counts as an outage, because a sidecar may be about to write it. */
+function readPem(file: string): string {
+  try {
+    return pemOf(readCredential(file)) ?? ''
+  } catch (error) {
+    const message = `the URL of the database names a TLS file that cannot be used: ${messageOf(error)}`
+    throw new MandateError('BACKEND_UNAVAILABLE', message, {})
+  }
+}

@@ -1,0 +1,58 @@
+/** The options that backends share, and their rules. `runtime/common-options.ts` applies them. */
+import type { Random } from '../seams/random.ts'
+import type { BackgroundFailure } from './backend.ts'
+import type { ClockOption } from './clock-option.ts'
+import { anything, isText, isWithin, oneOf, type OptionRules } from './option-problems.ts'
+
+/** Options of both stores and embedded clusters. */
+export interface EnvironmentOptions {
+  /** @default the system's clocks */
+  readonly clock?: ClockOption | undefined
+  /** What a leader does when the wall clock jumps forward. It has no effect if you pass a `clock`. @default 'lose' */
+  readonly onClockStep?: 'lose' | 'ignore' | undefined
+  /** @default the system's source of randomness */
+  readonly random?: Random | undefined
+  /** Receives failures that no call of yours can report. @default process.emitWarning */
+  readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
+}
+
+/** Options of every store. */
+export interface CommonOptions extends EnvironmentOptions {
+  /** How much faster or slower than true time a clock may run, as a ratio below 0.1. @default 0.001 */
+  readonly maxClockDrift?: number | undefined
+  /** The id of elections that do not name their candidate. @default the host name and a random suffix */
+  readonly candidateId?: string | undefined
+}
+
+/** Options of stores that count their tokens from zero. */
+export interface StoreOptions extends CommonOptions {
+  /**
+   * Added to every token, for an election that moves here from another backend. It must be the same in every process.
+   * @default 0n
+   */
+  readonly tokenBase?: bigint | undefined
+}
+
+export const ENVIRONMENT_RULES: OptionRules<EnvironmentOptions> = {
+  clock: anything,
+  onClockStep: oneOf('lose', 'ignore'),
+  random: anything,
+  onBackgroundFailure: [(value: unknown) => typeof value === 'function', 'a function'],
+}
+
+export const COMMON_RULES: OptionRules<CommonOptions> = {
+  ...ENVIRONMENT_RULES,
+  maxClockDrift: [
+    (value: unknown) => value === null || isWithin(value, Number.MIN_VALUE, 0.1),
+    'a ratio above 0 and below 0.1, such as 0.001 for 0.1 %',
+  ],
+  candidateId: [isText, 'a text'],
+}
+
+export const STORE_RULES: OptionRules<StoreOptions> = {
+  ...COMMON_RULES,
+  tokenBase: [
+    (value: unknown) => typeof value === 'bigint' && value >= 0n && value < 1n << 62n,
+    'a bigint of 0n to 2^62 - 1',
+  ],
+}

@@ -1,0 +1,33 @@
+import { inspect } from 'node:util'
+import { MandateError, shown } from '../errors.ts'
+import { hideSecrets } from './secrets.ts'
+
+/** Pass this in place of a value that may be secret, or that is too large to show. */
+export const NOT_SHOWN = '…'
+
+/**
+ * The error for an option with a wrong value. If the value looks as if it contained a secret, it is left out of both the
+ * message and the details.
+ */
+export function invalidOption(
+  option: string,
+  given: unknown,
+  expected: string,
+): MandateError<'INVALID_OPTIONS'> {
+  const value = mayContainSecret(given) ? NOT_SHOWN : given
+  const message = `${option} is ${inWords(value)}: expected ${expected}`
+  return new MandateError('INVALID_OPTIONS', message, { option, value, expected })
+}
+
+function inWords(value: unknown): string {
+  if (value === undefined) return 'absent'
+  if (value === NOT_SHOWN) return 'not valid'
+  if (typeof value === 'string' && /^-?[\d.]+$/.test(value)) return shown(value)
+  return inspect(value, { depth: 1, breakLength: Infinity })
+}
+
+/** True for a login, for a key with a secret's name, and for bytes, which are usually the content of a file. */
+function mayContainSecret(value: unknown): boolean {
+  const text = inspect(value, { depth: 3 })
+  return /:.*@|<Buffer |Array\(\d+\) \[/s.test(text) || hideSecrets(text) !== text
+}

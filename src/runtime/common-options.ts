@@ -1,0 +1,24 @@
+/** Turns the options that backends share into those of `defineBackend` and `defineStore`. */
+import type { LeaseTiming } from '../contract/backend.ts'
+import type { ClockOption } from '../contract/clock-option.ts'
+import type { CommonOptions } from '../contract/common-options.ts'
+import { systemClock } from '../system/clock.ts'
+import type { BackendOptions } from './define-backend.ts'
+
+export function storeTiming(options: CommonOptions, leaseMs: number): LeaseTiming {
+  return { leaseMs, maxClockDrift: options.maxClockDrift ?? 0.001, tickMs: 1 }
+}
+
+export function backendOptions(
+  options: CommonOptions,
+  timing: LeaseTiming,
+): BackendOptions & { readonly clock: ClockOption } {
+  const { onClockStep } = options
+  return {
+    timing,
+    clock: options.clock ?? systemClock(onClockStep === undefined ? {} : { onClockStep }),
+    random: options.random,
+    onBackgroundFailure: options.onBackgroundFailure,
+    defaultCandidateId: options.candidateId,
+  }
+}

@@ -1,0 +1,115 @@
+/**
+ * The grammar of every backend's URL:
+ *
+ *     scheme "://" [ peer *( "," peer ) ] [ "/" path ] [ "?" key "=" value *( "&" key "=" value ) ]
+ *     peer = [ id "@" ] host [ ":" port ]
+ *
+ * `new URL` cannot read it: it allows one host only, and takes the id for a user name.
+ */
+import { holdsControl } from '../input/control-characters.ts'
+import { hasLogin, refusedSecret } from '../input/secrets.ts'
+import { parseServer } from '../input/address.ts'
+
+export interface UrlPeer {
+  readonly id: string | undefined
+  readonly host: string
+  readonly port: number | undefined
+  /** As written. It never holds a password. */
+  readonly text: string
+}
+
+export interface BackendUrl {
+  readonly scheme: string
+  readonly peers: readonly UrlPeer[]
+  /** Also true if none of them can be read. */
+  readonly namesPeers: boolean
+  /** Percent-decoded, without the leading slash. */
+  readonly path: string
+  readonly keys: ReadonlyMap<string, string>
+}
+
+/** Splits a URL. Problems are added to the list, and reading goes on to find all of them. */
+export function splitUrl(given: string, problems: string[]): BackendUrl | undefined {
+  const text = given.trim()
+  if (hasLogin(text)) {
+    problems.push(refusedSecret('user:password@ is refused'))
+    return undefined
+  }
+  const match = /^([A-Za-z][A-Za-z0-9+.-]*):\/\/([^?#/]*)(?:\/([^?#]*))?(?:\?([^#]*))?(#.*)?$/s.exec(text)
+  if (match === null) {
+    problems.push(
+      'it is not a URL: write it as scheme://peers/path?key=value, such as raft://a@127.0.0.1:7401,…',
+    )
+    return undefined
+  }
+  const [, scheme = '', authority = '', path = '', query, fragment] = match
+  // The checks below would quote the value of this key, which may be a secret.
+  if (/&[\w-]+=/.test(`${authority}/${path}`)) {
+    problems.push("a key stands in the path or among the addresses: write '?' before the first key")
+    return undefined
+  }
+  // In `h1/app,h2/app` the second server would become a part of the path.
+  if (/,[\w.-]+(:\d+|\/)/.test(path))
+    problems.push('a server stands behind the path: name the path once, after the last server')
+  if (fragment !== undefined) problems.push("a '#' has no meaning in it: write %23 if it belongs to a value")
+  return {
+    scheme: scheme.toLowerCase(),
+    peers:
+      authority === ''
+        ? []
+        : authority.split(',').flatMap((peer, index) => splitPeer(peer.trim(), index, problems) ?? []),
+    namesPeers: authority !== '',
+    path: decode(path, 'the path', problems),
+    keys: splitQuery(query ?? '', problems),
+  }
+}
+
+/** A problem names the position of the peer, because text that cannot be parsed may contain a password. */
+function splitPeer(text: string, index: number, problems: string[]): UrlPeer | undefined {
+  const [, id, address = ''] = /^(?:([^:@]+)@)?(.*)$/s.exec(text) ?? []
+  const parsed = parseServer(address.trim())
+  if (!parsed.ok) {
+    problems.push(
+      `address ${index + 1} is not valid: ${parsed.problem}, with commas between addresses, and with id@ before that of an embedded peer`,
+    )
+    return undefined
+  }
+  const { host, port } = parsed.value
+  return { id: id === undefined ? undefined : decode(id, 'an id', problems), host, port, text: address }
+}
+
+/** The addresses of a URL whose servers have no ids; undefined if it names none. */
+export function serversOf({ peers, namesPeers }: BackendUrl, problems: string[]): string[] | undefined {
+  // The text before the @ may be a token.
+  if (peers.some(({ id }) => id !== undefined))
+    problems.push("it has an '@': only raft, paxos and bully have ids before addresses")
+  return namesPeers ? peers.map(({ text }) => text) : undefined
+}
+
+function splitQuery(query: string, problems: string[]): ReadonlyMap<string, string> {
+  const keys = new Map<string, string>()
+  if (query === '') return keys
+  for (const [index, part] of query.split('&').entries()) {
+    const equals = part.indexOf('=')
+    if (equals < 1) {
+      problems.push(`part ${index + 1} of the query is not valid: write key=value`)
+      continue
+    }
+    const key = part.slice(0, equals)
+    if (/\?[\w-]+=/.test(part)) problems.push(`the value of '${key}' has a second '?': join keys with &`)
+    else if (keys.has(key)) problems.push(`'${key}' is given twice`)
+    else keys.set(key, decode(part.slice(equals + 1), `the value of '${key}'`, problems))
+  }
+  return keys
+}
+
+function decode(text: string, what: string, problems: string[]): string {
+  try {
+    const decoded = decodeURIComponent(text)
+    if (holdsControl(decoded)) problems.push(`${what} holds a control character`)
+    return decoded
+  } catch {
+    problems.push(`${what} has a '%' that is not followed by two hexadecimal digits of UTF-8: write % as %25`)
+    return text
+  }
+}
