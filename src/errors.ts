@@ -25,6 +25,18 @@ export interface MandateErrorDetails {
   CLOSED: { readonly what: string }
   NOT_LEADER: { readonly election: string }
   LEADERSHIP_LOST: { readonly election: string; readonly token: string; readonly reason: string }
+  JOB_MISSED: {
+    readonly job: string
+    readonly tick: number
+    readonly lastTick: number
+    readonly reason: string
+  }
+  JOB_INTERRUPTED: {
+    readonly job: string
+    readonly tick: number
+    readonly replica: string | null
+    readonly attempt: number
+  }
   LIMIT_EXCEEDED: { readonly limit: string; readonly value: number; readonly max: number }
   PROTOCOL_ERROR: { readonly reason: string }
   UNSUPPORTED: { readonly feature: string }
@@ -54,6 +66,8 @@ export const mandateErrorCodes = [
   'CLOSED',
   'NOT_LEADER',
   'LEADERSHIP_LOST',
+  'JOB_MISSED',
+  'JOB_INTERRUPTED',
   'LIMIT_EXCEEDED',
   'PROTOCOL_ERROR',
   'UNSUPPORTED',
@@ -80,6 +94,8 @@ export const kindOfCode: Readonly<Record<MandateErrorCode, FailureKind>> = {
   CLOSED: 'closed',
   NOT_LEADER: 'not-leader',
   LEADERSHIP_LOST: 'not-leader',
+  JOB_MISSED: 'job-incomplete',
+  JOB_INTERRUPTED: 'job-incomplete',
   LIMIT_EXCEEDED: 'limit',
   PROTOCOL_ERROR: 'protocol',
   UNSUPPORTED: 'unsupported',

@@ -52,6 +52,7 @@ export const failureKinds = [
   'limit',
   'unsupported',
   'not-leader',
+  'job-incomplete',
   'cancelled',
   'closed',
   'internal',

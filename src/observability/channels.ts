@@ -7,6 +7,12 @@ interface About {
   readonly candidateId: string
 }
 
+interface AboutJob {
+  /** As given to `createJobs`. */
+  readonly name: string
+  readonly job: string
+}
+
 /** The messages of each channel of `node:diagnostics_channel`. A subscriber runs inside of the election. */
 export interface ChannelMessages {
   /** A candidate begins to campaign. */
@@ -30,6 +36,14 @@ export interface ChannelMessages {
     readonly ledKeys: number
     readonly failingKeys: number
   }
+  /** This replica has ended a run of a job, found one interrupted, or counted missed ticks. `outcome` is a `JobOutcome`. */
+  'mandate:job-outcome': AboutJob & {
+    readonly outcome: string
+    readonly count: number
+    readonly durationMs: number | null
+  }
+  /** This replica has seen the record of a job. The time is in ms since 1970. */
+  'mandate:job-record': AboutJob & { readonly lastSuccessAt: number | null }
   /** A peer of an embedded cluster has written to its log, and the write is durable. */
   'mandate:disk-write': { readonly peerId: string; readonly durationMs: number }
 }
@@ -41,6 +55,8 @@ const channels: { readonly [Name in keyof ChannelMessages]: Channel } = {
   'mandate:slow-renewal': channel('mandate:slow-renewal'),
   'mandate:lost': channel('mandate:lost'),
   'mandate:spread': channel('mandate:spread'),
+  'mandate:job-outcome': channel('mandate:job-outcome'),
+  'mandate:job-record': channel('mandate:job-record'),
   'mandate:disk-write': channel('mandate:disk-write'),
 }
 

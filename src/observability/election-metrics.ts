@@ -76,7 +76,7 @@ export class ElectionMetrics {
     this.#held = { token, untilMs: nowMs + remainingMs }
   }
 
-  #on<Name extends Exclude<keyof ChannelMessages, 'mandate:disk-write' | 'mandate:spread'>>(
+  #on<Name extends `mandate:${'campaign' | 'elected' | 'renewed' | 'slow-renewal' | 'lost'}`>(
     name: Name,
     receive: (message: ChannelMessages[Name]) => void,
   ): () => void {

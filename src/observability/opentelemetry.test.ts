@@ -7,6 +7,7 @@ import {
 } from '@opentelemetry/sdk-metrics'
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base'
 import { expect, onTestFinished, test } from 'vitest'
+import { START, testWorld } from '../../test/jobs/replicas.ts'
 import { MandateInstrumentation } from './opentelemetry.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
@@ -34,7 +35,7 @@ function telemetry() {
     const points = all.find(({ descriptor }) => descriptor.name === name)?.dataPoints ?? []
     return points.map(({ value, attributes }) => [
       typeof value === 'number' ? value : (value as { readonly count: number }).count,
-      attributes['mandate.loss.reason'],
+      attributes['mandate.loss.reason'] ?? attributes['mandate.job.outcome'],
     ])
   }
   return { spans, read, unregister }
@@ -96,4 +97,19 @@ test('a candidate that waits reports 0 leaderships', async () => {
   expect(await read('mandate.leaderships')).toEqual([[0, undefined]])
   await cluster.run(waiting.close())
   await refused
+})
+
+test('jobs report their outcomes, their duration and their last success', async () => {
+  const { read } = telemetry()
+  const world = testWorld()
+  const replica = world.start('a')
+  await world.settle(replica.jobs.run('report', 1, replica.work(2000)), 3000)
+  const error = new Error('no paper')
+  await expect(world.settle(replica.jobs.run('report', 2, () => Promise.reject(error)))).rejects.toBe(error)
+  for (const name of ['mandate.job.outcomes', 'mandate.job.duration'])
+    expect(await read(name)).toEqual([
+      [1, 'succeeded'],
+      [1, 'failed'],
+    ])
+  expect(await read('mandate.job.last_success')).toEqual([[START / 1000 + 2, undefined]])
 })

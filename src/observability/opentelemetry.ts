@@ -9,8 +9,8 @@ import { version } from '../version.ts'
 import { isGivenUp, listen } from './channels.ts'
 import type { ChannelMessages } from './channels.ts'
 import { spreadInstruments } from './spread-instruments.ts'
-
-type Attributes = Readonly<Record<string, string>>
+import { JobInstruments } from './job-instruments.ts'
+import type { Attributes, Meter } from './meter.ts'
 
 /** The used part of a `TracerProvider` of `@opentelemetry/api`. */
 export interface TracerSource {
@@ -30,26 +30,6 @@ interface Span {
 /** The used part of a `MeterProvider` of `@opentelemetry/api`. */
 export interface MeterSource {
   getMeter(name: string, version: string): Meter
-}
-
-interface InstrumentOptions {
-  readonly description: string
-  readonly unit: string
-  readonly advice?: { readonly explicitBucketBoundaries: number[] }
-}
-
-interface Meter {
-  createCounter(name: string, options: InstrumentOptions): Sum
-  createUpDownCounter(name: string, options: InstrumentOptions): Sum
-  createHistogram(name: string, options: InstrumentOptions): Distribution
-}
-
-interface Sum {
-  add(value: number, attributes: Attributes): void
-}
-
-interface Distribution {
-  record(value: number, attributes: Attributes): void
 }
 
 interface Held {
@@ -80,6 +60,8 @@ export class MandateInstrumentation {
       listen('mandate:elected', (message) => this.#elected(message)),
       listen('mandate:renewed', (message) => this.#renewed(message)),
       listen('mandate:lost', (message) => this.#lost(message)),
+      listen('mandate:job-outcome', (message) => this.#instruments?.jobs.count(message)),
+      listen('mandate:job-record', (message) => this.#instruments?.jobs.see(message)),
       listen('mandate:spread', (message) => this.#instruments?.recordSpread(message)),
     ]
   }
@@ -165,6 +147,7 @@ function labelsOf(election: string): Attributes {
 function instrumentsOf(meter: Meter) {
   return {
     recordSpread: spreadInstruments(meter),
+    jobs: new JobInstruments(meter),
     leaderships: meter.createUpDownCounter('mandate.leaderships', {
       description:
         'Leaderships held now. Over all replicas, the sum is 1 for each election that has a leader.',

@@ -24,6 +24,7 @@ import { observe } from './conformance/observe.ts'
 import { operator } from './conformance/operator.ts'
 import { proclaim } from './conformance/proclaim.ts'
 import { resign } from './conformance/resign.ts'
+import { jobs } from './conformance/jobs.ts'
 import { schedule } from './conformance/schedule.ts'
 import { Scene } from './conformance/scene.ts'
 import type { ConformanceCase, ConformanceSetup } from './conformance/setup.ts'
@@ -63,6 +64,7 @@ const DEFINITIONS: readonly CaseDefinition[] = [
   ...leadWork,
   ...watchElection,
   ...schedule,
+  ...jobs,
 ]
 
 /**

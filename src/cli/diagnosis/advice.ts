@@ -64,6 +64,7 @@ export const advice = {
   limit: undefined,
   unsupported: undefined,
   'not-leader': undefined,
+  'job-incomplete': undefined,
   cancelled: undefined,
   closed: undefined,
   internal:

@@ -41,6 +41,8 @@ const codeOfError: { readonly [Code in MandateErrorCode]: number } = {
   CLOSED: exitCode.internal,
   NOT_LEADER: exitCode.negative,
   LEADERSHIP_LOST: exitCode.leadershipLost,
+  JOB_MISSED: exitCode.notElected,
+  JOB_INTERRUPTED: exitCode.leadershipLost,
   LIMIT_EXCEEDED: exitCode.unreachable,
   PROTOCOL_ERROR: exitCode.unreachable,
   UNSUPPORTED: exitCode.configuration,

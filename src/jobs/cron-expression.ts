@@ -1,0 +1,50 @@
+/** Cron expressions, time zones and daylight saving time are left to croner. No other file loads it. */
+import { Cron } from 'croner'
+import { messageOf } from '../errors.ts'
+import { invalidOption } from '../input/invalid-option.ts'
+import { check } from './options.ts'
+import type { NextTick } from './timetable.ts'
+
+const EXPRESSION = "a cron expression such as '0 3 * * *'"
+const ZONE = "an IANA time zone such as 'Europe/Berlin'"
+const CACHED_MAX = 256
+
+/** Jobs with the same times share their calculations, which take about half a millisecond each in a time zone. */
+export class CronExpressions {
+  readonly #parsed = new Map<string, NextTick>()
+
+  /** @throws INVALID_OPTIONS */
+  parse(expression: string, timezone: string | undefined, nowMs: number): NextTick {
+    // croner would take a text with a colon for a single date.
+    check(typeof expression === 'string' && !expression.includes(':'), 'expression', expression, EXPRESSION)
+    const key = JSON.stringify({ expression, timezone })
+    const next = this.#parsed.get(key) ?? cached(cronOf(expression, timezone))
+    check(next(nowMs) !== Infinity, 'expression', expression, 'one that matches a date in the future')
+    this.#parsed.set(key, next)
+    return next
+  }
+}
+
+function cronOf(expression: string, timezone: string | undefined): Cron {
+  try {
+    if (timezone !== undefined) Intl.DateTimeFormat('en', { timeZone: timezone })
+  } catch {
+    throw invalidOption('timezone', timezone, ZONE)
+  }
+  try {
+    return new Cron(expression, timezone === undefined ? {} : { timezone })
+  } catch (error) {
+    throw invalidOption('expression', expression, `${EXPRESSION} (${messageOf(error)})`)
+  }
+}
+
+function cached(cron: Cron): NextTick {
+  const ticks = new Map<number, number>()
+  return (afterMs) => {
+    const secondMs = Math.floor(afterMs / 1000) * 1000
+    const tick = ticks.get(secondMs) ?? cron.nextRun(new Date(secondMs))?.getTime() ?? Infinity
+    if (ticks.size >= CACHED_MAX) ticks.clear()
+    ticks.set(secondMs, tick)
+    return tick
+  }
+}

@@ -1,0 +1,41 @@
+/** Prometheus metrics of jobs. They come from the records, so all replicas agree and a restart resets nothing. */
+import { gauge, type Labels, type MetricFamily } from '../observability/prometheus-text.ts'
+import { durationOf, OUTCOMES, type JobRecord } from './record.ts'
+
+export function jobMetrics(name: string, records: readonly JobRecord[]): readonly MetricFamily[] {
+  // Prometheus reserves the label `job` for the scrape target.
+  const labelsOf = ({ job }: JobRecord): Labels => ({ name, job_name: job })
+  const seconds = (msOf: (record: JobRecord) => number | null) =>
+    records.flatMap((record) => {
+      const ms = msOf(record)
+      return ms === null ? [] : [{ labels: labelsOf(record), value: ms / 1000 }]
+    })
+  return [
+    gauge(
+      'mandate_job_last_success_timestamp_seconds',
+      'When the latest successful run ended.',
+      seconds((record) => record.lastSuccessAt),
+    ),
+    gauge(
+      'mandate_job_next_tick_timestamp_seconds',
+      'When the next tick is due. A time in the past means that the job is overdue.',
+      seconds((record) => record.nextTick),
+    ),
+    gauge(
+      'mandate_job_last_duration_seconds',
+      'How long the latest run took, if it has ended.',
+      seconds(durationOf),
+    ),
+    {
+      name: 'mandate_job_outcomes_total',
+      help: 'Runs and missed ticks on all replicas, by outcome.',
+      type: 'counter',
+      samples: records.flatMap((record) =>
+        OUTCOMES.map((outcome) => ({
+          labels: { ...labelsOf(record), outcome },
+          value: record.counts[outcome],
+        })),
+      ),
+    },
+  ]
+}

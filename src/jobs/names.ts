@@ -1,0 +1,21 @@
+/** The names under which jobs are stored. They are part of the stored format. */
+import { createHash } from 'node:crypto'
+
+/** A DNS label, which every backend accepts. Kubernetes accepts nothing else. */
+const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/
+
+/** The election of a job. Its memo is the job's record. */
+export function jobElection(name: string, job: string): string {
+  if (LABEL.test(job)) return `${name}.job.${job}`
+  const words = job
+    .toLowerCase()
+    .slice(0, 40)
+    .match(/[a-z0-9]+/g) ?? ['x']
+  const hash = createHash('sha256').update(job).digest('hex').slice(0, 16)
+  return `${name}.job.${words.join('-')}.${hash}`
+}
+
+/** The election whose memo lists the jobs. */
+export function listElection(name: string): string {
+  return `${name}.jobs`
+}

@@ -1,0 +1,97 @@
+import { checkCandidateId, type Backend, type Guarantee } from '../contract/backend.ts'
+import type { ElectionOptions } from '../election/options.ts'
+import { MandateError } from '../errors.ts'
+import { invalidOption } from '../input/invalid-option.ts'
+import { hasMemo, type MemoBackend } from './memos.ts'
+import { isTime } from './record.ts'
+
+/** Options that can be given for all jobs, and overridden for one. */
+export interface JobOptions {
+  /**
+   * What happens to a tick whose replica died or lost its lease during the run. Either way it is reported as
+   * JOB_INTERRUPTED. With `repeat` it also runs again from the start, up to three attempts in all.
+   * @default 'skip'
+   */
+  readonly onInterrupted?: 'skip' | 'repeat' | undefined
+  /**
+   * How late a tick may begin, in ms, from 1000 to Infinity. After that it is reported as JOB_MISSED. It counts from the
+   * tick for `cron()`, and from the call for `run()`.
+   * @default 3600000 (one hour)
+   */
+  readonly catchUpMs?: number | undefined
+  /**
+   * How long a run stays exclusive without a renewal, in ms. Raise it for a job that blocks the event loop.
+   * @default the backend's
+   */
+  readonly leaseMs?: number | undefined
+}
+
+export interface CronOptions extends JobOptions {
+  /** An IANA name such as `Europe/Berlin`. All replicas must use the same zone. @default the zone of the process */
+  readonly timezone?: string | undefined
+}
+
+export interface JobsOptions extends ElectionOptions, JobOptions {
+  /**
+   * How long `close()` waits for running jobs before it aborts their signals, in ms. They then get one lease to stop.
+   * @default Infinity
+   */
+  readonly drainMs?: number | undefined
+}
+
+export interface JobSettings {
+  readonly repeats: boolean
+  readonly catchUpMs: number
+  readonly leaseMs: number
+}
+
+export const JOB_OPTIONS = ['onInterrupted', 'catchUpMs', 'leaseMs'] as const
+
+/** Longer than a deploy or a database failover, yet short enough to keep a nightly job out of the working day. */
+export const CATCH_UP_MS = 3_600_000
+const CATCH_UP_MIN_MS = 1000
+/** Ticks only move forward, so one in a wrong unit would block its job for good. */
+const AHEAD_MAX_MS = 86_400_000
+
+/** @throws INVALID_OPTIONS */
+export function jobSettings(options: JobOptions, defaults: JobSettings): JobSettings {
+  const { onInterrupted, catchUpMs = defaults.catchUpMs, leaseMs = defaults.leaseMs } = options
+  check(
+    [undefined, 'skip', 'repeat'].includes(onInterrupted),
+    'onInterrupted',
+    onInterrupted,
+    "'skip' or 'repeat'",
+  )
+  checkDuration('catchUpMs', catchUpMs, CATCH_UP_MIN_MS)
+  const repeats = onInterrupted === undefined ? defaults.repeats : onInterrupted === 'repeat'
+  return { repeats, catchUpMs, leaseMs }
+}
+
+/** @throws INVALID_OPTIONS, UNSUPPORTED */
+export function checkedBackend(backend: Backend<Guarantee>): MemoBackend {
+  const { guarantee } = backend.capabilities
+  check(guarantee === 'linearizable', 'backend', guarantee, 'one with a quorum, or a tick could run twice')
+  if (hasMemo(backend)) return backend
+  const message = 'this backend cannot store the records of jobs: its driver needs a `memo`'
+  throw new MandateError('UNSUPPORTED', message, { feature: 'memo' })
+}
+
+/** Returns the tick in ms since 1970. @throws INVALID_OPTIONS */
+export function checkedTick(tick: unknown, nowMs: number): number {
+  const tickMs: unknown = typeof tick === 'object' ? tick?.valueOf() : tick
+  if (isTime(tickMs) && tickMs <= nowMs + AHEAD_MAX_MS) return tickMs
+  throw invalidOption('tick', tick, 'a Date or ms since 1970, at most a day ahead')
+}
+
+/** A job's name follows the rules for ids: up to 253 bytes, without control characters. @throws INVALID_OPTIONS */
+export function checkJobName(job: unknown): void {
+  checkCandidateId(job, 'job')
+}
+
+export function checkDuration(option: string, value: unknown, minMs: number): void {
+  check(typeof value === 'number' && value >= minMs, option, value, `a number of ms, at least ${minMs}`)
+}
+
+export function check(isValid: boolean, option: string, value: unknown, expected: string): void {
+  if (!isValid) throw invalidOption(option, value, expected)
+}

@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict'
+
+import type { Jobs } from '../../jobs/index.ts'
+import { ELECTION } from './member.ts'
+import type { Scene } from './scene.ts'
+import { theme } from './theme.ts'
+
+/** Kubernetes would refuse this as the name of an object, and etcd as the name of an election. */
+const JOB = 'Reports/Zürich'
+
+const unless = ({ guarantee }: Scene['capabilities']): string | undefined =>
+  String(guarantee) === 'advisory' ? 'it may have two leaders' : undefined
+
+/** Undefined if the backend has no memo, which is optional. */
+async function replica(scene: Scene, id: string): Promise<Jobs | undefined> {
+  const { exclusivity, leaseMs } = scene
+  const backend = await scene.process(id)
+  if (backend.memo === undefined) return undefined
+  // Loaded here, so that importing the test kit does not load croner.
+  const { createJobs } = await import('../../jobs/index.ts')
+  return createJobs({ name: ELECTION, backend, exclusivity, leaseMs, candidate: { id }, logger: false })
+}
+
+export const jobs = theme('jobs', ({ it, when }) => {
+  when({ mode: 'once', unless }, () => {
+    it('with a memo, a tick of a job runs once, and its record outlives the replicas', async (scene) => {
+      const runs: number[] = []
+      const ask = (on: Jobs, tick: number): Promise<unknown> => on.run(JOB, tick, () => runs.push(tick))
+      const [a, b] = [await replica(scene, 'a'), await replica(scene, 'b')]
+      if (a === undefined || b === undefined) return
+      for (const tick of [1, 2])
+        await scene.outcome(`tick ${tick}`, Promise.all([ask(a, tick), ask(b, tick)]))
+      await scene.outcome('both end', Promise.all([a.close(), b.close()]))
+
+      const c = (await replica(scene, 'c'))!
+      for (const tick of [2, 3]) await scene.outcome(`tick ${tick} on c`, ask(c, tick))
+      assert.deepEqual(runs, [1, 2, 3])
+      const record = await scene.outcome('reading the record', c.last(JOB))
+      assert.deepEqual([record?.tick, record?.previousTick, record?.replica], [3, 2, 'c'])
+      await scene.outcome('c ends', c.close())
+    })
+  })
+})
