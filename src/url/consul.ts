@@ -1,9 +1,9 @@
 /** `consul://127.0.0.1:8500/prefix?ttl=10s`, and `{ type: consul, … }`. The ACL token comes from CONSUL_HTTP_TOKEN. */
-import { defaultLockDelayMs } from '../backends/consul/options.ts'
+import { defaultLockDelayMs, consulSettings } from '../backends/consul/options.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { ConsulDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { renewedTls } from './tls-files.ts'
+import { renewedTls, readTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
 import { parseEndpoint } from '../input/address.ts'
 
@@ -47,6 +47,17 @@ export const consulKind: BackendKind<ConsulDescription> = {
       leastRemainingMs: 0.6 * leaseMs,
       takeoverMs: 2 * sessionMs + (lockDelayMs ?? defaultLockDelayMs({ ttlMs, checkMs, serfHealth })),
     }
+  },
+  takesTls: true,
+  servers: ({ address }) => (address === undefined ? [] : [address]),
+  doctor: {
+    facts: async ({ address, tls }, signal) => {
+      const { host, port, secure, token } = consulSettings({ address })
+      const headers = token === undefined ? {} : { 'x-consul-token': token }
+      const { httpFacts } = await import('../runtime/http-facts.ts')
+      const texts = await readTls(secure ? (tls ?? true) : tls)
+      return httpFacts({ host, port, path: '/v1/agent/self', tls: texts, headers, signal }, 'Version')
+    },
   },
   create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
     const { consul } = await import('../backends/consul.ts')

@@ -3,12 +3,12 @@
  * The keys `lease` and `prefix` are ours. The client of the database gets the rest.
  */
 import type { Backend } from '../contract/backend.ts'
-import { isDecodable, DatabaseUrl, URL_RULES } from '../input/database-url.ts'
+import { DatabaseUrl, URL_RULES } from '../input/database-url.ts'
 import { nearestName } from '../input/nearest-name.ts'
 import type { BackendContext, BackendKind } from './backend-kind.ts'
 import type { DatabaseDescription } from './description.ts'
 import { present } from './fields.ts'
-import { isTlsKey } from '../input/url-tls.ts'
+import { isTlsKey, tlsOf } from '../input/url-tls.ts'
 
 const LEASE_MS = 10_000
 const OUR_KEYS = ['lease', 'prefix']
@@ -19,53 +19,61 @@ interface Options extends Pick<BackendContext, 'onBackgroundFailure'> {
   readonly leaseMs?: number
 }
 
+interface Database extends Pick<BackendKind<DatabaseDescription>, 'type' | 'schemes' | 'doctor'> {
+  readonly create: (options: Options) => Promise<Backend>
+}
+
 export const databaseKinds: readonly BackendKind<DatabaseDescription>[] = [
-  databaseKind('postgres', ['postgres', 'postgresql'], async (options) => {
-    const { postgres } = await import('../backends/postgres.ts')
-    return postgres(options)
+  databaseKind({
+    type: 'postgres',
+    schemes: ['postgres', 'postgresql'],
+    create: async (options) => (await import('../backends/postgres.ts')).postgres(options),
+    doctor: {
+      facts: async ({ url }) => (await import('../backends/postgres/facts.ts')).postgresFacts(url),
+      tooOld: { versions: /^(9|1[0-2])\./, fix: 'upgrade to 13 or later' },
+    },
   }),
-  databaseKind('mysql', ['mysql'], async (options) => {
-    const { mysql } = await import('../backends/mysql.ts')
-    return mysql(options)
+  databaseKind({
+    type: 'mysql',
+    schemes: ['mysql'],
+    create: async (options) => (await import('../backends/mysql.ts')).mysql(options),
+    doctor: {
+      facts: async ({ url }) => (await import('../backends/mysql/facts.ts')).mysqlFacts(url),
+      tooOld: { versions: /^5\.(?!.*MariaDB)/, fix: 'upgrade to MySQL 8 or later' },
+    },
   }),
-  databaseKind('redis', ['redis', 'rediss'], async (options) => {
-    const { redis } = await import('../backends/redis.ts')
-    return redis(options)
-  }),
-  databaseKind('local', ['local'], async ({ database, leaseMs, onBackgroundFailure }) => {
-    const { local } = await import('../backends/local.ts')
-    return local({ folder: decodeURIComponent(new URL(database).pathname), leaseMs, onBackgroundFailure })
+  databaseKind({
+    type: 'redis',
+    schemes: ['redis', 'rediss'],
+    create: async (options) => (await import('../backends/redis.ts')).redis(options),
+    doctor: {
+      facts: async ({ url }, signal) => (await import('../backends/redis/facts.ts')).redisFacts(url, signal),
+    },
   }),
 ]
 
-function databaseKind(
-  type: DatabaseDescription['type'],
-  schemes: readonly string[],
-  create: (options: Options) => Promise<Backend>,
-): BackendKind<DatabaseDescription> {
+function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<DatabaseDescription> {
   return {
     type,
     schemes,
     fieldsOf: () => ({}),
     describe: (fields) => {
       const url = fields.text('url') ?? ''
-      if (type === 'local' && url === '') fields.problem('url is missing: write local:///run/billing')
-      else if (DatabaseUrl.parse(url) === undefined)
-        fields.problem(`it is not a URL: ${type === 'local' ? 'write local:///run/billing' : URL_RULES}`)
-      else if (type === 'local' && !/^local:(\/\/(localhost)?)?\/(?!\/)/i.test(url))
-        fields.problem(`'${url}' names no absolute folder: write three slashes, as in local:///run/billing`)
-      else if (type === 'local' && (url.includes('#') || !isDecodable(url)))
-        fields.problem(`'${url}' has a # or % in its folder: write # as %23, and % as %25`)
-      else if (type === 'local' && /^[^?]*&[\w-]+=/.test(url))
-        fields.problem(`'${url}' has a key in its folder: write '?' before the first key, or & as %26`)
+      if (DatabaseUrl.parse(url) === undefined) fields.problem(`it is not a URL: ${URL_RULES}`)
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,
     // A third passes between two renewals.
     times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
-    create: (description, { onBackgroundFailure, warn }) => {
-      for (const warning of misspeltKeys(description)) warn(warning)
-      const { type: _type, url, ...options } = description
+    warnings: ({ url }) => misspeltKeys(url),
+    doctor: {
+      ...doctor,
+      certificateFiles: ({ url }) => {
+        const parsed = DatabaseUrl.parse(url)
+        return parsed === undefined ? {} : tlsOf(parsed)
+      },
+    },
+    create: ({ type: _type, url, ...options }, { onBackgroundFailure }) => {
       return create({ database: withoutKeys(url, OUR_KEYS), ...options, onBackgroundFailure })
     },
   }
@@ -82,9 +90,7 @@ const isOfOtherBackends = (key: string): boolean =>
 const hasSeveralValues = (keys: URLSearchParams, key: string): boolean => new Set(keys.getAll(key)).size > 1
 
 /** A warning for each key that looks like one of ours. Only the client knows its own keys, and it ignores others. */
-export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readonly string[] {
-  if (type === 'local' && prefix !== undefined)
-    return ["'prefix' has no effect with local://: give each application a folder of its own"]
+export function misspeltKeys(url: string, { hasClient = true } = {}): readonly string[] {
   const [, lost] = /\?.*\?(lease|prefix)=/s.exec(url) ?? []
   if (lost !== undefined)
     return [`'${lost}' has no effect after a second '?' in the URL of the backend: write '&${lost}='`]
@@ -99,14 +105,14 @@ export function misspeltKeys({ type, url, prefix }: DatabaseDescription): readon
       return [`${text}: ${word.startsWith('tls') ? TLS_HINT : 'it is a key of other backends'}`]
     if (word.startsWith('amp;')) return [ESCAPED_AMPERSAND]
     if (meant !== undefined) return [`${text}: did you mean '${meant}'?`]
-    return type === 'local' ? [text] : []
+    return hasClient ? [] : [text]
   })
 }
 
-/** The URL of a database as a configuration file would have it: it may hold a login, which other URLs may not. */
+/** The URL of a database or a folder as a configuration file would have it: it may hold a login, which other URLs may not. */
 export function databaseObject(text: string): Readonly<Record<string, unknown>> | undefined {
   const scheme = /^\s*([a-z]+):/i.exec(text)?.[1]?.toLowerCase() ?? ''
-  if (!databaseKinds.some(({ schemes }) => schemes.includes(scheme))) return undefined
+  if (scheme !== 'local' && !databaseKinds.some(({ schemes }) => schemes.includes(scheme))) return undefined
   const keys = keysOf(text.trim())
   // A key with several values stays in the URL, so that `misspeltKeys` finds it.
   const taken = OUR_KEYS.filter((key) => !hasSeveralValues(keys, key))

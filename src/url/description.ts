@@ -2,6 +2,9 @@
  * A backend as plain JSON. It is made from a URL or a configuration file. The guard of `run` gets it as well, so that
  * it can reach the same backend. Paths are absolute.
  */
+import type { ConsulOptions } from '../backends/consul.ts'
+import type { EtcdOptions } from '../backends/etcd.ts'
+import type { ZooKeeperOptions } from '../backends/zookeeper.ts'
 
 export interface EmbeddedTiming {
   readonly preset?: 'fast' | 'default' | 'calm'
@@ -38,23 +41,20 @@ export interface EmbeddedDescription {
   readonly tokenBase?: string
 }
 
-/** Durations in ms. */
-export interface ConsulDescription {
-  readonly type: 'consul'
-  /** host:port, with http:// or https:// or without. */
-  readonly address?: string
-  readonly prefix?: string
-  readonly layout?: 'lock' | 'key'
-  readonly ttlMs?: number
-  readonly checkMs?: number
-  readonly lockDelayMs?: number
-  readonly serfHealth?: boolean
-  readonly datacenter?: string
-  readonly namespace?: string
+/** The options that have another form in JSON. Secrets are left out, because they come from the environment. */
+interface StoreDescription {
+  /** `true` uses the certificates that Node.js trusts. */
   readonly tls?: true | TlsFiles
-  readonly scope?: string
-  /** Decimal: a bigint has no JSON. */
+  /** Decimal, because a bigint has no JSON. */
   readonly tokenBase?: string
+}
+
+export interface ConsulDescription
+  extends
+    StoreDescription,
+    Pick<ConsulOptions, 'address' | 'prefix' | 'layout' | 'datacenter' | 'namespace' | 'scope'>,
+    Pick<ConsulOptions, 'ttlMs' | 'checkMs' | 'lockDelayMs' | 'serfHealth'> {
+  readonly type: 'consul'
 }
 
 export interface MemoryDescription {
@@ -75,35 +75,18 @@ export interface TlsFiles {
   readonly keyFile?: string
 }
 
-/** It holds no secret. Those come from the environment. */
-export interface EtcdDescription {
+export interface EtcdDescription
+  extends StoreDescription, Pick<EtcdOptions, 'prefix' | 'ttlMs' | 'layout' | 'user'> {
   readonly type: 'etcd'
-  /** host:port. */
   readonly endpoints: readonly string[]
-  readonly prefix?: string
-  readonly ttlMs?: number
-  readonly layout?: 'go' | 'etcd3'
-  readonly user?: string
-  /** True: TLS with the certificates that Node.js trusts. */
-  readonly tls?: true | TlsFiles
-  /** Decimal: a bigint has no JSON. */
-  readonly tokenBase?: string
 }
 
-/** Durations in ms. */
-export interface ZooKeeperDescription {
+export interface ZooKeeperDescription
+  extends
+    StoreDescription,
+    Pick<ZooKeeperOptions, 'chroot' | 'dialect' | 'sessionMs' | 'serverTickMs' | 'acl'> {
   readonly type: 'zookeeper'
-  /** host:port. */
   readonly servers: readonly string[]
-  readonly chroot?: string
-  readonly dialect?: 'curator-latch' | 'curator-lock' | 'kazoo'
-  readonly sessionMs?: number
-  readonly serverTickMs?: number
-  readonly acl?: 'open' | 'creator'
-  /** True: with the certificates that Node trusts. */
-  readonly tls?: true | TlsFiles
-  /** Decimal: a bigint has no JSON. */
-  readonly tokenBase?: string
 }
 
 export interface KubernetesDescription {
@@ -125,13 +108,18 @@ export interface KubernetesDescription {
 
 /** The URL may hold a password, so it is printed with `printableUrl`. */
 export interface DatabaseDescription {
-  readonly type: 'postgres' | 'mysql' | 'redis' | 'local'
+  readonly type: 'postgres' | 'mysql' | 'redis'
   readonly url: string
   readonly prefix?: string
   readonly leaseMs?: number
 }
 
+export interface LocalDescription extends Omit<DatabaseDescription, 'type'> {
+  readonly type: 'local'
+}
+
 export type ServiceDescription =
+  | LocalDescription
   | DatabaseDescription
   | EtcdDescription
   | ConsulDescription

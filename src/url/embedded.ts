@@ -23,6 +23,8 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
   return {
     type,
     schemes: [type],
+    takesTls: true,
+
     fieldsOf: (url, problems) => {
       if (url.path !== '') problems.push(`${type}:// has no path, but '/${url.path}' is given`)
       const peers = new Map<string, string>()

@@ -3,7 +3,7 @@ import { MandateError } from '../errors.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { EtcdDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { renewedTls } from './tls-files.ts'
+import { renewedTls, readTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
 import { parseEndpoint } from '../input/address.ts'
 
@@ -39,6 +39,27 @@ export const etcdKind: BackendKind<EtcdDescription> = {
   leaseMs: ({ ttlMs = 5000 }) => ttlMs,
   // A third passes between two renewals.
   times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
+  takesTls: true,
+  servers: ({ endpoints }) => endpoints,
+  doctor: {
+    facts: async ({ endpoints, tls }, signal) => {
+      const endpoint = parseEndpoint(endpoints[0])
+      if (!endpoint.ok) return {}
+      const { scheme, host, port } = endpoint.value
+      const { httpFacts } = await import('../runtime/http-facts.ts')
+      const texts = await readTls(scheme === 'https' ? (tls ?? true) : tls)
+      return httpFacts({ host, port, path: '/version', tls: texts, signal }, 'etcdserver')
+    },
+    tooOld: {
+      versions: /^3\.([0-3]\.|4\.([12]?\d|30)\b|5\.(\d|1[0-2])\b)/,
+      fix: 'upgrade to 3.5.13 or 3.4.31: an older server can renew a lease that has ended',
+    },
+    cluster: {
+      withOnly: (description, endpoint) => ({ ...description, endpoints: [endpoint] }),
+      setting: '--initial-cluster',
+      requirement: 'runs and is no learner',
+    },
+  },
   create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
     const password = process.env[passwordVariable]?.trim()
     if (options.user !== undefined && password === undefined) {

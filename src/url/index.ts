@@ -14,6 +14,7 @@ import { kubernetesKind } from './kubernetes.ts'
 import { moduleFrom } from './module.ts'
 import { splitUrl } from './url-grammar.ts'
 import { zookeeperKind } from './zookeeper.ts'
+import { localKind } from './local.ts'
 
 const memoryKind: BackendKind<MemoryDescription> = {
   type: 'memory',
@@ -32,9 +33,19 @@ const memoryKind: BackendKind<MemoryDescription> = {
 
 const kinds: readonly BackendKind[] = [
   ...embeddedKinds,
-  ...[etcdKind, consulKind, zookeeperKind, kubernetesKind],
-  ...[...databaseKinds, memoryKind],
+  etcdKind,
+  consulKind,
+  zookeeperKind,
+  kubernetesKind,
+  ...databaseKinds,
+  localKind,
+  memoryKind,
 ]
+
+/** Undefined for a module of the user's own. */
+export function backendKind(description: BackendDescription): BackendKind | undefined {
+  return kinds.find(({ type }) => type === description.type)
+}
 
 /** Reads a URL. Relative paths count from `baseDir`; problems are added to the list. */
 export function describeUrl(
@@ -46,14 +57,14 @@ export function describeUrl(
   if (database !== undefined) return describeObject(database, baseDir, problems)
   // An unknown scheme is reported first. Otherwise the error would blame the login.
   const scheme = /^\s*([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase()
-  if (scheme !== undefined && hasLogin(text.trim()) && kindOf(scheme, problems) === undefined)
+  if (scheme !== undefined && hasLogin(text.trim()) && kindNamed(scheme, problems) === undefined)
     return undefined
   const url = splitUrl(text, problems)
   if (url === undefined) return undefined
   for (const key of url.keys.keys()) {
     if (isSecretName(key)) problems.push(refusedSecret(`'${key}' is a secret`))
   }
-  const kind = kindOf(url.scheme, problems)
+  const kind = kindNamed(url.scheme, problems)
   return kind && described(kind, Fields.ofUrl(url, kind.fieldsOf(url, problems), baseDir, problems))
 }
 
@@ -77,13 +88,13 @@ export function describeObject(
     problems.push(`it has no 'type'. Use one of: ${knownSchemes()}`)
     return undefined
   }
-  const kind = kindOf(typeof type === 'string' ? type.trim().toLowerCase() : describe(type), problems)
+  const kind = kindNamed(typeof type === 'string' ? type.trim().toLowerCase() : describe(type), problems)
   return kind && described(kind, fields)
 }
 
 const knownSchemes = (): string => kinds.flatMap(({ schemes }) => schemes).join(', ')
 
-function kindOf(name: string, problems: string[]): BackendKind | undefined {
+function kindNamed(name: string, problems: string[]): BackendKind | undefined {
   const kind = kinds.find(({ schemes }) => schemes.includes(name))
   if (kind === undefined) problems.push(`Unknown backend '${name}'. Use one of: ${knownSchemes()}`)
   return kind
@@ -107,11 +118,11 @@ function describeModule(fields: Fields, baseDir: string): ModuleDescription | un
 
 /** The lease of `run` without `--lease`; undefined if the backend has none of its own. */
 export function defaultLeaseMs(description: BackendDescription): number | undefined {
-  return kinds.find(({ type }) => type === description.type)?.leaseMs?.(description)
+  return backendKind(description)?.leaseMs?.(description)
 }
 
 export function leaseTimes(description: BackendDescription, leaseMs: number): LeaseTimes {
-  const kind = kinds.find(({ type }) => type === description.type)
+  const kind = backendKind(description)
   const usual = { usedMs: leaseMs, leastRemainingMs: 0.9 * leaseMs, takeoverMs: leaseMs, figures: {} }
   return { ...usual, ...kind?.times?.(description, leaseMs) }
 }
@@ -122,5 +133,7 @@ export async function backendFrom(
   context: BackendContext,
 ): Promise<Backend<Guarantee>> {
   if (description.type === 'module') return moduleFrom(description, context)
-  return kinds.find(({ type }) => type === description.type)!.create(description, context)
+  const kind = backendKind(description)!
+  for (const warning of kind.warnings?.(description) ?? []) context.warn(warning)
+  return kind.create(description, context)
 }

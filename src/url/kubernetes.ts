@@ -50,6 +50,22 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
       },
     }
   },
+  doctor: {
+    facts: async (description, signal) => {
+      const { kubernetesFacts } = await import('../backends/kubernetes/facts.ts')
+      return kubernetesFacts(description, signal)
+    },
+    clientCertificate: async (description, signal) => {
+      const { kubeconfigCertificate } = await import('../backends/kubernetes/facts.ts')
+      return {
+        name: 'the client certificate of the kubeconfig',
+        pem: await kubeconfigCertificate(description, signal),
+      }
+    },
+    forTest: ({ leaderLabel: _label, pod: _pod, events: _events, ...quiet }) => quiet,
+    // With `lease`, the test election would share the job's Lease.
+    electionToRead: ({ lease }) => lease,
+  },
   create: async ({ type: _type, tokenBase, ...options }, { onBackgroundFailure, warn }) => {
     // These are valid names, so they cannot be refused.
     if (/^[\d.]+(?:[hms][a-z\d]*)?$/.test(options.lease ?? ''))

@@ -47,7 +47,12 @@ async function load(
   const backend: unknown = await (async () => create(options, { onBackgroundFailure }))().catch(
     (cause: unknown) => {
       if (isMandateError(cause)) throw cause
-      throw new MandateError('BACKEND_UNAVAILABLE', `createBackend of '${module}' has failed`, {}, { cause })
+      throw new MandateError(
+        'BACKEND_UNAVAILABLE',
+        `createBackend of '${module}' has failed`,
+        {},
+        { kind: 'backend-module', cause },
+      )
     },
   )
   if (isBackend(backend)) return backend
@@ -61,5 +66,10 @@ function isBackend(value: unknown): value is Backend<Guarantee> {
 
 function wrongModule(module: string, why: string, cause?: unknown): MandateError<'INVALID_OPTIONS'> {
   const message = `The backend module '${module}' cannot be used: ${why}.`
-  return new MandateError('INVALID_OPTIONS', message, { option: 'backend.module', value: module }, { cause })
+  return new MandateError(
+    'INVALID_OPTIONS',
+    message,
+    { option: 'backend.module', value: module },
+    { kind: 'backend-module', cause },
+  )
 }

@@ -40,6 +40,18 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
   times: ({ serverTickMs }, leaseMs) => ({
     leastRemainingMs: leastRemainingMs(leaseMs, serverTickMs) - leaseMs / 16,
   }),
+  takesTls: true,
+  servers: ({ servers }) => servers,
+  doctor: {
+    facts: async ({ servers: [server = ''], tls }, signal) => {
+      const { zookeeperFacts } = await import('../backends/zookeeper/facts.ts')
+      return tls === undefined ? zookeeperFacts(server, signal) : {}
+    },
+    cluster: {
+      withOnly: (description, server) => ({ ...description, servers: [server] }),
+      setting: 'the lines server.N',
+    },
+  },
   create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
     const auth = process.env[authVariable] || undefined
     if (auth !== undefined && !/^[^:]+:./s.test(auth)) {

@@ -77,6 +77,6 @@ function readPem(file: string): string {
     return pemOf(readCredential(file)) ?? ''
   } catch (error) {
     const message = `the URL of the database names a TLS file that cannot be used: ${messageOf(error)}`
-    throw new MandateError('BACKEND_UNAVAILABLE', message, {})
+    throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { kind: 'unreadable-file' })
   }
 }

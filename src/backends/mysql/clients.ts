@@ -2,15 +2,14 @@
 import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
-import { namedExports } from '../../system/named-exports.ts'
 import { KEEP_ALIVE_MS, storeLookup as lookup } from '../../system/store-lookup.ts'
 import { borrowAlive } from '../database/borrow-alive.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
-import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { HangingStatements } from './hanging-statements.ts'
 import { mysqlOptions } from '../database/client-tls.ts'
+import { loadMysql } from './load-client.ts'
 
 interface Field {
   buffer(): Buffer | null
@@ -150,14 +149,6 @@ interface Address {
   readonly host: string
   readonly port: number
   readonly socketPath?: string
-}
-
-async function loadMysql() {
-  try {
-    return namedExports(await import('mysql2/promise'))
-  } catch (cause) {
-    throw loadFailure('mysql2', cause)
-  }
 }
 
 async function byUrl(

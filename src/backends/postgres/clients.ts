@@ -3,9 +3,9 @@ import { MandateError } from '../../errors.ts'
 import { KEEP_ALIVE_MS, storeSocket } from '../../system/store-lookup.ts'
 import { borrowAlive } from '../database/borrow-alive.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
-import { loadFailure } from '../database/load-client.ts'
 import type { Row, SqlConnection } from '../database/sql-table.ts'
 import { pgOptions } from '../database/client-tls.ts'
+import { loadPg } from './load-client.ts'
 
 /** A connected client of `pg`. */
 export interface PgClient {
@@ -125,14 +125,6 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
     return client.end()
   }
   return { client, close }
-}
-
-async function loadPg() {
-  try {
-    return await import('pg')
-  } catch (cause) {
-    throw loadFailure('pg', cause)
-  }
 }
 
 async function lend(pool: PgPool, signal: AbortSignal | undefined): Promise<OpenClient> {

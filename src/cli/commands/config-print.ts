@@ -6,8 +6,7 @@ import type { Resolved, Source } from '../config/config.ts'
 import type { BackendDescription } from '../../url/description.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
-import { misspeltKeys } from '../../url/database.ts'
-import { defaultLeaseMs, leaseTimes } from '../../url/index.ts'
+import { defaultLeaseMs, leaseTimes, backendKind } from '../../url/index.ts'
 import { hidden, hideSecrets, isSecretName, secretVariables } from '../../input/secrets.ts'
 import { settingKeys, settings } from '../config/settings.ts'
 import type { Setting } from '../config/setting.ts'
@@ -27,7 +26,8 @@ export async function configPrint(context: CommandContext): Promise<number> {
   const resolved = await resolveConfig(context)
   const rows = rowsOf(resolved, context.env)
   const { value: backend } = resolved.backend
-  if (backend !== undefined && 'url' in backend) for (const warning of misspeltKeys(backend)) tell(warning)
+  if (backend !== undefined)
+    for (const warning of backendKind(backend)?.warnings?.(backend) ?? []) tell(warning)
   if (wantsJson(context)) printJson('config print', version, { settings: rows })
   else
     print(

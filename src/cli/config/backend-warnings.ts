@@ -1,9 +1,7 @@
 import { databaseObject } from '../../url/database.ts'
-import { embeddedEngines, type BackendDescription } from '../../url/description.ts'
-import { describeUrl } from '../../url/index.ts'
+import { type BackendDescription } from '../../url/description.ts'
+import { describeUrl, backendKind } from '../../url/index.ts'
 import { isRecord } from '../../input/values.ts'
-
-const TYPES_WITH_TLS: readonly string[] = [...embeddedEngines, 'etcd', 'consul', 'zookeeper']
 
 /**
  * Names the keys of `backend` that do not do what they seem to, as when a template lacks a variable.
@@ -17,7 +15,7 @@ export function backendWarnings(backend: unknown, read: BackendDescription | und
   const namesTls = Object.keys(backend).some((key) => /^tls(\.|$)/.test(key))
   // Any other value is a valid `false`, or is refused.
   const isEmpty = backend['tls'] === undefined || backend['tls'] === null || isRecord(backend['tls'])
-  return TYPES_WITH_TLS.includes(read.type) && namesTls && isEmpty && !usesTls
+  return backendKind(read)?.takesTls === true && namesTls && isEmpty && !usesTls
     ? [
         `tls is empty, so it does not turn TLS on: name its files, or write ${'peers' in read ? 'false' : 'true or false'}`,
       ]

@@ -4,7 +4,7 @@ import type { Backend, BackgroundFailure, Guarantee, LeaseTiming } from '../../c
 import type { AdvisoryRank } from '../../contract/advisory-rank.ts'
 import { MandateError, isMandateError } from '../../errors.ts'
 import type { Election, LeaderOf } from '../../index.ts'
-import { backendFrom } from '../../url/index.ts'
+import { backendFrom, backendKind } from '../../url/index.ts'
 import { MODULE_LIMIT_MS } from '../../url/module.ts'
 import type { CommandContext } from '../config/command.ts'
 import { requireBackend, resolveConfig } from '../config/config.ts'
@@ -69,9 +69,7 @@ export async function readState<G extends Guarantee>(
 /** For messages. */
 export async function askedServers(context: CommandContext): Promise<string> {
   const description = requireBackend(await resolveConfig(context))
-  if ('endpoints' in description) return description.endpoints.join(', ')
-  if ('servers' in description) return description.servers.join(', ')
-  return ('address' in description ? description.address : undefined) ?? 'the servers'
+  return backendKind(description)?.servers?.(description).join(', ') || 'the servers'
 }
 
 /**

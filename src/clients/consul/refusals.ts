@@ -45,7 +45,8 @@ const unauthorized: Meaning = (said) => {
 const forbidden: Meaning = (said, { what, rule }) => {
   const reason = `Consul denies ${what} (${said}): the ACL token lacks ${rule}`
   const none = 'if you gave no token, set CONSUL_HTTP_TOKEN, because CONSUL_HTTP_TOKEN_FILE is not read'
-  return new MandateError('FORBIDDEN', `${reason}; ${none}`, { reason })
+  const kind = rule.startsWith('key') ? 'election-permissions' : 'permissions'
+  return new MandateError('FORBIDDEN', `${reason}; ${none}`, { reason }, { kind })
 }
 
 /** The agent refuses the request before it checks the ACL token. */

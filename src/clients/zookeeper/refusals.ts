@@ -31,9 +31,8 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
       ? new MandateError(
           'FORBIDDEN',
           `${reason}; check the password, or grant the right to these credentials`,
-          {
-            reason,
-          },
+          { reason },
+          { kind: 'election-permissions' },
         )
       : unauthorized(reason)
   },

@@ -8,7 +8,7 @@ import { mysql, mysqlSchema } from '../../../src/backends/mysql.ts'
 import type { MysqlDatabase } from '../../../src/backends/mysql.ts'
 import { sourceOf } from '../../../src/backends/mysql/clients.ts'
 import { elects } from '../../../src/cli/commands/doctor/backend.ts'
-import { storeFacts } from '../../../src/cli/commands/doctor/store-facts.ts'
+import { mysqlFacts } from '../../../src/backends/mysql/facts.ts'
 import { createElection } from '../../../src/election/election.ts'
 import type { Leadership } from '../../../src/election/leadership.ts'
 import { MysqlServer, urlOf } from '../mysql.ts'
@@ -306,7 +306,7 @@ describe('the guard in the documentation', () => {
 })
 
 it('reports its version and its clock to `mandate doctor`', async () => {
-  const facts = await storeFacts({ type: 'mysql', url }, AbortSignal.timeout(10_000))
+  const facts = await mysqlFacts(url)
   expect(facts.version).toMatch(/^\d+\./)
   expect(Math.abs(Date.now() - (facts.wallMs ?? 0))).toBeLessThan(5000)
 })

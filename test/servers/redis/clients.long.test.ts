@@ -3,7 +3,7 @@ import { createClient, createClientPool, createCluster, RESP_TYPES } from 'redis
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
 import type { RedisDatabase } from '../../../src/backends/redis.ts'
-import { storeFacts } from '../../../src/cli/commands/doctor/store-facts.ts'
+import { redisFacts } from '../../../src/backends/redis/facts.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { freePorts } from '../../../src/cli/commands/demo/free-ports.ts'
 import { FaultProxy } from '../proxy.ts'
@@ -99,16 +99,13 @@ it('refuses a pool of redis, which cannot be duplicated', () => {
 it('does not keep `mandate doctor` waiting while it is silent', async () => {
   const [proxy] = await FaultProxy.toAll([server.address])
   proxy!.blackHole()
-  const facts = storeFacts({ type: 'redis', url: `redis://${proxy!.address}` }, AbortSignal.timeout(100))
+  const facts = redisFacts(`redis://${proxy!.address}`, AbortSignal.timeout(100))
   await expect(facts).rejects.toMatchObject({ code: 'CANCELLED' })
   await proxy!.close()
 })
 
 it('reports its version and its clock to `mandate doctor`', async () => {
-  const facts = await storeFacts(
-    { type: 'redis', url: `${server.url}?connectTimeout=9000&tls=false` },
-    AbortSignal.timeout(10_000),
-  )
+  const facts = await redisFacts(`${server.url}?connectTimeout=9000&tls=false`, AbortSignal.timeout(10_000))
   expect(facts.version).toMatch(/^\d+\./)
   expect(Math.abs(Date.now() - (facts.wallMs ?? 0))).toBeLessThan(5000)
 })

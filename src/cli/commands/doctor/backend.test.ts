@@ -5,8 +5,11 @@ import type { BackgroundFailure } from '../../../contract/backend.ts'
 import { memory, memorySpace } from '../../../backends/memory.ts'
 import { createElection } from '../../../election/election.ts'
 import { MandateError } from '../../../errors.ts'
-import { elects, storeChecks, versionCheck } from './backend.ts'
+import { elects } from './backend.ts'
+import { storeChecks, versionCheck } from './store.ts'
 import { TEST_ELECTION } from './test-election.ts'
+import { describeUrl } from '../../../url/index.ts'
+import { advice } from '../../diagnosis/advice.ts'
 
 /** The messages AuthenticationOk and ReadyForQuery of PostgreSQL. */
 const LOGGED_IN = Buffer.from('5200000008000000005a0000000549', 'hex')
@@ -30,7 +33,7 @@ it('does not wait beyond its time limit for the facts of a store', async () => {
 
 it('a release that was refused is a problem', async () => {
   const error = new MandateError('FORBIDDEN', 'no update', { reason: 'no update' })
-  const failure: BackgroundFailure = { during: `release of election '${TEST_ELECTION}'`, error }
+  const failure: BackgroundFailure = { during: 'anything', activity: 'release', error }
   const check = await elects(memory({ space: memorySpace() }), undefined, '', () => failure)
   expect(check).toMatchObject({ ok: false, found: expect.stringContaining('no update') })
 })
@@ -59,24 +62,29 @@ it.each([
   ['postgres', ['9.6.24', '12.3'], ['13.0', '15.8 (Debian 15.8-0+deb12u1)']],
   ['mysql', ['5.5.62', '5.7.20'], ['8.0.33', '10.11.18-MariaDB', '5.5.5-10.6.4-MariaDB']],
 ])('tells the versions of %s that are too old', (store, old, recent) => {
-  expect([...old, ...recent].filter((told) => !versionCheck(store, told).ok)).toEqual(old)
+  const description = describeUrl(`${store}://127.0.0.1`, '/', [])!
+  expect([...old, ...recent].filter((told) => !versionCheck(description, told).ok)).toEqual(old)
 })
 
 it('waits for a store that lets nobody win after its start', async () => {
   const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
   onTestFinished(() => limits.mockRestore())
-  const failure = { during: 'waiting for a lease to end', error: new Error('just started') }
+  const failure: BackgroundFailure = {
+    during: 'anything',
+    activity: 'await-lease',
+    error: new Error('just started'),
+  }
   expect(await elects(memory({ space: memorySpace() }), undefined, '', () => failure)).toMatchObject({
     ok: true,
   })
 })
 
 it.each([
-  ['etcd denies it', 'mandate doctor NAME'],
-  [`no right to ${TEST_ELECTION}`, 'mandate doctor NAME'],
-  ['no right to the table', 'give these credentials the rights'],
-])('answers the refusal "%s" with "%s"', async (reason, fix) => {
+  ['election-permissions', 'mandate doctor NAME'],
+  ['permissions', advice.permissions],
+  ['policy', advice.policy],
+] as const)('gives the fix for a refusal of the kind %s', async (kind, fix) => {
   const backend = memory({ space: memorySpace() })
-  backend.share = () => Promise.reject(new MandateError('FORBIDDEN', reason, { reason }))
+  backend.share = () => Promise.reject(new MandateError('FORBIDDEN', 'no', { reason: 'no' }, { kind }))
   expect((await elects(backend, undefined, '', () => undefined)).fix).toContain(fix)
 })

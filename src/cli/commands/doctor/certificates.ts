@@ -6,7 +6,7 @@ import type { BackendDescription } from '../../../url/description.ts'
 import { ANSWER_LIMIT_MS } from '../../diagnosis/read-only-backend.ts'
 import { bad, failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
-import { kubernetesAccess } from './store-facts.ts'
+import { backendKind } from '../../../url/index.ts'
 
 const DAY_MS = 86_400_000
 /** Enough to notice it, and to renew the certificate. */
@@ -14,33 +14,28 @@ const SOON_MS = 14 * DAY_MS
 
 /** One check for each file that the backend names. */
 export async function certificates(description: BackendDescription): Promise<readonly Check[]> {
-  if (description.type === 'kubernetes') return ofKubeconfig(description.context)
+  const doctor = backendKind(description)?.doctor
   const tls = 'tls' in description && typeof description.tls === 'object' ? description.tls : {}
   const isPostgres = description.type === 'postgres'
-  const { certFile, caFile } = isPostgres ? filesOfPostgres(description.url) : tls
+  const { certFile, caFile } = doctor?.certificateFiles?.(description) ?? tls
   return Promise.all([
+    ...(await ofClient(description)),
     ...(certFile ? [checkFile(certFile, 'chain', isPostgres)] : []),
     ...(caFile ? [checkFile(caFile, 'bundle', isPostgres)] : []),
   ])
 }
 
-function filesOfPostgres(url: string): Readonly<Record<'certFile' | 'caFile', string | null>> {
-  const keys = new URLSearchParams(url.split('?')[1])
-  return { certFile: keys.get('sslcert'), caFile: keys.get('sslrootcert') }
-}
-
-/** The check of the backend reports a kubeconfig that cannot be used. */
-async function ofKubeconfig(context: string | undefined): Promise<readonly Check[]> {
+/** The check of the backend reports credentials that cannot be used. */
+async function ofClient(description: BackendDescription): Promise<readonly Check[]> {
   const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
   try {
-    const { certificate } = await (
-      await kubernetesAccess(context, signal)
-    ).credentials({ renew: false, signal })
-    if (certificate === undefined) return []
+    const client = await backendKind(description)?.doctor?.clientCertificate?.(description, signal)
+    if (client?.pem === undefined) return []
+    const { name, pem: certificate } = client
     const { validFrom, validTo } = new X509Certificate(certificate)
     // A plugin renews its short-lived certificates by itself.
     const soonMs = Date.parse(validTo) - Date.parse(validFrom) > 2 * SOON_MS ? SOON_MS : 0
-    return [checkDates('the client certificate of the kubeconfig', certificate, 'chain', soonMs)]
+    return [checkDates(name, certificate, 'chain', soonMs)]
   } catch {
     return []
   }

@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { electionToRead, forDoctor } from './test-election.ts'
 
 it("leaves the label of the leader's pod alone", () => {
@@ -16,9 +16,10 @@ it('only reads a Lease that the job uses, and as root a folder that is missing',
   expect(electionToRead({ type: 'kubernetes', lease: 'billing' })).toBe('billing')
   expect(electionToRead({ type: 'kubernetes' })).toBeUndefined()
   const missing = { type: 'local', url: `local://${tmpdir()}/mandate-missing` } as const
-  expect([electionToRead(missing, true), electionToRead(missing, false)]).toEqual([
-    'mandate-doctor',
-    undefined,
-  ])
-  expect(electionToRead({ type: 'local', url: `local://${tmpdir()}` }, true)).toBeUndefined()
+  const user = vi.spyOn(process as Required<NodeJS.Process>, 'geteuid').mockReturnValue(0)
+  onTestFinished(() => user.mockRestore())
+  expect(electionToRead(missing)).toBe('mandate-doctor')
+  expect(electionToRead({ type: 'local', url: `local://${tmpdir()}` })).toBeUndefined()
+  user.mockReturnValue(1000)
+  expect(electionToRead(missing)).toBeUndefined()
 })

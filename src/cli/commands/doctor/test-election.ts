@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs'
 import type { ElectionOptions } from '../../../election/options.ts'
 import { CLIENT_LEASE_MAX_MS } from '../../../lease/timing-rules.ts'
 import { asClient, isEmbedded } from '../../../url/description.ts'
 import type { BackendDescription } from '../../../url/description.ts'
 import type { Resolved } from '../../config/config.ts'
+import { backendKind } from '../../../url/index.ts'
 
 export const TEST_ELECTION = 'mandate-doctor'
 
@@ -23,19 +23,10 @@ export function termsOf({ lease, exclusivity }: Resolved, description: BackendDe
 
 /** The backend without what a test election must not touch, such as the label of the leader's pod. */
 export function forDoctor(description: BackendDescription): BackendDescription {
-  if (description.type !== 'kubernetes') return asClient(description)
-  const { leaderLabel: _label, pod: _pod, events: _events, ...quiet } = description
-  return quiet
+  return backendKind(description)?.doctor?.forTest?.(description) ?? asClient(description)
 }
 
 /** The election to read, where winning one would disturb the job. */
-export function electionToRead(
-  description: BackendDescription,
-  isRoot = process.geteuid?.() === 0,
-): string | undefined {
-  // All elections share this Lease.
-  if (description.type === 'kubernetes') return description.lease
-  if (description.type !== 'local' || !isRoot) return undefined
-  // A folder that root creates would lock the job's user out.
-  return existsSync(decodeURIComponent(new URL(description.url).pathname)) ? undefined : TEST_ELECTION
+export function electionToRead(description: BackendDescription): string | undefined {
+  return backendKind(description)?.doctor?.electionToRead?.(description, TEST_ELECTION)
 }

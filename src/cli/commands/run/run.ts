@@ -94,7 +94,7 @@ async function start(
   const creating = backendFrom(description, {
     onBackgroundFailure: (failure) => {
       answers?.backendFailed()
-      if (/^(opening a session|waiting for a lease to end)$/.test(failure.during))
+      if (failure.activity === 'open-session' || failure.activity === 'await-lease')
         delay.reason = readable(failure.error)
       if (failure.stopped === true) peerFailure.abort(failure.error)
       const refusal = refusalOfGrant(failure, times, description)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isLoginCached } from './store-facts.ts'
+import { isLoginCached } from './facts.ts'
 
 const user = "CREATE USER `app`@`%` IDENTIFIED WITH 'caching_sha2_password' AS '<secret>'"
 const plain = { password: 'secret', ssl: false, allowPublicKeyRetrieval: false }

@@ -1,0 +1,19 @@
+import { once } from 'node:events'
+import { connect } from 'node:net'
+import type { StoreFacts } from '../../contract/store-facts.ts'
+import { parseEndpoint } from '../../input/address.ts'
+
+/** `srvr` is the one command that servers answer by default. */
+export async function zookeeperFacts(address: string, signal: AbortSignal): Promise<StoreFacts> {
+  const split = parseEndpoint(address)
+  if (!split.ok) return {}
+  const socket = connect({ host: split.value.host, port: split.value.port ?? 2181 })
+  try {
+    await once(socket, 'connect', { signal })
+    socket.write('srvr')
+    const [text] = (await once(socket, 'data', { signal })) as [Buffer]
+    return { version: /version: ([\d.]+)/.exec(String(text))?.[1] }
+  } finally {
+    socket.destroy()
+  }
+}

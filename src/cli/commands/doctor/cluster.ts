@@ -1,0 +1,79 @@
+/** Checks the peers of an embedded cluster. */
+import type { Guarantee } from '../../../contract/backend.ts'
+import type { ClusterView, EmbeddedBackend } from '../../../backends/embedded/cluster-view.ts'
+import { version } from '../../../version.ts'
+import { refusalOfCandidates, reportOf } from '../../diagnosis/cluster-report.ts'
+import type { PeerReport, StatusReport } from '../../diagnosis/cluster-report.ts'
+import { statusOf } from '../../diagnosis/peer-lists.ts'
+import { bad, good } from '../../diagnosis/check.ts'
+import type { Check } from '../../diagnosis/check.ts'
+import { peersCheck } from '../../diagnosis/peers.ts'
+
+/** The share of the log's limit at which it is reported. */
+const LOG_SHARE = 0.8
+/** A status takes this many round trips: to connect, for TLS, to greet and to ask. */
+const ROUND_TRIPS = 4
+/** A follower of Raft also asks its leader, which confirms the quorum. */
+const RAFT_ROUND_TRIPS = 6
+const LOOKS = 3
+
+export async function clusterChecks(
+  backend: EmbeddedBackend<Guarantee>,
+  heartbeatMs: number,
+): Promise<{ readonly checks: readonly Check[]; readonly running: readonly string[] }> {
+  let fastestMs = Infinity
+  let view!: ClusterView
+  for (let look = 0; look < LOOKS; look++) {
+    const startMs = performance.now()
+    view = await statusOf(backend, {})
+    fastestMs = Math.min(fastestMs, performance.now() - startMs)
+  }
+  const report = reportOf(backend, view, undefined, Date.now())
+  const { peers = [] } = report.cluster ?? {}
+  // Otherwise the time-out of a silent peer, or of one that asks for a quorum, was measured.
+  const isTimed =
+    view.silent.length === 0 &&
+    peers.every(({ reachable }) => reachable) &&
+    view.answers.every(({ quorum }) => quorum)
+  const roundTrips = backend.engine === 'raft' && peers.length > 1 ? RAFT_ROUND_TRIPS : ROUND_TRIPS
+  const isSilent = !peers.some(({ reachable }) => reachable)
+  const checks = [
+    peersCheck(withMembers(view, peers)),
+    ...(isTimed ? [timing(fastestMs / roundTrips, heartbeatMs)] : []),
+    ...(isSilent ? [] : [logs(report), versions(peers)]),
+  ]
+  return { checks, running: view.answers.map(({ peer }) => peer) }
+}
+
+/** The list of this process may still name a peer that was removed. */
+function withMembers(view: ClusterView, members: readonly PeerReport[]): ClusterView {
+  const isMember = ({ peer }: { readonly peer: string }): boolean => members.some(({ id }) => id === peer)
+  return { ...view, answers: view.answers.filter(isMember), silent: view.silent.filter(isMember) }
+}
+
+function timing(roundTripMs: number, heartbeatMs: number): Check {
+  const found = `a round trip takes about ${roundTripMs.toFixed(1)} ms; the heartbeat is ${heartbeatMs} ms`
+  return roundTripMs < heartbeatMs
+    ? good('timing', found)
+    : bad(
+        'timing',
+        found,
+        'if peers or candidates are as far away as this command, use timing=calm or a longer heartbeat in all of them',
+      )
+}
+
+function logs(report: StatusReport): Check {
+  const fullShare = ({ logBytes, logBytesMax }: PeerReport): number =>
+    (logBytes ?? 0) / (logBytesMax ?? Infinity)
+  const full = report.cluster?.peers.filter((peer) => fullShare(peer) > LOG_SHARE).map(({ id }) => id) ?? []
+  if (full.length === 0) return good('log', 'it is below its limit')
+  const fix = 'end elections that nobody needs, or raise logBytesMax on all peers'
+  return bad('log', refusalOfCandidates(report) ?? `it is nearly full on ${full.join(', ')}`, fix)
+}
+
+function versions(peers: readonly PeerReport[]): Check {
+  const others = peers.filter((peer) => peer.version !== null && peer.version !== version)
+  if (others.length === 0) return good('versions', `${version} here and on every peer that answers`)
+  const found = `${version} here, ${others.map((peer) => `${peer.version} on ${peer.id}`).join(', ')}`
+  return bad('versions', found, 'finish the upgrade: some features wait for the last peer')
+}

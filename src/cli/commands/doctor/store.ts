@@ -1,0 +1,39 @@
+/** Checks what a store says about itself. */
+import { settledOrAborted } from '../../../waiting/abort.ts'
+import type { BackendDescription } from '../../../url/description.ts'
+import { ANSWER_LIMIT_MS } from '../../diagnosis/read-only-backend.ts'
+import { bad, good } from '../../diagnosis/check.ts'
+import type { Check } from '../../diagnosis/check.ts'
+import { backendKind } from '../../../url/index.ts'
+
+/** More than the seconds of an HTTP date, and of a slow answer. */
+const CLOCK_OFF_MS = 5000
+
+export function versionCheck(description: BackendDescription, told: string): Check {
+  const tooOld = backendKind(description)?.doctor?.tooOld
+  const found = `${description.type} ${told}`
+  return tooOld?.versions.test(told) === true
+    ? bad('version', `${found} is too old`, tooOld.fix)
+    : good('version', found)
+}
+
+/** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
+export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
+  const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
+  const asking = backendKind(description)?.doctor?.facts?.(description, signal)
+  if (asking === undefined) return []
+  // The SQL clients take no signal.
+  const facts = await settledOrAborted(asking, signal).catch(() => undefined)
+  const { version: told, wallMs = Number.NaN, problems = [] } = facts ?? {}
+  const checks = told === undefined ? [] : [versionCheck(description, told)]
+  for (const { name, found, fix } of problems) checks.push(bad(name, found, fix))
+  if (Number.isNaN(wallMs)) return checks
+  const aheadS = Math.round((Date.now() - wallMs) / 1000)
+  const found = `the clock of this machine is ${Math.abs(aheadS)} s ${aheadS < 0 ? 'behind' : 'ahead of'} that of ${description.type}`
+  const fix = 'synchronise both clocks: certificates depend on them, and so do the leases of some stores'
+  const isOff = Math.abs(aheadS) * 1000 > CLOCK_OFF_MS
+  return [
+    ...checks,
+    isOff ? bad('store clock', found, fix) : good('store clock', 'it agrees with this machine'),
+  ]
+}

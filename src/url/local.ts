@@ -1,0 +1,53 @@
+/** `local:///run/billing?lease=10s`, and `{ type: local, url: … }`. */
+import { existsSync } from 'node:fs'
+import { DatabaseUrl, isDecodable } from '../input/database-url.ts'
+import type { BackendKind } from './backend-kind.ts'
+import { misspeltKeys } from './database.ts'
+import type { LocalDescription } from './description.ts'
+import { present } from './fields.ts'
+
+const IGNORED_PREFIX = "'prefix' has no effect with local://: give each application a folder of its own"
+
+export const localKind: BackendKind<LocalDescription> = {
+  type: 'local',
+  schemes: ['local'],
+  fieldsOf: () => ({}),
+  describe: (fields) => {
+    const url = fields.text('url') ?? ''
+    const problem = problemOf(url)
+    if (problem !== undefined) fields.problem(problem)
+    return {
+      type: 'local',
+      url,
+      ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }),
+    }
+  },
+  leaseMs: ({ leaseMs = 10_000 }) => leaseMs,
+  // A third passes between two renewals.
+  times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
+  warnings: ({ url, prefix }) =>
+    prefix === undefined ? misspeltKeys(url, { hasClient: false }) : [IGNORED_PREFIX],
+  doctor: {
+    // A folder that root creates would lock the job's user out.
+    electionToRead: ({ url }, test) =>
+      process.geteuid?.() === 0 && !existsSync(folderOf(url)) ? test : undefined,
+  },
+  create: async ({ url, leaseMs }, { onBackgroundFailure }) => {
+    const { local } = await import('../backends/local.ts')
+    return local({ folder: folderOf(url), leaseMs, onBackgroundFailure })
+  },
+}
+
+const folderOf = (url: string): string => decodeURIComponent(new URL(url).pathname)
+
+function problemOf(url: string): string | undefined {
+  if (url === '') return 'url is missing: write local:///run/billing'
+  if (DatabaseUrl.parse(url) === undefined) return 'it is not a URL: write local:///run/billing'
+  if (!/^local:(\/\/(localhost)?)?\/(?!\/)/i.test(url))
+    return `'${url}' names no absolute folder: write three slashes, as in local:///run/billing`
+  if (url.includes('#') || !isDecodable(url))
+    return `'${url}' has a # or % in its folder: write # as %23, and % as %25`
+  if (/^[^?]*&[\w-]+=/.test(url))
+    return `'${url}' has a key in its folder: write '?' before the first key, or & as %26`
+  return undefined
+}
