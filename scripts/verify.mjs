@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { checkRepositoryImports } from './check-imports.mjs'
+import { checkRepositoryMessages } from './check-messages.mjs'
 import { checkRepositoryText } from './check-text.mjs'
 import {
   checkCommonJsTypes,
@@ -53,6 +54,7 @@ const sourceSteps = [
   { name: 'lint', check: () => tool(binary('oxlint'), '--type-aware', '--deny-warnings') },
   { name: 'format', check: () => tool(binary('oxfmt'), '--check', '.') },
   { name: 'import direction and cycles', check: () => checkRepositoryImports(root) },
+  { name: 'only translators match messages', check: () => checkRepositoryMessages(root) },
   { name: 'text and names', check: () => checkRepositoryText(root) },
   { name: 'dead code (knip)', check: () => tool(binary('knip'), '--no-progress', '--no-config-hints') },
   { name: 'lock file', check: () => checkLockFile(root) },

@@ -3,7 +3,7 @@
  * Expected outcomes (a refused transfer, a lost leadership) are returned as unions; what is thrown is one of these.
  */
 import { isTlsFailure, type FailureKind } from './errors/kinds.ts'
-import { systemKind } from './errors/system-errors.ts'
+import { systemKind, isFetchFailure } from './errors/system-errors.ts'
 
 /** The content of `details` for each code. Codes without an entry carry any record. */
 export interface MandateErrorDetails {
@@ -196,8 +196,7 @@ export function lastingCause(error: unknown): FailureKind | undefined {
 /** The text of an error, also of a thrown object. Undefined if it has none. */
 export function textOfError(thrown: unknown): string | undefined {
   const { message, errors, code, cause } = Object(thrown) as Readonly<Record<string, unknown>>
-  // `fetch` has one message for all failures.
-  if (message === 'fetch failed' && isError(cause) && cause.message !== message)
+  if (isFetchFailure(message) && isError(cause) && cause.message !== message)
     return `${message}: ${messageOf(cause)}`
   if (typeof message === 'string' && message !== '') return message
   // A connection that failed at several addresses has a list of errors, and no message.

@@ -34,3 +34,6 @@ export const isProcessLimit = (message: string): boolean => /EAGAIN|SIGABRT/.tes
 
 /** True if the runtime lacks the function that was called. */
 export const isNotImplemented = (message: string): boolean => message.includes('Method not implemented')
+
+/** `fetch` has one message for all failures, and gives the reason as the cause. */
+export const isFetchFailure = (message: unknown): message is string => message === 'fetch failed'

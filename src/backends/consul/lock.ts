@@ -4,7 +4,7 @@
  * `release` changes it if nothing else did. For the same reason a missing key is created first and locked afterwards: a
  * key can be missing twice.
  */
-import type { KvEntry, TxnRefusal, TxnResult } from '../../clients/consul/answers.ts'
+import type { KvEntry, TxnResult } from '../../clients/consul/answers.ts'
 import { encode64 } from '../../clients/consul/api.ts'
 import type { ConsulApi, KvOperation } from '../../clients/consul/api.ts'
 import {
@@ -23,6 +23,7 @@ import { pauseAtMost } from '../../waiting/pause.ts'
 import { FollowedKey } from './followed-key.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 import { LeftServerWait } from './departed-server.ts'
+import type { TxnRefusal } from '../../clients/consul/refusals.ts'
 
 export interface LockOptions {
   readonly api: ConsulApi

@@ -9,6 +9,7 @@ import type { SessionDriver, SessionEvents } from '../../runtime/session/store-d
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { deferred } from '../../waiting/deferred.ts'
 import { sessionClosed } from './refusals.ts'
+import { toError } from '../../cluster/wire/error-reply.ts'
 
 export interface EmbeddedSessionOptions<FromHolder, ToHolder> {
   readonly env: BackendEnv
@@ -163,8 +164,4 @@ export class SessionLifecycle<FromHolder, ToHolder> {
     this.link.close()
     this.#ending.resolve()
   }
-}
-
-export function toError({ code, message, details = {} }: ErrorReply): MandateError {
-  return new MandateError(code, message, details)
 }

@@ -12,7 +12,6 @@ import type { FreedReason, RequestResult, SessionRequest as Request } from '../.
 import type { Metadata, SessionTicket } from '../../contract/backend.ts'
 import {
   SessionLifecycle,
-  toError,
   type EmbeddedSession,
   type EmbeddedSessionOptions,
 } from '../embedded/session-lifecycle.ts'
@@ -32,6 +31,8 @@ import {
   type Requests,
 } from './request-batches.ts'
 import { lossReasons, outOfQueue, refusal, type TrackedClaim } from './tracked-claim.ts'
+import { isAwaitingExpiry } from '../../cluster/wire/older-peers.ts'
+import { toError } from '../../cluster/wire/error-reply.ts'
 
 export interface RaftSessionOptions extends EmbeddedSessionOptions<HolderMessage, GatewayMessage> {
   readonly cluster: string
@@ -173,7 +174,7 @@ export class RaftSession implements EmbeddedSession {
 
   #campaigned(tracked: TrackedClaim, result: RequestResult | null): void {
     if (tracked.state.is !== 'asking' || result === null) return
-    if (result.is === 'refused' && result.message === AWAITS_EXPIRY)
+    if (result.is === 'refused' && isAwaitingExpiry(result.message))
       return tracked.won.reject(new MandateError('BACKEND_UNAVAILABLE', AWAITS_EXPIRY, {}))
     if (result.is === 'refused')
       return tracked.won.reject(refusal(tracked.claim, this.#fullLog.noted(result, this.#options.env)))

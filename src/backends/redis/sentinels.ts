@@ -55,7 +55,7 @@ export function dialledBy(redis: object): string {
 const KEEP_ALIVE_MS = 10_000
 
 /** `+promoted-slave` has the form `slave … @ NAME HOST PORT`. `+switch-master` has no `@`. */
-const isPromotion = (message: string, name: string | undefined): boolean => message.includes(` @ ${name} `)
+const isPromotion = (notice: string, name: string | undefined): boolean => notice.includes(` @ ${name} `)
 
 /** Repeats the subscription of `ioredis`, which hides a refusal, and gives up on a sentinel that starts late. */
 export function subscribeToSentinels(redis: object, contact: SentinelContact): void {
@@ -126,7 +126,7 @@ export function listenToSentinels(
   // This is the class of the application's own copy of the package, which an import might not find.
   // Its `create` would build another class with all commands for each client, which blocks the event loop.
   const Client = master.constructor as new (options: object) => Subscriber
-  const switched = (message: string): void => void (message.startsWith(`${name} `) && lost())
+  const switched = (notice: string): void => void (notice.startsWith(`${name} `) && lost())
   return sentinelRootNodes.map((node) => {
     const listed = `${node.host}:${node.port}`
     const mapped = typeof nodeAddressMap === 'function' ? nodeAddressMap(listed) : nodeAddressMap[listed]

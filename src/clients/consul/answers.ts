@@ -2,6 +2,7 @@
 import { fieldsOf, jsonIn } from '../foreign-data.ts'
 import { bigintOf, listOf, malformed, parseExact } from './exact-json.ts'
 import { durationMs } from '../../input/duration.ts'
+import type { TxnRefusal } from './refusals.ts'
 
 export interface KvEntry {
   readonly key: string
@@ -36,16 +37,6 @@ export type TxnResult =
    */
   | { readonly is: 'applied'; index(): bigint }
   | { readonly is: 'refused'; readonly why: TxnRefusal; readonly errors: readonly TxnError[] }
-
-export type TxnRefusal =
-  /** The key has changed since the transaction was prepared. */
-  'changed' | 'held' | 'lock-delay' | 'no-session'
-
-export function txnRefusalOf(what: string): TxnRefusal {
-  if (/lock delay/i.test(what)) return 'lock-delay'
-  if (/already held/i.test(what)) return 'held'
-  return /invalid session/i.test(what) ? 'no-session' : 'changed'
-}
 
 export function txnErrorsIn(text: string): readonly TxnError[] {
   return listOf(fieldsOf(parseExact(text))['Errors']).map(({ OpIndex, What }) => ({

@@ -9,12 +9,11 @@ import {
   serverAddressIn,
   sessionsIn,
   txnErrorsIn,
-  txnRefusalOf,
 } from './answers.ts'
 import type { KvEntry, SessionInfo, TxnResult } from './answers.ts'
 import { malformed, parseExact } from './exact-json.ts'
 import { keyPath } from './layout.ts'
-import { consulRefusal } from './refusals.ts'
+import { consulRefusal, isNotRegistered, isUnknownCheck, isUnknownNode, txnRefusalOf } from './refusals.ts'
 import { ConsulRequests, LEADER } from './requests.ts'
 import type { Asked, Call, ConsulReply, ConsulRequest, ConsulTransport } from './requests.ts'
 import type { TokenDoubt } from './token-doubt.ts'
@@ -120,8 +119,7 @@ export class ConsulApi {
 
   /** Resolves with false if the agent does not know the check. */
   async pass(id: string, call: Call): Promise<boolean> {
-    const accepts = ({ text }: ConsulReply): boolean =>
-      /does not have associated TTL|Unknown check/i.test(text)
+    const accepts = ({ text }: ConsulReply): boolean => isUnknownCheck(text)
     const asked = { ...check('the heartbeat of this process'), accepts }
     return (
       (await this.#requests.put(`/v1/agent/check/pass/${encodeURIComponent(id)}`, asked, call)).status === 200
@@ -137,13 +135,12 @@ export class ConsulApi {
 
   /** Resolves with undefined if the servers do not know the agent or its check yet. @throws INVALID_OPTIONS */
   async createSession(spec: SessionSpec, call: Call): Promise<string | undefined> {
-    const accepts = ({ text }: ConsulReply): boolean =>
-      /Missing check|in critical state|Missing node registration/i.test(text)
+    const accepts = ({ text }: ConsulReply): boolean => isNotRegistered(text)
     const asked = { ...session('a session'), accepts }
     const { status, text } = await this.#requests.put('/v1/session/create', asked, call, spec)
     if (status !== 200) {
       // An agent that has just joined gets the same error.
-      if (/node registration/i.test(text)) await this.#checkDatacenter(call)
+      if (isUnknownNode(text)) await this.#checkDatacenter(call)
       return undefined
     }
     const { ID } = fieldsOf(parseExact(text))

@@ -127,3 +127,22 @@ export function tokenNotKnownYet(facts: ConsulRequestFacts): MandateError {
 function meaningOf(status: number, said: string): Meaning | undefined {
   return table.find(([statuses, words]) => statuses.test(String(status)) && words.test(said))?.[2]
 }
+
+export type TxnRefusal =
+  /** The key has changed since the transaction was prepared. */
+  'changed' | 'held' | 'lock-delay' | 'no-session'
+
+export function txnRefusalOf(what: string): TxnRefusal {
+  if (/lock delay/i.test(what)) return 'lock-delay'
+  if (/already held/i.test(what)) return 'held'
+  return /invalid session/i.test(what) ? 'no-session' : 'changed'
+}
+
+export const isUnknownCheck = (said: string): boolean =>
+  /does not have associated TTL|Unknown check/i.test(said)
+
+/** The servers do not know the agent or its check yet, so they cannot create a session. */
+export const isNotRegistered = (said: string): boolean =>
+  /Missing check|in critical state/i.test(said) || isUnknownNode(said)
+
+export const isUnknownNode = (said: string): boolean => /Missing node registration/i.test(said)

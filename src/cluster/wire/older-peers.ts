@@ -3,6 +3,7 @@
  * The patterns describe what was released, so they do not change when today's messages do.
  */
 import type { FailureKind } from '../../errors/kinds.ts'
+import { AWAITS_EXPIRY } from '../../registry/registry.ts'
 
 const BLANK_PEER = /^peer '([^']+)' has no data yet, and waits/
 
@@ -29,3 +30,6 @@ export function kindFromOlderPeer(message: string): FailureKind | undefined {
 export function idOfOlderBlankPeer(message: string): string | undefined {
   return BLANK_PEER.exec(message)?.[1]
 }
+
+/** The released format of the log has no kind for this refusal, so its entries are recognized by their text. */
+export const isAwaitingExpiry = (message: string): boolean => message === AWAITS_EXPIRY
