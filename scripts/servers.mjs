@@ -1,7 +1,8 @@
 // `npm run servers [etcd …] [--json]`: finds the real servers that tests use, on PATH or in .cache/servers, or fetches them
-// there from Debian's packages. Needs no root and installs nothing. Tests use what this left, see test/servers/.
+// there from Debian or conda-forge. Needs no root and installs nothing. Tests use what this left, see test/servers/.
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { clientGo } from './servers/client-go.mjs'
 import { condaServers } from './servers/conda.mjs'
 import { consul } from './servers/consul.mjs'
 import { etcd } from './servers/etcd.mjs'
@@ -10,7 +11,7 @@ import { mariadb } from './servers/mariadb.mjs'
 import { pgbouncer } from './servers/pgbouncer.mjs'
 import { postgres } from './servers/postgres.mjs'
 import { redis } from './servers/redis.mjs'
-import { kubernetes, newerKubernetes } from './servers/kubernetes.mjs'
+import { kubernetes } from './servers/kubernetes.mjs'
 import { zookeeper } from './servers/zookeeper.mjs'
 
 /**
@@ -37,7 +38,7 @@ const kinds = [
   consul,
   zookeeper,
   kubernetes,
-  newerKubernetes,
+  clientGo,
   postgres,
   pgbouncer,
   redis,

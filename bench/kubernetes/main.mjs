@@ -29,7 +29,7 @@ const { values } = parseArgs({
   },
 })
 const found = findServer('kubernetes')
-const clientGo = found?.programs['client-go-candidate']
+const clientGo = findServer('client-go')?.programs.candidate
 if (clientGo === undefined) {
   process.stderr.write('bench:kubernetes: left out, not installed: kube-apiserver, client-go-candidate\n')
   process.exit(69)

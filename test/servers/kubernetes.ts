@@ -22,21 +22,12 @@ export class KubernetesServer {
   readonly port: number
   readonly api: ServerProcess
   readonly etcd: ServerProcess
-  /** Undefined if KUBEBUILDER_ASSETS named the programs. */
-  readonly clientGoCandidate: string | undefined
 
-  private constructor(
-    folder: string,
-    port: number,
-    api: ServerProcess,
-    etcd: ServerProcess,
-    candidate?: string,
-  ) {
+  private constructor(folder: string, port: number, api: ServerProcess, etcd: ServerProcess) {
     this.folder = folder
     this.port = port
     this.api = api
     this.etcd = etcd
-    this.clientGoCandidate = candidate
   }
 
   /** Resolves when it works. `close` it in any case. */
@@ -81,7 +72,7 @@ export class KubernetesServer {
         '--disable-admission-plugins=ServiceAccount',
       ],
     })
-    const server = new KubernetesServer(folder, port, api, etcd, found.programs['client-go-candidate'])
+    const server = new KubernetesServer(folder, port, api, etcd)
     try {
       etcd.start()
       api.start()

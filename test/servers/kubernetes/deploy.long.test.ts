@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
+import { findServer } from '../../../scripts/servers.mjs'
 import { eventually } from '../../integration/loopback.ts'
 import { Stage, job, until } from '../../cli/processes.ts'
 import type { Mandate } from '../../cli/processes.ts'
@@ -285,42 +286,52 @@ it('while the API server hangs it answers 503 but stays alive and ready, and the
   expect(BigInt(next.candidate.token)).toBeGreaterThan(BigInt(first.candidate.token))
 })
 
-it('it names a leading client-go candidate, and leads after that one has released', async () => {
-  const { clientGoCandidate: program } = server
-  if (program === undefined)
-    throw new Error('this test needs the client-go candidate: `npm run servers kubernetes`')
-  const all = await deployed('mixed', '--preset', 'fast')
-  const lease = [
-    '-kubeconfig',
-    server.kubeconfig('admin'),
-    '-ns',
-    all.namespace,
-    '-lease',
-    'mixed',
-    '-id',
-    'go-1',
-  ]
-  const timing = ['-lease-duration', '2s', '-renew-deadline', '1500ms', '-retry-period', '300ms', '-release']
-  const go = new ServerProcess('go-1', { program, args: [...lease, ...timing] })
-  go.start()
-  try {
-    await eventually('go-1 leading', () => go.log().includes('go-1 leading') || undefined)
-    const ours = inPod(all, 'mixed-1', [...serve('mixed'), '--compat', 'leader-elector'])
-    await until(
-      () => ours.stdout.includes('\n'),
-      'the address',
-      () => ours.stderr,
-    )
-    const { url } = JSON.parse(ours.stdout) as { url: string }
-    const name = (): Promise<string> => fetch(`${url}/`).then((answer) => answer.text())
-    await eventually('its name', async () => (await name()) === '{"name":"go-1"}' || undefined)
-    expect((await fetch(`${url}/leader`)).status).toBe(503)
-    await go.kill('SIGTERM')
-    await eventually('our name', async () => (await name()) === '{"name":"mixed-1"}' || undefined)
-  } finally {
-    await go.kill()
-  }
-})
+const clientGo = findServer('client-go')?.programs['candidate']
+
+it.runIf(clientGo)(
+  'it names a leading client-go candidate, and leads after that one has released',
+  async () => {
+    const all = await deployed('mixed', '--preset', 'fast')
+    const lease = [
+      '-kubeconfig',
+      server.kubeconfig('admin'),
+      '-ns',
+      all.namespace,
+      '-lease',
+      'mixed',
+      '-id',
+      'go-1',
+    ]
+    const timing = [
+      '-lease-duration',
+      '2s',
+      '-renew-deadline',
+      '1500ms',
+      '-retry-period',
+      '300ms',
+      '-release',
+    ]
+    const go = new ServerProcess('go-1', { program: clientGo ?? '', args: [...lease, ...timing] })
+    go.start()
+    try {
+      await eventually('go-1 leading', () => go.log().includes('go-1 leading') || undefined)
+      const ours = inPod(all, 'mixed-1', [...serve('mixed'), '--compat', 'leader-elector'])
+      await until(
+        () => ours.stdout.includes('\n'),
+        'the address',
+        () => ours.stderr,
+      )
+      const { url } = JSON.parse(ours.stdout) as { url: string }
+      const name = (): Promise<string> => fetch(`${url}/`).then((answer) => answer.text())
+      await eventually('its name', async () => (await name()) === '{"name":"go-1"}' || undefined)
+      expect((await fetch(`${url}/leader`)).status).toBe(503)
+      await go.kill('SIGTERM')
+      await eventually('our name', async () => (await name()) === '{"name":"mixed-1"}' || undefined)
+    } finally {
+      await go.kill()
+    }
+  },
+)
 
 it('doctor finds no problem, and prints the version', async () => {
   const env = { KUBECONFIG: server.kubeconfig('admin'), MANDATE_BACKEND: 'k8s://default' }

@@ -3,6 +3,7 @@ import { createElection } from '../../../src/index.ts'
 import { kubernetes } from '../../../src/backends/kubernetes.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { KubernetesServer } from '../kubernetes.ts'
+import { programOf, requiredServer } from '../required-server.ts'
 import { ServerProcess } from '../server-process.ts'
 
 let server: KubernetesServer
@@ -13,9 +14,7 @@ afterAll(() => server.close())
 
 /** A candidate of client-go, with its shortest lease. */
 function clientGo(id: string, lease: string, ...flags: readonly string[]): ServerProcess {
-  const program = server.clientGoCandidate
-  if (program === undefined)
-    throw new Error('these tests need the client-go candidate: `npm run servers kubernetes`')
+  const program = programOf(requiredServer('client-go'), 'candidate')
   const args = ['-kubeconfig', server.kubeconfig('admin'), '-ns', 'default', '-lease', lease, '-id', id]
   const timing = ['-lease-duration', '2s', '-renew-deadline', '1500ms', '-retry-period', '300ms']
   const candidate = new ServerProcess(id, { program, args: [...args, ...timing, ...flags] })
