@@ -3,14 +3,14 @@ import { Injectable, Module } from '@nestjs/common'
 import type { OnApplicationShutdown } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 import { Cron, ScheduleModule } from '@nestjs/schedule'
-import { createSchedule } from 'mandate/schedule'
+import { createJobs } from 'mandate/jobs'
 import { backend } from '../backend.js'
 
 const SECOND_MS = 1000
 
 @Injectable()
 class Reports implements OnApplicationShutdown {
-  private readonly jobs = createSchedule({ name: 'nestjs', backend })
+  private readonly jobs = createJobs({ name: 'nestjs', backend })
 
   @Cron('* * * * * *')
   async everySecond() {

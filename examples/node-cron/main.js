@@ -1,10 +1,10 @@
 import { once } from 'node:events'
 import { shutdownSignal } from 'mandate'
-import { createSchedule } from 'mandate/schedule'
+import { createJobs } from 'mandate/jobs'
 import cron from 'node-cron'
 import { backend } from '../backend.js'
 
-const jobs = createSchedule({ name: 'node-cron', backend })
+const jobs = createJobs({ name: 'node-cron', backend })
 cron.setRunCoordinator(jobs)
 
 const sendReport = ({ date }) => console.log(`${process.pid} sends the report of ${date.toISOString()}`)

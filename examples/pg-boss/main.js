@@ -1,8 +1,7 @@
 import { once } from 'node:events'
 import { shutdownSignal } from 'mandate'
 import { postgres } from 'mandate/postgres'
-import { createSchedule } from 'mandate/schedule'
-import cron from 'node-cron'
+import { createJobs } from 'mandate/jobs'
 import PgBoss from 'pg-boss'
 
 const url = process.env.DATABASE_URL ?? 'postgres://app@127.0.0.1/shop'
@@ -12,10 +11,8 @@ await boss.start()
 await boss.createQueue('reports')
 
 // One replica puts each report into the queue.
-const jobs = createSchedule({ name: 'pg-boss', backend: postgres({ database: url }) })
-cron.setRunCoordinator(jobs)
-const enqueue = ({ date }) => boss.send('reports', { date })
-cron.schedule('* * * * * *', enqueue, { name: 'reports', distributed: true })
+const jobs = createJobs({ name: 'pg-boss', backend: postgres({ database: url }) })
+jobs.cron('reports', '* * * * * *', ({ tick }) => boss.send('reports', { date: tick }))
 
 // Any replica sends it.
 await boss.work('reports', async ([{ data }]) => {
@@ -23,7 +20,6 @@ await boss.work('reports', async ([{ data }]) => {
 })
 
 await once(shutdownSignal(), 'abort')
-await cron.shutdown()
 // A last tick may still need the queue.
 await jobs.close()
 await boss.stop()

@@ -3,6 +3,7 @@ import { gauge, type Labels, type MetricFamily } from '../observability/promethe
 import { durationOf, OUTCOMES, type JobRecord } from './record.ts'
 
 export function jobMetrics(name: string, records: readonly JobRecord[]): readonly MetricFamily[] {
+  if (records.length === 0) return []
   // Prometheus reserves the label `job` for the scrape target.
   const labelsOf = ({ job }: JobRecord): Labels => ({ name, job_name: job })
   const seconds = (msOf: (record: JobRecord) => number | null) =>

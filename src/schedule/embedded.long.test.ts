@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-deprecated -- `createSchedule` is still supported
 import { describe, expect, it } from 'vitest'
 import { Scene } from '../testing/conformance/scene.ts'
 import {

@@ -3,5 +3,6 @@
  *
  * @module
  */
+// oxlint-disable-next-line typescript/no-deprecated -- still supported
 export { createSchedule } from './schedule.ts'
 export type { Schedule, ScheduleOptions } from './schedule.ts'

@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-deprecated -- `createSchedule` is still supported
 import cron from 'node-cron'
 import { expect, it } from 'vitest'
 import { memory, memorySpace } from '../backends/memory.ts'

@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-deprecated -- `createSchedule` is still supported
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '../contract/backend.ts'
 import type { Leadership } from '../election/leadership.ts'

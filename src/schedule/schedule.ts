@@ -83,6 +83,7 @@ interface Run {
 
 /**
  * Joins the election at once, and leads it whenever it can.
+ * @deprecated Use `createJobs` from `mandate/jobs`, which also runs the ticks that a standing leader would lose.
  * @throws INVALID_NAME, INVALID_OPTIONS, LIMIT_EXCEEDED
  */
 export function createSchedule(options: ScheduleOptions): Schedule {

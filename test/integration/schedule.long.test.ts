@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-deprecated -- `createSchedule` is still supported
 /** What a schedule remembers in the folders of real peers. The cases run side by side, because they mostly wait. */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -4,6 +4,8 @@ import { lockFormats, type LockFormat } from './lock-format.ts'
 export interface RoleTarget {
   readonly namespace: string
   readonly lease: string
+  /** Further objects to grant. A Role cannot name them by a pattern. */
+  readonly otherLeases?: readonly string[]
   /** @default a Lease */
   readonly format?: Pick<LockFormat, 'apiGroup' | 'resource'>
   /** Includes the right to label the leader's pod. */
@@ -24,6 +26,7 @@ export function yamlName(name: string): string {
 export function roleFor(target: RoleTarget): string {
   const { namespace, lease, format = lockFormats.lease, leaderLabel = false, events = false } = target
   const { apiGroup, resource } = format
+  const names = [lease, ...(target.otherLeases ?? [])].map((name) => `'${name}'`)
   return [
     'apiVersion: rbac.authorization.k8s.io/v1',
     'kind: Role',
@@ -32,7 +35,7 @@ export function roleFor(target: RoleTarget): string {
     `  - { apiGroups: ['${apiGroup}'], resources: ['${resource}'], verbs: ['create'] }`,
     `  - apiGroups: ['${apiGroup}']`,
     `    resources: ['${resource}']`,
-    `    resourceNames: ['${lease}']`,
+    `    resourceNames: [${names.join(', ')}]`,
     "    verbs: ['get', 'update', 'watch']",
     ...(leaderLabel ? [labelRule] : []),
     ...(events ? ["  - { apiGroups: [''], resources: ['events'], verbs: ['create'] }"] : []),

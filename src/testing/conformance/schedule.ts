@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-deprecated -- `createSchedule` is still supported
 import assert from 'node:assert/strict'
 
 import { createSchedule } from '../../schedule/schedule.ts'

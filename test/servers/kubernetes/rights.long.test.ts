@@ -8,6 +8,8 @@ import { kubernetes, type KubernetesOptions } from '../../../src/backends/kubern
 import { lockFormats, type LockKind } from '../../../src/backends/kubernetes/lock-format.ts'
 import { roleFor } from '../../../src/backends/kubernetes/role.ts'
 import { createElection, isMandateError } from '../../../src/index.ts'
+import { createJobs } from '../../../src/jobs/index.ts'
+import { Stage } from '../../cli/processes.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { KubernetesServer } from '../kubernetes.ts'
 
@@ -95,6 +97,31 @@ describe('the Role that we print', () => {
       expect([...a.failures, ...b.failures]).toEqual([])
     },
   )
+
+  it('of `manifests --jobs` is enough to run and to list the jobs that it names', async () => {
+    const namespace = await freshNamespace()
+    const stage = new Stage()
+    onTestFinished(() => stage.close())
+    const { stdout } = await stage.finish([
+      'manifests',
+      'billing',
+      '--namespace',
+      namespace,
+      '--jobs',
+      'mail,Daily Report',
+    ])
+    const objects = stdout.split('---\n').map((text) => parse(text) as { kind: string })
+    const role = objects.find(({ kind }) => kind === 'Role')
+    expect(await server.call('POST', rbac(namespace, 'roles'), role)).toMatchObject({ status: 201 })
+    await bind(namespace)
+    await permitted(namespace)
+    const backend = kubernetes({ kubeconfig: server.kubeconfig('worker', server.url, namespace) })
+    const jobs = createJobs({ name: 'billing', backend })
+    onTestFinished(jobs.close)
+    for (const job of ['mail', 'Daily Report']) expect(await jobs.run(job, 1, () => job)).toBe(job)
+    await expect.poll(jobs.metrics).toContain('job_name="Daily Report",outcome="succeeded"} 1')
+    await expect(jobs.run('unnamed', 1, () => 1)).rejects.toMatchObject({ code: 'FORBIDDEN' })
+  })
 
   it('is printed in the error for missing rights, with the right names', async () => {
     const namespace = await freshNamespace()

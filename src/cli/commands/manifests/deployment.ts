@@ -1,6 +1,8 @@
-/** The Deployment, with the program under `mandate run` or beside `mandate serve`. */
+/** The Deployment, with the program under `mandate run`, beside `mandate serve`, or by itself. */
 import { yamlName } from '../../../backends/kubernetes/role.ts'
 import type { ManifestPlan } from './plan.ts'
+
+const containersOf = { run: runContainers, sidecar: sidecarContainers, jobs: jobsContainers }
 
 export function deployment(plan: ManifestPlan): string {
   const { namespace, replicas } = plan
@@ -27,7 +29,7 @@ spec:
       volumes:
         # The root file systems are read-only.
         - { name: tmp, emptyDir: {} }
-${plan.shape === 'run' ? runContainers(plan) : sidecarContainers(plan)}
+${containersOf[plan.shape](plan)}
 `
 }
 
@@ -47,6 +49,18 @@ function runContainers(plan: ManifestPlan): string {
           env:
 ${candidateEnv(plan)}
 ${probes ? `${tokenEnv(plan)}\n${readiness}\n` : ''}${programMounts}
+${hardening}`
+}
+
+function jobsContainers(plan: ManifestPlan): string {
+  return `      containers:
+        - name: ${yamlName(plan.name)}
+          # Raise terminationGracePeriodSeconds above your longest job, so that a deploy does not interrupt it.
+          image: ${yamlName(plan.image)}
+          command: [${plan.command.map(keepDollars).map(quoted).join(', ')}]
+          env:
+${candidateEnv(plan)}
+${programMounts}
 ${hardening}`
 }
 

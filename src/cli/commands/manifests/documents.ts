@@ -1,5 +1,6 @@
 /** The objects that an election needs on Kubernetes, one file each. */
 import { roleFor, yamlName } from '../../../backends/kubernetes/role.ts'
+import { jobElection, listElection } from '../../../jobs/names.ts'
 import { deployment } from './deployment.ts'
 import type { ManifestPlan } from './plan.ts'
 
@@ -36,8 +37,10 @@ metadata: { name: ${name}-election, namespace: ${yamlName(namespace)} }
 `
 }
 
-function role({ name, namespace, service, events }: ManifestPlan): string {
-  return roleFor({ namespace, lease: name, leaderLabel: service, events })
+function role({ name, namespace, service, events, jobs }: ManifestPlan): string {
+  const otherLeases =
+    jobs.length === 0 ? [] : [listElection(name), ...jobs.map((job) => jobElection(name, job))]
+  return roleFor({ namespace, lease: name, otherLeases, leaderLabel: service, events })
 }
 
 function roleBinding({ name, namespace }: ManifestPlan): string {

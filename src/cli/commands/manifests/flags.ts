@@ -9,6 +9,7 @@ export const manifestFlags: readonly Flag[] = [
     'what mandate run starts, split at blanks outside of quotes (default: node main.js)',
   ],
   ['--sidecar', 'put mandate serve beside the program, instead of mandate run around it'],
+  ['--jobs <names>', 'for a program that uses mandate/jobs: its jobs, separated by commas'],
   ['--mandate-image <image>', 'of the sidecar: build deploy/Dockerfile'],
   ['--probes', 'let mandate run answer a readiness probe, and with metrics; needs a Secret'],
   ['--replicas <count>', 'how many pods; a standby needs 2 (default: 2)'],

@@ -65,10 +65,19 @@ export function planOf({ flags, operands, env }: CommandContext): ManifestPlan {
   }
   const preset = presets.find((known) => known === text('preset', 'default'))
   if (preset === undefined) throw invalid('preset', given('preset'), 'fast, default or calm')
+  const jobs = given('jobs')
+    .split(',')
+    .map((job) => job.trim())
+    .filter((job) => job !== '')
+  const conflict = ['sidecar', 'probes', 'service'].find(isOn)
+  if (jobs.length > 0 && conflict !== undefined)
+    throw invalid('jobs', given('jobs'), `it without --${conflict}, because jobs have no standing leader`)
+  const leaderShape = isOn('sidecar') ? 'sidecar' : 'run'
   return {
     name,
     namespace: checkedNamespace(text('namespace', 'default')),
-    shape: isOn('sidecar') ? 'sidecar' : 'run',
+    shape: jobs.length > 0 ? 'jobs' : leaderShape,
+    jobs,
     image: checkedImage('image', text('image', `${name}:latest`)),
     mandateImage: checkedImage('mandate-image', text('mandate-image', `mandate:${version}`)),
     command: commandOf(text('command', 'node main.js')),

@@ -1,15 +1,19 @@
 /** The checked options of `mandate manifests`. */
 import { MandateError } from '../../../errors.ts'
 
-export type Shape = 'run' | 'sidecar'
+export type Shape = 'run' | 'sidecar' | 'jobs'
 export type Preset = 'fast' | 'default' | 'calm'
 
 export interface ManifestPlan {
   /** The name of the election, its Lease and the Deployment. */
   readonly name: string
   readonly namespace: string
-  /** `run`: the image holds the program and `mandate`. `sidecar`: `serve` runs beside the image of the program. */
+  /**
+   * `run`: the image holds the program and `mandate`. `sidecar`: `serve` runs beside the image of the program. `jobs`: the
+   * program runs on every replica, and elects with `mandate/jobs`.
+   */
   readonly shape: Shape
+  readonly jobs: readonly string[]
   readonly image: string
   /** The image of the sidecar. */
   readonly mandateImage: string

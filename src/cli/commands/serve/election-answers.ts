@@ -2,11 +2,13 @@
 import type { Backend } from '../../../contract/backend.ts'
 import { pauseAtMost } from '../../../waiting/pause.ts'
 import type { Election } from '../../../index.ts'
+import { jobMetrics } from '../../../jobs/metrics.ts'
 import { ElectionMetrics } from '../../../observability/election-metrics.ts'
 import { Counter } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { SettingValues } from '../../config/settings.ts'
+import { JobWatch } from '../../http/dashboard/job-watch.ts'
 import { LeaderHistory } from '../../http/dashboard/leader-history.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import type { HttpAccess } from '../../http/access.ts'
@@ -61,6 +63,7 @@ export class ElectionAnswers {
   readonly #counts: ElectionMetrics
   readonly #failures = new Counter()
   readonly #history = new LeaderHistory()
+  readonly #jobs: JobWatch
   #failedAtMs = Number.NEGATIVE_INFINITY
   #server: HttpServer | undefined
   #election: Election | undefined
@@ -69,6 +72,7 @@ export class ElectionAnswers {
     const { election, leaseMs, livezTolerance: toleranceMs, candidate } = options
     this.#options = options
     this.#view = new ElectionView(options)
+    this.#jobs = new JobWatch(options.backend, election)
     this.#liveness = new Liveness({ leaseMs, toleranceMs })
     const nowMs = (): number => performance.now()
     this.#counts = new ElectionMetrics({ election, candidateId: candidate?.id ?? '', leaseMs, nowMs })
@@ -101,6 +105,8 @@ export class ElectionAnswers {
   async observe(election: Election): Promise<void> {
     const { stop: signal, log, backend, candidate, election: name } = this.#options
     this.#election = election
+    // The first scrape should already have the jobs.
+    if (candidate === null) this.#jobs.look()
     while (!signal.aborted) {
       try {
         for await (const state of election.observe({ signal })) {
@@ -164,6 +170,7 @@ export class ElectionAnswers {
       at,
       cluster,
       elections: [{ name, state, leader, reason, waiting }],
+      jobs: this.#jobs.look(),
       leaderships: this.#history.leaderships(at),
     }
   }
@@ -177,7 +184,9 @@ export class ElectionAnswers {
       failures: this.#failures,
       streams: this.#streams.count,
     })
-    return metrics === undefined ? ofElection : [...ofElection, ...metrics()]
+    // Jobs have no standing candidate, so only an observer looks for them.
+    const jobs = candidate === null ? this.#jobs.look() : []
+    return [...ofElection, ...jobMetrics(this.#options.election, jobs), ...(metrics?.() ?? [])]
   }
 
   #notLive(): string | undefined {

@@ -1,4 +1,5 @@
 /** What the dashboard shows. */
+import type { JobRecord } from '../../../jobs/record.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
 import type { ObservedLeadership } from './leader-history.ts'
@@ -14,6 +15,8 @@ export interface Overview {
   })[]
   /** Null: the backend has no peers, or they have not answered yet. */
   readonly cluster: StatusReport['cluster']
+  /** The scheduled jobs that run under the election's name. */
+  readonly jobs?: readonly JobRecord[]
   /** Those of the last hour, the latest first. */
   readonly leaderships: readonly ObservedLeadership[]
 }

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { printable } from '../../../input/control-characters.ts'
 import type { PeerReport } from '../../diagnosis/cluster-report.ts'
+import { JOB_COLUMNS, jobCells } from '../../diagnosis/job-reports.ts'
 import type { Answer } from '../http-server.ts'
 import { markOf } from '../../diagnosis/read-only-backend.ts'
 import type { ObservedLeadership } from './leader-history.ts'
@@ -41,6 +42,7 @@ export function dashboardPage(
 <p id="problem" class="bad" role="alert"></p>
 <div id="picture" data-facts="${JSON.stringify(pictureOf(overview, operations))}"></div>
 <main data-live>
+${jobTable(overview)}
 ${electionTable(overview)}
 ${cluster === null ? '' : peerTable(cluster.peers)}
 ${leadershipTable(leaderships, at)}
@@ -135,6 +137,11 @@ function electionTable({ elections, leaderships, at }: Overview): Markup {
     ]
   })
   return table('Elections', ['Election', 'Leader', 'Token', 'Since', 'Details'], rows)
+}
+
+function jobTable({ jobs = [], at }: Overview): Markup {
+  const rows = jobs.map((record) => jobCells(record, at).map(user))
+  return rows.length === 0 ? markup`` : table('Jobs', JOB_COLUMNS, rows)
 }
 
 function peerTable(peers: readonly PeerReport[]): Markup {

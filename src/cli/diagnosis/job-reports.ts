@@ -1,0 +1,60 @@
+/** The scheduled jobs of a name, as `status` and `/ui` show them. */
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { isMandateError } from '../../errors.ts'
+import { hasMemo } from '../../jobs/memos.ts'
+import { readJob, readJobs } from '../../jobs/read-jobs.ts'
+import { durationOf, type JobRecord } from '../../jobs/record.ts'
+import { timeLimit } from '../../waiting/within.ts'
+import { answerLimitOf } from './read-only-backend.ts'
+
+export const JOB_COLUMNS = [
+  'Job',
+  'Tick',
+  'Outcome',
+  'Replica',
+  'Duration',
+  'Last success',
+  'Next tick',
+  'Error',
+]
+
+/** The record of `run --once-per`, and those of `createJobs`. @throws if the store does not answer */
+export async function jobsOf(backend: Backend<Guarantee>, name: string): Promise<readonly JobRecord[]> {
+  if (!hasMemo(backend)) return []
+  const signal = timeLimit(answerLimitOf(backend))
+  const [command, listed = []] = await Promise.all([
+    readJob(backend, name, signal).catch(ignoreRefusal),
+    readJobs(backend, name, signal).catch(ignoreRefusal),
+  ])
+  return command === undefined ? listed : [command, ...listed]
+}
+
+/** The cells under `JOB_COLUMNS`. They hold users' text, and are empty where nothing is known. */
+export function jobCells(record: JobRecord, nowMs: number): readonly string[] {
+  const { job, tick, outcome, attempt, replica, lastSuccessAt, nextTick, error } = record
+  return [
+    job,
+    timeText(tick),
+    attempt > 1 ? `${outcome} (attempt ${attempt})` : (outcome ?? ''),
+    replica ?? '',
+    durationText(durationOf(outcome === 'running' ? { ...record, endedAt: nowMs } : record)),
+    timeText(lastSuccessAt),
+    timeText(nextTick),
+    error ?? '',
+  ]
+}
+
+/** Most elections have no jobs, and their users were never granted access to the records. */
+function ignoreRefusal(error: unknown): undefined {
+  if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')) return undefined
+  throw error
+}
+
+function timeText(ms: number | null): string {
+  return ms === null ? '' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
+}
+
+function durationText(ms: number | null): string {
+  if (ms === null) return ''
+  return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 60_000)} min`
+}
