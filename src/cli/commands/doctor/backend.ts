@@ -70,7 +70,9 @@ export async function elects(
 function forbiddenTest(error: MandateError<'FORBIDDEN'>): Check {
   const subject = `the test election '${TEST_ELECTION}' is forbidden`
   const fix = 'with rights for some elections only, name one: mandate doctor NAME'
-  return bad('backend', `${subject}: ${error.details.reason}`, fix)
+  // Later lines show how to grant the rights for the test election, which the job does not need.
+  const [found] = error.message.split('\n')
+  return bad('backend', `${subject}: ${found}`, fix)
 }
 
 /** Waits a lease if an earlier `doctor` could not release the election, or if the store was just started. */
