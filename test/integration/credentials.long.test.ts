@@ -187,7 +187,7 @@ describe('with a shared secret', () => {
     }
 
     const plain = stage.backend({ peers })
-    expect(JSON.stringify((await plain.status({})).silent)).toContain('connection closed')
+    expect((await plain.status({})).silent.map(({ kind }) => kind)).toContain('handshake-closed')
     await Promise.all([election.close(), seen.close()])
   })
 })

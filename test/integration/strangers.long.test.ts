@@ -130,7 +130,10 @@ test('a client with other peers gets an error that names both clusters and the p
   const abort = new AbortController()
   const campaign = refusal(() => waiting.campaign({ signal: abort.signal }))
   const told = await eventually('the client to be told', () => client.failures.at(0))
-  expect(told).toMatchObject({ during: 'connecting to the cluster', error: { code: 'BACKEND_UNAVAILABLE' } })
+  expect(told).toMatchObject({
+    activity: 'connect',
+    error: { code: 'BACKEND_UNAVAILABLE', kind: 'other-peer-list' },
+  })
   expect(String(told.error)).toMatch(
     /No peer serves this process: .*\(peer 'a' belongs to cluster '[0-9a-f]+', not to '/,
   )

@@ -48,7 +48,7 @@ describe('kubernetes()', () => {
       onBackgroundFailure: ({ error }) => told.push(String(error)),
     })
     onTestFinished(() => backend.close())
-    await expect(backend.start()).rejects.toThrow('the client certificate or its key cannot be used')
+    await expect(backend.start()).rejects.toMatchObject({ kind: 'client-certificate' })
     expect(told).toEqual([expect.stringContaining('a client certificate but no key')])
   })
 

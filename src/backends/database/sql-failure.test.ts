@@ -7,9 +7,10 @@ import { sqlFailure } from './sql-failure.ts'
 
 it('a missing certificate file is not blamed on the server', async () => {
   const error: unknown = await readFile('missing.pem').catch((thrown: unknown) => thrown)
-  expect(String(sqlFailure(error, MYSQL, []))).toMatch(
-    /a file that the URL names cannot be read.+missing\.pem/,
-  )
+  expect(sqlFailure(error, MYSQL, [])).toMatchObject({
+    kind: 'unreadable-file',
+    message: expect.stringContaining('missing.pem'),
+  })
 })
 
 it('does not show a private key that was given as a path', async () => {
@@ -40,9 +41,10 @@ it.each([
 
 it('names each address of a connection that failed at several', () => {
   const error = new AggregateError([new Error('refused at ::1'), new Error('refused at 127.0.0.1')])
-  expect(String(sqlFailure(error, MYSQL, []))).toContain(
-    'does not answer: refused at ::1; refused at 127.0.0.1',
-  )
+  expect(sqlFailure(error, MYSQL, [])).toMatchObject({
+    kind: 'unreachable',
+    message: expect.stringMatching(/::1.*127\.0\.0\.1/),
+  })
 })
 
 it('a refusal by the server is not called an outage', () => {
@@ -50,7 +52,7 @@ it('a refusal by the server is not called an outage', () => {
     code: 'ER_RECORD_FILE_FULL',
     sqlState: 'HY000',
   })
-  expect(String(sqlFailure(error, MYSQL, []))).toContain('refuses it: The table is full')
+  expect(sqlFailure(error, MYSQL, [])).toMatchObject({ code: 'BACKEND_UNAVAILABLE', kind: 'server-error' })
 })
 
 it("an application's table of the same name is blamed on the prefix", () => {
@@ -59,9 +61,12 @@ it("an application's table of the same name is blamed on the prefix", () => {
 })
 
 it.each([
-  ['ops', 'CREATE DATABASE ops'],
-  ['shop', 'at the end of the URL'],
-])('a missing database %s is blamed on the option that names it', (name, fix) => {
+  ['ops', 'prefix'],
+  ['shop', 'database'],
+])('a missing database %s is blamed on the option that names it', (name, option) => {
   const error = Object.assign(new Error(`Unknown database '${name}'`), { code: 'ER_BAD_DB_ERROR' })
-  expect(String(sqlFailure(error, MYSQL, mysqlSchema('ops.mandate')))).toContain(fix)
+  expect(sqlFailure(error, MYSQL, mysqlSchema('ops.mandate'))).toMatchObject({
+    code: 'INVALID_OPTIONS',
+    details: { option },
+  })
 })

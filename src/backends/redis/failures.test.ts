@@ -11,18 +11,17 @@ it('keeps the password of a refused login out of the cause', () => {
 })
 
 it.each([
-  [
-    new Error('All sentinels are unreachable. Last error: ERR No such master with that name'),
-    'check the name',
-  ],
+  [new Error('All sentinels are unreachable. Last error: ERR No such master with that name'), 'server-error'],
   [
     Object.assign(new Error('Failed to refresh slots cache.'), {
       lastNodeError: new Error('ERR This instance has cluster support disabled'),
     }),
-    'Redis refuses it: ERR This instance',
+    'server-error',
   ],
-])('does not take a refusal for silence: %s', (error, said) => {
-  expect(String(failureOf(error, 'mandate'))).toContain(said)
+  [new Error('READONLY You cannot write against a read only replica.'), 'read-only'],
+  [new Error('OOM command not allowed'), 'store-full'],
+])('does not take a refusal for silence: %s', (error, kind) => {
+  expect(failureOf(error, 'mandate')).toMatchObject({ code: 'BACKEND_UNAVAILABLE', kind })
 })
 
 it.each(['write EPIPE', 'the connection was closed'])('names the likely causes of "%s"', (text) => {
