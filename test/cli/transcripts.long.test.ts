@@ -28,7 +28,7 @@ function withoutMachine(output: string): string {
   return output
     .replaceAll(/^(drain|clock|descriptors) .*\n/gm, '')
     .replaceAll(/ in \d+ ms/g, ' in N ms')
-    .replaceAll(/\b[\da-f]{16}\b/g, 'ID')
+    .replaceAll(/(?<=cluster )[\da-f]{16}/g, 'ID')
     .replaceAll(/(?<=\S) {2,}/g, '  ')
     .replaceAll(/ +$/gm, '')
 }
