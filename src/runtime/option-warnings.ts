@@ -1,8 +1,9 @@
 /** Options that look like a mistake. They are not refused, because running replicas may rely on them. */
 import { MandateError } from '../errors.ts'
-import { damageIn, pemOf, type Pem } from '../system/tls/pem.ts'
+import { pemOf, type Pem } from '../system/tls/pem.ts'
 import type { BackendEnv } from '../contract/backend.ts'
 import type { Warning } from '../input/suspicious-names.ts'
+import { damageIn } from '../system/tls/inspect.ts'
 
 /** Wraps `create`, so that its first call also reports the warnings. */
 export function warningOnce<Driver>(

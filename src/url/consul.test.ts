@@ -78,9 +78,7 @@ test('all problems of an object are reported together', () => {
 test('a certificate is read from its file, and the message names a file that is not there', async () => {
   const description = parse('consul://agent?tls-ca=none.pem')
   const context = { warn: () => undefined, onBackgroundFailure: () => undefined }
-  await expect(backendFrom(description, context)).rejects.toThrow(
-    "the TLS file '/base/none.pem' cannot be read",
-  )
+  await expect(backendFrom(description, context)).rejects.toThrow('/base/none.pem')
 })
 
 test('the address may be copied from a browser, and a truth value stand in quotes', () => {

@@ -3,7 +3,7 @@ import { defaultLockDelayMs, consulSettings } from '../backends/consul/options.t
 import type { BackendKind } from './backend-kind.ts'
 import type { ConsulDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { renewedTls, readTls } from './tls-files.ts'
+import { readTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
 import { parseEndpoint } from '../input/address.ts'
 
@@ -55,7 +55,7 @@ export const consulKind: BackendKind<ConsulDescription> = {
       const { host, port, secure, token } = consulSettings({ address })
       const headers = token === undefined ? {} : { 'x-consul-token': token }
       const { httpFacts } = await import('../runtime/http-facts.ts')
-      const texts = await readTls(secure ? (tls ?? true) : tls)
+      const texts = readTls(secure ? (tls ?? true) : tls)
       return httpFacts({ host, port, path: '/v1/agent/self', tls: texts, headers, signal }, 'Version')
     },
   },
@@ -63,7 +63,7 @@ export const consulKind: BackendKind<ConsulDescription> = {
     const { consul } = await import('../backends/consul.ts')
     return consul({
       ...options,
-      tls: await renewedTls(tls, onBackgroundFailure),
+      tls: readTls(tls, onBackgroundFailure),
       tokenBase: bigIntOf(tokenBase),
       onBackgroundFailure,
     })

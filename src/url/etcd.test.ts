@@ -97,5 +97,5 @@ test('a TLS file that holds no certificate is refused with its name, and not sen
   const context = { onBackgroundFailure: () => undefined, warn: () => undefined }
   const file = import.meta.filename
   const refused = backendFrom(parse(`etcd://h?tls-ca=${file}`), context)
-  await expect(refused).rejects.toThrow(`'${file}' holds no CERTIFICATE in PEM`)
+  await expect(refused).rejects.toThrow(`${file}: holds no CERTIFICATE`)
 })

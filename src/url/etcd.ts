@@ -3,7 +3,7 @@ import { MandateError } from '../errors.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { EtcdDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { renewedTls, readTls } from './tls-files.ts'
+import { readTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
 import { parseEndpoint } from '../input/address.ts'
 
@@ -47,7 +47,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       if (!endpoint.ok) return {}
       const { scheme, host, port } = endpoint.value
       const { httpFacts } = await import('../runtime/http-facts.ts')
-      const texts = await readTls(scheme === 'https' ? (tls ?? true) : tls)
+      const texts = readTls(scheme === 'https' ? (tls ?? true) : tls)
       return httpFacts({ host, port, path: '/version', tls: texts, signal }, 'etcdserver')
     },
     tooOld: {
@@ -71,7 +71,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       ...options,
       password: options.user === undefined ? undefined : password,
       tokenBase: bigIntOf(tokenBase),
-      tls: await renewedTls(tls, onBackgroundFailure),
+      tls: readTls(tls, onBackgroundFailure),
       onBackgroundFailure,
     })
   },

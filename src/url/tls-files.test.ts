@@ -1,46 +1,38 @@
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { Authority } from '../../test/integration/authority.ts'
 import { pemOf } from '../system/tls/pem.ts'
 import { Fields } from './fields.ts'
-import { readTls, renewedTls } from './tls-files.ts'
+import { readTls } from './tls-files.ts'
 
-it('a renewed certificate replaces the former one, together with its key', async () => {
+it('a renewed certificate replaces the former one, together with its key', () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
-  vi.useFakeTimers({ toFake: ['setTimeout'] })
-  onTestFinished(() => {
-    vi.useRealTimers()
-    rmSync(folder, { recursive: true })
-  })
+  onTestFinished(() => rmSync(folder, { recursive: true }))
   const authority = new Authority(join(folder, 'ca'))
   const [files, next] = [authority.issue('app'), authority.issue('next')]
   const reported: string[] = []
-  const texts = await renewedTls(files, ({ error }) => reported.push(String(error)))
-  const pair = () => [texts.cert, texts.key]
+  const texts = readTls(files, ({ error }) => reported.push(String(error)))
+  const pair = () => [texts?.cert, texts?.key]
   const former = pair()
-  const passTime = () => vi.advanceTimersByTimeAsync(5000)
   copyFileSync(next.certFile, files.certFile)
-  while (reported.length === 0) await passTime()
-  for (let look = 0; look < 20; look++) await passTime()
   expect(pair()).toEqual(former)
   copyFileSync(next.keyFile, files.keyFile)
   const renewed = [next.certFile, next.keyFile].map((file) => readFileSync(file, 'utf8'))
-  while (texts.cert === former[0]) await passTime()
   expect(pair()).toEqual(renewed)
   expect(reported).toEqual([expect.stringContaining(`${files.keyFile}: the key does not belong`)])
 })
 
-it('reads certificates that were joined without a line break, and refuses one that is cut off', async () => {
+it('reads certificates that were joined without a line break, and refuses one that is cut off', () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const { caFile } = new Authority(join(folder, 'ca')).issue('app')
   const pem = readFileSync(caFile, 'utf8')
   writeFileSync(caFile, pem.trimEnd() + pem)
-  expect([(await readTls({ caFile })).ca, pemOf(readFileSync(caFile))]).toEqual([pem + pem, pem + pem])
+  expect([readTls({ caFile })?.ca, pemOf(readFileSync(caFile))]).toEqual([pem + pem, pem + pem])
   writeFileSync(caFile, pem.slice(0, 200))
-  await expect(readTls({ caFile })).rejects.toThrow('holds no CERTIFICATE')
+  expect(() => readTls({ caFile })).toThrow('holds no CERTIFICATE')
 })
 
 it.each([
@@ -60,19 +52,15 @@ it.each([
   expect(problems).toEqual(isRefused ? [expect.stringMatching(/^secretFile takes the path of a file/)] : [])
 })
 
-it('reports a damaged authority when the file changes', async () => {
+it('reports a damaged authority when the file changes', () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
-  vi.useFakeTimers({ toFake: ['setTimeout'] })
-  onTestFinished(() => {
-    vi.useRealTimers()
-    rmSync(folder, { recursive: true })
-  })
+  onTestFinished(() => rmSync(folder, { recursive: true }))
   const { caFile } = new Authority(join(folder, 'ca')).issue('app')
   const pem = readFileSync(caFile, 'utf8')
   const reported: string[] = []
   writeFileSync(caFile, pem + pem.slice(0, 200))
-  await renewedTls({ caFile }, ({ error }) => reported.push(String(error)))
+  const texts = readTls({ caFile }, ({ error }) => reported.push(String(error)))
   writeFileSync(caFile, pem + pem + pem.slice(0, 200))
-  while (reported.length === 0) await vi.advanceTimersByTimeAsync(5000)
+  expect(texts?.ca).toContain(pem + pem)
   expect(reported).toEqual([expect.stringContaining('certificate 3 is damaged')])
 })

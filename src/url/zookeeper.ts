@@ -4,7 +4,7 @@ import { MandateError } from '../errors.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { ZooKeeperDescription } from './description.ts'
 import { bigIntOf, present } from './fields.ts'
-import { renewedTls } from './tls-files.ts'
+import { readTls } from './tls-files.ts'
 import { serversOf } from './url-grammar.ts'
 
 const authVariable = 'MANDATE_ZOOKEEPER_AUTH'
@@ -63,7 +63,7 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
       ...options,
       auth,
       tokenBase: bigIntOf(tokenBase),
-      tls: await renewedTls(tls, onBackgroundFailure),
+      tls: readTls(tls, onBackgroundFailure),
       onBackgroundFailure,
     })
   },

@@ -2,12 +2,12 @@
  * Proves the identity of the two ends of a connection: by certificates, or by keys that are derived from one shared
  * secret. Changed files are read again, and apply to new connections.
  */
-import { createPrivateKey, hkdfSync, X509Certificate } from 'node:crypto'
+import { hkdfSync, X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
-import { beginsWithCertificate, damageIn, pemOf } from '../../system/tls/pem.ts'
+import { beginsWithCertificate, pemOf } from '../../system/tls/pem.ts'
 import { expiryCheck } from '../../system/tls/certificate-expiry.ts'
 import {
   fresh,
@@ -15,8 +15,10 @@ import {
   SECRET_LENGTH_MIN,
   unusable,
   type ReportUnusable,
+  checkKeyPair,
 } from '../../system/tls/credential-files.ts'
 import { addressIn } from '../../input/address.ts'
+import { damageIn } from '../../system/tls/inspect.ts'
 
 /** Paths of PEM files. */
 export interface TlsFiles {
@@ -60,21 +62,19 @@ function certificates(
   report: ReportUnusable,
 ): Credentials {
   const parse = (files: readonly string[]) => {
-    const [cert, key, ca] = files.map(pemOf)
-    if (!beginsWithCertificate(ca ?? ''))
+    const [cert = '', key, ca = ''] = files.map(pemOf)
+    if (!beginsWithCertificate(ca))
       throw unusable(caFile, 'is no list of certificates; write those of the authorities as PEM')
-    const damage = damageIn(ca ?? '')
+    const damage = damageIn(ca)
     if (damage !== undefined)
       report({
         during: 'checking a certificate',
         error: unusable(caFile, `${damage}; repair or remove that certificate`),
       })
     const texts = { ...PROTOCOL, cert, key, ca }
+    checkKeyPair(certFile, keyFile, texts)
     const secureContext = createSecureContext(texts)
-    // Node.js accepts an empty text, and a key of another type.
-    if (!cert || !key) throw unusable(cert ? keyFile : certFile, 'is empty; write it again')
     const own = new X509Certificate(cert)
-    if (!own.checkPrivateKey(createPrivateKey(key))) throw unusable(keyFile, `is not the key of ${certFile}`)
     const role = roles.find((each) => each !== 'peer' && own.subject?.split(/\n| \+ /).includes(`OU=${each}`))
     if (self !== undefined && role !== undefined) {
       const error = unusable(
@@ -88,10 +88,7 @@ function certificates(
       server: { ...texts, requestCert: true, rejectUnauthorized: false },
       // `identityOf` compares the names, because a peer is known by its id.
       client: { secureContext, checkServerIdentity: () => undefined },
-      expiryChecks: [
-        expiryCheck(certFile, 'chain', cert ?? '', report),
-        expiryCheck(caFile, 'bundle', ca ?? '', report),
-      ],
+      expiryChecks: [expiryCheck(certFile, 'chain', cert, report), expiryCheck(caFile, 'bundle', ca, report)],
     }
   }
   const misspelt = new Set<string>()

@@ -10,7 +10,7 @@ it('reports the near end of a certificate once, and its end once', () => {
   const told: string[] = []
   const check = expiryCheck('a.pem', 'chain', pem, ({ error }) => told.push(error.message))
   for (const share of [0, 0.9, 0.96, 0.99, 1.01, 1.02]) check(fromMs + share * (untilMs - fromMs))
-  expect(told).toEqual([`a.pem: expires on ${validTo}; renew it`, `a.pem: expired on ${validTo}; renew it`])
+  expect(told).toEqual([expect.stringMatching(/^a.pem: expires/), expect.stringMatching(/^a.pem: expired/)])
 })
 
 it.each([

@@ -1,16 +1,17 @@
 /** Reads the files with a secret, a key or certificates. */
 import { existsSync, readFileSync, statSync, type Stats } from 'node:fs'
 import { dirname } from 'node:path'
-import { MandateError } from '../../errors.ts'
+import { MandateError, messageOf } from '../../errors.ts'
 import { decodeText } from '../../input/text-file.ts'
 import { resetLastStat } from '../files/stat-workaround.ts'
+import { keyPairProblem } from './inspect.ts'
 
 /** Reports a misspelt role, or changed files that cannot be used. Each change is reported once. */
 export type ReportUnusable = (failure: { readonly during: string; readonly error: MandateError }) => void
 
 /** OpenSSL trusts only a chain that ends at a root. */
 export const NO_ROOT = 'caFile has an intermediate authority without its root; add the root'
-export const READING_AGAIN = 'reading changed credentials, while the former ones stay in use'
+const READING_AGAIN = 'reading changed credentials, while the former ones stay in use'
 export const SECRET_LENGTH_MIN = 32
 /** The first byte of a binary certificate. A length of several bytes follows, which is no text. */
 const DER_SEQUENCE = 0x30
@@ -26,7 +27,9 @@ export function fresh<Content>(
   return () => {
     let stamp = 'missing'
     try {
-      stamp = files.map((file) => stampOf(statSync(file))).join()
+      const stats = files.map((file) => statSync(file))
+      // A pipe can be read only once, and a second read would block forever.
+      stamp = stats.some((each) => each.isFIFO()) ? 'pipe' : stats.map(stampOf).join()
       if (read?.stamp !== stamp) read = { stamp, content: parse(files.map(textIn)) }
       reported = undefined
     } catch (error) {
@@ -63,21 +66,23 @@ function textIn(file: string): string {
 
 const stampOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
 
-/** OpenSSL's words about a certificate and its key. */
-const OPENSSL_FIXES = [
-  ['bad decrypt', 'the key has a passphrase; remove it with `openssl pkey`'],
-  ['no start line', 'the first must be a certificate in PEM, and the second its key; they may be swapped'],
-  ['DECODER routines', 'the second is no key in PEM; if it is base64, as in a Secret, decode it'],
-  ['key values mismatch', 'the key does not belong to the first certificate; authorities follow that one'],
-] as const
+/** @throws INVALID_OPTIONS if the texts of these two files are not a certificate and its key */
+export function checkKeyPair(
+  certFile: string,
+  keyFile: string,
+  { cert, key }: { readonly cert: string | undefined; readonly key: string | undefined },
+): void {
+  // Node.js takes an empty text for an absent one.
+  if (!cert || !key) throw unusable(cert ? keyFile : certFile, 'is empty; write it again')
+  const problem = keyPairProblem(cert, key)
+  if (problem !== undefined) throw unusable(`${certFile} and ${keyFile}`, problem)
+}
 
 /** A long path whose first part does not exist may be the secret or the key itself, so it is not shown. */
-export function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
+function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
   const mayBeSecret = (file: string): boolean =>
     file.length >= SECRET_LENGTH_MIN && !existsSync(/^\/*[^/]*/.exec(file)?.[0] ?? '')
-  const [, fix] = OPENSSL_FIXES.find(([words]) => String(error).includes(words)) ?? []
-  if (fix !== undefined) return unusable(files.slice(0, 2).join(' and '), fix)
-  if (!files.some(mayBeSecret)) return unusable(files.join(', '), String(error))
+  if (!files.some(mayBeSecret)) return unusable(files.join(', '), messageOf(error))
   const shown = files.map((file) => (mayBeSecret(file) ? '…' : file)).join(', ')
   return unusable(shown, 'no such file; `secretFile` and `tls` take paths of files, and never their content')
 }

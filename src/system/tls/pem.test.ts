@@ -1,7 +1,8 @@
 import { X509Certificate } from 'node:crypto'
 import { rootCertificates } from 'node:tls'
 import { expect, it } from 'vitest'
-import { certificatesIn, damageIn, pemOf } from './pem.ts'
+import { certificatesIn, pemOf } from './pem.ts'
+import { damageIn } from './inspect.ts'
 
 const serialOf = (pem: string): string => new X509Certificate(pem).serialNumber
 

@@ -37,16 +37,6 @@ export function certificatesIn(pem: string): readonly string[] {
   return blocks.filter((block) => /^-----BEGIN (TRUSTED )?CERTIFICATE-/.test(block))
 }
 
-/** Describes a certificate that OpenSSL would silently skip, or at which it would stop reading. */
-export function damageIn(pem: string): string | undefined {
-  const all = certificatesIn(pem)
-  const index = all.findIndex((each) => !beginsWithCertificate(each))
-  if (index !== -1) return `certificate ${index + 1} is damaged, so it and those after it are not trusted`
-  const ends = pemOf(pem)?.match(/^(?![#;]|\/\/).*-----END (TRUSTED )?CERTIFICATE-----\s*$/gm) ?? []
-  const isSkipped = ends.length > all.length || (all.length === 0 && pem.includes('-----BEGIN'))
-  return isSkipped ? 'a certificate has no BEGIN line of its own, so it is not trusted' : undefined
-}
-
 export function beginsWithCertificate(pem: string): boolean {
   try {
     return new X509Certificate(pem).raw.length > 0

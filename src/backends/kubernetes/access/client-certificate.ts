@@ -1,16 +1,11 @@
-import { createSecureContext } from 'node:tls'
-import { messageOf } from '../../../errors.ts'
-import { pemOf } from '../../../system/tls/pem.ts'
 import type { Credentials } from './access.ts'
+import { keyPairProblem } from '../../../system/tls/inspect.ts'
 
-/** Why no connection can be made with this certificate and key. OpenSSL's own message names neither. */
+/** Why no connection can be made with this certificate and key. */
 export function unusableCertificate({ certificate, key }: Credentials): string | undefined {
-  try {
-    if (certificate || key) createSecureContext({ cert: pemOf(certificate), key: pemOf(key) })
-    return undefined
-  } catch (error) {
-    return `the client certificate or its key cannot be used (${messageOf(error)}): give a matching pair without a passphrase, as \`kubectl config view --raw\` writes it`
-  }
+  const problem = keyPairProblem(certificate, key)
+  if (problem === undefined) return undefined
+  return `the client certificate or its key cannot be used (${problem}): give a matching pair without a passphrase, as \`kubectl config view --raw\` writes it`
 }
 
 /** TLS silently uses neither a certificate without its key, nor a key alone. */

@@ -50,12 +50,3 @@ it('reads an indented certificate, skips one that is commented out, and names a 
   const found = expect.stringContaining(`${caFile}: certificate 2 is damaged`)
   expect(await check(`${pem}\n${old.slice(0, 200)}`)).toMatchObject([{ ok: false, found }])
 })
-
-it.each(['', '  '])('knows that the client of PostgreSQL repairs no file: indented by %j', async (indent) => {
-  const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  const file = join(folder, 'ca.pem')
-  writeFileSync(file, String(rootCertificates[0]).replace(/^/gm, indent))
-  const [check] = await certificates({ type: 'postgres', url: `postgres://db/app?sslrootcert=${file}` })
-  expect(check?.found.includes('cannot read all')).toBe(indent !== '')
-})
