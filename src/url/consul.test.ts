@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { backendFrom } from './index.ts'
 import { fromObject, parse } from '../../test/support/backend-descriptions.ts'
+import { backendFrom } from './backend-from.ts'
 
 test('the example of the outside grammar is read correctly', () => {
   expect(parse('consul://127.0.0.1:8500/prefix')).toEqual({

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { fromObject, parse } from '../../test/support/backend-descriptions.ts'
 import { resolveConfig } from '../cli/config/config.ts'
-import { backendFrom } from './index.ts'
 import { printableUrl } from '../input/database-url.ts'
+import { backendFrom } from './backend-from.ts'
 
 const withLogin = 'postgres://app:s3cr-t!@db.example:5432/shop?sslmode=require'
 const inVariable = { env: { MANDATE_BACKEND: withLogin }, flags: {}, cwd: '/' }

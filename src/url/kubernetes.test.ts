@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { fromObject, parse } from '../../test/support/backend-descriptions.ts'
 import type { KubernetesDescription } from './description.ts'
-import { backendFrom } from './index.ts'
+import { backendFrom } from './backend-from.ts'
 
 describe('k8s://', () => {
   test('a namespace and keys, also as kubernetes://', () => {

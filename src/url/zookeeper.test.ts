@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { backendFrom } from './index.ts'
 import type { ZooKeeperDescription } from './description.ts'
 import { fromObject, parse, problemsOf } from '../../test/support/backend-descriptions.ts'
+import { backendFrom } from './backend-from.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { describeUrl } from '../../src/url/index.ts'
+import { describeUrl } from '../../src/url/kinds.ts'
 import { commands } from '../../src/cli/commands/index.ts'
 
 const root = resolve(import.meta.dirname, '../..')

@@ -1,5 +1,5 @@
 /** How the CLI reads backends from URLs and files, for tests. Relative paths start at `/base`. */
-import { describeObject, describeUrl } from '../../src/url/index.ts'
+import { describeObject, describeUrl } from '../../src/url/kinds.ts'
 import type { BackendDescription } from '../../src/url/description.ts'
 
 /** @throws Error with every problem of the URL */

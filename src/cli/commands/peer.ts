@@ -2,7 +2,6 @@
 import { ownPlace } from '../../backends/raft/replica-identity.ts'
 import { MandateError } from '../../errors.ts'
 import { version } from '../../version.ts'
-import { backendFrom } from '../../url/index.ts'
 import type { CommandContext } from '../config/command.ts'
 import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
 import { isEmbedded, type BackendDescription } from '../../url/description.ts'
@@ -18,6 +17,7 @@ import { reportSparingly } from '../diagnosis/throttled-report.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { untilStopped } from '../terminal/until-stopped.ts'
 import { onAbort } from '../../waiting/abort.ts'
+import { backendFrom } from '../../url/backend-from.ts'
 
 export async function peer(context: CommandContext): Promise<number> {
   const resolved = await resolveConfig(context)

@@ -1,7 +1,7 @@
 /** The configuration file: YAML or JSON, at the path that `--config` or `MANDATE_CONFIG` names. Paths in it count from the file. */
 import { dirname, resolve } from 'node:path'
 import type { BackendDescription } from '../../url/description.ts'
-import { describeObject, describeUrl } from '../../url/index.ts'
+import { describeObject, describeUrl } from '../../url/kinds.ts'
 import { backendWarnings } from './backend-warnings.ts'
 import { readStructured } from './config-text.ts'
 import { describe, isRecord } from '../../input/values.ts'

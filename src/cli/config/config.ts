@@ -10,7 +10,7 @@ import { flagKey, flagName, isQuoted, variableOf } from './variables.ts'
 import { resolve } from 'node:path'
 import { commandLineProblem } from '../../url/database.ts'
 import { notAPeer } from '../../url/embedded.ts'
-import { describeUrl } from '../../url/index.ts'
+import { describeUrl } from '../../url/kinds.ts'
 import { parseBoolean } from '../../input/values.ts'
 
 /** `--json` or `MANDATE_JSON`. */

@@ -4,13 +4,14 @@ import type { Backend, BackgroundFailure, Guarantee, LeaseTiming } from '../../c
 import type { AdvisoryRank } from '../../contract/advisory-rank.ts'
 import { MandateError, isMandateError } from '../../errors.ts'
 import type { Election, LeaderOf } from '../../index.ts'
-import { backendFrom, backendKind } from '../../url/index.ts'
+import { backendKind } from '../../url/kinds.ts'
 import { MODULE_LIMIT_MS } from '../../url/module.ts'
 import type { CommandContext } from '../config/command.ts'
 import { requireBackend, resolveConfig } from '../config/config.ts'
 import { asClient, type BackendDescription } from '../../url/description.ts'
 import { hasStatus } from './quorum-watch.ts'
 import { tell } from '../terminal/streams.ts'
+import { backendFrom } from '../../url/backend-from.ts'
 
 /** `custom` for a module of the user's own. */
 export async function backendType(context: CommandContext): Promise<string> {

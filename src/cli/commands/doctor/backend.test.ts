@@ -8,7 +8,7 @@ import { MandateError } from '../../../errors.ts'
 import { elects } from './backend.ts'
 import { storeChecks, versionCheck } from './store.ts'
 import { TEST_ELECTION } from './test-election.ts'
-import { describeUrl } from '../../../url/index.ts'
+import { describeUrl } from '../../../url/kinds.ts'
 import { advice } from '../../diagnosis/advice.ts'
 
 /** The messages AuthenticationOk and ReadyForQuery of PostgreSQL. */

@@ -2,7 +2,7 @@ import type { BackendDescription } from '../../../url/description.ts'
 import { ANSWER_LIMIT_MS } from '../../diagnosis/read-only-backend.ts'
 import { bad, failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
-import { backendKind } from '../../../url/index.ts'
+import { backendKind } from '../../../url/kinds.ts'
 import { damageIn, validityOf, type CertificateList } from '../../../system/tls/inspect.ts'
 import { readCredential } from '../../../system/tls/credential-files.ts'
 

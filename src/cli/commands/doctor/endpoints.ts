@@ -1,7 +1,8 @@
 /** A process talks to one endpoint of etcd or ZooKeeper. Those of several clusters would elect a leader each, unnoticed. */
 import type { BackendDescription } from '../../../url/description.ts'
-import { backendFrom, backendKind } from '../../../url/index.ts'
+import { backendKind } from '../../../url/kinds.ts'
 import { bad, good, type Check } from '../../diagnosis/check.ts'
+import { backendFrom } from '../../../url/backend-from.ts'
 
 const ANSWER_MS = 3000
 

@@ -4,7 +4,7 @@ import type { BackendDescription } from '../../../url/description.ts'
 import { ANSWER_LIMIT_MS } from '../../diagnosis/read-only-backend.ts'
 import { bad, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
-import { backendKind } from '../../../url/index.ts'
+import { backendKind } from '../../../url/kinds.ts'
 
 /** More than the seconds of an HTTP date, and of a slow answer. */
 const CLOCK_OFF_MS = 5000

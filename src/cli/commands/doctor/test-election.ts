@@ -3,7 +3,7 @@ import { CLIENT_LEASE_MAX_MS } from '../../../lease/timing-rules.ts'
 import { asClient, isEmbedded } from '../../../url/description.ts'
 import type { BackendDescription } from '../../../url/description.ts'
 import type { Resolved } from '../../config/config.ts'
-import { backendKind } from '../../../url/index.ts'
+import { backendKind } from '../../../url/kinds.ts'
 
 export const TEST_ELECTION = 'mandate-doctor'
 

@@ -1,7 +1,7 @@
 /** Releases the session of a supervisor that is dead, after its command is dead too. */
 import { asClient } from '../../../url/description.ts'
-import { backendFrom } from '../../../url/index.ts'
 import type { ReleasePlan } from './guard-protocol.ts'
+import { backendFrom } from '../../../url/backend-from.ts'
 
 /** For a long lease: a cluster that does not answer for this time is likely to stay away. */
 const GIVE_UP_AFTER_MS = 15_000

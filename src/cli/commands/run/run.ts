@@ -3,7 +3,7 @@ import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { createElection } from '../../../index.ts'
 import { closingMs, isEmbedded } from '../../../url/description.ts'
-import { backendFrom, leaseTimes } from '../../../url/index.ts'
+import { leaseTimes } from '../../../url/kinds.ts'
 import type { CommandContext } from '../../config/command.ts'
 import { requireBackend, resolveConfig, valuesOf } from '../../config/config.ts'
 import type { Resolved } from '../../config/config.ts'
@@ -30,6 +30,7 @@ import type { RunPlan } from './run-plan.ts'
 import { SignalInbox } from '../../terminal/signals.ts'
 import { Supervisor, type Delay } from './supervisor.ts'
 import { checkTimes, refusalOfGrant } from './times.ts'
+import { backendFrom } from '../../../url/backend-from.ts'
 
 const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +

@@ -2,7 +2,6 @@
 import { oddName } from '../../../input/suspicious-names.ts'
 import { MandateError } from '../../../errors.ts'
 import { closingMs, isEmbedded } from '../../../url/description.ts'
-import { backendFrom } from '../../../url/index.ts'
 import type { CommandContext } from '../../config/command.ts'
 import { fileOf, requireBackend, resolveConfig, valuesOf, wantsJson } from '../../config/config.ts'
 import type { Resolved } from '../../config/config.ts'
@@ -19,6 +18,7 @@ import { RunLog } from '../run/run-log.ts'
 import { untilStopped } from '../../terminal/until-stopped.ts'
 import { translateOldFlags } from './old-flags.ts'
 import { Service } from './service.ts'
+import { backendFrom } from '../../../url/backend-from.ts'
 
 export async function serve(given: CommandContext): Promise<number> {
   const stopped = untilStopped()

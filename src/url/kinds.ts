@@ -1,4 +1,4 @@
-/** Every backend that the CLI knows: reads its URL or its part of a configuration file, and makes it. */
+/** Every backend that has a URL: reads its URL or its part of a configuration file, and makes it. */
 import { isAbsolute, resolve } from 'node:path'
 import type { Backend, Guarantee } from '../contract/backend.ts'
 import { describe, isRecord } from '../input/values.ts'
@@ -11,7 +11,6 @@ import { embeddedKinds } from './embedded.ts'
 import { etcdKind } from './etcd.ts'
 import { Fields } from './fields.ts'
 import { kubernetesKind } from './kubernetes.ts'
-import { moduleFrom } from './module.ts'
 import { splitUrl } from './url-grammar.ts'
 import { zookeeperKind } from './zookeeper.ts'
 import { localKind } from './local.ts'
@@ -127,12 +126,11 @@ export function leaseTimes(description: BackendDescription, leaseMs: number): Le
   return { ...usual, ...kind?.times?.(description, leaseMs) }
 }
 
-/** @throws UNSUPPORTED, INVALID_OPTIONS, and what the checks of the backend throw */
-export async function backendFrom(
+/** Makes one of Mandate's own backends. @throws UNSUPPORTED, INVALID_OPTIONS */
+export function createBuiltIn(
   description: BackendDescription,
   context: BackendContext,
 ): Promise<Backend<Guarantee>> {
-  if (description.type === 'module') return moduleFrom(description, context)
   const kind = backendKind(description)!
   for (const warning of kind.warnings?.(description) ?? []) context.warn(warning)
   return kind.create(description, context)

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { parse } from '../../test/support/backend-descriptions.ts'
-import { backendFrom, defaultLeaseMs, leaseTimes } from './index.ts'
+import { defaultLeaseMs, leaseTimes } from './kinds.ts'
+import { backendFrom } from './backend-from.ts'
 
 const left = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).leastRemainingMs
 const takeover = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).takeoverMs
