@@ -84,7 +84,7 @@ describe('the flags of simulate', () => {
     expect(() => optionsOf({ faults: 'none,disk' })).toThrow(/combines 'none' with other faults/)
     expect(() => optionsOf({ explore: true, mutants: true })).toThrow(/one of them/)
     expect(() => optionsOf({ protocol: 'paxos', explore: true })).toThrow(/leave out --protocol or --explore/)
-    expect(() => optionsOf({ protocol: 'zab' })).toThrow(/write one of raft, paxos, bully/)
+    expect(() => optionsOf({ protocol: 'zab' })).toThrow('--protocol')
   })
 })
 

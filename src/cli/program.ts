@@ -2,8 +2,7 @@
 import { Command, CommanderError, Option } from 'commander'
 import { version } from '../version.ts'
 import { commands } from './commands/index.ts'
-import type { CommandContext, CommandSpec, Flag } from './config/command.ts'
-import { settings } from './config/settings.ts'
+import type { CommandContext, CommandSpec } from './config/command.ts'
 import type { Setting } from './config/setting.ts'
 import {
   cleanSettings,
@@ -19,8 +18,9 @@ import { exitCode, exitCodeOf, UsageError } from './terminal/exit-codes.ts'
 import { explain } from './diagnosis/explain.ts'
 import { separatorIndex, splitCommand } from './commands/run/separator.ts'
 import type { SignalInbox } from './terminal/signals.ts'
-import { oldFlags } from './commands/serve/old-flags.ts'
 import { printError, tell, writeFully } from './terminal/streams.ts'
+import { commonSettings } from './config/common-settings.ts'
+import { keySettings } from './commands/tool-settings.ts'
 
 /** Runs one command line, prints its error if there is one, and gives the exit code. */
 export async function main(args: readonly string[], inbox: SignalInbox | undefined): Promise<number> {
@@ -62,22 +62,21 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
   const program = build(async (spec, flags, operands) => {
     const action = await spec.load()
     const variables = variablesOf(spec)
-    const campaigns = /^(run|serve)\b/.test(spec.usage)
+    const { campaigns = false, takesElection = false } = spec
     const warnings: string[] = []
     const warn = (warning: string): void => {
       if (warnings.includes(warning)) return
       warnings.push(warning)
-      // `run` and `serve` have a log, which may be JSON.
       if (!campaigns) tell(warning)
     }
     const found = [
       ...misspeltVariables(process.env, variables),
-      ...(/^\w+ .name.$/.test(spec.usage) ? misleadingName(operands[0], campaigns) : []),
+      ...(takesElection ? misleadingName(operands[0], campaigns) : []),
       ...swallowedFlags(own, spec),
       ...repeatedFlags(own),
       ...markedVariables(process.env),
       ...quotedVariables(process.env, variables),
-      ...(spec.usage.startsWith('key') ? [] : unusedSecretFile(process.env)),
+      ...(spec.settings.includes(keySettings.secretFile) ? [] : unusedSecretFile(process.env)),
     ]
     for (const warning of found) warn(warning)
     const env = cleanSettings(process.env)
@@ -111,25 +110,14 @@ function currentFolder(): string {
   }
 }
 
-const allFlags = [
-  ...commands.flatMap(({ extra }) => extra.map(([flag]) => flag)),
-  ...Object.values(settings).map(({ flag }) => flag),
-]
-
-const withoutVariable = ['--yes', '--explore', '--mutants', ...oldFlags.map(([flag]) => flag)]
+const allFlags = commands.flatMap(({ settings }) => settings.map(({ flag }) => flag))
 
 /** Commands that work on one cluster share their environment. `MANDATE_TIMING` of `simulate` is no setting for them. */
 function variablesOf(spec: CommandSpec): readonly string[] {
-  const related = commands.filter(
-    (each) => each === spec || each.extra.some(([flag]) => flag.startsWith('--config')),
-  )
-  const flags = related.flatMap(({ extra }) => extra.map(([flag]) => flag))
-  return [
-    ...Object.values(settings).map(({ flag, variable = variableOf(flag) }) => variable),
-    ...flags.filter((flag) => !withoutVariable.includes(flag)).map(variableOf),
-    // It has a warning of its own.
-    'MANDATE_SECRET_FILE',
-  ]
+  const related = commands.filter((each) => each === spec || each.settings.includes(commonSettings.config))
+  // The variable of `mandate key` has a warning of its own.
+  const known: readonly Setting[] = [...related.flatMap(({ settings }) => settings), keySettings.secretFile]
+  return [...new Set(known.flatMap(({ flag, variable = variableOf(flag) }) => variable ?? []))]
 }
 
 /** Whether the next word belongs to this flag. */
@@ -139,7 +127,7 @@ function takesValue(name: string, flags = allFlags): boolean {
 
 /** A shell drops an empty variable without quotes, so `--id $ID --json` has the id `--json`. */
 function swallowedFlags(args: readonly string[], spec: CommandSpec): readonly string[] {
-  const flags = [...spec.extra.map(([flag]) => flag), ...spec.settings.map((key) => settings[key].flag)]
+  const flags = spec.settings.map(({ flag }) => flag)
   return args.flatMap((name, index) => {
     const next = args[index + 1]?.split('=')[0]
     return takesValue(name, flags) && flags.some((flag) => flagName(flag) === next)
@@ -184,8 +172,7 @@ function addCommand(program: Command, spec: CommandSpec, act: Act): void {
   const command = parent
     .command(isNested ? spec.usage.slice(first.length + 1) : spec.usage)
     .description(spec.summary)
-  for (const key of spec.settings) command.addOption(optionOf(flagOf(settings[key])))
-  for (const flag of spec.extra) command.addOption(optionOf(flag))
+  for (const setting of spec.settings) command.addOption(optionOf(setting))
   if (first === 'run') command.usage('<name> [options] -- <command> [arguments…]')
   const examples = spec.examples.map((example) => `\n  ${example}`).join('')
   if (examples !== '') command.addHelpText('after', `\nExamples:${examples}`)
@@ -198,14 +185,10 @@ function addCommand(program: Command, spec: CommandSpec, act: Act): void {
 }
 
 /** Adds the default to the help of a flag that has a value. */
-function flagOf({ flag, help, fallback, show }: Setting<unknown>): Flag {
+function optionOf({ flag, help, fallback, show, parseParts }: Setting): Option {
   const shown = fallback === undefined || !flag.includes(' ') ? '' : show(fallback ?? '')
-  return [flag, shown === '' ? help : `${help} (default: ${shown})`]
-}
-
-function optionOf([flag, help]: Flag): Option {
-  const option = new Option(flag, help)
-  if (flagName(flag) !== '--metadata') return option
+  const option = new Option(flag, shown === '' ? help : `${help} (default: ${shown})`)
+  if (parseParts === undefined) return option
   return option.argParser((value: string, earlier: readonly string[] | undefined) => [
     ...(earlier ?? []),
     value,

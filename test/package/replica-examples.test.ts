@@ -19,7 +19,7 @@ it.each(['deployment.yaml', 'statefulset.yaml', 'compose.yaml', 'billing.service
     expect(describeUrl(url, '/', problems)).toMatchObject({ type: 'raft', expect: 3 })
     expect(problems).toEqual([])
     const run = commands.find(({ usage }) => usage.startsWith('run '))
-    const known = run?.extra.map(([flag]) => flag.split(' ')[0])
+    const known = run?.settings.map(({ flag }) => flag.split(' ')[0])
     const [own = ''] = /\brun\b.*billing.* '?--'?[, ]/.exec(text) ?? []
     expect(own).not.toBe('')
     for (const [flag] of own.matchAll(/--[a-z-]+/g)) expect(known).toContain(flag)

@@ -2,18 +2,19 @@
 import { version } from '../../version.ts'
 import type { CommandContext } from '../config/command.ts'
 import { resolveConfig, wantsJson } from '../config/config.ts'
-import type { Resolved, Source } from '../config/config.ts'
+import type { Resolved } from '../config/config.ts'
 import type { BackendDescription } from '../../url/description.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { defaultLeaseMs, leaseTimes, backendKind } from '../../url/kinds.ts'
 import { hidden, hideSecrets, isSecretName, secretVariables } from '../../input/secrets.ts'
 import { settingKeys, settings } from '../config/settings.ts'
-import type { Setting } from '../config/setting.ts'
+import type { FileSetting } from '../config/setting.ts'
 import type { SettingKey } from '../config/settings.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
 import { printableUrl } from '../../input/database-url.ts'
+import type { Source } from '../config/read-settings.ts'
 
 interface Row {
   /** Its place in a configuration file. */
@@ -60,7 +61,7 @@ function rowsOf(resolved: Resolved, env: CommandContext['env']): readonly Row[] 
 }
 
 function settingRow<Key extends SettingKey>(key: Key, resolved: Resolved): Row {
-  const setting = settings[key] as Setting<unknown>
+  const setting = settings[key] as FileSetting<unknown>
   const { value, source } = resolved[key]
   const shown = value === undefined ? null : hideSecrets(setting.show(value))
   return { key: setting.path, value: shown, source }

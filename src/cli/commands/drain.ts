@@ -16,13 +16,13 @@ import {
 import type { StillLed } from '../../system/drain-folder.ts'
 import { version } from '../../version.ts'
 import type { CommandContext } from '../config/command.ts'
-import { resolveConfig, wantsJson } from '../config/config.ts'
+import { resolveConfig, wantsJson, settingsOf } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { Interrupted, interruption } from '../terminal/interruption.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
+import { drainSettings } from '../operator/settings.ts'
 
-const DEFAULT_WAIT_MS = 60_000
 const PAUSE_MS = 100
 
 export async function drain(context: CommandContext): Promise<number> {
@@ -78,15 +78,15 @@ export async function undrain(context: CommandContext): Promise<number> {
   return exitCode.done
 }
 
-function folderOf({ flags, env }: CommandContext): string {
-  const flag = flags['drainFolder']
-  return drainFolder(typeof flag === 'string' ? { MANDATE_DRAIN_FOLDER: flag } : env)
+function folderOf(context: CommandContext): string {
+  const { folder } = settingsOf({ folder: drainSettings.drainFolder }, context)
+  return drainFolder({ MANDATE_DRAIN_FOLDER: folder })
 }
 
 async function waitOf(context: CommandContext): Promise<number> {
-  const { value, source } = (await resolveConfig(context)).wait
-  // In a file, `wait` is a setting of `run`.
-  return source.startsWith('file') || value === undefined ? DEFAULT_WAIT_MS : value
+  // Like every command with `--config`, this one refuses a broken configuration.
+  await resolveConfig(context)
+  return settingsOf(drainSettings, context).wait
 }
 
 const otherFolder = 'set MANDATE_DRAIN_FOLDER to another folder, for this command and for every candidate'

@@ -7,16 +7,19 @@ import type { CommandContext } from '../config/command.ts'
 import { isContent, NOT_A_PATH } from '../../input/inline-secret.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { print } from '../terminal/streams.ts'
+import { settingsOf } from '../config/config.ts'
+import { keySettings } from './tool-settings.ts'
 
-export async function key({ operands, flags, env, cwd }: CommandContext): Promise<number> {
+export async function key(context: CommandContext): Promise<number> {
+  const { operands, cwd } = context
   const [given = ''] = operands
   const role = roles.find((each) => each === given)
   if (role === undefined || role === 'peer') {
     const message = `'${given}' is not a role of a client: write observer, candidate or operator. Peers need the secret itself.`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'role', value: given })
   }
-  const { name = env['MANDATE_NAME'] ?? '', secretFile = env['MANDATE_SECRET_FILE'] || undefined } = flags
-  if (typeof secretFile !== 'string') {
+  const { name = '', secretFile } = settingsOf(keySettings, context)
+  if (secretFile === undefined) {
     throw new MandateError(
       'INVALID_OPTIONS',
       'Name the file with the secret of the cluster: --secret-file secret',
@@ -27,6 +30,6 @@ export async function key({ operands, flags, env, cwd }: CommandContext): Promis
   }
   if (isContent(secretFile, cwd))
     throw new MandateError('INVALID_OPTIONS', `--secret-file ${NOT_A_PATH}`, { option: 'secret-file' })
-  print(limitedKey(resolve(cwd, secretFile), role, String(name)))
+  print(limitedKey(resolve(cwd, secretFile), role, name))
   return exitCode.done
 }

@@ -10,7 +10,7 @@ import { MandateError, isMandateError } from '../../errors.ts'
 import { version } from '../../version.ts'
 import { bestView } from '../diagnosis/cluster-report.ts'
 import type { CommandContext } from '../config/command.ts'
-import { invalidConfiguration, resolveConfig, wantsJson } from '../config/config.ts'
+import { wantsJson, settingsOf } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode, UsageError } from '../terminal/exit-codes.ts'
 import { statusOf } from '../diagnosis/peer-lists.ts'
@@ -18,8 +18,7 @@ import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { backendType, openReader } from '../diagnosis/read-only-backend.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
-
-const DEFAULT_WAIT_MS = 10_000
+import { operatorSettings } from '../operator/settings.ts'
 
 /** `leaving` votes until another peer has taken its place, and `awaited` is to vote once it runs. */
 type Role = 'voter' | 'leaving' | 'learner' | 'awaited' | 'client'
@@ -33,7 +32,7 @@ interface MemberReport {
 
 export async function members(context: CommandContext): Promise<number> {
   const change = changeOf(context.operands.map((word) => word.trim()))
-  const waitMs = await waitOf(context)
+  const waitMs = settingsOf({ wait: operatorSettings.wait }, context).wait
   const backend = await openReader(context)
   try {
     if (!hasStatus(backend)) throw notEmbedded(await backendType(context))
@@ -100,14 +99,6 @@ function addressesOf(peers: readonly string[]): Readonly<Record<string, string>>
     addresses.set(id, address)
   }
   return Object.fromEntries(addresses)
-}
-
-async function waitOf(context: CommandContext): Promise<number> {
-  const { value, source } = (await resolveConfig(context)).wait
-  // In a file, `wait` is a setting of `run`.
-  const waitMs = source.startsWith('file') || value === undefined ? DEFAULT_WAIT_MS : value
-  if (waitMs === 0) throw invalidConfiguration(['wait is 0: it would always give up. Write at least 1s.'])
-  return waitMs
 }
 
 /** False: it was not decided in time. */

@@ -16,7 +16,7 @@ export const resign: CommandAction = (context) => run('resign', context)
 export const transfer: CommandAction = (context) => run('transfer', context)
 
 async function run(name: OperatorCommand['command'], context: CommandContext): Promise<number> {
-  const command = await operatorCommand(name, context)
+  const command = operatorCommand(name, context)
   const backend = await openReader(context)
   try {
     checkSupport(name, backend, await backendType(context))

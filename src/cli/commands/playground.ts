@@ -3,14 +3,14 @@ import { extname } from 'node:path'
 import { MandateError } from '../../errors.ts'
 import { version } from '../../version.ts'
 import type { CommandContext } from '../config/command.ts'
-import { invalidConfiguration, wantsJson } from '../config/config.ts'
+import { wantsJson, settingsOf } from '../config/config.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
-import { flagReader, wholeNumber } from '../config/flag-reader.ts'
 import { startHttpServer, type Answer } from '../http/http-server.ts'
 import { readPageFiles } from '../http/page-files.ts'
 import { playgroundAddress } from './playground-address.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { untilStopped } from '../terminal/until-stopped.ts'
+import { playgroundSettings } from './tool-settings.ts'
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -27,9 +27,7 @@ const headers = {
 }
 
 export async function playground(context: CommandContext): Promise<number> {
-  const { read, problems } = flagReader(context)
-  const port = read('port', (text) => wholeNumber(text, 0, 65_535), playgroundAddress.port)
-  if (problems.length > 0) throw invalidConfiguration(problems)
+  const { port } = settingsOf(playgroundSettings, context)
   const stopped = untilStopped()
   const answers = pageAnswers()
   const server = await startHttpServer(

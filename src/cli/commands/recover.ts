@@ -11,7 +11,7 @@ import { version } from '../../version.ts'
 import { isEmbedded, type BackendDescription, type EmbeddedDescription } from '../../url/description.ts'
 import { found } from './bootstrap.ts'
 import type { CommandContext } from '../config/command.ts'
-import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
+import { requireBackend, resolveConfig, wantsJson, settingsOf } from '../config/config.ts'
 import { outages } from '../diagnosis/peers.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { engineOf, statusOf } from '../diagnosis/peer-lists.ts'
@@ -19,14 +19,15 @@ import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { readerOf } from '../diagnosis/read-only-backend.ts'
 import { printJson, tell } from '../terminal/streams.ts'
 import { isBlank } from '../../cluster/wire/peer-problem.ts'
+import { recoverSettings } from '../operator/settings.ts'
 
 /** Until the voters have left their cluster, and the leases that they knew are over. */
 const LIMIT_MS = 15_000
 const PAUSE_MS = 500
 
-export async function recover({ flags: { yes, ...flags }, ...rest }: CommandContext): Promise<number> {
-  const context = { ...rest, flags }
-  return recoverWith(requireBackend(await resolveConfig(context)), context, yes === true)
+export async function recover(context: CommandContext): Promise<number> {
+  const { yes } = settingsOf(recoverSettings, context)
+  return recoverWith(requireBackend(await resolveConfig(context)), context, yes)
 }
 
 async function recoverWith(

@@ -7,8 +7,8 @@ import { refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-r
 import type { PeerReport, StatusReport } from '../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../diagnosis/election-reports.ts'
 import type { CommandContext } from '../config/command.ts'
-import { invalidConfiguration, wantsJson } from '../config/config.ts'
-import { formatDuration, parseDuration } from '../../input/duration.ts'
+import { wantsJson, settingsOf } from '../config/config.ts'
+import { formatDuration } from '../../input/duration.ts'
 import { paletteFor } from '../terminal/colour.ts'
 import { printable } from '../../input/control-characters.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
@@ -33,11 +33,10 @@ import { print, printJson, tell } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
 import { isOutage } from '../../errors/kinds.ts'
 import { kindOf } from '../../errors.ts'
+import { statusSettings } from '../operator/settings.ts'
 
 /** Between two looks of `--wait`. */
 const pauseMs = 250
-/** A peer with an empty folder may wait a minute before the cluster takes it in. */
-const defaultWaitMs = 120_000
 
 export async function status(given: CommandContext): Promise<number> {
   const { context, waitMs } = readWait(given)
@@ -90,13 +89,8 @@ function readWait(given: CommandContext): {
   readonly context: CommandContext
   readonly waitMs: number | undefined
 } {
-  const { wait, ...flags } = given.flags
-  const context = { ...given, flags }
-  if (wait === undefined) return { context, waitMs: undefined }
-  if (wait === true) return { context, waitMs: defaultWaitMs }
-  const parsed = parseDuration(String(wait))
-  if (!parsed.ok) throw invalidConfiguration([`--wait: ${parsed.problem}`])
-  return { context, waitMs: parsed.value }
+  const { wait: _wait, ...flags } = given.flags
+  return { context: { ...given, flags }, waitMs: settingsOf(statusSettings, given).wait }
 }
 
 interface Found {

@@ -1,7 +1,7 @@
 /** The interface of a command, and its description for `--help`. */
-import type { Environment, Flags } from './config.ts'
-import type { SettingKey } from './settings.ts'
 import type { SignalInbox } from '../terminal/signals.ts'
+import type { Environment, Flags } from './read-settings.ts'
+import type { Setting } from './setting.ts'
 
 export interface CommandContext {
   readonly flags: Flags
@@ -23,15 +23,15 @@ export interface CommandContext {
 /** Gives the exit code. */
 export type CommandAction = (context: CommandContext) => Promise<number>
 
-/** With its value as `--help` shows it, such as `--wait <duration>`. */
-export type Flag = readonly [flag: string, help: string]
-
 export interface CommandSpec {
   /** As commander writes it, with operands: `observe <name>`. */
   readonly usage: string
   readonly summary: string
-  readonly settings: readonly SettingKey[]
-  readonly extra: readonly Flag[]
+  /** Its first operand is the name of an election. */
+  readonly takesElection?: true
+  /** It runs a candidate, and writes warnings to a log of its own, which may be JSON. */
+  readonly campaigns?: true
+  readonly settings: readonly Setting[]
   readonly examples: readonly string[]
   /** Imports the command. */
   load(): Promise<CommandAction>

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { requireBackend, resolveConfig } from './config.ts'
-import type { Environment, Flags } from './config.ts'
 import { settings } from './settings.ts'
+import type { Environment, Flags } from './read-settings.ts'
 
 let folder: string
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'mandate-config-'))))

@@ -6,28 +6,34 @@ import { embeddedEngines, isEmbedded } from '../../url/description.ts'
 import type { BackendDescription } from '../../url/description.ts'
 import { settingKeys, settings } from './settings.ts'
 import type { SettingKey, SettingValues } from './settings.ts'
-import { flagKey, flagName, isQuoted, variableOf } from './variables.ts'
 import { resolve } from 'node:path'
 import { commandLineProblem } from '../../url/database.ts'
 import { notAPeer } from '../../url/embedded.ts'
 import { describeUrl } from '../../url/kinds.ts'
-import { parseBoolean } from '../../input/values.ts'
+import {
+  givenText,
+  readSetting,
+  readSettings,
+  sourceName,
+  type SettingInput,
+  type Source,
+  type Sourced,
+  type ValuesOf,
+} from './read-settings.ts'
+import { commonSettings } from './common-settings.ts'
+import type { SettingTable } from './setting.ts'
 
 /** `--json` or `MANDATE_JSON`. */
-export function wantsJson({ flags, env }: Pick<ConfigInput, 'flags' | 'env'>): boolean {
-  const parsed = parseBoolean(env['MANDATE_JSON'] ?? '')
-  return flags['json'] === true || (parsed.ok && parsed.value)
+export function wantsJson(input: SettingInput): boolean {
+  return readSetting(commonSettings.json, input, [])?.value === true
 }
 
-export type Flags = Readonly<Record<string, string | boolean | readonly string[] | undefined>>
-export type Environment = Readonly<Record<string, string | undefined>>
-
-/** Where a value came from, as shown by `config print`. */
-export type Source = 'default' | `flag ${string}` | `variable ${string}` | `file ${string}`
-
-export interface Sourced<Value> {
-  readonly value: Value
-  readonly source: Source
+/** The parsed values of a command's own settings. @throws INVALID_OPTIONS with every problem */
+export function settingsOf<Table extends SettingTable>(table: Table, input: SettingInput): ValuesOf<Table> {
+  const problems: string[] = []
+  const values = readSettings(table, input, problems)
+  if (problems.length > 0) throw invalidConfiguration(problems)
+  return values
 }
 
 export type Resolved = { readonly [Key in SettingKey]: Sourced<SettingValues[Key]> } & {
@@ -44,9 +50,7 @@ export function valuesOf(resolved: Resolved): SettingValues {
   return Object.fromEntries(settingKeys.map((key) => [key, resolved[key].value])) as unknown as SettingValues
 }
 
-export interface ConfigInput {
-  readonly flags: Flags
-  readonly env: Environment
+export interface ConfigInput extends SettingInput {
   readonly cwd: string
   /** Gets the warnings about the file, each time that it is read. */
   readonly warn?: (warning: string) => void
@@ -74,7 +78,7 @@ interface ReadFile {
 /** Reads the file that `--config` names. */
 export async function fileOf(input: ConfigInput): Promise<ReadFile> {
   const problems: string[] = []
-  const path = textOf(input, '--config')
+  const path = givenText(commonSettings.config, input)
   if (path?.value === '')
     return { file: undefined, problems: [`${sourceName(path.source)} is empty: name a file`] }
   return { file: path && (await readConfigFile(path.value, input.cwd, problems)), problems }
@@ -95,36 +99,12 @@ function resolveSetting(
   problems: string[],
 ): Sourced<unknown> {
   const setting = settings[key]
-  const text = textOf(input, setting.flag, setting.variable)
-  const parts = input.flags[flagKey(setting.flag)]
-  if (text !== undefined) {
-    const inParts = typeof parts === 'object' ? setting.parseParts?.(parts) : undefined
-    const parsed = inParts ?? setting.parse(text.value)
-    if (parsed.ok) return { value: parsed.value, source: text.source }
-    const fix = isQuoted(text.value) ? '. Leave out the quotes around it' : ''
-    problems.push(`${sourceName(text.source)}: ${parsed.problem}${fix}`)
-  } else if (file !== undefined && key in file.values) {
+  const given = readSetting<unknown>(setting, input, problems)
+  if (given !== undefined) return given
+  if (file !== undefined && key in file.values) {
     return { value: file.values[key], source: `file ${file.path}` }
   }
   return { value: setting.fallback, source: 'default' }
-}
-
-/** An empty variable counts as absent, because unit files and compose files unset variables in this way. */
-function textOf(input: ConfigInput, flag: string, variable = variableOf(flag)): Sourced<string> | undefined {
-  const given = input.flags[flagKey(flag)]
-  if (given !== undefined && given !== false) {
-    // A repeated flag is joined in the way in which a variable holds several values.
-    const text = Array.isArray(given) ? given.join(',') : String(given)
-    // A script with the line ends of Windows leaves a carriage return at the end of its last argument.
-    const value = text.replace(/[\r\n]+$/, '')
-    return { value, source: `flag ${flagName(flag)}` }
-  }
-  const value = input.env[variable]
-  return value === undefined || value === '' ? undefined : { value, source: `variable ${variable}` }
-}
-
-function sourceName(source: Source): string {
-  return source.replace(/^(flag|variable|file) /, '')
 }
 
 function resolveBackend(
@@ -132,7 +112,7 @@ function resolveBackend(
   file: ConfigFile | undefined,
   problems: string[],
 ): Resolved['backend'] {
-  const text = textOf(input, '--backend')
+  const text = givenText(commonSettings.backend, input)
   if (text === undefined) {
     for (const warning of file?.backendWarnings ?? []) input.warn?.(warning)
     const found: Sourced<BackendDescription | undefined> =
@@ -155,8 +135,8 @@ function withIdentity(
   input: ConfigInput,
   problems: string[],
 ): Resolved['backend'] {
-  const self = textOf(input, '--self')
-  const data = textOf(input, '--data')
+  const self = givenText(commonSettings.self, input)
+  const data = givenText(commonSettings.data, input)
   if (backend.value === undefined || !isEmbedded(backend.value)) {
     // A variable may be meant for another command, but a flag is meant for this one.
     for (const given of [self, data]) {

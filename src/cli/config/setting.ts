@@ -4,28 +4,38 @@ import { holdsControl } from '../../input/control-characters.ts'
 import { formatDuration, parseDuration } from '../../input/duration.ts'
 import { describe, isRecord, parseBoolean, type Parsed } from '../../input/values.ts'
 
-export interface Setting<Value> {
+/** A flag together with its variable, its parser, its default and its line in `--help`. */
+export interface Setting<Value = unknown> {
   /** With its value, as `--help` shows it. */
   readonly flag: string
   readonly help: string
-  /** @default MANDATE_ and the flag in capitals */
-  readonly variable?: string
-  /** Its place in a configuration file, such as `run.grace`. */
-  readonly path: string
+  /** Null for a flag that must be typed each time, such as `--yes`. @default MANDATE_ and the flag in capitals */
+  readonly variable?: string | null
   readonly fallback?: Value
   parse(text: string): Parsed<NonNullable<Value>>
-  /** Reads a flag that is given several times. */
+  /** Makes the flag repeatable, and reads all of its values. */
   parseParts?(texts: readonly string[]): Parsed<NonNullable<Value>>
-  /** Reads a value of a file that is not a text. */
-  parseFileValue?(value: unknown): Parsed<NonNullable<Value>>
   show(value: NonNullable<Value>): string
 }
 
+export type SettingTable = Readonly<Record<string, Setting>>
+
+/** A setting that a configuration file can contain too. */
+export interface FileSetting<Value = unknown> extends Setting<Value> {
+  /** Its place in the file, such as `run.grace`. */
+  readonly path: string
+  /** Reads a value of a file that is not a text. */
+  parseFileValue?(value: unknown): Parsed<NonNullable<Value>>
+}
+
+export const anyText = { parse: (value: string): Parsed<string> => ({ ok: true, value }), show: String }
 export const duration = { parse: parseDuration, show: formatDuration }
 export const boolean = { parse: parseBoolean, parseFileValue: parseBoolean, show: String }
+/** A flag without a value, which is off by default. */
+export const toggle = { ...boolean, fallback: false }
 export const count = { parse: parseCount, parseFileValue: parseCount, show: String }
 
-export function oneOf<Value extends string>(name: string, known: readonly Value[]) {
+export function oneOf<const Value extends string>(name: string, known: readonly Value[]) {
   return {
     parse: (text: string): Parsed<Value> => {
       const value = known.find((candidate) => candidate.toLowerCase() === text.trim().toLowerCase())
@@ -33,6 +43,17 @@ export function oneOf<Value extends string>(name: string, known: readonly Value[
       return { ok: false, problem: `'${text}' is not a value of ${name}: write ${known.join(' or ')}` }
     },
     show: (value: Value): string => value,
+  }
+}
+
+export function wholeNumber(least: number, most: number) {
+  return {
+    parse: (text: string): Parsed<number> => {
+      const value = Number(text)
+      if (/^\d+$/.test(text) && value >= least && value <= most) return { ok: true, value }
+      return { ok: false, problem: `'${text}' is not a whole number from ${least} to ${most}` }
+    },
+    show: String,
   }
 }
 

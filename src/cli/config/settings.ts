@@ -1,13 +1,11 @@
 /**
- * Every setting, with its flag, its place in the configuration file, its parser and its default. Flags, variables,
- * files and `config print` all use this table.
+ * The settings that a configuration file can contain. Flags, variables, files and `config print` all use this table.
  */
 import { hidden, isSecretName } from '../../input/secrets.ts'
 import type { Exclusivity, Metadata } from '../../contract/backend.ts'
 import { serveSettings } from './http-settings.ts'
 import type { ServeSettingValues } from './http-settings.ts'
 import {
-  boolean,
   count,
   duration,
   oneOf,
@@ -16,8 +14,9 @@ import {
   parsePairs,
   parsePriority,
   readMetadata,
+  toggle,
 } from './setting.ts'
-import type { Setting } from './setting.ts'
+import type { FileSetting } from './setting.ts'
 
 export type OnLoss = 'campaign' | 'exit'
 export type RestartPolicy = 'always' | 'on-failure' | 'never'
@@ -50,7 +49,7 @@ export type SettingKey = keyof SettingValues
 /** Signals that a program can handle. KILL and STOP cannot ask it to stop. */
 const killSignals = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const
 
-export const settings: { readonly [Key in SettingKey]: Setting<SettingValues[Key]> } = {
+export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues[Key]> } = {
   id: {
     flag: '--id <id>',
     help: "this candidate's id (default: the peer's own id, elsewhere host name and chance)",
@@ -126,8 +125,7 @@ export const settings: { readonly [Key in SettingKey]: Setting<SettingValues[Key
     flag: '--shell',
     help: 'give the command to /bin/sh -c',
     path: 'run.shell',
-    fallback: false,
-    ...boolean,
+    ...toggle,
   },
   killSignal: {
     flag: '--kill-signal <signal>',

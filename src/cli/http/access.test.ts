@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import type { Source } from '../config/config.ts'
 import { httpAccessIfAsked } from './access.ts'
+import type { Source } from '../config/read-settings.ts'
 
 it('run and peer answer only if the flag --http says so, because MANDATE_HTTP may be meant for serve', () => {
   const address = { host: '127.0.0.1', port: 4040 }

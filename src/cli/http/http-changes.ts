@@ -22,8 +22,8 @@ import { readable } from '../terminal/error-text.ts'
 import { checkSupport } from '../operator/check-support.ts'
 import { handOver } from '../operator/hand-over.ts'
 import { codeOf, factsOf, sentence } from '../operator/report.ts'
-import { defaultWaitMs, readToken } from '../operator/request.ts'
 import type { OperatorCommand } from '../operator/request.ts'
+import { defaultWaitMs, parseToken } from '../operator/settings.ts'
 
 const BODY_BYTES_MAX = 1024 * 1024
 
@@ -114,13 +114,13 @@ function commandOf(name: OperatorCommand['command'], query: URLSearchParams): Op
   if (name === 'resign' && wanted) return 'resign names no successor: use /v1/transfer'
   const misspelt = [...query.keys()].find((key) => key !== 'if-token' && nearestName(key, ['if-token']))
   if (misspelt !== undefined) return `there is no key '${misspelt}': did you mean 'if-token'?`
-  const ifToken = query.has('if-token') ? readToken(token ?? '') : null
-  if (typeof ifToken === 'string') return `if-token: ${ifToken}`
+  const ifToken = query.has('if-token') ? parseToken(token ?? '') : null
+  if (ifToken?.ok === false) return `if-token: ${ifToken.problem}`
   return {
     command: name,
     election,
     waitMs: defaultWaitMs,
-    ifToken: ifToken?.token ?? null,
+    ifToken: ifToken?.value ?? null,
     wanted: name === 'transfer' ? (wanted ?? null) : null,
   }
 }

@@ -8,9 +8,8 @@ import { processExists } from '../../../system/process-exists.ts'
 import { version } from '../../../version.ts'
 import { paletteFor } from '../../terminal/colour.ts'
 import type { CommandContext } from '../../config/command.ts'
-import { invalidConfiguration, wantsJson } from '../../config/config.ts'
+import { wantsJson, settingsOf } from '../../config/config.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
-import { flagReader } from '../../config/flag-reader.ts'
 import { print, printError, printJson } from '../../terminal/streams.ts'
 import { sumOf } from './audit.ts'
 import type { LedgerCount } from './audit.ts'
@@ -25,6 +24,7 @@ import { brokenPromises } from './result.ts'
 import type { DemoResult } from './result.ts'
 import { Scenario } from './scenario.ts'
 import type { ScenarioResult } from './scenario.ts'
+import { demoSettings } from '../tool-settings.ts'
 
 export interface DemoOptions {
   readonly exclusivity: Exclusivity | 'both'
@@ -34,15 +34,8 @@ export interface DemoOptions {
 }
 
 export async function demo(context: CommandContext): Promise<number> {
-  const flags = flagReader(context)
-  const options: DemoOptions = {
-    exclusivity: flags.choose('exclusivity', ['both', 'time', 'token']),
-    timing: flags.choose('timing', ['fast', 'default']),
-    peers: flags.choose('peers', ['3', '5']) === '3' ? 3 : 5,
-    json: wantsJson(context),
-  }
-  const raw = flags.read('raw', (path) => path, '')
-  if (flags.problems.length > 0) throw invalidConfiguration(flags.problems)
+  const { exclusivity, timing, peers, raw = '' } = settingsOf(demoSettings, context)
+  const options: DemoOptions = { exclusivity, timing, peers: peers === '3' ? 3 : 5, json: wantsJson(context) }
   if (process.platform === 'win32') {
     const message = 'The demo stops and resumes processes, which Windows cannot; the library works there.'
     throw new MandateError('UNSUPPORTED', message, { feature: 'demo' })

@@ -12,9 +12,9 @@ import { checkNoReplicaIn, readReplicaFile } from '../../../cluster/log/replica-
 import { readMemos } from '../../../cluster/wire/memos.ts'
 import { isMandateError, messageOf } from '../../../errors.ts'
 import { drainFolder, isMachineDrained } from '../../../system/drain-folder.ts'
-import type { Environment } from '../../config/config.ts'
 import { bad, failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
+import type { Environment } from '../../config/read-settings.ts'
 
 /** Slewing moves a clock by at most 0.5 ms a second. */
 const CLOCK_STEP_MS = 5

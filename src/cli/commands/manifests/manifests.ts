@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path'
 import { version } from '../../../version.ts'
 import { MandateError } from '../../../errors.ts'
 import type { CommandContext } from '../../config/command.ts'
-import { wantsJson } from '../../config/config.ts'
+import { wantsJson, settingsOf } from '../../config/config.ts'
 import { holdsControl } from '../../../input/control-characters.ts'
 import { jsonIn } from '../../../clients/foreign-data.ts'
 import { makeFolders } from '../../../system/files/make-folders.ts'
@@ -14,12 +14,14 @@ import { flagKey, variableOf } from '../../config/variables.ts'
 import { print, printError, printJson } from '../../terminal/streams.ts'
 import { kustomizationFor, objectsFor } from './documents.ts'
 import type { ManifestFile } from './documents.ts'
-import { checkedImage, checkedName, checkedNamespace, invalid } from './plan.ts'
-import type { ManifestPlan, Preset } from './plan.ts'
-import { parseBoolean } from '../../../input/values.ts'
+import { checkedImage, checkedName, checkedNamespace } from './plan.ts'
+import type { ManifestPlan } from './plan.ts'
+import { manifestSettings } from './settings.ts'
+import type { ValuesOf } from '../../config/read-settings.ts'
+import { invalidOption } from '../../../input/invalid-option.ts'
 
-const presets: readonly Preset[] = ['fast', 'default', 'calm']
-const replicasMax = 1000
+/** These flags often get their value from a variable of the shell, which may not be set. */
+const DEFAULT_IF_EMPTY = ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset']
 
 export async function manifests(context: CommandContext): Promise<number> {
   const plan = planOf(context)
@@ -29,16 +31,15 @@ export async function manifests(context: CommandContext): Promise<number> {
     printError(
       `mandate: --command is split at blanks, and started without a shell: if it is a line for one, write "sh -c '…'"`,
     )
-  // A variable of the shell may not have been set.
-  for (const flag of ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset'])
+  for (const flag of DEFAULT_IF_EMPTY)
     if (context.flags[flagKey(flag)] === '') printError(`mandate: --${flag} is empty, so its default is used`)
   if (plan.shape !== 'sidecar' && context.flags['mandateImage'] !== undefined)
     printError('mandate: --mandate-image has no effect without --sidecar')
   const objects = objectsFor(plan)
-  const out = context.flags['out'] ?? (context.env['MANDATE_OUT'] || undefined)
+  const { out } = valuesOf(context)
   if (out !== undefined) {
     const files = [...objects, kustomizationFor(plan)]
-    const folder = resolve(context.cwd, String(out))
+    const folder = resolve(context.cwd, out)
     await writeAll(folder, files)
     if (wantsJson(context)) printJson('manifests', version, { folder, files: files.map(({ file }) => file) })
     else printError(`mandate: wrote ${files.length} files; apply them with: kubectl apply -k ${folder}`)
@@ -54,40 +55,42 @@ export async function manifests(context: CommandContext): Promise<number> {
 }
 
 /** @throws INVALID_NAME, INVALID_OPTIONS */
-export function planOf({ flags, operands, env }: CommandContext): ManifestPlan {
-  const name = checkedName(operands[0] ?? '')
-  const given = (flag: string): string => String(flags[flagKey(flag)] ?? env[variableOf(flag)] ?? '')
-  const text = (flag: string, fallback: string): string => given(flag) || fallback
-  const isOn = (flag: string): boolean => {
-    const parsed = parseBoolean(given(flag) || 'false')
-    if (!parsed.ok) throw invalid(flag, given(flag), 'true or false')
-    return parsed.value
-  }
-  const preset = presets.find((known) => known === text('preset', 'default'))
-  if (preset === undefined) throw invalid('preset', given('preset'), 'fast, default or calm')
-  const jobs = given('jobs')
+export function planOf(context: CommandContext): ManifestPlan {
+  const name = checkedName(context.operands[0] ?? '')
+  const values = valuesOf(context)
+  const { namespace, sidecar, image, mandateImage, command, out: _out, ...others } = values
+  const jobs = values.jobs
     .split(',')
     .map((job) => job.trim())
     .filter((job) => job !== '')
-  const conflict = ['sidecar', 'probes', 'service'].find(isOn)
+  const conflict = (['sidecar', 'probes', 'service'] as const).find((flag) => values[flag])
   if (jobs.length > 0 && conflict !== undefined)
-    throw invalid('jobs', given('jobs'), `it without --${conflict}, because jobs have no standing leader`)
-  const leaderShape = isOn('sidecar') ? 'sidecar' : 'run'
+    throw invalidOption(
+      '--jobs',
+      values.jobs,
+      `no --${conflict} with it, because jobs have no standing leader`,
+    )
+  const leaderShape = sidecar ? 'sidecar' : 'run'
   return {
+    ...others,
     name,
-    namespace: checkedNamespace(text('namespace', 'default')),
+    namespace: checkedNamespace(namespace),
     shape: jobs.length > 0 ? 'jobs' : leaderShape,
     jobs,
-    image: checkedImage('image', text('image', `${name}:latest`)),
-    mandateImage: checkedImage('mandate-image', text('mandate-image', `mandate:${version}`)),
-    command: commandOf(text('command', 'node main.js')),
-    replicas: replicasOf(text('replicas', '2')),
-    preset,
-    probes: isOn('probes'),
-    service: isOn('service'),
-    events: isOn('events'),
-    flowSchema: isOn('flow-schema'),
+    image: checkedImage('image', image ?? `${name}:latest`),
+    mandateImage: checkedImage('mandate-image', mandateImage ?? `mandate:${version}`),
+    command: commandOf(command),
   }
+}
+
+function valuesOf(context: CommandContext): ValuesOf<typeof manifestSettings> {
+  const flags = { ...context.flags }
+  const env = { ...context.env }
+  for (const flag of DEFAULT_IF_EMPTY.filter((each) => flags[flagKey(each)] === '')) {
+    flags[flagKey(flag)] = undefined
+    env[variableOf(flag)] = undefined
+  }
+  return settingsOf(manifestSettings, { flags, env })
 }
 
 /** Quotes keep blanks together, as in a shell. A list in JSON is taken word by word, as in a Dockerfile. */
@@ -99,10 +102,10 @@ function commandOf(text: string): readonly string[] {
   const words = text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
   // A shell would take this backslash for an escape.
   if (/\\["' $]/.test(text.replace(quotes, (quoted) => (/^".*\\["$]/.test(quoted) ? quoted : '"'))))
-    throw invalid('command', text, `'a "b"' or "a b", because a backslash escapes nothing here`)
+    throw invalidOption('--command', text, `'a "b"' or "a b", because a backslash escapes nothing here`)
   // A control character cannot be written in YAML like this.
   if (words.length === 0 || holdsControl(text) || /["']/.test(text.replace(quotes, ''))) {
-    throw invalid('command', text, 'the program and its arguments, such as: node main.js')
+    throw invalidOption('--command', text, 'the program and its arguments, such as: node main.js')
   }
   return words.map((word) =>
     word.replace(quotes, (_, double?: string, single?: string) => double ?? single ?? ''),
@@ -116,12 +119,6 @@ export function isForShell(words: readonly string[]): boolean {
     /^(\w+=|\[)/.test(words[0] ?? '') ||
     unquoted.some((word) => /^([&|]$|\d?[<>])|&&|\|\||;$|\$\{?\w/.test(word))
   )
-}
-
-function replicasOf(text: string): number {
-  const count = /^\d{1,4}$/.test(text) ? Number(text) : 0
-  if (count >= 1 && count <= replicasMax) return count
-  throw invalid('replicas', text, `a whole number from 1 to ${replicasMax}`)
 }
 
 async function writeAll(folder: string, files: readonly ManifestFile[]): Promise<void> {

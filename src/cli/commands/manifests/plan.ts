@@ -1,5 +1,6 @@
 /** The checked options of `mandate manifests`. */
 import { MandateError } from '../../../errors.ts'
+import { invalidOption } from '../../../input/invalid-option.ts'
 
 export type Shape = 'run' | 'sidecar' | 'jobs'
 export type Preset = 'fast' | 'default' | 'calm'
@@ -46,16 +47,11 @@ export function checkedName(name: string): string {
 /** @throws INVALID_OPTIONS */
 export function checkedNamespace(namespace: string): string {
   if (namespace.length <= 63 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(namespace)) return namespace
-  throw invalid('namespace', namespace, "at most 63 small letters, digits and '-'")
+  throw invalidOption('--namespace', namespace, "at most 63 small letters, digits and '-'")
 }
 
 /** It is written into YAML without quotes. @throws INVALID_OPTIONS */
 export function checkedImage(flag: string, image: string): string {
   if (image.length <= 500 && /^[a-zA-Z0-9]([-a-zA-Z0-9._:/@]*[a-zA-Z0-9])?$/.test(image)) return image
-  throw invalid(flag, image, 'the name of an image, such as billing:1.4')
-}
-
-export function invalid(flag: string, value: string, expected: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `--${flag} is ${JSON.stringify(value)}: write ${expected}`
-  return new MandateError('INVALID_OPTIONS', message, { option: flag, value, expected })
+  throw invalidOption(`--${flag}`, image, 'the name of an image, such as billing:1.4')
 }

@@ -4,7 +4,7 @@
  * container ends, all others are killed.
  */
 import { existsSync } from 'node:fs'
-import type { Environment } from '../../config/config.ts'
+import type { Environment } from '../../config/read-settings.ts'
 
 /** In tenths of a second: the limit of the guard, and some more. */
 const afterKillTenths = 200

@@ -1,57 +1,76 @@
 /** The flags of the retired leader-elector sidecar, for `--compat leader-elector`. */
 import { hostname } from 'node:os'
-import type { CommandContext, Flag } from '../../config/command.ts'
+import type { CommandContext } from '../../config/command.ts'
 import type { ConfigFile } from '../../config/config-file.ts'
-import { flagKey, variableOf } from '../../config/variables.ts'
+import { flagName } from '../../config/variables.ts'
 import { UsageError } from '../../terminal/exit-codes.ts'
 import { durationMs } from '../../../input/duration.ts'
+import { anyText, type Setting, type SettingTable } from '../../config/setting.ts'
+import { givenText } from '../../config/read-settings.ts'
+import { settingsOf } from '../../config/config.ts'
+import { commonSettings } from '../../config/common-settings.ts'
+import { settings } from '../../config/settings.ts'
 
-export const oldFlags: readonly Flag[] = [
-  ['--election <name>', 'with --compat leader-elector: the name of the election'],
-  ['--election-namespace <namespace>', 'with --compat leader-elector: its namespace (default: default)'],
-  ['--ttl <duration>', 'with --compat leader-elector: the lease (default: 10s)'],
-  [
-    '--use-cluster-credentials [bool]',
-    'with --compat leader-elector: no effect, a pod uses its service account anyway',
-  ],
-]
+export const oldFlags = {
+  election: {
+    flag: '--election <name>',
+    help: 'with --compat leader-elector: the name of the election',
+    variable: null,
+    ...anyText,
+  },
+  electionNamespace: {
+    flag: '--election-namespace <namespace>',
+    help: 'with --compat leader-elector: its namespace (default: default)',
+    variable: null,
+    ...anyText,
+  },
+  ttl: {
+    flag: '--ttl <duration>',
+    help: 'with --compat leader-elector: the lease (default: 10s)',
+    variable: null,
+    ...anyText,
+  },
+  useClusterCredentials: {
+    flag: '--use-cluster-credentials [bool]',
+    help: 'with --compat leader-elector: no effect, a pod uses its service account anyway',
+    variable: null,
+    ...anyText,
+  },
+} satisfies SettingTable
 
 /** Translates them into flags of `serve`. @throws UsageError */
 export function translateOldFlags(
   context: CommandContext,
   inFile: ConfigFile['values'] = {},
 ): CommandContext {
-  const { flags, env, operands } = context
-  const isSet = (flag: string, variable = variableOf(flag)): boolean =>
-    flags[flagKey(flag)] !== undefined || (env[variable] ?? '') !== ''
-  const [first] = ['--election', '--election-namespace', '--ttl'].filter(
-    (flag) => flags[flagKey(flag)] !== undefined,
-  )
-  if ((flags['compat'] ?? (env['MANDATE_COMPAT'] || inFile.compat)) !== 'leader-elector') {
+  const { flags, operands } = context
+  const isSet = (setting: Setting): boolean => givenText(setting, context) !== undefined
+  const first = [oldFlags.election, oldFlags.electionNamespace, oldFlags.ttl].find(isSet)
+  if ((givenText(settings.compat, context)?.value ?? inFile.compat) !== 'leader-elector') {
     if (first === undefined) return withElection(context)
     throw new UsageError(
-      `${first} is a flag of the old sidecar: add --compat leader-elector, or write NAME and --backend`,
+      `${flagName(first.flag)} is a flag of the old sidecar: add --compat leader-elector, or write NAME and --backend`,
     )
   }
-  const { election = operands[0], electionNamespace, ttl } = flags
+  const { election = operands[0], electionNamespace, ttl } = settingsOf(oldFlags, context)
   if (operands[0] !== undefined && election !== operands[0])
-    throw new UsageError(`the election is named twice: ${operands[0]}, and --election ${String(election)}`)
-  const hasBackend = isSet('--backend') || isSet('--config')
+    throw new UsageError(`the election is named twice: ${operands[0]}, and --election ${election}`)
+  const hasBackend = isSet(commonSettings.backend) || isSet(commonSettings.config)
   if (hasBackend && electionNamespace !== undefined)
     throw new UsageError(
       '--election-namespace names a namespace, and so does the backend: leave one of them out',
     )
-  const lease = ttl === undefined ? '10s' : `${goDuration(String(ttl))}ms`
+  const lease = ttl === undefined ? '10s' : `${goDuration(ttl)}ms`
   return withElection({
     ...context,
-    operands: election === undefined ? [] : [String(election)],
+    operands: election === undefined ? [] : [election],
     flags: {
       ...flags,
       compat: 'leader-elector',
-      ...(!hasBackend && { backend: `k8s://${encodeURIComponent(String(electionNamespace ?? 'default'))}` }),
+      ...(!hasBackend && { backend: `k8s://${encodeURIComponent(electionNamespace ?? 'default')}` }),
       // Programs compare the answered name with the name of their own host.
-      ...(!isSet('--id', 'MANDATE_CANDIDATE_ID') && inFile.id === undefined && { id: hostname() }),
-      ...((ttl !== undefined || !(hasBackend || isSet('--lease'))) && { lease }),
+      ...(!isSet(settings.id) && inFile.id === undefined && { id: hostname() }),
+      ...((ttl !== undefined || !(hasBackend || isSet(settings.lease))) && { lease }),
     },
   })
 }

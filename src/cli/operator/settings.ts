@@ -1,0 +1,61 @@
+/** The settings of the commands for operators. The `wait` of a configuration file belongs to `run`, not to these. */
+import { anyText, duration, toggle, type SettingTable } from '../config/setting.ts'
+import type { Parsed } from '../../input/values.ts'
+
+/** Enough for a command to stop within its grace, and for a session to find another peer. */
+export const defaultWaitMs = 10_000
+const STATUS_WAIT_MS = 120_000
+
+export const operatorSettings = {
+  to: { flag: '--to <id>', help: 'the candidate that shall lead; it must be waiting', ...anyText },
+  wait: {
+    flag: '--wait <duration>',
+    help: 'give up with exit code 75 when it is not done by then',
+    fallback: defaultWaitMs,
+    ...duration,
+    parse: parseWait,
+  },
+  ifToken: {
+    flag: '--if-token <token>',
+    help: 'only if the leader has this token, as `mandate status` shows it; else exit 1',
+    parse: parseToken,
+    show: String,
+  },
+} satisfies SettingTable
+
+export const statusSettings = {
+  wait: {
+    flag: '--wait [duration]',
+    help: 'return once every peer answers and has caught up, so that the next one can be restarted; exit 75 if that takes longer (default: 2m); MANDATE_WAIT does not apply',
+    variable: null,
+    ...duration,
+    // Without a value, the flag arrives as `true`.
+    parse: (text): Parsed<number> =>
+      text === 'true' ? { ok: true, value: STATUS_WAIT_MS } : duration.parse(text),
+  },
+} satisfies SettingTable
+
+export const drainSettings = {
+  wait: { flag: '--wait <duration>', help: 'how long to wait for the jobs', fallback: 60_000, ...duration },
+  drainFolder: {
+    flag: '--drain-folder <path>',
+    help: 'the folder that marks this machine as drained; the candidates need it as MANDATE_DRAIN_FOLDER (default: /var/lib/mandate/drained)',
+    ...anyText,
+  },
+} satisfies SettingTable
+
+export const recoverSettings = {
+  yes: { flag: '--yes', help: 'do it: the missing voters never return', variable: null, ...toggle },
+} satisfies SettingTable
+
+function parseWait(text: string): Parsed<number> {
+  const parsed = duration.parse(text)
+  return parsed.ok && parsed.value === 0
+    ? { ok: false, problem: 'it would always give up: write at least 1s' }
+    : parsed
+}
+
+export function parseToken(text: string): Parsed<bigint> {
+  if (/^\d{1,39}$/.test(text)) return { ok: true, value: BigInt(text) }
+  return { ok: false, problem: `'${text}' is no token: write it as \`mandate status\` shows it` }
+}
