@@ -26,7 +26,7 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
     takesTls: true,
 
     fieldsOf: (url, problems) => {
-      if (url.path !== '') problems.push(`${type}:// has no path, but '/${url.path}' is given`)
+      if (url.path !== '') problems.push(`${type}:// has no path`)
       const peers = new Map<string, string>()
       for (const [index, { id, text }] of url.peers.entries()) {
         const example = String.fromCharCode('a'.charCodeAt(0) + (index % 26))

@@ -54,6 +54,18 @@ export function describeUrl(
 ): BackendDescription | undefined {
   const database = databaseObject(text)
   if (database !== undefined) return describeObject(database, baseDir, problems)
+  const found: string[] = []
+  const description = describeServers(text, baseDir, found)
+  problems.push(...(found.length > 0 && MAY_HAVE_LOGIN.test(text) ? [AMBIGUOUS] : found))
+  return description
+}
+
+/** In `user:12/a@host`, the password reads as a port and a path, and a problem might quote parts of it. */
+const MAY_HAVE_LOGIN = /^[^/]*\/\/[^:/?@,]*:\d+[,/?#].*@/s
+const AMBIGUOUS =
+  'it is not valid, and no details are shown because the text before its @ may be a password: leave out user:password@, give every embedded peer its id@, and write any other @ as %40'
+
+function describeServers(text: string, baseDir: string, problems: string[]): BackendDescription | undefined {
   // An unknown scheme is reported first. Otherwise the error would blame the login.
   const scheme = /^\s*([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase()
   if (scheme !== undefined && hasLogin(text.trim()) && kindNamed(scheme, problems) === undefined)
