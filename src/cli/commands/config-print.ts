@@ -96,10 +96,12 @@ function isObject(value: unknown): boolean {
 function show(key: string, values: readonly unknown[]): string {
   if (key.endsWith('Ms')) return values.map((ms) => formatDuration(Number(ms))).join('-')
   if (!key.startsWith('backend.options.')) return hideSecrets(values.join(','))
-  const texts = values.map(String)
-  const list = texts.map((text) => (isUrl(text) ? printableUrl(text) : text)).join(',')
-  // YAML also splits a list at a comma within a password. So only whole URLs are safe one by one.
-  return texts.every(isUrl) ? list : hideSecrets(list)
+  // YAML also splits a list at a comma within a password, so an entry belongs to the URL before it.
+  const texts = values
+    .map(String)
+    .join(',')
+    .split(/,(?=[\w+.-]+:\/\/)/)
+  return texts.map((text) => (isUrl(text) ? printableUrl(text) : hideSecrets(text))).join(',')
 }
 
 const isUrl = (text: string): boolean => /^[\w+.-]+:\/\//.test(text)
