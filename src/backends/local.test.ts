@@ -351,16 +351,6 @@ describe('local', () => {
     expect(() => local({} as never)).toThrow(/folder is absent/)
   })
 
-  it('names Linux as its requirement on other systems', () => {
-    const platform = Object.getOwnPropertyDescriptor(process, 'platform') ?? {}
-    Object.defineProperty(process, 'platform', { ...platform, value: 'darwin' })
-    try {
-      expect(() => local({ folder })).toThrow(/needs Linux, and this is darwin/)
-    } finally {
-      Object.defineProperty(process, 'platform', platform)
-    }
-  })
-
   it('does not warn of a leak if many backends share a folder', async () => {
     const warn = vi.spyOn(process, 'emitWarning')
     const backends = Array.from({ length: 12 }, () => local({ folder }))

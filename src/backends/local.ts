@@ -4,9 +4,10 @@
  * @module
  */
 import { isAbsolute } from 'node:path'
-import { MandateError } from '../errors.ts'
 import type { Backend } from '../contract/backend.ts'
 import { LocalDriver, localCapabilities } from './local/driver.ts'
+import { fileRecords } from './local/file-records.ts'
+import { defineRecordStore, recordStoreCapabilities } from '../runtime/record-store/define-record-store.ts'
 import { hasLineEnd, checkOptions, isWithin } from '../contract/option-problems.ts'
 import type { OptionRules } from '../contract/option-problems.ts'
 import { defineStore } from '../runtime/define-store.ts'
@@ -22,8 +23,8 @@ export interface LocalOptions extends CommonOptions {
    */
   readonly folder: string
   /**
-   * A leader that was stopped for this long gives up when it runs again. Until then no other candidate leads, because a
-   * stopped process keeps the election. In ms, 100 to 1 h.
+   * A leader that was stopped for this long gives up when it runs again. On Linux it keeps the election until then; on
+   * other systems it is replaced after this time, but no sooner than after 1 s. In ms, 100 to 1 h.
    * @default 10000
    */
   readonly leaseMs?: number | undefined
@@ -33,6 +34,10 @@ const LEASE_MAX_MS = 3_600_000
 const LEASE_DEFAULT_MS = 10_000
 /** The address of a Unix socket has at most 107 bytes, and a file name in the folder takes 34. */
 const FOLDER_BYTES_MAX = 73
+/** How often a waiting candidate reads the record of a lease. */
+const POLL_MS = 100
+
+const isLinux = (): boolean => process.platform === 'linux'
 
 const RULES: OptionRules<LocalOptions> = {
   ...COMMON_RULES,
@@ -41,7 +46,7 @@ const RULES: OptionRules<LocalOptions> = {
       typeof value === 'string' &&
       isAbsolute(value) &&
       !hasLineEnd(value) &&
-      Buffer.byteLength(value) <= FOLDER_BYTES_MAX,
+      (!isLinux() || Buffer.byteLength(value) <= FOLDER_BYTES_MAX),
     `an absolute path of at most ${FOLDER_BYTES_MAX} bytes, without a line break`,
   ],
   leaseMs: [
@@ -51,22 +56,32 @@ const RULES: OptionRules<LocalOptions> = {
 }
 
 /**
- * Does not touch the folder yet.
+ * Elections in a folder, which is not touched before the first use. On Linux the kernel frees an election as soon as its
+ * leader dies. On other systems the successor of a dead leader waits for the lease.
  *
- * @throws INVALID_OPTIONS; UNSUPPORTED where the system is not Linux; when used: INVALID_OPTIONS, DUPLICATE_ID, …
+ * @throws INVALID_OPTIONS; when used: INVALID_OPTIONS, DUPLICATE_ID, …
  */
 export function local(options: LocalOptions): Backend {
   checkOptions(options, RULES, (add) => {
     if (options.folder === undefined) add('folder', undefined, RULES.folder[1])
   })
-  if (process.platform !== 'linux') {
-    const message = `local() needs Linux, and this is ${process.platform}: for one process, take memory()`
-    throw new MandateError('UNSUPPORTED', message, { feature: 'local' })
-  }
+  if (!isLinux()) return withLeases(options)
   const { folder, leaseMs = LEASE_DEFAULT_MS } = options
   const timing = storeTiming(options, leaseMs)
   const create = warningOnce([oddPath('folder', folder)], (env) => new LocalDriver(folder, env, leaseMs))
   // No other process measures this lease, so steps of the wall clock are harmless.
   const { onClockStep = 'ignore' } = options
   return defineStore(create, backendOptions({ ...options, onClockStep }, timing))
+}
+
+/**
+ * Only on Linux does a refused connection prove that a process is dead: macOS also refuses one when the listener's queue
+ * is full. So other systems rely on leases.
+ */
+function withLeases({ folder, leaseMs = LEASE_DEFAULT_MS, ...common }: LocalOptions): Backend {
+  return defineRecordStore(fileRecords(folder), {
+    ...common,
+    leaseMs: Math.max(leaseMs, recordStoreCapabilities.limits.minLeaseMs),
+    pollMs: POLL_MS,
+  })
 }

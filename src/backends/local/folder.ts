@@ -247,7 +247,7 @@ export class Folder {
 }
 
 /** Maps any name to a place, even a long one or one with a slash. */
-export function placeOf(part: 'candidates' | 'elections', name: string): string {
+export function placeOf(part: 'candidates' | 'elections' | 'leases', name: string): string {
   const shown = name.replaceAll(/[^\w-]/g, '_').slice(0, SHOWN_LENGTH)
   return join(part, `${shown}-${createHash('sha256').update(name).digest('hex').slice(0, 32)}`)
 }
