@@ -11,6 +11,7 @@ export default {
     'examples/*/*.{js,ts}',
     'playground/{main,dashboard}.tsx',
     'test/chaos/main.ts',
+    'scripts/matrix/other-runtime.mjs',
   ],
   project: [
     '{src,simulator}/**/*.ts',

@@ -1,5 +1,5 @@
 // `npm run matrix`: installs the packed package outside of the checkout and runs its main job (matrix/job.ts) wherever users
-// do: package managers, TypeScript's module settings, Jest, bundlers and versions of Node.js. Needs the npm registry.
+// do: package managers, TypeScript's module settings, Jest, bundlers, versions of Node.js, Bun and Deno. Needs the npm registry.
 // `-- install nodenext yarn` runs only the steps with one of these words in their names.
 import { execFile } from 'node:child_process'
 import {
@@ -39,9 +39,9 @@ function run(cwd, file, args, env = {}) {
 }
 const node = (cwd, ...args) => run(cwd, process.execPath, args)
 
-async function withPeers(cwd, args, program = process.execPath) {
+async function withPeers(cwd, args, program = process.execPath, env = {}) {
   const [a, b, c] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`)
-  return run(cwd, program, args, { PEERS: JSON.stringify({ a, b, c }) })
+  return run(cwd, program, args, { ...env, PEERS: JSON.stringify({ a, b, c }) })
 }
 
 /** A folder with a package.json of this module type. */
@@ -163,6 +163,35 @@ async function onNode(version) {
   return withPeers(app, [ES_JOB], program)
 }
 
+const OTHER_RUNTIMES = [
+  { name: 'Bun', wanted: 'bun@1', command: 'bun', flags: [] },
+  { name: 'Deno', wanted: 'deno@2', command: 'deno', flags: ['run', '-A', '--no-lock'] },
+]
+
+async function onOtherRuntime({ wanted, command, flags }) {
+  const home = project(command)
+  await run(home, 'npm', ['install', '--no-audit', '--no-fund', wanted])
+  const env = { DENO_DIR: join(home, 'cache'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' }
+  const start = (...args) =>
+    withPeers(app, [...flags, ...args], join(home, 'node_modules/.bin', command), env)
+  copyFileSync(ES_JOB, join(app, `${command}-job.js`))
+  await start(`${command}-job.js`)
+  copyFileSync(join(root, 'scripts/matrix/other-runtime.mjs'), join(app, `${command}.mjs`))
+  await start(`${command}.mjs`)
+  const backend = `local://${join(home, 'elections')}`
+  const printed = await start(
+    tool('mandate/bin/mandate.js'),
+    'run',
+    'job',
+    '--backend',
+    backend,
+    '--',
+    'echo',
+    'ran',
+  )
+  if (printed !== 'ran') throw new Error(`mandate run printed '${printed}'`)
+}
+
 /** From the tarball, and from git, where the package is built while it is installed. */
 async function withManager(name, add, source) {
   const path = project(`${name} ${source.slice(0, 3)}`)
@@ -238,6 +267,7 @@ const runtimeSteps = [
   })),
   { name: 'every entry bundled without the optional clients', check: bundleWithoutClients },
   ...NODE_VERSIONS.map((version) => ({ name: `Node.js ${version}`, check: () => onNode(version) })),
+  ...OTHER_RUNTIMES.map((runtime) => ({ name: runtime.name, check: () => onOtherRuntime(runtime) })),
   { name: "yarn 4 with Plug'n'Play", check: withPlugAndPlay },
 ]
 /** Installs from git take longest, so they come first. */

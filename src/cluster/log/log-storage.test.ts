@@ -426,7 +426,8 @@ describe('LogWriter', () => {
   })
 
   const mark = { path: join(tmpdir(), 'no such folder', 'log.size'), storageId: 'disk' }
-  const writer = (fd: number) => new LogWriter({ fd, dataDir: '/data', position: 0, sequence: 0, mark })
+  const writer = (fd: number) =>
+    new LogWriter({ fd, path: '/data/log', dataDir: '/data', position: 0, sequence: 0, mark })
   const appendTo = (log: LogWriter, record: LogRecord): Promise<unknown> =>
     new Promise((resolve) => log.append([record], resolve))
 

@@ -196,6 +196,7 @@ class LogStorage implements Storage<LogRecord> {
       const { end: position, sequence, records } = contents
       this.#writer = new LogWriter({
         fd: this.#fd,
+        path,
         dataDir: this.#dataDir,
         position,
         sequence,

@@ -41,7 +41,10 @@ import { crc32 } from 'node:zlib'
 
 const HEADER_BYTES = 20
 const { mark } = /** @type {{ mark: { path: string, storageId: string } }} */ (workerData)
-let { fd } = /** @type {{ fd: number }} */ (workerData)
+/** Deno shares no file descriptors between threads, and cannot take waiting messages from the parent's port. */
+const isDeno = 'Deno' in globalThis
+const log = /** @type {{ fd: number, path: string }} */ (workerData)
+let fd = isDeno ? openSync(log.path, 'r+') : log.fd
 /** @type {number | undefined} */
 let markFd
 let { position, sequence } = /** @type {{ position: number, sequence: number }} */ (workerData)
@@ -56,7 +59,7 @@ port.on('message', (/** @type {Uint8Array | Replacement | null} */ first) => {
   let next = first
   while (next instanceof Uint8Array) {
     batches.push(next)
-    next = receiveMessageOnPort(port)?.message
+    next = isDeno ? undefined : receiveMessageOnPort(port)?.message
   }
   if (batches.length > 0) {
     if (failure === undefined) writeGroup(batches)
@@ -69,12 +72,19 @@ port.on('message', (/** @type {Uint8Array | Replacement | null} */ first) => {
     port.postMessage(written)
     if (failure === undefined) writeMark()
   }
-  if (next === null) port.close()
+  if (next === null) end()
   else if (next !== undefined)
     port.postMessage(
       failure === undefined ? replaceFile(next) : { batches: 1, bytes: position, error: failure },
     )
 })
+
+function end() {
+  // Bun does not close the files of a thread that ends.
+  if (markFd !== undefined) closeSync(markFd)
+  if (isDeno) Reflect.get(globalThis, 'close')()
+  else port.close()
+}
 
 /**
  * A crash at any moment leaves the old file or the new one. The mark is durable first: it may be behind the log, never ahead.
@@ -82,8 +92,9 @@ port.on('message', (/** @type {Uint8Array | Replacement | null} */ first) => {
  * @param {Replacement} replacement
  * @returns {Written}
  */
-function replaceFile({ next, file, draft, path, folder }) {
+function replaceFile({ next: shared, file, draft, path, folder }) {
   const before = position
+  const next = isDeno ? openSync(draft, 'r+') : shared
   let folderFd
   try {
     // After the rename it would be too late to find that no descriptor is free.
@@ -103,8 +114,10 @@ function replaceFile({ next, file, draft, path, folder }) {
     } catch {
       // Its folder is read again at the next start, which removes it.
     }
+    if (isDeno) closeSync(next)
     return { batches: 1, bytes: position, notReplaced: told(error) }
   }
+  if (isDeno) closeSync(fd)
   fd = next
   sequence = 1
   try {

@@ -10,6 +10,8 @@ import { isProcessLimit } from '../../errors/system-errors.ts'
 export interface LogWriterOptions {
   /** Open for writing. The caller closes it. */
   readonly fd: number
+  /** The path of that file, for runtimes whose threads share no descriptors. */
+  readonly path: string
   /** Used only in messages. */
   readonly dataDir: string
   /** The position of the next group. */

@@ -6,6 +6,7 @@ import { hkdfSync, X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
+import { MandateError } from '../../errors.ts'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
 import { beginsWithCertificate, pemOf } from '../../system/tls/pem.ts'
 import { expiryCheck } from '../../system/tls/certificate-expiry.ts'
@@ -165,7 +166,16 @@ function isHost(certificate: PeerCertificate, address: string): boolean {
   )
 }
 
+/** Bun and Deno ignore `pskCallback`, so every handshake would fail without saying why. @throws UNSUPPORTED */
+function requirePreSharedKeys(): void {
+  const runtime = ['Bun', 'Deno'].find((name) => name in globalThis)
+  if (runtime === undefined) return
+  const message = `secretFile needs TLS with a pre-shared key, which ${runtime} does not support: use certificates (the tls option) or Node.js`
+  throw new MandateError('UNSUPPORTED', message, { feature: 'secretFile' })
+}
+
 function sharedSecret(secretFile: string, self: string | undefined, report: ReportUnusable): Credentials {
+  requirePreSharedKeys()
   const read = fresh([secretFile], ([text = '']) => keysIn(text, secretFile), report)
   if (read().isLimited && self !== undefined) {
     throw unusable(secretFile, 'holds a limited key, which is for clients; give each peer the secret itself')

@@ -227,7 +227,7 @@ function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
         .split(delimiter)
         .map((folder) => join(folder === '' ? '.' : folder, file))
   const files = paths.filter((path) => holds(() => statSync(path).isFile()))
-  if (files.some((path) => holds(() => accessSync(path, constants.X_OK) === undefined))) return undefined
+  if (files.some(isExecutable)) return undefined
   if (files.length > 0)
     return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is not an executable file` }
   if (file.includes('/') && holds(() => statSync(file).isDirectory()))
@@ -245,6 +245,13 @@ function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
 }
 
 /** False if the file cannot be looked at. */
+function isExecutable(path: string): boolean {
+  return holds(() => {
+    accessSync(path, constants.X_OK)
+    return true
+  })
+}
+
 function holds(check: () => boolean): boolean {
   try {
     return check()
