@@ -6,6 +6,7 @@ import { drawPlan, type DrawOptions } from './plan/draw-plan.ts'
 import { changesMembers } from './variants/changed-members.ts'
 import { losesDisks } from './variants/lost-disks.ts'
 import type { HistoryEvent } from './history/history.ts'
+import { deploysKeepTheCluster } from './variants/deploys-keep-the-cluster.ts'
 import { invariantsOf } from './invariants/index.ts'
 import type { Invariant } from './invariants/invariant.ts'
 import type { Violation } from './history/judge.ts'
@@ -67,6 +68,11 @@ const { queueMicrotask } = globalThis
 const hasOtherVoters = (plan: Plan): boolean =>
   losesDisks(plan) || changesMembers(plan) || plan.expect !== undefined
 
+function claimsAbout(plan: Plan): readonly Invariant[] {
+  const claims = invariantsOf(plan.protocol, hasOtherVoters(plan))
+  return plan.deployment?.isOrderly === true ? [...claims, deploysKeepTheCluster] : claims
+}
+
 /** The number of events in one turn of the real event loop. Between two turns Node reports unhandled rejections. */
 const SLICE = 2000
 
@@ -78,7 +84,7 @@ export async function runPlan(plan: Plan, options: RunOptions = {}): Promise<See
   const world = new World({
     plan,
     trace,
-    invariants: options.invariants ?? invariantsOf(plan.protocol, hasOtherVoters(plan)),
+    invariants: options.invariants ?? claimsAbout(plan),
     drain: drainMicrotasks ?? (() => undefined),
     record:
       record === undefined

@@ -17,15 +17,17 @@ metadata: { name: billing, labels: { app: billing } }
 spec:
   replicas: 3
   selector: { matchLabels: { app: billing } }
-  # A new replica is there to take over the vote before an old one stops.
-  strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
-  # A replica hands over its vote only after its program has stopped. The next one should not stop before that.
-  minReadySeconds: 15
   template:
     metadata: { labels: { app: billing } }
     spec:
       # For the program to stop, and for another replica to take over the vote.
       terminationGracePeriodSeconds: 30
+      # Losing a node must not take most voters with it.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: { matchLabels: { app: billing } }
       volumes:
         - { name: secret, secret: { secretName: billing-peers } }
       containers:

@@ -31,6 +31,12 @@ spec:
       terminationGracePeriodSeconds: 30
       # The group of the user in the image, so that it can write to the volume.
       securityContext: { fsGroup: 65532 }
+      # Losing a node must not take most voters with it.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: { matchLabels: { app: billing } }
       volumes:
         - { name: secret, secret: { secretName: billing-peers } }
       containers:

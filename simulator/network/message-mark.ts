@@ -21,6 +21,7 @@ export function markOf(message: AnyPeerMessage): number {
       return 128
     case 'turned-away':
       return 129
+    case 'announce':
     case 'join':
       return 135
     case 'started-with':

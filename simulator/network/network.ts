@@ -5,6 +5,7 @@
 import type { Connection, ConnectOutcome } from '../../src/seams/connector.ts'
 import { End, type Kernels } from './connection-end.ts'
 import { Input, type Incarnation } from '../world/incarnation.ts'
+import { NameServer } from './name-server.ts'
 import { Route, type RouteQuality, type Tally } from './route.ts'
 import type { Scheduler } from '../time/scheduler.ts'
 import { Stream } from '../plan/random-streams.ts'
@@ -33,6 +34,7 @@ export interface NetworkOptions {
 
 export class Network implements Kernels {
   readonly scheduler: Scheduler
+  readonly names: NameServer
   readonly #options: NetworkOptions
   readonly #routes = new Map<string, Map<string, Route>>()
   readonly #listeners = new Map<string, Listener>()
@@ -44,6 +46,7 @@ export class Network implements Kernels {
 
   constructor(options: NetworkOptions) {
     this.scheduler = options.scheduler
+    this.names = new NameServer(options.scheduler)
     this.tally = options.tally
     this.#options = options
     this.#chance = new Stream(`${options.seed} network`)

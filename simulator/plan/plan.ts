@@ -99,6 +99,10 @@ export type FaultAction =
   | ({ readonly type: 'power-loss' } & Down)
   /** Like SIGTERM: sessions are closed, and leaderships are handed over. */
   | ({ readonly type: 'stop' } & Down)
+  /** Like `stop`, but for good. Its name is removed, and its address is silent afterwards. */
+  | ({ readonly type: 'delete' } & On)
+  /** The name server leaves it out, although it runs. */
+  | ({ readonly type: 'unname' } & On & Lasting)
   /** The event loop is blocked. The disk's thread still writes. */
   | ({ readonly type: 'stall' } & On & Lasting)
   /** Like SIGSTOP: neither the event loop nor the disk's thread runs. */
@@ -172,6 +176,8 @@ export interface Plan {
   readonly logBytesMax: number
   /** So many peers found a cluster, and find each other. Absent: all of them are listed. */
   readonly expect?: number | undefined
+  /** An orchestrator starts and deletes the peers (`deployments.ts`). `isOrderly`: nothing else happens to them. */
+  readonly deployment?: { readonly nameCacheMs: number; readonly isOrderly: boolean }
   /** The behaviour of all routes without faults. */
   readonly quality: RouteQuality
   /** True: messages between peers are encoded and decoded, as on a real network. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { resolveTiming } from '../../src/lease/timing.ts'
+import { asDeployment, type Operation } from './deployments.ts'
 import { withDiscovery } from './discovery.ts'
 import { drawPlan } from '../plan/draw-plan.ts'
 import type { HistoryEvent } from '../history/history.ts'
@@ -16,6 +17,36 @@ test('replicas without disks found clusters, take over votes, and never have two
     elections += result.elections
   }
   expect(elections).toBeGreaterThan(10)
+})
+
+test.each<[Operation, number]>([
+  ['rolling-update', 3],
+  ['rolling-update', 10],
+  ['blue-green', 3],
+  ['scaling', 4],
+  ['troubled-update', 4],
+])('a discovered cluster survives a %s of %i replicas', async (operation, replicas) => {
+  const plan = asDeployment(drawPlan('1', { faults: ['none'], peers: [replicas, replicas] }), operation)
+  const { violations, elections } = await runPlan({ ...plan, simulatedMs: 25_000 })
+  expect(violations).toEqual([])
+  expect(elections).toBeGreaterThan(0)
+})
+
+test('replicas bootstrap no second cluster beside voters that are cut off and have lost their names', async () => {
+  const plan = asDeployment(drawPlan('1', { faults: ['none'], peers: [3, 3] }), 'partition')
+  const actions: Action[] = [
+    {
+      at: 8000,
+      type: 'cut',
+      shape: 'lost node',
+      ways: between(['p1', 'p2'], ['p3', 'p4', 'p5', 'p6']),
+      forMs: null,
+    },
+    { at: 8000, type: 'unname', process: 'p1', forMs: 60_000 },
+    { at: 8000, type: 'unname', process: 'p2', forMs: 60_000 },
+  ]
+  const events = await eventsOf({ ...plan, actions })
+  expect(events.filter((event) => event.type === 'led' && event.term === 1)).toHaveLength(1)
 })
 
 /** p1 to p3 found a cluster. p4 and then p5 start as spares. */
@@ -43,12 +74,12 @@ async function eventsOf(plan: Plan): Promise<readonly HistoryEvent[]> {
   return events
 }
 
-test('the next spare takes over a vote if the oldest one cannot reach the Raft leader', async () => {
+test('a vote goes to an older learner if the newest one cannot reach the Raft leader', async () => {
   const founding = await eventsOf(withTwoSpares([], 10_000))
   const leader = founding.findLast(({ type }) => type === 'led')!.process
   const follower = leader === 'p1' ? 'p2' : 'p1'
   const actions: Action[] = [
-    { at: 10_000, type: 'cut', shape: 'link', ways: between([leader], ['p4']), forMs: null },
+    { at: 10_000, type: 'cut', shape: 'link', ways: between([leader], ['p5']), forMs: null },
     { at: 11_000, type: 'crash', process: follower, backAfterMs: null },
     { at: 35_000, type: 'crash', process: leader, backAfterMs: null },
   ]

@@ -85,11 +85,11 @@ export function driverOver(seams: Seams, env: BackendEnv): BackendDriver {
   }
 }
 
-/** Without disks. A process that is started again has another id, as the pods of a Deployment do. */
+/** Without disks. A restarted process has another id, unless it is the container of a pod that stays. */
 function discovering(seams: Seams, expect: number, tap: PeerTap, env: BackendEnv): BackendDriver {
   const { plan, machine, process, network } = seams
-  const { timing, logBytesMax } = plan
-  const id = `${machine.name}-${process.run}`
+  const { timing, logBytesMax, deployment } = plan
+  const id = deployment === undefined ? `${machine.name}-${process.run}` : machine.name
   return discoveringDriver(
     {
       cluster: CLUSTER,
@@ -100,7 +100,8 @@ function discovering(seams: Seams, expect: number, tap: PeerTap, env: BackendEnv
       peers: {},
     },
     {
-      lookUp: () => Promise.resolve(peersOf(plan)),
+      lookUp: () =>
+        Promise.resolve(deployment ? network.names.lookUp(deployment.nameCacheMs) : peersOf(plan)),
       connector: connectorOver(network, process),
       replica: machine.isPeer
         ? { id, expect, highestToken: 0, isManual: false, dataDir: undefined, listen: machine.name }

@@ -50,6 +50,7 @@ export class Machine implements Host, DiskOwner, ClockOwner {
   #program: Program | null = null
   /** The folder was refused, so the process stays off. */
   #ruined = false
+  #isDeleted = false
   /** A start that is under way counts only if nothing else happens to the machine. */
   #fate = 0
 
@@ -79,6 +80,7 @@ export class Machine implements Host, DiskOwner, ClockOwner {
           writeMs: machine.writeMs,
         })
       : null
+    if (machine.startsAtMs === 0) options.network.names.add(this.name)
     this.diskFaults = this.disk && new DiskFaults(this.disk, scheduler, this)
     const jumps = new ClockJumps(3 * longestLeaseMs(plan.timing))
     this.timeFaults = new TimeFaults(this, scheduler, jumps, machine.onClockStep === 'ignore')
@@ -111,8 +113,9 @@ export class Machine implements Host, DiskOwner, ClockOwner {
   // ---- life and death -----------------------------------------------------------------------------------------------
 
   start(): void {
-    if (this.runs || this.#ruined || !this.#up) return
+    if (this.runs || this.#ruined || this.#isDeleted || !this.#up) return
     this.#fate++
+    this.#options.network.names.add(this.name)
     const { plan, machine, mark, scheduler, network, judge, tally, worldOf } = this.#options
     const run = ++this.#runs
     const process = (this.#process = new Incarnation(scheduler, this.name, run, mark))
@@ -186,6 +189,22 @@ export class Machine implements Host, DiskOwner, ClockOwner {
     void program.stop().then(() => process.act(stopped))
   }
 
+  delete(): void {
+    this.#isDeleted = true
+    if (this.runs) this.stop(null)
+    else this.#vanish()
+  }
+
+  #vanish(): void {
+    this.#up = false
+    this.#options.network.names.remove(this.name)
+  }
+
+  unname(forMs: number): void {
+    this.did('lost name')
+    this.#options.network.names.hide(this.name, forMs)
+  }
+
   #over(process: Incarnation, why: 'failed' | 'refused'): void {
     if (why === 'refused') this.#ruined = true
     // Exits after the present event, not inside it.
@@ -203,6 +222,7 @@ export class Machine implements Host, DiskOwner, ClockOwner {
     this.#options.forget(process)
     process.die()
     this.#program = null
+    if (this.#isDeleted) this.#vanish()
     this.timeFaults.wake()
   }
 
@@ -215,6 +235,7 @@ export class Machine implements Host, DiskOwner, ClockOwner {
 
   /** Undoes all faults of the machine, and starts the process. */
   heal(): void {
+    if (this.#isDeleted) return
     this.#up = true
     this.timeFaults.wake()
     this.disk?.release()

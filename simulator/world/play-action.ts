@@ -20,6 +20,10 @@ export function afflict(
       return machine.losePower(action.backAfterMs)
     case 'stop':
       return machine.stop(action.backAfterMs)
+    case 'delete':
+      return machine.delete()
+    case 'unname':
+      return machine.unname(action.forMs)
     case 'start':
       return machine.start()
     case 'stall':

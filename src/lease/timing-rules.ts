@@ -92,7 +92,7 @@ export function longestClientLeaseMs({ leaseMs }: Pick<Timing, 'leaseMs'>): numb
 export function clientLeaseRefusal(leaseMs: number, max: number) {
   const message =
     `the lease has ${leaseMs} ms, and this cluster grants clients at most ${max}; ` +
-    `use a shorter one, or stop all peers and start them with a timing.leaseMs of ${leaseMs} ` +
+    `use a shorter one, or restart the peers one by one with a timing.leaseMs of ${leaseMs} ` +
     '(--lease of `mandate peer`, and of replicas with `discover`)'
   return { code: 'LIMIT_EXCEEDED', message, details: { limit: 'leaseMs', value: leaseMs, max } } as const
 }

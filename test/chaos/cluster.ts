@@ -24,6 +24,7 @@ const command = join(
 )
 /** A cluster without a majority of its disks starts over after ten seconds and the longest lease. */
 const LED_WITHIN_MS = 60_000
+const OPERATOR_AFTER_MS = 20_000
 /** A replica that stops may wait for eight seconds until another one votes. */
 const ENDS_WITHIN_MS = 30_000
 
@@ -46,6 +47,8 @@ export class ChaosCluster {
   readonly kind: ClusterKind
   readonly history: RealHistory
   readonly places: Place[] = []
+  /** How often `mandate recover` was needed. */
+  recoveries = 0
   readonly #folder: string
   readonly #signal: AbortSignal | undefined
   readonly #network: HostNetwork
@@ -142,11 +145,9 @@ export class ChaosCluster {
     }
     const election = names.map((name) => ({ name, exclusivity: ELECTIONS[name] }))
     const ledgers = Object.fromEntries(names.map((name) => [name, join(this.#folder, name)]))
-    const enter = host.enter.map((word) => `'${word}'`).join(' ')
     const options = { id, backend: this.#backendOf(place), election, ledgers, reportEveryMs: 1000 }
     this.#signal?.throwIfAborted()
-    // Ctrl-C in a terminal would end a process of the same session.
-    const process = new CandidateProcess(options, `set -- setsid ${enter} "$@"`)
+    const process = new CandidateProcess(options, host.shellPrefix)
     place.process = process
     this.#processes.push({ place, run, process })
     this.history.add(id, run, monotonicMs(), { type: 'started' })
@@ -184,10 +185,19 @@ export class ChaosCluster {
       if (this.#failure !== undefined) throw this.#failure
       return this.places.some((place) => place !== former && this.leads(place, name))
     }
-    await eventually(`leaders of ${this.kind}`, () => (names.every(isLed) ? true : undefined), {
-      withinMs: LED_WITHIN_MS,
-    })
+    const leaders = (withinMs: number): Promise<unknown> =>
+      eventually(`leaders of ${this.kind}`, () => (names.every(isLed) ? true : undefined), { withinMs })
+    if (this.kind === 'replicas') await leaders(OPERATOR_AFTER_MS).catch(() => this.#recoverIfAsked())
+    await leaders(LED_WITHIN_MS)
     return monotonicMs() - since
+  }
+
+  /** Replicas restart at new addresses. If the others have missed the end of most voters, they ask for an operator. */
+  async #recoverIfAsked(): Promise<void> {
+    const { output } = await this.mandate('status', '--backend', this.url)
+    if (!output.includes('mandate recover')) return
+    this.recoveries += 1
+    await this.mandate('recover', '--yes', '--backend', this.url)
   }
 
   /** Checks everything so far. No process may be paused. */

@@ -56,8 +56,13 @@ export class HostNetwork {
     await run('ip', '-n', this.#prefix, 'link', 'set', port, 'master', 'bridge', 'up')
     await run('ip', '-n', host.namespace, 'link', 'set', 'lo', 'up')
     await run('ip', '-n', host.namespace, 'link', 'set', 'eth0', 'up')
-    await host.move(`10.0.0.${number}`)
+    await host.move(`10.0.${Math.floor(number / 256)}.${number % 256}`)
     return host
+  }
+
+  /** Its address is silent afterwards. */
+  remove({ namespace }: Host): Promise<void> {
+    return run('ip', 'netns', 'delete', namespace)
   }
 
   /** The only name that all hosts know, with its addresses. */
@@ -93,6 +98,11 @@ export class Host {
   get enter(): readonly string[] {
     const script = `mount --bind ${this.#names} /etc/hosts && exec "$@"`
     return ['ip', 'netns', 'exec', this.namespace, 'sh', '-c', script, 'sh']
+  }
+
+  /** The same for `CandidateProcess`, in a session of its own, so that Ctrl-C in a terminal does not end it. */
+  get shellPrefix(): string {
+    return `set -- setsid ${this.enter.map((word) => `'${word}'`).join(' ')} "$@"`
   }
 
   async move(address: string): Promise<void> {

@@ -10,11 +10,13 @@ import { ChaosCluster } from './cluster.ts'
 import { CLUSTERS, drawFaults, type ClusterKind } from './draw-faults.ts'
 import { missingForHosts } from './hosts.ts'
 import { inflict } from './inflict.ts'
+import { DEPLOYMENT_SIZES, rollUpdates, type UpdatesResult } from './rolling-updates.ts'
 
 const usage = `npm run --silent chaos -- [options]
   --faults N   in all clusters together (default: 2000, about 25 minutes)
+  --updates N  rolling updates of ${DEPLOYMENT_SIZES.join(', ')} replicas each, after the faults (default: 10, about 8 minutes)
   --seed N     the same seed draws the same faults (default: 1)
-  --only KIND  one kind of cluster: ${CLUSTERS.join(', ')}
+  --only KIND  one kind of cluster: ${CLUSTERS.join(', ')}; or only the rolling updates: deploys
   --json       one object on stdout`
 
 /** After so many faults a cluster is whole for a while, and its history is checked. */
@@ -94,6 +96,7 @@ async function run(
     overlaps,
     staleWrites,
     refusedWrites,
+    recoveries: cluster.recoveries,
     // From the end of all faults until both elections were led.
     longestVacancyMs: Math.round(longestVacancyMs),
     begin,
@@ -110,24 +113,37 @@ function report({ cluster, faults, elected, begin, end, problems, story, ...resu
   const descriptors = [begin, end].map((one) => one.descriptors).join(' → ')
   print(`${cluster.padEnd(9)} ${sum} faults, ${elected} elected, led again within ${longestVacancyMs} ms`)
   print(`  ${overlaps} overlaps, ${staleWrites} stale writes, ${refusedWrites} refused by the guard`)
+  if (result.recoveries > 0) print(`  ${result.recoveries} times \`mandate recover\``)
   print(`  heap ${megabytes} MiB, open descriptors ${descriptors}`)
   for (const line of [...problems, ...story].flatMap((text) => text.match(/.{1,118}/g) ?? []))
     print(`  ${line}`)
+}
+
+function reportUpdates({ replicas, updates, kept, longestVacancyMs, problems }: UpdatesResult): void {
+  print(`${replicas} replicas kept their cluster in ${kept} of ${updates} rolling updates`)
+  for (const line of [`at most ${longestVacancyMs} ms without a leader`, ...problems]) print(`  ${line}`)
 }
 
 async function main(): Promise<number> {
   const { values } = parseArgs({
     options: {
       faults: { type: 'string', default: '2000' },
+      updates: { type: 'string', default: '10' },
       seed: { type: 'string', default: '1' },
       only: { type: 'string' },
       json: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   })
-  const [count, seed] = [Number(values.faults), Number(values.seed)]
+  const [updates, count, seed] = [Number(values.updates), Number(values.faults), Number(values.seed)]
   const kinds = CLUSTERS.filter((kind) => values.only === undefined || values.only === kind)
-  if (values.help || !(count > 0) || !Number.isInteger(seed) || kinds.length === 0) {
+  const sizes = updates > 0 && (values.only ?? 'deploys') === 'deploys' ? DEPLOYMENT_SIZES : []
+  if (
+    values.help ||
+    !(count > 0) ||
+    ![seed, updates].every(Number.isInteger) ||
+    kinds.length + sizes.length === 0
+  ) {
     printError(usage)
     return values.help ? exitCode.done : exitCode.usage
   }
@@ -151,9 +167,20 @@ async function main(): Promise<number> {
       run(kind, { seed, count: share, folder: join(folder, kind) }, stop.signal),
     )
     const results = await Promise.all(runs)
-    if (values.json) print(JSON.stringify({ seed, clusters: results }))
-    else for (const result of results) report(result)
-    return results.some(({ problems }) => problems.length > 0) ? exitCode.negative : code
+    const deploys: UpdatesResult[] = []
+    // One after the other, because their times are judged.
+    for (const size of sizes) {
+      if (stop.signal.aborted) break
+      deploys.push(
+        await rollUpdates(size, { seed, updates, folder: join(folder, `deploy-${size}`) }, stop.signal),
+      )
+    }
+    if (values.json) print(JSON.stringify({ seed, clusters: results, deploys }))
+    else {
+      for (const result of results) report(result)
+      for (const result of deploys) reportUpdates(result)
+    }
+    return [...results, ...deploys].some(({ problems }) => problems.length > 0) ? exitCode.negative : code
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -121,7 +121,7 @@ it('status names two clusters of one name, and exits with 1', async () => {
   }
 })
 
-it('`serve` keeps a vote that the quorum needs while another replica may start', async () => {
+it('`serve` hands over its vote before it exits, so the last replica has a quorum', async () => {
   const { ports, discover, ask } = await plan(4, {})
   const [first, second] = ports.slice(0, 3).map((port) =>
     stage.start(['serve', 'job', '--http', '127.0.0.1:0'], {
@@ -131,8 +131,7 @@ it('`serve` keeps a vote that the quorum needs while another replica may start',
   expect((await ask('status', '--wait')).code).toBe(0)
   first?.kill('SIGTERM')
   await first?.ended
-  const startMs = performance.now()
   second?.kill('SIGTERM')
   await second?.ended
-  expect(performance.now() - startMs).toBeGreaterThan(7000)
+  expect((await ask('members')).answer).toMatchObject({ quorum: true, wanted: 1 })
 })

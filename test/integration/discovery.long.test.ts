@@ -44,6 +44,12 @@ const voteOf = (id: string, asked: RaftBackend): Promise<unknown> =>
     { everyMs: 100 },
   )
 
+const votersAre = (ids: readonly string[], asked: RaftBackend): Promise<unknown> =>
+  eventually(
+    `the voters ${ids.join()}`,
+    () => Object.keys(asked.peers).toSorted().join() === ids.join() || undefined,
+  )
+
 it('three replicas found a cluster, a fourth one and a client campaign in it, and a member comes back elsewhere', async () => {
   const [first = '', second = '', third = '', fourth = ''] = addresses
   addresses = [first, second, third]
@@ -70,11 +76,12 @@ it('three replicas found a cluster, a fourth one and a client campaign in it, an
   await c.close()
   addresses = [first, second, fourth]
   const moved = await start('c', fourth, disk('c'))
-  expect(await clusterOf(moved)).toContain('c')
+  await voteOf('c', moved)
   await eventually('the others to find it', async () => {
     const { answers } = await a.status({ timeoutMs: 500 })
     return answers.find(({ peer }) => peer === 'c')
   })
+  await votersAre(['a', 'b', 'c'], a)
   expect(a.peers).toMatchObject({ c: fourth })
   addresses.push(third)
   const d = await start('d', third)
@@ -82,7 +89,7 @@ it('three replicas found a cluster, a fourth one and a client campaign in it, an
   expect(Object.keys(d.peers).toSorted()).toEqual(['a', 'b', 'c'])
 })
 
-it('without disks the next cluster is founded when most members were replaced, and tokens rise', async () => {
+it('scaled from three replicas to one and back, the cluster and its tokens continue', async () => {
   const [first = '', second = '', third = ''] = addresses
   addresses = [first, second, third]
   const replicas = await Promise.all(addresses.map((address, index) => start(`r${index}`, address)))
@@ -96,10 +103,10 @@ it('without disks the next cluster is founded when most members were replaced, a
   await survivor.start()
   const before = await lead(survivor)
   for (const other of others) await other.close()
+  expect(await clusterOf(survivor)).toEqual(['r0'])
   await Promise.all([start('r3', second), start('r4', third)])
-  await clusterOf(survivor)
-  expect(Object.keys(survivor.peers).toSorted()).toEqual(['r0', 'r3', 'r4'])
-  expect(await lead(survivor)).toBeGreaterThan(before)
+  await votersAre(['r0', 'r3', 'r4'], survivor)
+  expect(Number((await lead(survivor)) - before)).toSatisfy((step: number) => step > 0 && step < 1000)
 })
 
 it('a replica whose log was removed is another one', async () => {
@@ -177,7 +184,7 @@ it('clients find voters that have all moved: one that was there before, and a ne
   await Promise.all([lead(client()), lead(old)])
 })
 
-it('two voters without disks that stop together are replaced one after the other', async () => {
+it('two voters without disks that stop together leave their cluster running', async () => {
   addresses = Object.values(await peerTable('a', 'b', 'c', 'd', 'e'))
   const startAt = (index: number) => start(`r${index}`, addresses[index] ?? '')
   const [staying, ...leaving] = await Promise.all([startAt(0), startAt(1), startAt(2)])
@@ -192,16 +199,40 @@ it('two voters without disks that stop together are replaced one after the other
   expect((await election.campaign()).token - before.token).toBeLessThan(1_000_000n)
 })
 
-it('a replica reports an expect that its cluster was not founded with', async () => {
-  const [first = '', second = ''] = addresses
+it('new replicas bring their expect and their longer lease into force, although `discover` does not name them', async () => {
+  const [first = '', second = '', third = ''] = addresses
   addresses = [first]
-  await clusterOf(await start('a', first, { expect: 1 }))
-  const reported: unknown[] = []
-  await start('b', second, { expect: 3, onBackgroundFailure: ({ error }) => reported.push(error) })
-  const report = await eventually('the report', () =>
-    reported.map(String).find((text) => text.includes('expect=3')),
-  )
-  expect(report).toContain('was founded with expect=1')
+  const a = await start('a', first, { expect: 1 })
+  await a.ready()
+  const timing = { leaseMs: 5000 }
+  await Promise.all([start('b', second, { timing }), start('c', third, { timing })])
+  await votersAre(['a', 'b', 'c'], a)
+  const backend = raft({ discover: () => addresses, cluster: 'billing', timing })
+  stage.atEnd(() => backend.close())
+  expect((await createElection({ name: 'job', backend }).campaign()).isValid()).toBe(true)
+})
+
+it('memos move with the votes, when the only voter stops as soon as its successor is ready', async () => {
+  const options = { signal: new AbortController().signal }
+  let voter = await start('r0', addresses[0]!, { expect: 1 })
+  await voter.ready()
+  await voter.memo!.write('jobs', { from: null, to: 'ran today', token: 1n }, options)
+  for (const index of [1, 2]) {
+    const next = await start(`r${index}`, addresses[index]!, { expect: 1 })
+    await next.ready()
+    await voter.close()
+    voter = next
+  }
+  expect(await clusterOf(voter)).toEqual(['r2'])
+  expect(await voter.memo!.read('jobs', options)).toBe('ran today')
+})
+
+it('ready() waits while there is no cluster, until it is cancelled or the backend closes', async () => {
+  const alone = await start('a', addresses[0]!)
+  await expect(alone.ready({ signal: AbortSignal.timeout(300) })).rejects.toMatchObject({ code: 'CANCELLED' })
+  const outcome = alone.ready().catch((error: unknown) => error)
+  await alone.close()
+  expect(await outcome).toMatchObject({ code: 'CLOSED' })
 })
 
 it('a spare takes over a vote while look-ups fail, although no voter has looked it up', async () => {
@@ -218,7 +249,7 @@ it('a spare takes over a vote while look-ups fail, although no voter has looked 
     discover,
     onBackgroundFailure: ({ error }) => void failures.push(String(error)),
   })
-  await clusterOf(spare)
+  await spare.ready()
   isDown = true
   await b!.close()
   await voteOf('spare', a!)

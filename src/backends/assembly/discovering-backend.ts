@@ -4,12 +4,13 @@ import { highestStart } from '../../cluster/wire/founding.ts'
 import { credentialsOf, type Credentials } from '../../cluster/tcp/credentials.ts'
 import { listedIn, lookUpOf, type Discover } from '../../cluster/tcp/look-up.ts'
 import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
-import { MandateError } from '../../errors.ts'
+import { chosenByLeader } from '../../cluster/roster/roster-member.ts'
 import { resolveTiming } from '../../lease/timing.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
 import { defineBackend } from '../../runtime/define-backend.ts'
 import { absolutePaths } from '../embedded/absolute-paths.ts'
 import { publicStatus } from '../embedded/public-status.ts'
+import { publicReady } from '../embedded/readiness.ts'
 import { TWO_VOTERS } from '../embedded/missing-quorum.ts'
 import { isPeerId } from '../embedded/options.ts'
 import { anything, checkOptions, oneOf } from '../../contract/option-problems.ts'
@@ -30,10 +31,10 @@ const GRANTED_MIN_MS = 3000
 export interface DiscoveryOptions extends Omit<RaftOptions, 'peers'> {
   /**
    * Where the replicas are, the same in every process: `dns:NAME:PORT`, `dns:NAME` for SRV records, a list of `host:port`, or
-   * a function that gives such a list. It must name every replica that may still run.
+   * a function that gives such a list. A new replica joins through any replica that it names. To bootstrap a cluster, it must name all that run.
    */
   readonly discover: Discover
-  /** So many replicas found the cluster, and vote in it: 3 or 5 are usual. Absent: this process is a client. */
+  /** The number of voters, usually 3 or 5. A new cluster waits for so many replicas. Absent: this process is a client. */
   readonly expect?: number | undefined
   /** `manual`: the replicas wait for `mandate bootstrap`. @default 'auto' */
   readonly bootstrap?: 'auto' | 'manual' | undefined
@@ -59,7 +60,7 @@ const isTokenBase = (value: unknown): boolean =>
 const isSize = (value: unknown): boolean =>
   Number.isInteger(value) && (value as number) >= 1 && (value as number) <= EXPECT_MAX
 
-/** Any replica may take over a vote, so its credentials need not name the voter that it is. */
+/** Replicas come and go under new ids, so their credentials need not name them. */
 function ofAnyVoter(credentials: Credentials | undefined): Credentials | undefined {
   if (credentials === undefined) return undefined
   return {
@@ -147,16 +148,14 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
     defaultCandidateId: expect === undefined ? undefined : self,
   })
   const status = publicStatus(backend, (request) => driver.status(request))
-  const changeMembers = (): Promise<never> => {
-    const message = 'replicas that find each other choose their voters: start or stop replicas'
-    return Promise.reject(new MandateError('UNSUPPORTED', message, { feature: 'members' }))
-  }
+  const changeMembers = (): Promise<never> => Promise.reject(chosenByLeader())
   return Object.assign(backend, {
     engine: 'raft' as const,
     peers,
     cluster,
     clusterId: cluster,
     status,
+    ready: publicReady(backend, status, expect === undefined ? undefined : self),
     changeMembers,
   })
 }

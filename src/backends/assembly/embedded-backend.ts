@@ -11,6 +11,7 @@ import type { EngineOptions } from '../logless/engine.ts'
 import { clusterIdOf } from '../embedded/cluster-id.ts'
 import { absolutePaths } from '../embedded/absolute-paths.ts'
 import { publicStatus } from '../embedded/public-status.ts'
+import { publicReady } from '../embedded/readiness.ts'
 import type { EmbeddedBackend } from '../embedded/cluster-view.ts'
 import type { EmbeddedDriver } from '../embedded/embedded-driver.ts'
 import type { EmbeddedOptions } from '../embedded/options.ts'
@@ -75,7 +76,8 @@ export function embeddedBackend<
     },
   )
   const status = publicStatus(backend, (request) => driver.status(request))
-  return Object.assign(backend, { engine: name, peers, cluster, clusterId: id.option, status })
+  const ready = publicReady(backend, status, self)
+  return Object.assign(backend, { engine: name, peers, cluster, clusterId: id.option, status, ready })
 }
 
 function fixedPeers(engine: string): MandateError<'UNSUPPORTED'> {

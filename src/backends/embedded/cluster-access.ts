@@ -6,7 +6,7 @@ import { connectAsClient, type ClientOptions, type PeerRound } from '../../clust
 import type { EmbeddedPeer } from '../../cluster/peer/embedded-peer.ts'
 import type { Leaderships } from '../../cluster/wire/founding.ts'
 import type { MemoField } from '../../cluster/wire/fields.ts'
-import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
+import type { AskStatus, Memos, TellStatus } from '../../cluster/wire/memos.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
 import { stoppedError } from '../../cluster/peer/stopped-error.ts'
@@ -41,6 +41,8 @@ export interface Question extends StatusRequest {
 export interface AccessOptions<ToPeer, FromHolder, ToHolder> {
   /** id → address. A client notes here which peers join later. */
   readonly peers: Record<string, string>
+  /** The peers to ask for the status and for memos. @default all */
+  readonly gateways?: Readonly<Record<string, string>> | undefined
   readonly cluster: string
   readonly timing: { readonly heartbeatMs: number }
   /** The peer in this process; undefined: this is a client. */
@@ -80,8 +82,8 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     return this.#peer?.leaderships
   }
 
-  get wasLetIn(): boolean {
-    return this.#peer?.wasLetIn === true
+  get memos(): Memos['all'] {
+    return this.#peer?.memos ?? []
   }
 
   async close(): Promise<void> {
@@ -133,7 +135,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
 
   /** Asks every peer for its view, also those that this client learns of meanwhile. */
   async status({ isEnough, ...request }: StatusRequest): Promise<ClusterView> {
-    const { peers } = this.#options
+    const peers = this.#options.gateways ?? this.#options.peers
     const { length } = Object.keys(peers)
     const enough = deferred<Problem>()
     let isOver = false

@@ -14,6 +14,13 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
    * @throws INVALID_NAME, INVALID_OPTIONS, CANCELLED
    */
   status(o?: StatusRequest): Promise<ClusterView>
+  /**
+   * Resolves once this process has caught up with a cluster that has a quorum, so that a rolling update may stop the
+   * next one. After that it resolves immediately, also during an outage. It starts the backend as `start()` does, so
+   * call `close()` when the process shuts down.
+   * @throws CANCELLED, CLOSED, and what `start()` throws
+   */
+  ready(o?: Cancellable): Promise<void>
 }
 
 /** One report from each peer, not merged. `JSON.stringify` writes the tokens as text. */
@@ -31,9 +38,13 @@ export interface ClusterView {
   readonly isDiscovered?: boolean | undefined
   /** Why replicas that look for each other have founded no cluster yet. Absent: there is one. */
   readonly noCluster?: string | undefined
-  /** This process is a replica that `discover` does not name yet, so it can take over no vote. Only in its first minute. */
+  /** Set if a discovered cluster waits for replicas that do not answer. It names them, and `mandate recover`. */
+  readonly lostMajority?: string | undefined
+  /** Why this replica is not a member of its discovered cluster yet. */
+  readonly notAdmitted?: string | undefined
+  /** @deprecated Never set, because a replica joins before `discover` names it. See `notAdmitted`. */
   readonly isUnnamed?: boolean | undefined
-  /** A replica that still votes, and waits to stop. */
+  /** @deprecated Never set, because a voter hands over its vote before it stops. */
   readonly stoppingVoter?: string | undefined
   /** The founders of each cluster with this name, the newest first. Absent: there is one. */
   readonly rivals?: readonly (readonly string[])[] | undefined

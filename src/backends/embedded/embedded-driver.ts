@@ -62,8 +62,6 @@ export abstract class EmbeddedDriver<
 > implements BackendDriver<G> {
   abstract readonly capabilities: BackendCapabilities<G>
   readonly memo: PeerMemos
-  /** Gives the peers the names by which people know them, for reports. */
-  named = (view: ClusterView): ClusterView => view
   protected readonly env: BackendEnv
   readonly #options: EmbeddedOptions<ToPeer, FromHolder, ToHolder>
   readonly #access: ClusterAccess<ToPeer, Asked<FromHolder>, Told<ToHolder>>
@@ -77,7 +75,7 @@ export abstract class EmbeddedDriver<
     this.#options = options
     this.#access = new ClusterAccess(options, env)
     this.memo = new PeerMemos(
-      options.peers,
+      options.gateways ?? options.peers,
       (peer, question) => this.#access.ask(peer, question),
       (failure) => env.report(failure),
     )
@@ -94,6 +92,8 @@ export abstract class EmbeddedDriver<
   abstract releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
 
   start(): Promise<void> {
+    // Where only some peers vote, the memos move with the votes.
+    if (this.#options.gateways !== undefined) return this.#access.start()
     return this.#access.start((peer, memos) => void this.memo.passOn(peer, memos, this.env.clock))
   }
 
@@ -118,7 +118,7 @@ export abstract class EmbeddedDriver<
   async #openSession(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<EmbeddedSession> {
     const { candidateId, leaseMs = this.#options.timing.leaseMs } = request
     const own = { candidateId, leaseMs, env: this.env }
-    const watch = watchQuorum(on, this.env, () => this.status({}).then(this.named))
+    const watch = watchQuorum(on, this.env, () => this.status({}))
     const create = (): EmbeddedSession =>
       this.createSession({ ...own, on: watch.on, connect: this.#access.connect('candidate', leaseMs) })
     try {
@@ -166,9 +166,9 @@ export abstract class EmbeddedDriver<
     return this.#access.leaderships
   }
 
-  /** The peer of this process took over a vote, which counts. */
-  get wasLetIn(): boolean {
-    return this.#access.wasLetIn
+  /** Resolves with true once a majority of `voters` has the memos of this process's peer. Never rejects. */
+  copyMemos(voters: readonly string[]): Promise<boolean> {
+    return this.memo.copyTo(voters, this.#access.memos)
   }
 
   /** Asks `peer`, or any peer if it is not given. @throws CANCELLED, CLOSED */

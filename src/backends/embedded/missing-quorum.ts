@@ -14,17 +14,18 @@ export const SILENT_MS = 5000
 export const TWO_PEERS =
   'a cluster of 2 peers has no leader while one of them is down: add a third peer (`mandate peer` on any machine is enough)'
 
-/** A third replica would only be a spare, which needs a majority to take over a vote. */
+/** A third replica would only be a learner, which needs a majority to get a vote. */
 export const TWO_VOTERS =
-  'a cluster of 2 voters has no leader while one of them is down: stop all replicas, move their data folders away, and start three with expect=3 and a `discover` that finds them all, also in clients'
+  'a cluster of 2 voters has no leader while one of them is down: run three replicas with expect=3'
 
 /** One line for people, or undefined when there is a quorum. `showsRoles`: of the peers, which only Raft's have. */
 export function missingQuorum(
-  { answers, silent, noCluster, lastVoters }: ClusterView,
+  { answers, silent, noCluster, lastVoters, lostMajority }: ClusterView,
   showsRoles = false,
 ): string | undefined {
   if (noCluster !== undefined) return `no cluster yet: ${noCluster}`
   if (answers.some((answer) => answer.quorum)) return undefined
+  if (lostMajority !== undefined) return `no quorum: ${lostMajority}`
   const all = [...answers, ...silent].map(({ peer }) => peer)
   const voters = newestVoters({ answers }) ?? lastVoters ?? all
   // Two addresses of a wrong list may lead to one peer.

@@ -107,7 +107,7 @@ it('a peer passes its memos on to another one, also if that one answers only lat
   const memos = new PeerMemos({}, async (peer, { election, memo = {} }) => {
     if (!isUp) return { kind: 'unreachable', reason: 'no answer' }
     taken.push([peer, election, memo.newest?.text])
-    return { type: 'status', id: 1, status, memo }
+    return { type: 'status', id: 1, status: { ...status, peer }, memo }
   })
   const all = ['jobs', 'mails'].map((name) => [name, { token: 1n, number: 1, text: `of ${name}` }] as const)
   // The second call replaces the first.

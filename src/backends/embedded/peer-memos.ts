@@ -14,6 +14,7 @@ import { pause } from '../../waiting/pause.ts'
 import type { BackendEnv, Cancellable, Memo, MemoChange } from '../../contract/backend.ts'
 import { SHOWN_MEMO } from '../../contract/memo.ts'
 import type { ClusterAccess } from './cluster-access.ts'
+import { MemoTally } from './memo-tally.ts'
 
 /** A question may wait for an election among the peers. */
 const ANSWER_MS = 4000
@@ -22,6 +23,9 @@ const PASS_PAUSE_MS = 250
 const PASS_TRIES = 8
 /** These share one connection. */
 const PASS_AT_ONCE = 16
+
+/** Answers that were given while votes moved may not add up, so the peers are asked again. */
+const MOVING_TRIES = 5
 
 const DISK_HINT = "if a peer that gave no answer is running, check that it can write its file 'memos'"
 
@@ -76,14 +80,9 @@ export class PeerMemos implements Memo {
   async passOn(peer: string, memos: Memos['all'], clock: Clock): Promise<void> {
     const { signal } = this.#closed
     this.#passing.set(peer, memos)
-    const give = async ([election, newest]: Memos['all'][number]): Promise<boolean> => {
-      const answer = await this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } })
-      return 'status' in answer && counts(answer)
-    }
     try {
       for (let next = 0, failures = 0; next < memos.length && failures < PASS_TRIES;) {
-        const taken = await Promise.all(memos.slice(next, next + PASS_AT_ONCE).map(give))
-        if (taken.every(Boolean)) next += PASS_AT_ONCE
+        if (await this.#give(peer, memos.slice(next, next + PASS_AT_ONCE))) next += PASS_AT_ONCE
         else await pause(clock, PASS_PAUSE_MS * 2 ** failures++, signal)
         // The peer has connected again, and another call has begun.
         if (this.#passing.get(peer) !== memos) return
@@ -94,26 +93,47 @@ export class PeerMemos implements Memo {
     this.#passing.delete(peer)
   }
 
+  /** Resolves with true once a majority of `voters` has taken all `memos`. Never rejects. */
+  copyTo(voters: readonly string[], memos: Memos['all']): Promise<boolean> {
+    const { promise, resolve } = deferred<boolean>()
+    let missing = majoritySize(voters.length)
+    const copies = voters.map(async (peer) => {
+      for (let next = 0; next < memos.length; next += PASS_AT_ONCE)
+        if (!(await this.#give(peer, memos.slice(next, next + PASS_AT_ONCE)))) return
+      if (--missing === 0) resolve(true)
+    })
+    void Promise.allSettled(copies).then(() => resolve(false))
+    return promise
+  }
+
+  async #give(peer: string, memos: Memos['all']): Promise<boolean> {
+    const { signal } = this.#closed
+    const answers = await Promise.all(
+      memos.map(([election, newest]) =>
+        this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } }),
+      ),
+    )
+    return answers.every((answer) => 'status' in answer && answer.status.peer === peer && counts(answer))
+  }
+
   close(): void {
     this.#closed.abort()
   }
 
   /** Gives `newest` to all peers, and resolves with what a majority had or has taken. */
-  #exchange(election: string, newest?: MemoVersion): Promise<Answers> {
+  #exchange(election: string, newest?: MemoVersion, tries = MOVING_TRIES): Promise<Answers> {
     const { promise, resolve, reject } = deferred<Answers>()
-    // Those that this process knows, until a peer tells which of them still vote.
-    let voters: readonly string[] = Object.keys(this.#peers)
-    const answers = new Map<string, MemoVersion | undefined>()
+    const peers = Object.keys(this.#peers)
+    const tally = new MemoTally(peers)
     const silent: string[] = []
     let hasTimedOut = false
-    const heard = (): number => voters.filter((peer) => answers.has(peer)).length
     const question = {
       election,
       timeoutMs: ANSWER_MS,
       signal: this.#closed.signal,
       memo: newest === undefined ? {} : { newest },
     }
-    const asked = Object.keys(this.#peers).map(async (peer) => {
+    const asked = peers.map(async (peer) => {
       const answer = await this.#ask(peer, question)
       if ('reason' in answer) {
         hasTimedOut ||= answer.kind === 'timeout'
@@ -121,14 +141,15 @@ export class PeerMemos implements Memo {
       }
       if (!counts(answer)) return
       if (answer.memo === undefined) this.#reportOld(peer)
-      // Two addresses of a wrong list may lead to one peer.
-      answers.set(answer.status.peer, versionIn(answer, election))
-      const { quorum, members } = answer.status
-      if (quorum && members !== undefined) voters = members.voters
-      if (heard() >= majoritySize(voters.length)) resolve([...answers.values()])
+      tally.add(answer)
+      const { quorum } = tally
+      if (quorum !== undefined) resolve(quorum.map((each) => versionIn(each, election)))
     })
     void Promise.allSettled(asked).then(() => {
-      const reason = `${heard()} of ${voters.length} peers answer, and ${majoritySize(voters.length)} are needed`
+      if (tally.quorum !== undefined) return
+      if (tally.haveVotesMoved && tries > 1)
+        return void this.#exchange(election, newest, tries - 1).then(resolve, reject)
+      const reason = tally.shortfall
       const hint = hasTimedOut ? [DISK_HINT] : []
       reject(new MandateError('BACKEND_UNAVAILABLE', [reason, ...silent.toSorted(), ...hint].join('; '), {}))
     })
@@ -152,7 +173,7 @@ function overtaken(token: bigint, newest: bigint): MandateError {
 
 /** A peer of an earlier version keeps no memo, and neither does one that waits to take part in the cluster. */
 function counts({ memo, status }: TellStatus): boolean {
-  return memo !== undefined || status.quorum
+  return memo === undefined ? status.quorum : memo.quorums?.length !== 0
 }
 
 /** Replicas of earlier versions show their memo in the metadata of the leader. */

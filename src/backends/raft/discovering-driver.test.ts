@@ -2,6 +2,8 @@ import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { Replica } from '../../cluster/discovery/replica.ts'
 import type { ClusterPlan } from '../../cluster/wire/discovery-messages.ts'
+import { AddressBook } from '../../cluster/roster/address-book.ts'
+import type { Connector } from '../../seams/connector.ts'
 import { resolveTiming } from '../../lease/timing.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
@@ -53,6 +55,8 @@ function restartedVoter(hasBegun: () => void, starting: () => void = () => undef
       await setImmediate()
     },
     close: note('voter closed'),
+  }
+  const client: Partial<RaftDriver> = {
     openObserver: () => Promise.resolve({ close: note('observer closed') } as never),
     status: () => Promise.resolve({ answers: [], silent: [] }),
   }
@@ -63,7 +67,11 @@ function restartedVoter(hasBegun: () => void, starting: () => void = () => undef
     peers: {},
     lookUp: () => Promise.resolve([]),
     startReplica: () => Promise.resolve(process as ReplicaProcess),
-    createDriver: () => voter as RaftDriver,
+    createClient: () => client as RaftDriver,
+    createMember: () => ({ driver: voter as RaftDriver, book: new AddressBook(clock) }),
+    connector: {
+      dial: (_, __, on) => (queueMicrotask(() => on.failed('refused', 'refused')), { cancel() {} }),
+    } as Connector,
   }
   const driver = new DiscoveringDriver(options as DiscoveringOptions, {
     clock,

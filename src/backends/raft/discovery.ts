@@ -2,14 +2,18 @@
 import { connectClientOf } from '../../cluster/links/client-connection.ts'
 import { peerTransport } from '../../cluster/links/transport.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
-import type { PeerIdentity, PeerTap, TuningMode } from '../../cluster/peer/peer-options.ts'
+import { AddressBook } from '../../cluster/roster/address-book.ts'
+import type { RosterOptions } from '../../cluster/roster/roster-options.ts'
+import { peerIdOf, type ClusterPlan, type KnownCluster } from '../../cluster/wire/discovery-messages.ts'
+import type { PeerTap, TuningMode } from '../../cluster/peer/peer-options.ts'
 import { raftWire } from '../../cluster/wire/wire.ts'
 import { kindOf } from '../../errors.ts'
 import type { Timing } from '../../lease/timing.ts'
 import type { Connector } from '../../seams/connector.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
+import type { LocalMember } from './cluster-lives.ts'
 import { DiscoveringDriver } from './discovering-driver.ts'
-import { RaftDriver, type RaftEdges } from './driver.ts'
+import { RaftDriver, type RaftDriverOptions, type RaftEdges } from './driver.ts'
 import { startReplica, type ReplicaProcess, type ReplicaProcessOptions } from './replica-process.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
 
@@ -35,58 +39,28 @@ export interface DiscoveryEdges {
   readonly tap?: PeerTap | undefined
 }
 
-/** Links refuse each other like this while a vote moves to another replica. The search finds real duplicates. */
-const MOVED_VOTE = new Set<FailureKind | undefined>(['wrong-address', 'duplicate-peer'])
+/** Links refuse each other like this when a new replica has the address or id of an old one. The search finds real duplicates. */
+const REPLACED = new Set<FailureKind | undefined>(['wrong-address', 'duplicate-peer'])
+
+/** Only replicas of the same plan work together. */
+const handshakeName = ({ cluster, id }: ClusterPlan): string => `${cluster}~${id}`
 
 export function discoveringDriver(
   settings: DiscoverySettings,
-  { lookUp, connector, replica, tap }: DiscoveryEdges,
+  edges: DiscoveryEdges,
   env: BackendEnv,
 ): DiscoveringDriver {
+  const { lookUp, connector, replica } = edges
   const { timing, cluster, leaseMaxMs } = settings
-  const { clock, random } = env
-  const connectClient = connectClientOf(raftWire, clock, () => connector)
   const known = { cluster, leaseMaxMs, bounds: timing, connector }
   const inCluster: BackendEnv = {
-    clock,
-    random,
-    // After each founding, voters that are gone are expected. Whoever waits for a quorum is told why there is none.
+    clock: env.clock,
+    random: env.random,
+    // Voters come and go. Whoever waits for a quorum is told why there is none.
     report: (failure) => {
-      if (failure.activity !== 'connect') env.report(failure)
+      if (failure.activity !== 'connect' && !REPLACED.has(kindOf(failure.error))) env.report(failure)
     },
   }
-  /** `name`: only replicas that accepted the same plan work together. */
-  const links = (name: string, peers: Readonly<Record<string, string>>, own: ReplicaProcess) => {
-    const self = own.replica.voter ?? own.replica.shown.id
-    const options = { self, cluster: name, peers, heartbeatMs: timing.heartbeatMs, clock, random }
-    const { listener, asked } = own
-    const report: BackendEnv['report'] = (failure) => {
-      if (!MOVED_VOTE.has(kindOf(failure.error))) env.report(failure)
-    }
-    return (identity: PeerIdentity) =>
-      peerTransport(raftWire, {
-        ...identity,
-        ...options,
-        report,
-        asked,
-        listen: listener.address,
-        connector: listener,
-      })
-  }
-  /** The voter may have been replaced, and replicas tell no client about that. */
-  const lostVoter = (): void => {
-    if (replica === null) driver.followNews()
-  }
-  const connectTo =
-    (name: string): RaftEdges['connectClient'] =>
-    ({ events, ...request }) => {
-      const closed: typeof events.closed = (reason) => {
-        lostVoter()
-        events.closed(reason)
-      }
-      const message: typeof events.message = (each) => events.message(each)
-      return connectClient({ ...request, cluster: name, events: { message, closed } })
-    }
   const driver: DiscoveringDriver = new DiscoveringDriver(
     {
       ...settings,
@@ -94,27 +68,112 @@ export function discoveringDriver(
       connector,
       startReplica:
         replica && ((othersChanged) => startReplica({ ...known, ...replica, othersChanged }, env)),
-      createDriver: (plan, peers, own) => {
-        const name = `${cluster}~${plan.id}`
-        const peer: RaftEdges['peer'] =
-          own === undefined
-            ? null
-            : {
-                self: own.replica.voter ?? own.replica.shown.id,
-                takesOver: own.replica.shown.voter !== undefined,
-                replaced: () => own.replica.wasReplaced(),
-                storage: own.storageFor(plan, name),
-                transport: links(name, peers, own),
-                tap,
-              }
-        return new RaftDriver(
-          { ...settings, peers, tokenBase: BigInt(plan.tokenFloor), isFounded: true },
-          { peer, connectClient: connectTo(name) },
-          inCluster,
-        )
+      createClient: (plan, peers) => {
+        const connectClient = connectTo(plan, connector, env, () => driver.lookSoon())
+        return new RaftDriver(optionsFor(plan, peers, settings), { peer: null, connectClient }, inCluster)
       },
+      createMember: (first, process, changed) =>
+        localMember({ first, process, changed }, settings, edges, inCluster),
     },
     env,
   )
   return driver
+}
+
+function optionsFor(
+  plan: ClusterPlan,
+  peers: Record<string, string>,
+  settings: DiscoverySettings,
+): RaftDriverOptions {
+  const founders = plan.members.map(({ id }) => id).toSorted()
+  return {
+    ...settings,
+    peers,
+    firstAmong: () => founders,
+    tokenBase: BigInt(plan.tokenFloor),
+    isFounded: true,
+  }
+}
+
+/** `lost` is called when a voter closes a connection, or cannot be reached. */
+function connectTo(
+  plan: ClusterPlan,
+  connector: Connector,
+  { clock }: BackendEnv,
+  lost?: () => void,
+): RaftEdges['connectClient'] {
+  const connect = connectClientOf(raftWire, clock, () => connector)
+  return ({ events, ...request }) => {
+    const closed: typeof events.closed = (reason) => {
+      lost?.()
+      events.closed(reason)
+    }
+    const message: typeof events.message = (each) => events.message(each)
+    const connecting = connect({ ...request, cluster: handshakeName(plan), events: { message, closed } })
+    connecting.catch(() => request.signal?.aborted === true || lost?.())
+    return connecting
+  }
+}
+
+interface MemberParts {
+  /** The cluster until its log has a roster. */
+  readonly first: KnownCluster
+  readonly process: ReplicaProcess
+  readonly changed: () => void
+}
+
+function localMember(
+  { first: { plan, members }, process, changed }: MemberParts,
+  settings: DiscoverySettings,
+  { connector, tap }: DiscoveryEdges,
+  env: BackendEnv,
+): LocalMember {
+  const { replica, listener, asked } = process
+  const { storageId, hasDisk, expect } = replica.shown
+  const self = peerIdOf(replica.shown)
+  const cluster = handshakeName(plan)
+  const peers = { [self]: process.address }
+  const book = new AddressBook(env.clock)
+  const roster: RosterOptions = {
+    book,
+    changed,
+    founders: members.map(({ isGone: _, ...founder }) => ({
+      ...founder,
+      expect: members.length,
+      leaseMs: 0,
+    })),
+    wish: () => ({
+      storageId,
+      hasDisk,
+      expect,
+      leaseMs: settings.leaseMaxMs,
+      isStopping: replica.isStopping,
+    }),
+    copyMemos: (voters) => driver.copyMemos(voters),
+    attach: (standing) => void (replica.memory.standing = standing),
+  }
+  const peer: RaftEdges['peer'] = {
+    self,
+    roster,
+    tap,
+    joins: replica.hasJoined,
+    replaced: () => replica.wasRemoved(),
+    storage: process.storageFor(plan, cluster),
+    transport: (identity) =>
+      peerTransport(raftWire, {
+        ...identity,
+        ...env,
+        self,
+        cluster,
+        peers,
+        asked,
+        heartbeatMs: settings.timing.heartbeatMs,
+        listen: listener.address,
+        connector: listener,
+        discovery: { book, ownAddress: () => process.address },
+      }),
+  }
+  const options = { ...optionsFor(plan, peers, settings), gateways: book.gateways }
+  const driver = new RaftDriver(options, { peer, connectClient: connectTo(plan, connector, env) }, env)
+  return { driver, book }
 }

@@ -18,7 +18,10 @@ import { RaftSession } from './session.ts'
 /** How this backend reaches the world. */
 export interface RaftEdges {
   /** The peer in this process; null for a client. */
-  readonly peer: Pick<PeerOptions, 'self' | 'storage' | 'transport' | 'tap' | 'takesOver' | 'replaced'> | null
+  readonly peer: Pick<
+    PeerOptions,
+    'self' | 'storage' | 'transport' | 'tap' | 'joins' | 'roster' | 'replaced'
+  > | null
   readonly connectClient: ConnectClient<HolderMessage, GatewayMessage>
 }
 
@@ -34,8 +37,8 @@ export interface RaftDriverOptions {
   /** Those of the peers with which the cluster began. Absent: it began with `peers`. */
   readonly firstAmong?: ((peers: readonly string[]) => readonly string[] | undefined) | undefined
   readonly logBytesMax: number
-  /** The longest lease of a client. @default ten minutes, or `timing.leaseMs` if that is longer */
-  readonly leaseMaxMs?: number | undefined
+  /** The peers to ask for the status and for memos. @default all */
+  readonly gateways?: Readonly<Record<string, string>> | undefined
   /** The peers have founded this cluster before they started, so a peer without data is a member. @default false */
   readonly isFounded?: boolean | undefined
 }

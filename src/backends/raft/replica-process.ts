@@ -3,8 +3,7 @@ import { lastingListener, type LastingListener } from '../../cluster/discovery/s
 import { ramStorage } from '../../cluster/discovery/ram-storage.ts'
 import { Replica } from '../../cluster/discovery/replica.ts'
 import type { ReplicaOptions } from '../../cluster/discovery/replica-options.ts'
-import type { ClusterPlan } from '../../cluster/wire/discovery-messages.ts'
-import type { News } from '../../cluster/links/handshake.ts'
+import { peerIdOf, type ClusterPlan } from '../../cluster/wire/discovery-messages.ts'
 import { mayActAs } from '../../cluster/links/identity.ts'
 import { PeerListener, type AnswerQuestion } from '../../cluster/links/listener.ts'
 import { logStorage } from '../../cluster/log/log-storage.ts'
@@ -22,13 +21,15 @@ export interface ReplicaProcessOptions extends Omit<
   readonly dataDir: string | undefined
   readonly listen: string
   readonly connector: Connector
-  /** Another replica takes over a vote, or stops. */
-  othersChanged(news?: News): void
+  /** Another replica has stopped, or an operator has given an order. */
+  othersChanged(): void
 }
 
 export interface ReplicaProcess {
   readonly replica: Replica
   readonly listener: LastingListener
+  /** Where the others reach it: the address at which it has found itself, or else that of its listener. */
+  address: string
   readonly asked: AnswerQuestion
   /** Answers replicas that look for others, until a cluster takes over the port. */
   listen(): Promise<void>
@@ -55,28 +56,24 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       saved: folder?.saved ?? null,
       hasDisk: folder !== undefined,
       save: (saved) => folder?.save(saved),
-      saveLater: folder?.saveLater,
     })
     const asked: AnswerQuestion = ({ proposal, bootstrap, news, recover }, identity) => {
       try {
         if (proposal !== null && mayActAs(identity, 'peer')) replica.offered(proposal)
         if (bootstrap) replica.found()
-        if (recover === true && replica.recover()) {
+        if (recover === true && replica.memory.giveUpMissing()) {
           const message = `replica '${id}' leaves its cluster, because an operator has given up the missing voters`
           report({ during: 'mandate recover', error: new MandateError('BACKEND_UNAVAILABLE', message, {}) })
-          options.othersChanged()
         }
-        if (news !== undefined && mayActAs(identity, 'peer')) {
-          if (news.isStopping) replica.stopped(news.storageId)
-          options.othersChanged(news)
-        }
+        if (news?.isStopping === true && mayActAs(identity, 'peer')) replica.memory.departed(news.storageId)
+        if (bootstrap || recover === true || news !== undefined) options.othersChanged()
       } catch (error) {
         report({ during: 'founding a cluster', error })
       }
       return replica.shown
     }
     const waits = (): string =>
-      replica.cluster === null
+      replica.memory.fate.is === 'lost'
         ? `replica '${id}' is in no cluster yet: ${replica.shown.waits ?? 'it looks for one'}`
         : `replica '${id}' has no vote, because it has no data of this cluster`
     const refuse = () => ({ code: 'BACKEND_UNAVAILABLE', message: waits() }) as const
@@ -103,13 +100,14 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       replica,
       listener,
       asked,
+      address: listener.address,
       listen: () => door.start(),
       storageFor: (plan, name) => {
         if (folder === undefined) return ramStorage({ clock, random })
         const storage = logStorage({
           dataDir: folder.logOf(plan),
           cluster: name,
-          peer: replica.voter ?? id,
+          peer: peerIdOf(replica.shown),
           random,
           clock,
           report,

@@ -1,110 +1,72 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import type { ShownReplica } from '../../cluster/wire/discovery-messages.ts'
+import { asFounded } from '../../cluster/discovery/known-cluster.ts'
+import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import type { Connector } from '../../seams/connector.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../../waiting/pause.ts'
-import { ReplicaSearch } from './replica-search.ts'
+import { ReplicaSearch, type Look } from './replica-search.ts'
 
-it('the search times out if the `discover` function never settles', async () => {
-  const clock = manualClock()
-  const search = new ReplicaSearch({
-    clock,
-    connector: {} as Connector,
-    signal: new AbortController().signal,
-    lookUp: () => new Promise(() => undefined),
-  })
-  const looking = search.look(null, undefined)
-  clock.advance(30_000)
-  await expect(looking).rejects.toThrow('`discover` gave no answer within 30 s')
-})
+const FIRST_LOOK: Look = { scope: 'all', known: null, needsNames: true, proposal: null }
+const members = [{ id: 'a', storageId: 's', address: 'member:1', hasDisk: false }]
+const known = asFounded({ id: 'p', cluster: 'billing', founder: 'a', members, tokenFloor: 0, waitMs: 0 })
 
-it('a replica waits to be named for one minute at most', () => {
-  const clock = manualClock()
-  const search = new ReplicaSearch({
-    clock,
-    connector: {} as Connector,
-    signal: new AbortController().signal,
-    lookUp: () => Promise.resolve([]),
-  })
-  clock.advance(59_000)
-  expect([search.awaitsOwnName, search.lacksOwnName]).toEqual([true, false])
-  clock.advance(1000)
-  expect([search.awaitsOwnName, search.lacksOwnName]).toEqual([false, true])
-})
-
-/** A search at one address, whose host refuses each connection after `host.delayMs`. */
-function searchAt(address: string, host: { delayMs: number }) {
-  const clock = manualClock()
+/** Every host refuses each connection after `host.delayMs`. */
+function searchWith(lookUp: LookUp, host = { delayMs: 1 }, clock = manualClock()) {
   const dial: Connector['dial'] = (_address, _bytes, on) =>
     clock.setTimer(host.delayMs, () => on.failed('connection refused', 'refused'))
+  const { signal } = new AbortController()
   const search = new ReplicaSearch({
+    cluster: 'billing',
     clock,
     connector: { dial } as Connector,
-    signal: new AbortController().signal,
-    lookUp: () => Promise.resolve([address]),
+    signal,
+    lookUp,
   })
-  const look = async (): Promise<string> => {
+  /** Resolves with its duration. */
+  const look = async (request = FIRST_LOOK): Promise<number> => {
     const startMs = clock.monotonicMs()
-    const looking = search.look(null, undefined).then(() => clock.monotonicMs() - startMs)
+    const looking = search.look(request).then(() => clock.monotonicMs() - startMs)
     for (let step = 0; step < 30; step++) {
       await setImmediate()
       clock.advance(50)
     }
-    return `${search.view.get(address)?.is} after ${await looking} ms`
+    return looking
   }
-  return { search, look }
+  return { search, look, clock }
 }
+
+it('the search times out if the `discover` function never settles', async () => {
+  const { search, clock } = searchWith(() => new Promise(() => undefined))
+  const looking = search.look(FIRST_LOOK)
+  clock.advance(30_000)
+  await expect(looking).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+})
 
 it('only one look waits for a silent address, and a slow answer is still found', async () => {
   const host = { delayMs: 60_000 }
-  const { look } = searchAt('a:1', host)
-  expect([await look(), await look()]).toEqual(['silent after 1000 ms', 'silent after 50 ms'])
+  const { search, look } = searchWith(() => Promise.resolve(['a:1']), host)
+  const outcome = () => look().then((ms) => `${search.view.get('a:1')?.is} after ${ms} ms`)
+  expect([await outcome(), await outcome()]).toEqual(['silent after 1000 ms', 'silent after 50 ms'])
   host.delayMs = 300
-  expect([await look(), await look()]).toEqual(['silent after 50 ms', 'refused after 300 ms'])
+  expect([await outcome(), await outcome()]).toEqual(['silent after 50 ms', 'refused after 300 ms'])
 })
 
-it('a replica that takes over a vote is a newcomer, although it has the address of that voter', async () => {
-  const { search, look } = searchAt('a:1', { delayMs: 0 })
-  await look()
-  expect(search.hasNewcomer(['a:1'])).toBe(false)
-  search.view = new Map([['a:1', { is: 'replica', replica: { isMember: false } as ShownReplica }]])
-  expect(search.hasNewcomer(['a:1'])).toBe(true)
-})
-
-it('uses a slow answer after a failed look-up, if no voter is at the old addresses', async () => {
+it('a slow lookup does not hold up a look, and a later look uses its answer', async () => {
   const clock = manualClock()
-  const dial: Connector['dial'] = (_address, _bytes, on) =>
-    clock.setTimer(1, () => on.failed('connection refused', 'refused'))
-  let calls = 0
-  const search = new ReplicaSearch({
-    clock,
-    connector: { dial } as Connector,
-    signal: new AbortController().signal,
-    lookUp: () =>
-      ++calls === 1 ? Promise.reject(new Error('down')) : pause(clock, 2000).then(() => ['new:1']),
-  })
-  const cluster = { plan: { members: [{}] } as never, peers: { a: 'old:1' } }
-  const looks = search.look(cluster, undefined).catch(() => search.look(cluster, undefined))
-  await clock.advanceAsync(3000)
-  await looks
+  const { search, look } = searchWith(() => pause(clock, 1400).then(() => ['new:1']), undefined, clock)
+  await look({ ...FIRST_LOOK, known, needsNames: false })
+  expect([...search.view.keys()]).toEqual(['member:1'])
+  await look({ ...FIRST_LOOK, known, needsNames: false })
   expect([...search.named]).toEqual(['new:1'])
 })
 
-it('shows no old address while `discover` fails and no voter answers, so that no cluster is founded there', async () => {
-  const clock = manualClock()
-  const dial: Connector['dial'] = (_address, _bytes, on) =>
-    clock.setTimer(1, () => on.failed('connection refused', 'refused'))
-  const search = new ReplicaSearch({
-    clock,
-    connector: { dial } as Connector,
-    signal: new AbortController().signal,
-    lookUp: () => Promise.reject(new Error('down')),
-  })
-  search.remember('spare:1')
-  const look = search
-    .look({ plan: { members: [{}] } as never, peers: { a: 'old:1' } }, undefined)
-    .catch(String)
-  await clock.advanceAsync(3000)
-  expect([await look, search.view.size]).toEqual(['Error: down', 0])
+it('while `discover` fails, the old addresses are asked but do not count as named', async () => {
+  let calls = 0
+  const { search, look } = searchWith(() =>
+    ++calls === 1 ? Promise.resolve(['old:1']) : Promise.reject(new Error('down')),
+  )
+  await look()
+  await look({ ...FIRST_LOOK, known, needsNames: false })
+  expect([[...search.view.keys()], [...search.named]]).toEqual([['old:1', 'member:1'], []])
 })

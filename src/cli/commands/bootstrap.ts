@@ -2,7 +2,7 @@
 import { noReplicaAnswers } from '../../backends/raft/view-without-cluster.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { askReplicas, orderReplica } from '../../cluster/discovery/ask-replica.ts'
-import { isReady, tooFew } from '../../cluster/discovery/decision.ts'
+import { foundersNeeded, isReady, tooFew } from '../../cluster/discovery/decision.ts'
 import { plansIn, replicasIn, type ClusterPlan, type Located } from '../../cluster/wire/discovery-messages.ts'
 import { credentialsOf } from '../../cluster/tcp/credentials.ts'
 import { lookUpOf } from '../../cluster/tcp/look-up.ts'
@@ -63,12 +63,15 @@ export async function found(
   }
   if (replicas.length === 0) return not(noReplicaAnswers(view))
   const [running] = plansIn(replicas)
-  if (running !== undefined)
-    return not(`the cluster of ${idsOf(running).join(', ')} runs already`, idsOf(running))
+  if (running !== undefined) {
+    const known = replicas.find(({ replica }) => replica.plan?.id === running.id)?.replica.known
+    const voters = known?.voters ?? idsOf(running)
+    return not(`the cluster of ${voters.join(', ')} runs already`, voters)
+  }
   for (const { address, replica } of replicas) say(`${replica.id} at ${address} is in no cluster`)
   const byAge = replicas.toSorted((a, b) => a.replica.startedAt - b.replica.startedAt)
   const founder = byAge.find(isReady) ?? byAge[0]
-  const expect = founder?.replica.expect ?? 1
+  const expect = founder === undefined ? 1 : foundersNeeded(founder.replica)
   if (founder === undefined || replicas.length < expect)
     return not(
       `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number. Then run \`mandate bootstrap\` if they wait for it`,

@@ -199,10 +199,6 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
     print(
       `\nto start a process with another list of peers, add ?cluster=${clusterId} to its URL (with & after other keys)`,
     )
-  // The table lists a spare as a voter before the Raft leader has admitted it.
-  const joining = quorum && view.isDiscovered === true ? view.answers.filter((answer) => !answer.quorum) : []
-  for (const { peer } of joining)
-    tell(`${peer} answers, but cannot vote yet: stop no other voter, and see \`mandate doctor\``)
   if (quorum) return exitCode.done
   tell(missingQuorum(view, backend.engine === 'raft') ?? 'no peer answers')
   return best === undefined ? exitCode.unreachable : exitCode.negative

@@ -41,7 +41,7 @@ async function recoverWith(
       const message = `only an embedded cluster has voters of its own, and ${description.type} has none`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'backend' })
     }
-    const { answers, silent, noCluster } = await statusOf(backend, {})
+    const { answers, silent, noCluster, lostMajority } = await statusOf(backend, {})
     const lost = silent.map(({ peer }) => peer)
     const left = answers.map(({ peer }) => peer)
     const end = (recovered: boolean, text: string, code: number = exitCode.negative): number => {
@@ -56,24 +56,23 @@ async function recoverWith(
       )
     if (answers.some(({ quorum }) => quorum))
       return end(false, 'there is nothing to recover: the cluster has a quorum')
-    if (left.length === 0)
+    if (left.length === 0 && lostMajority === undefined)
       return end(false, `no voter answers this command: ${outages(silent).join('; ')}`, exitCode.unreachable)
     const whole = withAwaitedPeers(description, answers)
     if (whole !== undefined) return await recoverWith(whole, context, isConfirmed)
     if (lost.length === 0)
       return end(false, 'there is nothing to recover: all peers answer, so wait for their quorum')
     const gone = silent.map(({ peer, address }) => `${peer} at ${address}`).join(' and ')
-    // The replicas that are left may not have seen the last ones that took over a vote.
-    const unseen =
-      description.discover === undefined ? '' : ', nor any other replica that has one of their votes'
+    const unseen = description.discover === undefined ? '' : ', nor any other replica that does not answer'
     const loss = `${lost.join(' and ')} ${lost.length === 1 ? 'is' : 'are'} given up`
     const more = description.discover === undefined ? tooFewLeft(description, lost) : ''
     // A peer that refuses this process, or has no data, still runs.
     for (const outage of outages(silent)) tell(outage)
+    if (!isConfirmed && lostMajority !== undefined) tell(lostMajority)
     if (!isConfirmed)
       return end(
         false,
-        `${loss}, and ${left.join(' and ')} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}${more}`,
+        `${loss}, and ${left.join(' and ') || 'the other replicas'} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}${more}`,
       )
     const clock = systemClock()
     const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
@@ -90,9 +89,11 @@ async function recoverWith(
       if (description.discover !== undefined) {
         const result = await found(context, () => undefined)
         if (result.founded) return end(true, founded, exitCode.done)
-        // Spares would wait for the lost voters, also when enough replicas run later.
-        const spares = result.replicas.filter(({ replica }) => replica.plan === null)
-        await Promise.all(spares.map(({ address }) => orderReplica(address, asking)))
+        // They may have bootstrapped it by themselves.
+        if (result.replicas.some(({ replica }) => replica.hasLeader === true))
+          return end(true, founded, exitCode.done)
+        // Replicas without a vote wait for the lost voters too.
+        await Promise.all(result.replicas.map(({ address }) => orderReplica(address, asking)))
         if (isLast) return end(true, `${loss}. ${result.problem}`)
         continue
       }

@@ -153,7 +153,7 @@ function cutOff(answer: PeerStatus | undefined, best: PeerStatus | undefined): s
 
 /** A Raft peer that answers with a quorum has applied everything that was committed when it was asked. */
 function missingPeers(
-  { answers, silent, noCluster }: ClusterView,
+  { answers, silent, noCluster, lostMajority }: ClusterView,
   all: ReturnType<typeof peersOf>,
 ): readonly string[] {
   if (noCluster !== undefined) return [`no cluster yet: ${noCluster}`]
@@ -170,6 +170,7 @@ function missingPeers(
   return [
     ...silent.filter(isPeer).map(({ peer, reason }) => `${peer} does not answer (${reason})`),
     ...new Set(incomplete),
+    ...(lostMajority === undefined ? [] : [lostMajority]),
   ]
 }
 

@@ -1,4 +1,4 @@
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import { prometheusText } from '../../observability/prometheus-text.ts'
 import { PeerHealth } from './peer-health.ts'
@@ -17,7 +17,7 @@ it.each<[string, readonly PeerStatus[], boolean]>([
   ['a voter without a quorum', [answer('a', false, 1)], false],
 ])('with expect=3 %s is ready: %#', (_, answers, isReady) => {
   health = new PeerHealth('a', 3)
-  health.update({ answers, silent: [] })
+  health.update({ answers, silent: [], isDiscovered: true })
   expect(health.notReady() === undefined).toBe(isReady)
 })
 
@@ -41,28 +41,17 @@ it.each([
   expect(health.notReady() === undefined).toBe(isReady)
 })
 
-it('a spare replica is not ready before `discover` names it', () => {
+it('a replica is not ready before the leader has admitted it', () => {
   health = new PeerHealth('spare', 3)
-  health.update({ answers: [answer('a', true, 1)], silent: [], isUnnamed: true })
-  expect(health.notReady()).toContain('does not name it yet')
-})
-
-it('a new replica is not ready while a vote is left, for a minute at most', () => {
-  vi.useFakeTimers({ toFake: ['performance'] })
-  onTestFinished(() => void vi.useRealTimers())
-  health = new PeerHealth('c', 3)
-  const silent = [{ peer: 'c', address: 'c:1', kind: 'unreachable' as const, reason: 'refused' }]
-  health.update({ answers: [answer('a', true, 1), answer('b', true, 1)], silent })
-  expect(health.notReady()).toContain('no replica has taken over its vote')
-  vi.advanceTimersByTime(60_000)
-  expect(health.notReady()).toBeUndefined()
+  health.update({ answers: [answer('a', true, 1)], silent: [], notAdmitted: 'not admitted' })
+  expect(health.notReady()).toBe('not admitted')
 })
 
 it('a program is not ready because its replica saw no other one at first', () => {
   health = new PeerHealth('a', 3)
   health.update({ answers: [answer('a', false, 0)], silent: [], noCluster: '1 of 3 replicas run' })
-  health.update({ answers: [answer('b', true, 1)], silent: [], isUnnamed: true })
-  expect(health.notReadyYet()).toContain('does not name it yet')
+  health.update({ answers: [answer('b', true, 1)], silent: [], notAdmitted: 'not admitted' })
+  expect(health.notReadyYet()).toBe('not admitted')
 })
 
 it('a program stays ready when its peer loses the quorum', () => {
@@ -72,17 +61,6 @@ it('a program stays ready when its peer loses the quorum', () => {
     return health.notReadyYet() === undefined
   })
   expect(readiness).toEqual([false, true, true])
-})
-
-it('a new replica is not ready while a vote moves to another one', () => {
-  health = new PeerHealth('spare', 3)
-  const staying = [answer('a', true, 1), answer('b', true, 1)]
-  health.update({ answers: [...staying, answer('c', true, 1)], silent: [], stoppingVoter: 'c' })
-  expect(health.notReady()).toContain('the voter c stops')
-  health.update({ answers: [...staying, answer('d', false, 1)], silent: [] })
-  expect(health.notReady()).toBe('d cannot vote yet')
-  health.update({ answers: [...staying, answer('d', true, 1)], silent: [] })
-  expect(health.notReady()).toBeUndefined()
 })
 
 it('a frozen peer does not count as reachable', () => {

@@ -2,9 +2,8 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
-import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
+import { readinessProblem } from '../../backends/embedded/readiness.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
-import { ownProblem, problemKindOf } from '../../cluster/wire/peer-problem.ts'
 import type { ChannelMessages } from '../../observability/channels.ts'
 import { Counter, gauge, Histogram } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
@@ -13,9 +12,6 @@ import type { BackendDescription } from '../../url/description.ts'
 
 /** In seconds. A fast SSD needs less than 1 ms, and a hard disk about 10 ms. */
 const WRITE_BOUNDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
-
-/** The longest time that a new replica stays unready while a voter is being replaced. */
-const TAKEOVER_MS = 60_000
 
 /** Undefined for a process without a peer. A replica that finds the others is a peer without `self`, too. */
 export function healthOfPeer(
@@ -32,7 +28,6 @@ export class PeerHealth {
   readonly #expect: number
   readonly #writes = new Histogram(WRITE_BOUNDS)
   readonly #failures = new Counter()
-  readonly #startedAtMs = performance.now()
   #view: ClusterView | undefined
   #wasReady = false
   #isStopping = false
@@ -68,25 +63,13 @@ export class PeerHealth {
     return this.#wasReady ? undefined : (this.notReady() ?? this.#view?.noCluster)
   }
 
-  /** A peer is ready if it follows a quorum. In Raft it has then applied what the others have committed. */
   notReady(): string | undefined {
     if (this.#isStopping) return 'it is stopping'
     const view = this.#view
     if (view === undefined) return 'it has just started'
-    const own = this.#own
-    const problem = ownProblem(own)
-    if (own && problem && problemKindOf(own, own.peer) === 'unclean-restart') return problem
-    if (own?.quorum === true) return undefined
-    if (this.#expect > 0) {
-      if (view.isUnnamed === true) return '`discover` does not name it yet, so it can take over no vote'
-      // A client of the cluster.
-      if (own === undefined && missingQuorum(view) === undefined) return this.#awaitedVote(view)
-      // A StatefulSet starts the next replica only when this one is ready.
-      const isFirst = view.answers.every(({ term }) => term === 0) && view.answers.length < this.#expect
-      if (own !== undefined && isFirst) return undefined
-    }
-    const silent = view.silent.find(({ peer }) => peer === this.#self)
-    return silent?.reason ?? missingQuorum(view) ?? 'it has no contact with the quorum of the others'
+    // A StatefulSet starts the next replica only when this one is ready.
+    const isFirst = view.answers.every(({ term }) => term === 0) && view.answers.length < this.#expect
+    return this.#own !== undefined && isFirst ? undefined : readinessProblem(view, this.#self)
   }
 
   metrics(): readonly MetricFamily[] {
@@ -101,7 +84,7 @@ export class PeerHealth {
   /** For a process that counts its failures itself. */
   peerMetrics(): readonly MetricFamily[] {
     const own = this.#own
-    // A spare replica is a client of its cluster.
+    // Of a discovered cluster, only the voters are asked.
     const isSpare = this.#expect > 0 && own === undefined
     const follows = isSpare ? this.#view?.answers.some(({ quorum }) => quorum) : own?.quorum
     return [
@@ -113,15 +96,6 @@ export class PeerHealth {
         {},
       ),
     ]
-  }
-
-  #awaitedVote({ silent: [silent], stoppingVoter, answers }: ClusterView): string | undefined {
-    if (performance.now() - this.#startedAtMs >= TAKEOVER_MS) return undefined
-    const vacancy = 'and no replica has taken over its vote yet'
-    if (silent !== undefined) return `the voter ${silent.peer} does not answer, ${vacancy}`
-    if (stoppingVoter !== undefined) return `the voter ${stoppingVoter} stops, ${vacancy}`
-    const joining = answers.find(({ quorum }) => !quorum)
-    return joining && `${joining.peer} cannot vote yet`
   }
 
   get #own(): PeerStatus | undefined {

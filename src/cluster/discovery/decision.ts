@@ -1,62 +1,43 @@
 /**
- * What a replica without data does, by what it sees of the others. Several rules make a second cluster unlikely:
+ * Whether a replica bootstraps a cluster, once it knows of none that could be alive. Several rules make a second
+ * cluster unlikely even among replicas that never saw the first one:
  *
- * - It joins a cluster that runs, and never founds one beside it.
- * - Behind an address that is silent a cluster may run. A refused connection shows that no process listens there.
- * - A look-up counts only if it names the replica itself: then it is recent enough to name all older replicas.
- * - The replicas that run longest are the members, so that different views of the name server lead to the same plan.
+ * - A cluster may run behind a named address that is silent. A refused connection shows that no process listens there.
+ * - A lookup counts only if it names the replica itself, because then it is recent enough to name all older replicas.
+ * - The oldest replicas are the founders, so that different answers of the name server lead to the same plan.
  */
-import { majoritySize } from '../../protocols/quorum/majority.ts'
-import {
-  plansIn,
-  replicasIn,
-  voterOf,
-  votersIn,
-  type ClusterPlan,
-  type Located,
-  type ShownReplica,
-  type View,
-  type Voter,
-  type VoterReplica,
-} from '../wire/discovery-messages.ts'
-
-/** A voter that this replica may take over. `rank`: the number of spares that claim it before this one. */
-export interface Vacancy {
-  readonly voter: Voter
-  readonly rank: number
-}
+import { replicasIn, type Located, type ShownReplica, type View } from '../wire/discovery-messages.ts'
 
 export type Decision =
-  | { readonly is: 'join'; readonly plan: ClusterPlan; readonly vacancy: Vacancy | undefined }
   | { readonly is: 'wait'; readonly reason: string }
-  /** `rank`: the number of replicas that propose a founding before this one. */
+  /** `rank`: the number of replicas that propose a plan before this one. */
   | { readonly is: 'found'; readonly members: readonly Located[]; readonly rank: number }
 
-/** `isForced`: the user has seen the replicas, and founds a cluster of them whatever else may run. */
-export function decide(self: ShownReplica, view: View, isForced = false): Decision {
-  const replicas = replicasIn(view)
-  const own = replicas.filter(({ replica }) => replica.cluster === self.cluster)
-  const [running] = plansIn(own)
-  if (running !== undefined) return { is: 'join', plan: running, vacancy: vacancyFor(self, own, running) }
+/** `named`: the addresses of a current lookup. `isForced`: an operator vouches for the silent ones. */
+export function decide(
+  self: ShownReplica,
+  view: View,
+  named: ReadonlySet<string>,
+  isForced: boolean,
+): Decision {
+  const lookedUp: View = new Map([...view].filter(([address]) => named.has(address)))
+  const replicas = replicasIn(lookedUp)
   const stranger = replicas.find(({ replica }) => isStranger(self, replica))
   if (stranger !== undefined) return wait(strangeness(self, stranger))
-  const obstacle = isForced ? undefined : vetoIn(view, replicas)
+  const obstacle = busyIn(view, isForced) ?? (isForced ? undefined : silenceIn(lookedUp))
   if (obstacle !== undefined) return wait(obstacle)
   const blank = replicas.filter(({ replica }) => replica.plan === null).toSorted(byAge)
   if (!blank.some(({ replica }) => replica.storageId === self.storageId)) {
-    const addresses = [...view.keys()].join(', ') || 'there are none'
+    const addresses = [...named].join(', ') || 'there are none'
     const hint = addresses.includes('[') ? '; for IPv6, set listen to [::]:PORT' : ''
     return wait(`none of these addresses leads to this replica: ${addresses}${hint}`)
   }
   const twin = blank.find(
     ({ replica }, index) => blank.findIndex((other) => other.replica.id === replica.id) !== index,
   )
-  if (twin !== undefined)
-    return wait(
-      `two replicas have the id '${twin.replica.id}': give each an id of its own, and a folder that is not a copy`,
-    )
+  if (twin !== undefined) return wait(duplicateId(twin.replica.id))
   if (self.isStopping === true) return wait('it stops, or cannot write to its data folder')
-  const lack = tooFew(blank, self.expect)
+  const lack = tooFew(blank, foundersNeeded(self))
   if (lack !== undefined) return wait(lack)
   const ready = blank.filter(isReady)
   const names = ready.map(({ replica }) => replica.id).join(', ')
@@ -65,10 +46,22 @@ export function decide(self: ShownReplica, view: View, isForced = false): Decisi
   return rank === -1 ? wait(`the older replicas found the cluster: ${names}`) : { is: 'found', members, rank }
 }
 
-/** True for a replica that can take a vote. */
+/**
+ * A cluster that was scaled below `expect` starts again at that size. A single replica never does, because several of
+ * them could each take itself for that one.
+ */
+export function foundersNeeded({ expect, known }: ShownReplica): number {
+  const staying = known?.members.filter(({ isStopping }) => !isStopping).length ?? 0
+  return staying < 2 ? expect : Math.min(expect, staying)
+}
+
+export const duplicateId = (id: string): string =>
+  `two replicas have the id '${id}': give each an id of its own, and a folder that is not a copy`
+
+/** True for a replica that can be a founder. */
 export const isReady = ({ replica }: Located): boolean => replica.plan === null && replica.isStopping !== true
 
-/** Why too few replicas can take a vote. Undefined: enough can. */
+/** Why too few replicas can be founders. Undefined: enough can. */
 export function tooFew(replicas: readonly Located[], expect: number): string | undefined {
   const ready = replicas.filter(isReady)
   if (ready.length >= expect) return undefined
@@ -78,65 +71,21 @@ export function tooFew(replicas: readonly Located[], expect: number): string | u
   return `${ready.length} of ${expect} replicas run${names}${beside}`
 }
 
-/** Why spares found no cluster: most voters that one of them remembers may come back with their folders. */
-export function awayWithFolders(view: View, remembered: readonly VoterReplica[] = []): string | undefined {
-  const replicas = replicasIn(view).map(({ replica }) => replica)
-  for (const voters of [remembered, ...replicas.map((replica) => replica.voters ?? [])]) {
-    const away = voters.filter(({ id, hasDisk }) => hasDisk && !replicas.some((each) => each.id === id))
-    if (voters.length === 0 || away.length < majoritySize(voters.length)) continue
-    const names = away.map(({ id }) => id).join(', ')
-    return `the voters ${names} may come back with their folders. If they never do, run \`mandate bootstrap\``
-  }
-  return undefined
-}
-
-/** True if most voters of a cluster run. Fewer elect nobody, and leave it for a newer one. */
-export function hasRunningCluster(view: View): boolean {
-  const replicas = replicasIn(view)
-  return plansIn(replicas).some(
-    (plan) => votersIn(replicas, plan).length >= majoritySize(plan.members.length),
-  )
-}
-
 const wait = (reason: string): Decision => ({ is: 'wait', reason })
 
-/**
- * Only voters that all members miss are taken over, so that a replica behind a partition takes none that is alive.
- * The spares are dealt to the vacant voters in turn.
- */
-function vacancyFor(
-  self: ShownReplica,
-  replicas: readonly Located[],
-  plan: ClusterPlan,
-): Vacancy | undefined {
-  const members = votersIn(replicas, plan)
-  const taken = replicas.flatMap(({ replica }) =>
-    replica.plan?.id === plan.id && !replica.isMember ? voterOf(replica).id : [],
-  )
-  const vacant = plan.members.flatMap(({ id }) => {
-    const seen = members.map(({ replica }) => replica.vacant?.find((voter) => voter.id === id))
-    const turns = seen.flatMap((voter) => voter?.turn ?? [])
-    return turns.length < members.length || taken.includes(id) ? [] : { id, turn: Math.max(...turns) + 1 }
-  })
-  const ready = replicas.filter(isReady)
-  const place = ready.toSorted(byFailedClaim).findIndex(({ replica }) => replica.storageId === self.storageId)
-  const isTwin = replicas.some(
-    ({ replica }) => replica.id === self.id && replica.storageId !== self.storageId,
-  )
-  const voter = isTwin || place === -1 ? undefined : vacant[place % vacant.length]
-  const rank = Math.floor(place / vacant.length)
-  // The spares before this one may have a good reason not to claim: they see a member that reaches the voter.
-  const seesEnough = rank === 0 || members.length >= majoritySize(plan.members.length)
-  return voter !== undefined && seesEnough ? { voter, rank } : undefined
-}
-
-function vetoIn(view: View, replicas: readonly Located[]): string | undefined {
+function silenceIn(view: View): string | undefined {
   for (const [address, answer] of view) {
     if (answer.is === 'silent')
       return `${address} does not answer, and a cluster may run there (${answer.reason})`
   }
-  const busy = replicas.find(({ replica }) => replica.plan !== null)
-  return busy && `${busy.replica.id} at ${busy.address} takes part in a founding`
+  return undefined
+}
+
+function busyIn(view: View, isForced: boolean): string | undefined {
+  const busy = replicasIn(view).find(({ replica }) => (isForced ? replica.isMember : replica.plan !== null))
+  const doing =
+    busy?.replica.isMember === true ? 'has not left the last cluster yet' : 'takes part in a founding'
+  return busy && `${busy.replica.id} at ${busy.address} ${doing}`
 }
 
 function isStranger(self: ShownReplica, { cluster, expect }: ShownReplica): boolean {
@@ -146,11 +95,6 @@ function isStranger(self: ShownReplica, { cluster, expect }: ShownReplica): bool
 function strangeness(self: ShownReplica, { address, replica }: Located): string {
   const shown = ({ cluster, expect }: ShownReplica): string => `cluster=${cluster} and expect=${expect}`
   return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options. A cluster without a name is named after \`discover\`, letter by letter`
-}
-
-/** A spare that cannot reach the Raft leader would otherwise claim the same vote again and again. */
-function byFailedClaim(a: Located, b: Located): number {
-  return (a.replica.claimFailedAt ?? 0) - (b.replica.claimFailedAt ?? 0) || byAge(a, b)
 }
 
 /** By the wall clocks of the replicas, so that all see the same order. */

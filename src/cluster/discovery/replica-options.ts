@@ -2,16 +2,25 @@ import type { ClockBounds } from '../../lease/deadline.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { Leaderships } from '../wire/founding.ts'
-import type { ClusterPlan, ShownReplica, Voter, VoterReplica } from '../wire/discovery-messages.ts'
+import type {
+  ClusterPlan,
+  KnownCluster,
+  ShownReplica,
+  Voter,
+  VoterReplica,
+} from '../wire/discovery-messages.ts'
 
 /** What a replica must not forget while it has the same storage id. */
 export interface SavedReplica extends Leaderships {
   readonly storageId: string
   readonly plan: ClusterPlan | null
   readonly isMember: boolean
-  /** That it has taken over. Before it is a member, its voter waits to be let in. */
+  /** It is a member, but no founder. */
+  readonly hasJoined?: boolean | undefined
+  /** The last cluster that it has known. The log of a member is more recent. */
+  readonly known?: KnownCluster | undefined
+  /** This field and the next one were written by releases without a roster. */
   readonly voter?: Voter | undefined
-  /** The replicas that have the votes, as far as this one knows. */
   readonly voters?: readonly VoterReplica[] | undefined
 }
 
@@ -29,6 +38,4 @@ export interface ReplicaOptions extends Pick<ShownReplica, 'id' | 'cluster' | 'e
   readonly saved: SavedReplica | null
   /** Returns once it is on the disk, if there is one. */
   save(saved: SavedReplica): void
-  /** Resolves once it is on the disk. @default `save` */
-  readonly saveLater?: ((saved: SavedReplica) => Promise<void>) | undefined
 }

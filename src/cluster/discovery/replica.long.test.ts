@@ -6,16 +6,14 @@ import { seededRandom } from '../../testing/seeded-random.ts'
 import { Replica } from './replica.ts'
 import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 import type { Answer, ClusterPlan, View } from '../wire/discovery-messages.ts'
-import { learnVoters } from './voter-replicas.ts'
 
 const leaseMaxMs = 1000
 const bounds = { maxClockDrift: 0.001, tickMs: 1 }
 
 const diskFull = new Error('the disk is full')
 
-/** A spare asks only the addresses of its look-up. */
-const votersAskedBy = ({ shown: { plan, voters = [] } }: Replica): readonly string[] =>
-  plan === null ? [] : voters.map(({ address }) => address)
+const votersAskedBy = ({ memory }: Replica): readonly string[] =>
+  memory.known?.members.map(({ address }) => address) ?? []
 
 interface Process {
   readonly address: string
@@ -23,7 +21,7 @@ interface Process {
   saved: SavedReplica | null
 }
 
-/** Replicas that see each other, unless a test says otherwise. */
+/** Replicas that see each other, unless a test says otherwise. They run no Raft, so later replicas only watch a cluster. */
 class World {
   readonly clock = manualClock()
   readonly random = seededRandom(1)
@@ -31,10 +29,6 @@ class World {
   readonly silent = new Set<string>()
   /** The replicas whose disks are full. */
   readonly full = new Set<string>()
-  /** The replicas that the Raft leader cannot let in. */
-  readonly blocked = new Set<string>()
-  /** Each of them ends a look of the driver early. */
-  thrownErrors = 0
 
   start(id: string, options: Partial<ReplicaOptions> = {}, address = `${id}:1`): Replica {
     const told = { saved: options.saved ?? null }
@@ -81,7 +75,6 @@ class World {
         this.#despiteFullDisk(() => replica.saw(this.viewOf(replica, named), new Set(named)))
         if (replica.isLeaving) replica.leave()
       }
-      this.#letIn()
       this.clock.advance(250)
     }
   }
@@ -91,19 +84,6 @@ class World {
       act()
     } catch (error) {
       if (error !== diskFull) throw error
-      this.thrownErrors += 1
-    }
-  }
-
-  /** As Raft does: with a majority of the voters. */
-  #letIn(): void {
-    for (const [id, { replica }] of this.processes) {
-      if (this.blocked.has(id)) continue
-      const { cluster, voter, isMember } = replica
-      const members = [...this.processes.values()].filter(
-        (each) => each.replica.isMember && each.replica.cluster?.id === cluster?.id,
-      )
-      if (voter !== null && !isMember && members.length >= 2 && replica.shown.voter) replica.wasLetIn()
     }
   }
 
@@ -111,16 +91,13 @@ class World {
   stop(id: string): void {
     const stopped = this.processes.get(id)?.replica.shown.storageId ?? ''
     this.processes.delete(id)
-    for (const { replica } of this.processes.values()) replica.stopped(stopped)
-  }
-
-  voters(): Readonly<Record<string, string | null>> {
-    return Object.fromEntries([...this.processes].map(([id, { replica }]) => [id, replica.voter]))
+    for (const { replica } of this.processes.values()) replica.memory.departed(stopped)
+    this.silent.add(`${id}:1`)
   }
 
   clusters(): readonly (string | undefined)[] {
     return [...this.processes.values()].map(({ replica }) =>
-      replica.isMember ? replica.cluster?.id : undefined,
+      replica.isMember ? replica.memory.known?.plan.id : undefined,
     )
   }
 }
@@ -138,8 +115,66 @@ describe('Replica', () => {
     const restart = (): void => {
       for (const [id, { saved }] of stopped) world.start(id, { hasDisk, saved })
     }
-    return { world, restart, first: stopped[0]?.[1].replica.cluster?.id }
+    return { world, restart, first: stopped[0]?.[1].replica.memory.known?.plan.id }
   }
+
+  it.each([true, false])(
+    'silent voters are never given up, although their names are gone; disks: %s',
+    (hasDisk) => {
+      const { world, first } = withoutVoters(hasDisk)
+      for (const id of 'abc') world.silent.add(`${id}:1`)
+      world.run(600_000)
+      for (const { replica } of world.processes.values()) {
+        expect(replica.memory.known?.plan.id).toBe(first)
+        expect(replica.memory.fate.is).toBe('uncertain')
+      }
+    },
+  )
+
+  it('voters with data directories are awaited until an operator gives them up at any one replica', () => {
+    const { world, first } = withoutVoters(true)
+    world.run(60_000)
+    expect(world.clusters()).toEqual([undefined, undefined, undefined])
+    expect(world.processes.get('e')?.replica.memory.giveUpMissing()).toBe(true)
+    world.run(3000)
+    const [next] = world.clusters()
+    expect(world.clusters()).toEqual([expect.any(String), next, next])
+    expect(next).not.toBe(first)
+  })
+
+  it('a new replica waits for the voters that another one remembers', () => {
+    const { world } = withoutVoters(true)
+    for (const id of 'efg') world.start(id, { hasDisk: true })
+    world.run(60_000)
+    expect(new Set(world.clusters())).toEqual(new Set([undefined]))
+    expect(world.processes.get('g')?.replica.memory.fate.is).toBe('uncertain')
+  })
+
+  it('a replica that has given up its log still knows its cluster after a restart', () => {
+    const world = new World()
+    for (const id of 'abc') world.start(id, { hasDisk: true })
+    world.run(3000)
+    const left = world.processes.get('a')!
+    left.replica.leave()
+    world.processes.clear()
+    world.start('a', { hasDisk: true, saved: left.saved })
+    for (const id of 'de') world.start(id)
+    world.run(60_000)
+    expect(world.clusters()).toEqual([undefined, undefined, undefined])
+  })
+
+  it('voters that have said goodbye are not awaited, although their addresses are silent', () => {
+    const world = new World()
+    for (const id of 'abc') world.start(id)
+    world.run(3000)
+    const [first] = world.clusters()
+    for (const id of 'bc') world.stop(id)
+    for (const id of 'de') world.start(id)
+    world.run(6000)
+    const [next] = world.clusters()
+    expect(world.clusters()).toEqual([expect.any(String), next, next])
+    expect(next).not.toBe(first)
+  })
 
   it('tokens rise in a cluster of spares, although the clock of a founder was ahead', () => {
     const world = new World()
@@ -152,124 +187,9 @@ describe('Replica', () => {
     world.run(1000)
     for (const id of 'abc') world.processes.delete(id)
     world.run(3000)
-    expect(spare?.cluster?.tokenFloor).toBeGreaterThan(ahead.cluster!.tokenFloor + 1_000_000)
-  })
-
-  it('writes the voters again after a write in the background has failed', async () => {
-    const world = new World()
-    for (const id of 'abc') world.start(id, { saveLater: () => Promise.reject(diskFull) })
-    world.run(3000)
-    world.start('d')
-    world.stop('c')
-    world.run(2000)
-    const written = () => world.processes.get('a')?.saved?.voters?.map(({ id }) => id)
-    expect(written()).toContain('c')
-    await Promise.resolve()
-    world.run(250)
-    expect(written()).toContain('d')
-  })
-
-  it('spares wait for voters with folders, until the user founds a cluster', () => {
-    const { world } = withoutVoters(true)
-    world.run(60_000)
-    expect(world.clusters()).toEqual([undefined, undefined, undefined])
-    for (const { replica } of world.processes.values()) expect(replica.shown.waits).toContain('bootstrap')
-    world.processes.get('d')?.replica.found()
-    world.run(3000)
-    expect(world.clusters()).not.toContain(undefined)
-  })
-
-  it('spares found a cluster after the user has given up the voters', () => {
-    const { world } = withoutVoters(true)
-    world.run(1000)
-    for (const { replica } of world.processes.values()) replica.recover()
-    world.run(3000)
-    expect(world.clusters()).not.toContain(undefined)
-  })
-
-  it('a spare that cannot write leaves a vote to the next one', () => {
-    const world = new World()
-    for (const id of 'abc') world.start(id)
-    world.run(3000)
-    for (const id of 'de') {
-      world.start(id)
-      world.clock.advance(10)
-    }
-    world.full.add('d')
-    world.stop('c')
-    world.run(2000)
-    expect(world.voters()).toMatchObject({ d: null, e: 'c' })
-    expect(world.thrownErrors).toBe(1)
-    world.full.clear()
-    world.stop('b')
-    world.run(1000)
-    expect(world.voters()).toMatchObject({ d: 'b', e: 'c' })
-  })
-
-  it.each([{ expect: 5 }, { cluster: 'biling' }])(
-    'a replica with %j keeps no spare from a vote',
-    (options) => {
-      const world = new World()
-      for (const id of 'abc') world.start(id)
-      world.run(3000)
-      world.start('d')
-      world.clock.advance(10)
-      world.start('stray', options)
-      world.stop('c')
-      world.run(1000)
-      expect(world.voters()).toMatchObject({ d: 'c', stray: null })
-    },
-  )
-
-  it.each([0, 120_000, -120_000])(
-    'spares that are not let in take turns, with a clock that is %i ms off',
-    (offMs) => {
-      const world = new World()
-      for (const id of 'abc') world.start(id)
-      world.run(3000)
-      let stepMs = 0
-      const clock = { ...world.clock, wallMs: () => world.clock.wallMs() + stepMs }
-      for (const id of 'def') {
-        world.start(id, id === 'e' ? { clock } : {})
-        world.blocked.add(id)
-        world.clock.advance(10)
-      }
-      stepMs = offMs
-      world.stop('c')
-      const claims: string[] = []
-      while (claims.length < 4) {
-        world.run(1000)
-        const claiming = [...world.processes].filter(([, { replica }]) => replica.voter === 'c')
-        claims.push(claiming.map(([id]) => id).join())
-        // As Raft does after ten seconds without a leader.
-        for (const [, { replica }] of claiming) replica.wasReplaced()
-      }
-      expect(claims).toEqual(['d', 'e', 'f', 'd'])
-      world.blocked.delete('e')
-      world.run(1000)
-      expect(world.processes.get('e')?.replica.isMember).toBe(true)
-    },
-  )
-
-  it('spares that claim no vote delay the next spare by three seconds each', () => {
-    const world = new World()
-    for (const id of 'abc') world.start(id)
-    world.run(3000)
-    // Its look-up fails, or it is cut off from the voters.
-    world.start('d').saw = () => undefined
-    world.clock.advance(10)
-    world.start('twin', { id: 'a' })
-    for (const id of 'ef') {
-      world.clock.advance(10)
-      world.start(id)
-    }
-    world.stop('c')
-    world.run(5500)
-    expect(world.voters()).toMatchObject({ e: null, f: null })
-    world.run(1000)
-    expect(world.voters()).toMatchObject({ e: 'c', f: null })
-    world.run(10_000)
-    expect(world.voters()).toMatchObject({ d: null, twin: null, e: 'c', f: null })
+    expect(spare?.memory.known?.plan.tokenFloor).toBeGreaterThan(
+      ahead.memory.known!.plan.tokenFloor + 1_000_000,
+    )
   })
 
   it.each(['a', 'c'])('the others found a cluster without %s, which cannot write', (full) => {
@@ -285,15 +205,7 @@ describe('Replica', () => {
     )
     world.start('d')
     world.run(3000)
-    expect(world.voters()).toEqual({ a: 'a', b: 'b', c: 'c', d: 'd', [full]: null })
-  })
-
-  it('a spare that has restarted waits for the voters that another spare remembers', () => {
-    const { world } = withoutVoters(true)
-    for (const id of 'ef') world.start(id, { hasDisk: true })
-    world.run(60_000)
-    expect(world.clusters()).toEqual([undefined, undefined, undefined])
-    expect(world.processes.get('e')?.replica.shown.waits).toContain('may come back with their folders')
+    expect([...world.processes].flatMap(([id, { replica }]) => (replica.isMember ? [] : id))).toEqual([full])
   })
 
   it('a planned cluster does not begin if the voters of the earlier one are back', () => {
@@ -317,7 +229,7 @@ describe('Replica', () => {
     const [d, c, b, a] = world.clusters()
     expect([d, c, b, a]).toEqual([d, d, d, undefined])
     expect(d).toBeTypeOf('string')
-    expect(world.processes.get('a')?.replica.cluster?.id).toBe(d)
+    expect(world.processes.get('a')?.replica.memory.known?.plan.id).toBe(d)
   })
 
   it.each<[string, (world: World) => void, string]>([
@@ -392,163 +304,7 @@ describe('Replica', () => {
     world.run(20_000)
     expect(world.clusters()[0]).toBeUndefined()
     world.run(1000)
-    expect(world.processes.get('b')?.replica.cluster?.tokenFloor).toBe(lost.highestToken + 1)
-  })
-
-  it('takes over the vote of each replica that a rolling update stops, so the cluster goes on', () => {
-    const world = new World()
-    for (const id of ['a', 'b', 'c']) world.start(id)
-    world.run(3000)
-    const [cluster] = world.clusters()
-    for (const [old, next] of ['ad', 'be', 'cf', 'dg'].map(([old = '', next = '']) => [old, next] as const)) {
-      world.start(next)
-      world.run(1000)
-      expect(world.processes.get(next)?.replica.voter).toBeNull()
-      world.stop(old)
-      world.run(1000)
-    }
-    expect(world.voters()).toEqual({ e: 'b', f: 'c', g: 'a' })
-    expect(world.clusters()).toEqual([cluster, cluster, cluster])
-  })
-
-  it('takes over from a silent replica after 10 s, which leaves when it is back', () => {
-    const world = new World()
-    for (const id of ['a', 'b', 'c']) world.start(id, { hasDisk: true })
-    world.run(3000)
-    world.start('d')
-    world.clock.advance(10)
-    world.start('e')
-    const silent = world.processes.get('c') as Process
-    world.processes.delete('c')
-    world.silent.add('c:1')
-    const named = ['a:1', 'b:1', 'c:1', 'd:1', 'e:1']
-    world.run(9000, named)
-    expect(world.voters()).toMatchObject({ d: null, e: null })
-    world.run(3000, named)
-    expect(world.voters()).toMatchObject({ d: 'c', e: null })
-    world.silent.clear()
-    world.processes.set('c', silent)
-    world.run(500)
-    expect(world.voters()).toEqual({ a: 'a', b: 'b', c: null, d: 'c', e: null })
-  })
-
-  it('takes over no vote of a replica that another member sees', () => {
-    const world = new World()
-    for (const id of ['a', 'b', 'c']) world.start(id)
-    world.run(3000)
-    const d = world.start('d')
-    const view = new Map(['a', 'b', 'd'].map((id) => [`${id}:1`, world.answerOf(`${id}:1`)]))
-    const [a, b] = ['a:1', 'b:1'].map((address) => view.get(address)) as [Answer, Answer]
-    if (a.is !== 'replica' || b.is !== 'replica') throw new Error('they run')
-    const vacant = [{ id: 'c', turn: 0 }]
-    view.set('a:1', { is: 'replica', replica: { ...a.replica, vacant } })
-    d.saw(view, new Set(view.keys()))
-    expect(d.voter).toBeNull()
-    view.set('b:1', { is: 'replica', replica: { ...b.replica, vacant } })
-    d.saw(view, new Set(view.keys()))
-    expect(d.voter).toBe('c')
-  })
-
-  /** A view of the spares d and e, and of the members in `missing`. These members report `voter` as vacant. */
-  function viewWithVacancy(world: World, missing: string, voter: string): View {
-    const answerOf = (id: string): Answer => {
-      const answer = world.answerOf(`${id}:1`)
-      if (answer.is !== 'replica' || !missing.includes(id)) return answer
-      return { is: 'replica', replica: { ...answer.replica, vacant: [{ id: voter, turn: 0 }] } }
-    }
-    return new Map(`${missing}de`.split('').map((id) => [`${id}:1`, answerOf(id)]))
-  }
-
-  it.each([
-    ['claims a vote that a majority of the members has missed for 3 s', 'ab', 'ab', 'c', 'c'],
-    ['claims no vote on the word of a minority', 'a', 'a', 'c', null],
-    ['waits anew for another vote', 'ab', 'ac', 'b', null],
-  ])('the second spare %s', (_, first, second, voter, claimed) => {
-    const world = new World()
-    for (const id of 'abc') world.start(id)
-    world.run(3000)
-    world.start('d')
-    world.clock.advance(10)
-    const spare = world.start('e')
-    spare.saw(viewWithVacancy(world, first, 'c'), new Set())
-    world.clock.advance(3000)
-    spare.saw(viewWithVacancy(world, second, voter), new Set())
-    expect(spare.voter).toBe(claimed)
-  })
-
-  it('leaves a cluster that cannot have a majority again, and founds the next one', () => {
-    const world = new World()
-    for (const id of ['a', 'b', 'c']) world.start(id)
-    world.run(3000)
-    const [before] = world.clusters()
-    // Other replicas took their places, as in a rolling update.
-    for (const id of ['b', 'c']) world.processes.delete(id)
-    world.start('d', {}, 'b:1')
-    world.start('e')
-    world.run(9000)
-    expect(world.clusters()).toEqual([before, undefined, undefined])
-    world.run(6000)
-    const [after, ...others] = world.clusters()
-    expect(others).toEqual([after, after])
-    expect([before, undefined]).not.toContain(after)
-  })
-
-  it('counts the time without a majority from the first look that misses it', () => {
-    const world = new World()
-    for (const id of ['a', 'b', 'c']) world.start(id)
-    world.run(3000)
-    const [before] = world.clusters()
-    // The process had no reason to look.
-    world.clock.advance(60_000)
-    for (const id of ['b', 'c']) world.processes.delete(id)
-    world.run(10_000)
-    expect(world.clusters()).toEqual([before])
-    world.run(500)
-    expect(world.clusters()).toEqual([undefined])
-  })
-
-  it('stays in a cluster whose other members may come back with their disks', () => {
-    const world = new World()
-    for (const id of ['a', 'b', 'c']) world.start(id, { hasDisk: true })
-    world.run(3000)
-    const [before] = world.clusters()
-    const saved = world.processes.get('b')?.saved ?? null
-    for (const id of ['b', 'c']) world.processes.delete(id)
-    world.run(60_000)
-    expect(world.clusters()).toEqual([before])
-    world.start('b', { hasDisk: true, saved }, 'moved:1')
-    world.run(1000)
-    expect(world.clusters()).toEqual([before, before])
-  })
-
-  it('remembers which replicas took over votes, waits for them after a restart, and names them', () => {
-    const world = new World()
-    for (const id of ['a', 'b']) world.start(id)
-    world.start('c', { hasDisk: true })
-    world.run(3000)
-    for (const [old, next] of [
-      ['a', 'd'],
-      ['b', 'e'],
-    ] as const) {
-      world.start(next)
-      world.stop(old)
-      world.run(1000)
-    }
-    expect(world.voters()).toEqual({ c: 'c', d: 'a', e: 'b' })
-    const [cluster] = world.clusters()
-    const saved = world.processes.get('c')?.saved ?? null
-    world.processes.clear()
-    for (const address of ['d:1', 'e:1']) world.silent.add(address)
-    const c = world.start('c', { hasDisk: true, saved })
-    world.run(60_000, ['a:1', 'b:1', 'c:1', 'd:1', 'e:1'])
-    expect(world.clusters()).toEqual([cluster])
-    const namedBy = (answer: Answer) =>
-      learnVoters(c.cluster as ClusterPlan, new Map([['c:1', answer]])).map(({ id, voter }) => [voter.id, id])
-    const answer = world.answerOf('c:1')
-    expect(Object.fromEntries(namedBy(answer))).toEqual({ a: 'd', b: 'e', c: 'c' })
-    // A replica of an older version does not tell, and nobody guesses.
-    const older = { ...c.shown, voters: undefined }
-    expect(namedBy({ is: 'replica', replica: older })).toEqual([['c', 'c']])
+    expect(world.processes.get('b')?.replica.memory.known?.plan.tokenFloor).toBe(lost.highestToken + 1)
   })
 
   it('of two clusters with one name, the one with the lower tokens ends', () => {
@@ -563,7 +319,7 @@ describe('Replica', () => {
     for (const [id, process] of first) world.processes.set(id, process)
     world.run(1000)
     expect(world.clusters()).toEqual([second, second, second, undefined, undefined, undefined])
-    expect(world.processes.get('a')?.replica.cluster?.id).toBe(second)
+    expect(world.processes.get('a')?.replica.memory.known?.plan.id).toBe(second)
   })
 
   it('a cluster is not ended by one that its `discover` does not name, such as one on a laptop', () => {
@@ -607,8 +363,6 @@ class Walk {
   readonly #expect: number
   /** What happens later, if at all. */
   #late: (() => void)[] = []
-  /** By cluster and voter: the storage id whose votes count. */
-  readonly #counted = new Map<string, Map<string, string>>()
 
   constructor(seed: number, count: number, expected: number) {
     this.random = seededRandom(seed)
@@ -644,8 +398,7 @@ class Walk {
     const roll = this.random.next()
     const address = this.#pick(this.addresses)
     const node = this.nodes.get(address) as Node
-    if (roll < 0.55) this.#look(node)
-    else if (roll < 0.6) this.#letIn(node)
+    if (roll < 0.6) this.#look(node)
     else if (roll < 0.7) this.#late.splice(Math.floor(this.random.next() * this.#late.length), 1)[0]?.()
     else if (roll < 0.8)
       node.named = new Set(this.addresses.filter((each) => each === address || this.random.next() < 0.6))
@@ -653,35 +406,12 @@ class Walk {
     else this.nodes.set(address, this.#start(address, this.random.next() < 0.7 ? node.saved : null))
   }
 
-  /** As Raft does: a majority of the voters agrees, without the one that is replaced. */
-  #letIn({ replica, saved }: Node): void {
-    if (saved?.plan == null || saved.voter === undefined || replica.isLeaving) return
-    const { id } = saved.voter
-    const needed = majoritySize(saved.plan.members.length)
-    const others = this.#electorate(saved.plan).filter((voter) => voter !== id)
-    if (others.length < needed) return
-    this.#countedIn(saved.plan).set(id, saved.storageId)
-    replica.wasLetIn()
-  }
-
-  /** As Raft does with a voter in whose place another replica was let in. */
-  #refuse({ replica, saved }: Node): void {
-    if (saved?.plan == null || !replica.isMember) return
-    if (this.#countedIn(saved.plan).get(replica.voter ?? '') !== saved.storageId) replica.wasReplaced()
-  }
-
-  #countedIn({ id, members }: ClusterPlan): Map<string, string> {
-    const known = this.#counted.get(id) ?? new Map(members.map((member) => [member.id, member.storageId]))
-    this.#counted.set(id, known)
-    return known
-  }
-
   /** Voters whose data exist. */
   #electorate(plan: ClusterPlan): readonly string[] {
     const present = [...this.nodes.values()].flatMap(({ saved }) =>
       saved?.plan?.id === plan.id ? saved.storageId : [],
     )
-    return [...this.#countedIn(plan)].flatMap(([id, storageId]) => (present.includes(storageId) ? id : []))
+    return plan.members.flatMap(({ id, storageId }) => (present.includes(storageId) ? id : []))
   }
 
   #look({ replica, named }: Node): void {
@@ -714,10 +444,6 @@ class Walk {
       })
       replica.saw(new Map(answers), new Set(this.addresses))
       if (replica.isLeaving) replica.leave()
-    }
-    for (const node of this.nodes.values()) {
-      this.#letIn(node)
-      this.#refuse(node)
     }
     this.clock.advance(250)
   }

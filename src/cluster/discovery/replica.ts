@@ -1,81 +1,60 @@
 /**
- * The part of one replica in the founding of its cluster, and in its end. It does nothing but decide: others ask the
- * addresses, and keep what must not be forgotten.
+ * Decides which cluster a replica belongs to: it joins one that runs, and bootstraps one only if it knows of none that
+ * could be alive. Who votes in that cluster is up to the Raft leader (`../roster/`).
  *
- * The founder alone decides that the cluster begins, once all members have accepted its plan. So a replica may leave a plan
- * or a cluster at any time: under its new storage id it is another replica, and to the others this is one more lost disk.
+ * A replica may leave a plan or a cluster at any time. It then gets a new storage id, so to the others it is a member
+ * that has lost its disk, and a new replica.
  */
-import { grantorSilenceMs } from '../../lease/deadline.ts'
-import type { PeerId } from '../../protocols/quorum/types.ts'
-import { credible, type Leaderships } from '../wire/founding.ts'
-import { awayWithFolders, decide, hasRunningCluster, type Vacancy } from './decision.ts'
-import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
+import { hasRoom } from '../roster/next-step.ts'
+import type { Standing } from '../roster/roster-options.ts'
 import {
+  isNewer,
+  membersIn,
+  peerIdOf,
   replicasIn,
   type ClusterPlan,
-  type Located,
+  type KnownCluster,
   type ShownReplica,
   type View,
-  type Voter,
-  type VoterReplica,
 } from '../wire/discovery-messages.ts'
-import { foundersOf, learnVoters } from './voter-replicas.ts'
-import { VoterWatch } from './voter-watch.ts'
+import { credible, type Leaderships } from '../wire/founding.ts'
+import { Bootstrap, planOf } from './bootstrap.ts'
+import { ClusterMemory } from './cluster-memory.ts'
+import { decide, duplicateId, foundersNeeded } from './decision.ts'
+import { asFounded, bestCluster, recoveryAdvice, type Fate } from './known-cluster.ts'
+import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 
 /** The next oldest replica proposes a plan if the one before it does not. */
 const NEXT_FOUNDER_MS = 10_000
-/** The next spare claims a vote if the one before it does not, which may be cut off. Spares look every 2 s. */
-const NEXT_SPARE_MS = 3000
-/**
- * The time limit for the founder until all members have accepted. Members wait longer, because the founder may have
- * decided at the last moment.
- */
-const ACCEPT_MS = 5000
-const MICROS = 1000
+/** A member gives up its log only after its cluster has looked lost for this long. */
+const LOST_MS = 2000
 
 export class Replica {
+  readonly memory: ClusterMemory
+  /** Set once this process is about to stop. */
+  isStopping = false
   readonly #options: ReplicaOptions
   readonly #startedAt: number
   #saved: SavedReplica
-  /** The cluster without this replica that ran last. */
-  #found: ClusterPlan | null = null
-  /** The replicas that had its votes. */
-  #foundVoters: readonly VoterReplica[] | undefined
-  /** The highest token floor of a cluster that this replica has found, and when it found it. */
-  #foundFloor: { readonly tokenFloor: number; readonly at: number } | undefined
-  /** It ran when this replica looked last. */
-  #seesCluster = false
   #waits: string | null = 'it has not looked for the others yet'
+  #bootstrap: Bootstrap | undefined
   #isForced = false
-  /** Since when this replica could found a cluster. */
+  /** Since when this replica could bootstrap a cluster. */
   #enoughSince: number | undefined
-  /** The vote that no spare claims, and since when this replica has seen that. */
-  #unclaimed: (Voter & { readonly since: number }) | undefined
-  /** When this replica accepted its plan. */
-  #acceptedAt: number
-  /** For a founder: the members that have accepted its plan, by storage id. */
-  readonly #acceptedBy = new Set<string>()
-  #completeSince: number | undefined
-  /** Undefined: this replica has not looked at the others since it is a voter. */
-  #watch: VoterWatch | undefined
+  #lostSince: number | undefined
   #isLeaving = false
-  #claimFailedAt: number | undefined
-  /** The highest `claimFailedAt` of all replicas at the last look. Their clocks may be ahead of this one. */
-  #lastFailureAt = 0
-  /** The last write has failed. Until one succeeds, other replicas take the turn of this one. */
+  /** The last write has failed. Until one succeeds, this replica is only a client. */
   #cannotWrite = false
-  /** A write in the background has failed. */
-  #isUnsaved = false
-  /** Set once this process stops soon. It takes over nothing any more. */
-  isStopping = false
 
   constructor(options: ReplicaOptions) {
     const { clock, random, saved, highestToken = 0 } = options
     this.#options = options
     this.#startedAt = Math.max(0, clock.wallMs())
-    this.#acceptedAt = clock.monotonicMs()
     const start = saved ?? { storageId: random.id(), plan: null, isMember: false, longestLeaseMs: 0 }
     this.#saved = { ...start, highestToken: Math.max(highestToken, saved?.highestToken ?? 0) }
+    if (saved?.voter !== undefined) this.#saved = { ...this.#saved, isMember: true, hasJoined: true }
+    this.memory = new ClusterMemory(options, saved?.known ?? this.firstMembers)
+    if (this.isMember) this.#waits = null
     if (saved === null) options.save(this.#saved)
   }
 
@@ -85,8 +64,9 @@ export class Replica {
   }
 
   get shown(): ShownReplica {
-    const { id, cluster, expect, hasDisk, clock, leaseMaxMs } = this.#options
-    const { storageId, plan, voter, voters, highestToken, longestLeaseMs } = this.#saved
+    const { id, cluster, expect, hasDisk, leaseMaxMs } = this.#options
+    const { storageId, plan, isMember, voter, highestToken, longestLeaseMs } = this.#saved
+    const { known, standing } = this.memory
     return credible({
       id,
       storageId,
@@ -95,245 +75,190 @@ export class Replica {
       startedAt: this.#startedAt,
       hasDisk,
       plan,
-      isMember: this.isMember,
+      isMember,
+      known,
+      hasLeader: standing?.hasLeader === true,
       waits: this.#waits,
       voter,
-      // A spare whose cluster is gone tells its voters to spares that have restarted.
-      voters: voters ?? (this.#seesCluster ? undefined : this.#foundVoters),
-      ...(this.isMember && { vacant: this.#watch?.vacant ?? [] }),
-      ...(this.#isUnavailable && { isStopping: true }),
-      claimFailedAt: this.#claimFailedAt,
-      // The clock stays ahead of the tokens, because no cluster gives one each microsecond.
-      highestToken: Math.max(highestToken, Math.floor(clock.wallMs()) * MICROS - 1, this.#highestFoundToken),
-      longestLeaseMs: Math.max(longestLeaseMs, leaseMaxMs),
+      ...((this.isStopping || this.#cannotWrite) && { isStopping: true }),
+      highestToken: Math.max(highestToken, this.memory.highestToken),
+      longestLeaseMs: Math.max(longestLeaseMs, leaseMaxMs, known?.longestLeaseMs ?? 0),
     })
   }
 
-  /** The clock of a founder may have been ahead of this one. So this adds the elapsed time to its token floor. */
-  get #highestFoundToken(): number {
-    if (this.#foundFloor === undefined) return 0
-    const { tokenFloor, at } = this.#foundFloor
-    return tokenFloor + Math.floor(this.#options.clock.monotonicMs() - at) * MICROS
-  }
-
-  /** The cluster in which this replica takes part, or of which it is a client; null: it has seen none. */
-  get cluster(): ClusterPlan | null {
-    return this.voter === null ? this.#found : this.#saved.plan
-  }
-
-  /** The voter that this replica is, or is about to be, in its cluster. Null: none. */
-  get voter(): PeerId | null {
-    const { isMember, voter } = this.#saved
-    if (this.#isLeaving || (!isMember && voter === undefined)) return null
-    return voter?.id ?? this.#options.id
-  }
-
+  /** This replica should run a Raft peer in the cluster that it knows. */
   get isMember(): boolean {
     return this.#saved.isMember && !this.#isLeaving
   }
 
-  /** This member has given up its cluster: call `leave` once it does not vote there any more. */
+  /** This member is no founder, so the log has to admit it. */
+  get hasJoined(): boolean {
+    return this.#saved.hasJoined === true
+  }
+
+  /** The cluster of a member, as it is until the log has a roster. */
+  get firstMembers(): KnownCluster | null {
+    const { plan, isMember, voters } = this.#saved
+    return plan !== null && isMember ? asFounded(plan, voters) : null
+  }
+
+  /** This member has given up its log: stop its peer, and then call `leave`. */
   get isLeaving(): boolean {
     return this.#isLeaving
   }
 
-  /** The plan to offer to the others; null: there is none. */
+  /** The plan to offer to the others. */
   get proposal(): ClusterPlan | null {
     const { plan, isMember } = this.#saved
     return plan?.founder === this.#options.id && !isMember ? plan : null
   }
 
-  /** Another replica offers a plan. Accepts it if it is the first one. */
+  /** Another replica offers a plan. */
   offered(plan: ClusterPlan): void {
-    const { id, cluster, expect } = this.#options
-    const isNamed = plan.members.some((each) => each.id === id && each.storageId === this.#saved.storageId)
-    const isSame = plan.members.length === expect && plan.cluster === cluster
-    if (this.#saved.plan === null && !this.#seesCluster && isNamed && isSame) this.#accept(plan)
+    const { shown } = this
+    const { length } = plan.members
+    const isNamed = plan.members.some(({ id, storageId }) => id === shown.id && storageId === shown.storageId)
+    const fits = length >= foundersNeeded(shown) && length <= shown.expect && plan.cluster === shown.cluster
+    if (shown.plan === null && this.memory.fate.is === 'lost' && isNamed && fits) this.#accept(plan)
   }
 
-  /** The user founds the cluster with the replicas that are seen. */
+  /** An operator bootstraps the cluster with the replicas that answer. */
   found(): void {
-    // A later call would found another cluster, whose replicas the user has not seen.
+    // A later call would bootstrap another cluster, whose replicas the operator has not seen.
     this.#isForced = this.#saved.plan === null
+    if (this.#isForced) this.memory.giveUpMissing()
   }
 
-  /** `named`: the addresses of the look-up. A member also asks where the other members were. */
+  /** The cluster has removed this member, or counts another process under its id. */
+  wasRemoved(): void {
+    this.#isLeaving = this.#saved.isMember
+  }
+
+  /** `named`: the addresses that `discover` has just returned. `view` also has those of the known members. */
   saw(view: View, named: ReadonlySet<string>): void {
-    const { plan, isMember, voter } = this.#saved
     if (this.#isLeaving) return
-    this.#lastFailureAt = Math.max(0, ...replicasIn(view).map(({ replica }) => replica.claimFailedAt ?? 0))
-    if (plan === null) this.#look(view)
-    else if (!isMember && voter === undefined) this.#await(plan, view)
-    else {
-      this.#watch ??= new VoterWatch(plan)
-      const voters = learnVoters(plan, view, this.#saved.voters)
-      const own = { ...this.shown, voters }
-      this.#isLeaving = this.#watch.saw(own, view, named, this.#options.clock.monotonicMs())
-      if (voters !== this.#saved.voters || this.#isUnsaved) this.#keepLater({ ...this.#saved, voters })
-    }
-  }
-
-  /** The cluster has let the voter in that this replica took over. */
-  wasLetIn(): void {
-    if (!this.#saved.isMember) this.#begin()
-  }
-
-  /** The cluster does not count this voter any more, or never let it in. */
-  wasReplaced(): void {
-    this.#isLeaving = this.voter !== null
-  }
-
-  /**
-   * The user says that the missing voters never return. A spare whose cluster is gone stops waiting for them.
-   * True: too few voters are left, so this one leaves the cluster.
-   */
-  recover(): boolean {
-    if (!this.#seesCluster) this.#foundVoters = undefined
-    if (this.isMember && this.#watch?.isStuck === true) this.#isLeaving = true
-    return this.#isLeaving
-  }
-
-  /** Another replica has stopped for good. */
-  stopped(storageId: string): void {
-    this.#watch?.left(storageId)
-  }
-
-  // ---- blank ----------------------------------------------------------------------------------------------------
-
-  #look(view: View): void {
-    const { clock, isManual } = this.#options
-    if (this.#cannotWrite) this.#tryDisk()
-    const now = clock.monotonicMs()
-    const decision = decide(this.shown, view, this.#isForced)
-    this.#seesCluster = decision.is === 'join'
-    this.#waits = decision.is === 'wait' ? decision.reason : null
-    const voter = this.#voterToClaim(decision.is === 'join' ? decision.vacancy : undefined, now)
-    if (decision.is === 'join') {
-      const { plan } = decision
-      this.#foundVoters = learnVoters(plan, view, this.#found?.id === plan.id ? this.#foundVoters : undefined)
-      this.#found = plan
-      if (plan.tokenFloor > this.#highestFoundToken)
-        this.#foundFloor = { tokenFloor: plan.tokenFloor, at: now }
-      if (voter !== undefined && !this.#isUnavailable)
-        this.#keep({ ...this.#saved, plan, voter, voters: learnVoters(plan, view) })
-    }
+    const { plan, isMember } = this.#saved
     const isForced = this.#isForced
     this.#isForced = false
-    if (decision.is !== 'found') return void (this.#enoughSince = undefined)
-    this.#enoughSince ??= now
+    if (plan !== null && !isMember && membersIn(view, plan).length > 0) this.#begin(plan)
+    const fate = this.memory.saw(view, this.shown)
+    if (plan === null) {
+      if (this.#cannotWrite) this.#tryDisk()
+      if (fate.is === 'lost') this.#considerFounding(view, named, isForced)
+      else this.#considerJoining(view, fate)
+    } else if (this.#saved.isMember) this.#isLeaving = this.#mustLeave(plan, view, fate)
+    else this.#await(plan, view, fate)
+  }
+
+  /** Becomes a new replica without a log, which still knows the cluster. `led`: the leaderships in that log. */
+  leave(led?: Leaderships): void {
+    const { storageId, highestToken, longestLeaseMs } = this.#saved
+    this.memory.left(storageId, led?.longestLeaseMs ?? 0)
+    this.#keep({
+      storageId: this.#options.random.id(),
+      plan: null,
+      isMember: false,
+      highestToken: Math.max(highestToken, led?.highestToken ?? 0),
+      longestLeaseMs,
+    })
+    this.#isLeaving = false
+    this.#bootstrap = this.#lostSince = undefined
+  }
+
+  get #now(): number {
+    return this.#options.clock.monotonicMs()
+  }
+
+  // ---- joining and leaving --------------------------------------------------------------------------------------
+
+  #considerJoining(view: View, fate: Fate): void {
+    const { known } = this.memory
+    this.#enoughSince = undefined
+    this.#waits = fate.is === 'uncertain' ? recoveryAdvice(fate.missing) : null
+    if (known === null || fate.is !== 'led' || this.isStopping || this.#cannotWrite) return
+    if (this.#hasTwin(known, view)) this.#waits = duplicateId(this.#options.id)
+    else if (hasRoom(known.members))
+      this.#keep({ ...this.#saved, plan: known.plan, isMember: true, hasJoined: true })
+  }
+
+  #hasTwin({ plan, members }: KnownCluster, view: View): boolean {
+    const other = members.find(({ id }) => id === peerIdOf(this.shown))?.storageId
+    return membersIn(view, plan).some(({ replica }) => replica.storageId === other)
+  }
+
+  #mustLeave(plan: ClusterPlan, view: View, fate: Fate): boolean {
+    const { known, standing } = this.memory
+    this.#lostSince = fate.is === 'lost' ? (this.#lostSince ?? this.#now) : undefined
+    if (this.#lostSince !== undefined && this.#now - this.#lostSince >= LOST_MS) return true
+    if (this.#seesNewerCluster(plan, view, standing)) return true
+    if (known === null || fate.is !== 'led') return false
+    if (known.members.some(({ storageId }) => storageId === this.#saved.storageId)) return false
+    // The newest roster lacks this replica. Either it was removed, or it is still waiting to be admitted.
+    return standing?.members !== undefined || !hasRoom(known.members) || this.#hasTwin(known, view)
+  }
+
+  /** Of two clusters with one name the older one ends, because guards accept only the tokens of the newer one. */
+  #seesNewerCluster(plan: ClusterPlan, view: View, standing: Standing | undefined): boolean {
+    const { cluster, expect } = this.#options
+    const best = standing?.hasLeader === true ? null : bestCluster(null, view, cluster)
+    if (best !== null && isNewer(best.plan, plan)) return true
+    return replicasIn(view).some(({ replica }) => {
+      const isRival = replica.isMember && replica.hasLeader !== false && replica.expect === expect
+      return isRival && replica.plan?.cluster === cluster && isNewer(replica.plan, plan)
+    })
+  }
+
+  // ---- bootstrapping --------------------------------------------------------------------------------------------
+
+  #considerFounding(view: View, named: ReadonlySet<string>, isForced: boolean): void {
+    const decision = decide(this.shown, view, named, isForced)
+    if (decision.is === 'wait') {
+      this.#waits = decision.reason
+      this.#enoughSince = undefined
+      return
+    }
     const { members, rank } = decision
-    const away = isForced ? undefined : awayWithFolders(view, this.#foundVoters)
-    if (away !== undefined) this.#waits = away
-    else if (isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
-    else if (isForced || now - this.#enoughSince >= rank * NEXT_FOUNDER_MS) this.#propose(members)
+    this.#enoughSince ??= this.#now
+    if (this.#options.isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
+    else if (isForced || this.#now - this.#enoughSince >= rank * NEXT_FOUNDER_MS)
+      this.#accept(planOf(members, this.#options))
     else this.#waits = `${members[0]?.replica.id} founds the cluster`
   }
 
-  #voterToClaim(vacancy: Vacancy | undefined, now: number): Voter | undefined {
-    const before = this.#unclaimed
-    this.#unclaimed = undefined
-    if (vacancy === undefined) return undefined
-    const { voter, rank } = vacancy
-    const since = before?.id === voter.id && before.turn === voter.turn ? before.since : now
-    if (now - since >= rank * NEXT_SPARE_MS) return voter
-    this.#unclaimed = { ...voter, since }
-    return undefined
+  #accept(plan: ClusterPlan): void {
+    this.#keep({ ...this.#saved, plan })
+    this.#enoughSince = undefined
+    this.#waits = `the cluster of ${plan.members.map((each) => each.id).join(', ')} begins soon`
+  }
+
+  #await(plan: ClusterPlan, view: View, fate: Fate): void {
+    this.#bootstrap ??= new Bootstrap(plan, this.#options.id, this.#now)
+    const outcome = fate.is === 'lost' ? this.#bootstrap.saw(view, this.#now) : 'give-up'
+    if (outcome === 'begin') this.#begin(plan)
+    if (outcome === 'give-up') this.leave()
+  }
+
+  #begin(plan: ClusterPlan): void {
+    const founded = asFounded(plan)
+    this.#keep({ ...this.#saved, isMember: true }, founded)
+    this.memory.begin(founded)
+    this.#waits = null
+  }
+
+  // ---- the data directory ---------------------------------------------------------------------------------------
+
+  #keep(saved: SavedReplica, known = this.memory.known): void {
+    this.#cannotWrite = true
+    this.#options.save({ ...saved, known: known ?? undefined })
+    this.#cannotWrite = false
+    this.#saved = saved
   }
 
   #tryDisk(): void {
     try {
       this.#keep(this.#saved)
     } catch {
-      // The first failure was thrown. This replica stays a client meanwhile.
+      // The first failure was thrown, and has been reported.
     }
-  }
-
-  get #isUnavailable(): boolean {
-    return this.isStopping || this.#cannotWrite
-  }
-
-  #propose(members: readonly Located[]): void {
-    const { id, cluster, bounds, random } = this.#options
-    const longestLeaseMs = Math.max(...members.map(({ replica }) => replica.longestLeaseMs))
-    this.#accept({
-      id: random.id(),
-      cluster,
-      founder: id,
-      members: members.map(({ address, replica: { id: peer, storageId, hasDisk } }) => {
-        return { id: peer, storageId, address, hasDisk }
-      }),
-      tokenFloor: Math.max(...members.map(({ replica }) => replica.highestToken + 1)),
-      waitMs: grantorSilenceMs(longestLeaseMs, bounds),
-    })
-  }
-
-  #accept(plan: ClusterPlan): void {
-    this.#keep({ ...this.#saved, plan, voters: foundersOf(plan) })
-    this.#acceptedAt = this.#options.clock.monotonicMs()
-    this.#acceptedBy.clear()
-    this.#completeSince = this.#enoughSince = undefined
-    this.#found = null
-    this.#foundVoters = undefined
-    this.#isForced = false
-    this.#waits = `the cluster of ${plan.members.map((each) => each.id).join(', ')} begins soon`
-  }
-
-  #keep(saved: SavedReplica): void {
-    this.#cannotWrite = true
-    this.#options.save(saved)
-    this.#cannotWrite = this.#isUnsaved = false
-    this.#saved = saved
-  }
-
-  /** A leader in this process must not wait for the disk. After a failure `#keep` writes, and throws the error. */
-  #keepLater(saved: SavedReplica): void {
-    const { saveLater } = this.#options
-    if (saveLater === undefined || this.#isUnsaved) return this.#keep(saved)
-    this.#saved = saved
-    saveLater(saved).catch(() => (this.#isUnsaved = true))
-  }
-
-  // ---- between a plan and its cluster -----------------------------------------------------------------------------
-
-  #await(plan: ClusterPlan, view: View): void {
-    const { id, clock } = this.#options
-    const now = clock.monotonicMs()
-    const partners = replicasIn(view).filter(({ replica }) => replica.plan?.id === plan.id)
-    if (partners.some(({ replica }) => replica.isMember)) return this.#begin()
-    if (hasRunningCluster(view)) return this.leave()
-    if (plan.founder !== id) {
-      if (now - this.#acceptedAt >= 2 * ACCEPT_MS + plan.waitMs) this.leave()
-      return
-    }
-    this.#acceptedBy.add(this.#saved.storageId)
-    for (const { replica } of partners) this.#acceptedBy.add(replica.storageId)
-    if (plan.members.every(({ storageId }) => this.#acceptedBy.has(storageId))) this.#completeSince ??= now
-    if (this.#completeSince === undefined) {
-      if (now - this.#acceptedAt >= ACCEPT_MS) this.leave()
-    } else if (now - this.#completeSince >= plan.waitMs) this.#begin()
-  }
-
-  #begin(): void {
-    this.#keep({ ...this.#saved, isMember: true })
-    this.#foundVoters = this.#claimFailedAt = undefined
-    this.#watch = undefined
-    this.#waits = null
-  }
-
-  /** Becomes another replica without data. `known`: the leaderships in the cluster that it leaves. */
-  leave(known: Leaderships = this.#saved): void {
-    const { random, clock } = this.#options
-    this.#isLeaving = false
-    this.#watch = undefined
-    const { highestToken, longestLeaseMs, voter, isMember } = this.#saved
-    if (voter !== undefined && !isMember)
-      this.#claimFailedAt = Math.max(this.#lastFailureAt + 1, clock.wallMs())
-    this.#keep({
-      storageId: random.id(),
-      plan: null,
-      isMember: false,
-      highestToken: Math.max(highestToken, known.highestToken),
-      longestLeaseMs: Math.max(longestLeaseMs, known.longestLeaseMs),
-    })
   }
 }

@@ -56,6 +56,8 @@ export interface PeerHello extends ProcessIdentity {
   readonly seen: number | null
   /** Absent: the sender has a version without foundings. */
   readonly membership?: ShownMembership
+  /** Where a replica of a discovered cluster listens. A host such as 0.0.0.0 stands for the one that it dials from. */
+  readonly address?: string
 }
 
 interface ClientHello {
@@ -80,12 +82,10 @@ export interface Question {
   readonly recover?: boolean | undefined
 }
 
-/** A replica has taken over a vote, or stops for good. The others look at once. */
-export interface News {
+/** A replica has stopped for good. Older releases also send it with `isStopping` false. */
+interface News {
   readonly storageId: string
   readonly isStopping: boolean
-  /** As `discover` has named it. The look-ups of the others may fail. */
-  readonly address?: string | undefined
 }
 
 export interface Welcome extends ProcessIdentity {
@@ -129,6 +129,7 @@ const peerHellos = jsonCodec(
     to: label,
     lane: oneOf<Lane>('urgent', 'bulk'),
     seen: nullable(count),
+    address: optional(text(512)),
     membership,
     ...identity,
   }),
@@ -144,7 +145,7 @@ const clientHellos = jsonCodec(
       object<Question>({
         proposal: nullable(clusterPlan),
         bootstrap: flag,
-        news: optional(object<News>({ storageId: label, isStopping: flag, address: optional(text(512)) })),
+        news: optional(object<News>({ storageId: label, isStopping: flag })),
         recover: optional(flag),
       }),
     ),
@@ -231,8 +232,9 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
 }
 
 /** True for a member that this peer does not know, because it has no data or its log lags. */
-function isUnlistedMember({ from, membership: shown }: PeerHello, listener: Listener): boolean {
+function isUnlistedMember({ from, address, membership: shown }: PeerHello, listener: Listener): boolean {
   const { engine: ours = 'raft', self, isMember, isBehind } = listener
+  if (listener.isOpen === true) return from !== self && address !== undefined
   if (ours !== 'raft' || from === self || shown === undefined || shown.founding === null) return false
   return isMember?.() === false || isBehind?.(shown) === true
 }

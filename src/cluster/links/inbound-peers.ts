@@ -8,6 +8,7 @@ import type { Connection, Frame } from '../../seams/connector.ts'
 import type { ProcessIdentity } from '../../seams/storage.ts'
 import type { Lane, TransportEvents } from '../../seams/transport.ts'
 import type { ShownMembership } from '../wire/founding.ts'
+import { dialledFrom, type AddressBook } from '../roster/address-book.ts'
 import type { Membership } from '../membership/membership.ts'
 import type { ErrorReply, PeerRecord } from '../wire/messages.ts'
 import { maxBulkBytes, maxUrgentBytes } from '../tcp/frame.ts'
@@ -34,6 +35,8 @@ export interface InboundPeersOptions extends ProcessIdentity {
   readonly remember?: ((record: PeerRecord) => void) | undefined
   /** Absent: this peer takes part from the start. */
   readonly membership?: Membership | undefined
+  /** Set in a discovered cluster, whose replicas tell each other where they listen. */
+  readonly discovery?: { readonly book: AddressBook; ownAddress(): string } | undefined
   /** Every peer, id → `host:port`. Read again for each connection. */
   readonly peers: Readonly<Record<string, string>>
   /** A running process sends at least this often. */
@@ -72,7 +75,7 @@ export class InboundPeers<ToPeer> {
 
   /** The first frame to a peer that this one dials. */
   hello(to: string, lane: Lane): Frame {
-    const { self: from, cluster } = this.#options
+    const { self: from, cluster, discovery } = this.#options
     const { engine } = this.#parts.wire
     const seen = this.#identities.seen(to)
     return peerHello({
@@ -82,6 +85,7 @@ export class InboundPeers<ToPeer> {
       to,
       lane,
       seen,
+      ...(discovery && { address: discovery.ownAddress() }),
       ...this.#membershipShown,
       ...this.#starts.shownTo(to),
     })
@@ -89,10 +93,10 @@ export class InboundPeers<ToPeer> {
 
   /** The answer to a hello. Null: of a client. `replaces`: as in `ShownMembership`. */
   welcome(to: string | null, replaces = false): Frame {
-    const { self: peer, cluster, peers } = this.#options
+    const { self: peer, cluster, peers, discovery } = this.#options
     const { membership } = to === null ? {} : this.#membershipShown
     const shown = membership && { membership: replaces ? { ...membership, replaces } : membership }
-    const today = to === null && !this.areListed ? { peers } : {}
+    const today = to === null && !this.areListed ? { peers: discovery?.book.gateways ?? peers } : {}
     return welcomeOf({ peer, cluster, ...shown, ...today, ...this.#starts.shownTo(to) })
   }
 
@@ -150,6 +154,10 @@ export class InboundPeers<ToPeer> {
     // Earlier connections of the same process stay open, because messages on them still count.
     this.#keepNewest(from, MAX_INBOUND - 1)
     this.#receive(from, lane, connection)
+    this.#options.discovery?.book.greetedBy(
+      from,
+      hello.address && dialledFrom(connection.remote, hello.address),
+    )
     this.#parts.seen(from, hello.run)
     return undefined
   }

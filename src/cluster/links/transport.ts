@@ -105,6 +105,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         get peers() {
           return Object.keys(peers)
         },
+        isOpen: options.discovery !== undefined,
         wasPeer: (id) => this.#peers.wasLetIn(id),
         isMember: () => options.membership?.founding !== null,
         isBehind: (shown) => options.membership?.isBehind(shown) === true,

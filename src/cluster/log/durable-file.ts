@@ -1,5 +1,5 @@
 /** Small files in JSON that are replaced as a whole. A crash leaves the old content or the new one. */
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { StoredFile } from '../../seams/storage.ts'
@@ -23,17 +23,10 @@ export function durableFile(path: string): StoredFile {
   }
 }
 
-/** `isOutdated` is needed if `writeDurablySync` may write the same file meanwhile. */
-export async function writeDurably(
-  path: string,
-  content: Uint8Array,
-  isOutdated?: () => boolean,
-): Promise<void> {
+async function writeDurably(path: string, content: Uint8Array): Promise<void> {
   const draft = `${path}.later`
   await writeFile(draft, textOf(content), FLUSHED)
-  if (isOutdated === undefined) await rename(draft, path)
-  else if (isOutdated()) return rmSync(draft)
-  else renameSync(draft, path)
+  await rename(draft, path)
   await flushFolder(dirname(path))
 }
 

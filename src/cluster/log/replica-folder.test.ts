@@ -2,21 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { openReplicaFolder, readReplicaFile } from './replica-folder.ts'
-
-it('a write in the background never replaces a newer one, and ends before the folder closes', async () => {
-  const path = mkdtempSync(join(tmpdir(), 'mandate-replica-'))
-  onTestFinished(() => rmSync(path, { recursive: true }))
-  const folder = await openReplicaFolder(path)
-  const saved = { storageId: 's', plan: null, isMember: false, longestLeaseMs: 0 }
-  const older = folder.saveLater({ ...saved, highestToken: 1 })
-  folder.save({ ...saved, highestToken: 2 })
-  await older
-  void folder.saveLater({ ...saved, highestToken: 3 })
-  expect(readReplicaFile(path)?.highestToken).toBe(2)
-  await folder.close()
-  expect(readReplicaFile(path)?.highestToken).toBe(3)
-})
+import { openReplicaFolder } from './replica-folder.ts'
 
 it('refuses a file with a changed digit', async () => {
   const path = mkdtempSync(join(tmpdir(), 'mandate-replica-'))

@@ -8,12 +8,18 @@ import { MandateError, messageOf } from '../../errors.ts'
 import { makeFolders } from '../../system/files/make-folders.ts'
 import { jsonCodec } from '../wire/codec.ts'
 import { id } from '../wire/fields.ts'
-import { durableFile, writeDurably, writeDurablySync } from './durable-file.ts'
+import { durableFile, writeDurablySync } from './durable-file.ts'
 import { lockFolder } from './lock-folder.ts'
 import { diskError } from './log-writer.ts'
 import { count, duration, flag, nullable, object, optional } from '../wire/shapes.ts'
 import type { SavedReplica } from '../discovery/replica-options.ts'
-import { clusterPlan, voter, voterReplicas, type ClusterPlan } from '../wire/discovery-messages.ts'
+import {
+  clusterPlan,
+  knownCluster,
+  voter,
+  voterReplicas,
+  type ClusterPlan,
+} from '../wire/discovery-messages.ts'
 
 const FILE_NAME = 'replica.json'
 const LOG_PREFIX = 'cluster-'
@@ -34,6 +40,8 @@ const contents = jsonCodec(
     voter: optional(voter),
     hasLog: flag,
     voters: optional(voterReplicas),
+    hasJoined: optional(flag),
+    known: optional(knownCluster),
     highestToken: count,
     longestLeaseMs: duration,
   }),
@@ -46,8 +54,6 @@ export interface ReplicaFolder {
   readonly saved: SavedReplica | null
   /** Returns when it is durable. @throws DISK_FULL, … */
   save(saved: SavedReplica): void
-  /** As `save`, but the event loop runs while the disk flushes. */
-  readonly saveLater: (saved: SavedReplica) => Promise<void>
   /** The folder for the log of this cluster. */
   logOf(plan: ClusterPlan): string
   /** The log of this cluster exists. */
@@ -71,9 +77,11 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     throw diskError(folder, error)
   })
   let content: Content | null = null
-  // A replica may vote in one cluster again, and must not find what it knew as the voter that it was before.
-  const logOf = ({ id: plan }: ClusterPlan): string =>
-    join(folder, `${LOG_PREFIX}${plan}${content?.voter === undefined ? '' : `-${content.storageId}`}`)
+  // A replica may join one cluster again, and must not find the log that it had before.
+  const logOf = ({ id: plan }: ClusterPlan): string => {
+    const suffix = content?.hasJoined === true || content?.voter !== undefined ? `-${content.storageId}` : ''
+    return join(folder, `${LOG_PREFIX}${plan}${suffix}`)
+  }
   const write = (next: Content): void => {
     try {
       writeDurablySync(file, contents.encode(next))
@@ -86,7 +94,6 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     ...saved,
     hasLog: content?.hasLog === true && content.plan?.id === saved.plan?.id,
   })
-  let writing: Promise<unknown> = Promise.resolve()
   try {
     content = readReplicaFile(folder)
   } catch (error) {
@@ -97,12 +104,6 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     weakness: lock.weakness,
     saved: content,
     save: (saved) => write(contentOf(saved)),
-    saveLater: (saved) => {
-      const next = (content = contentOf(saved))
-      const written = writing.then(() => writeDurably(file, contents.encode(next), () => content !== next))
-      writing = written.catch(() => undefined)
-      return written
-    },
     logOf,
     get hasLog() {
       return content?.hasLog === true
@@ -116,7 +117,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
         if (LOG_NAME.test(name) && path !== own) rmSync(path, { recursive: true, force: true })
       }
     },
-    close: () => writing.then(() => lock.release()),
+    close: () => lock.release(),
   }
 }
 

@@ -244,9 +244,8 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     return this.#engine?.leaderships?.()
   }
 
-  /** The cluster counts the votes of this peer, which took over from a process that is gone. */
-  get wasLetIn(): boolean {
-    return this.#engine?.members?.isReplaced(this.#options.self, this.#life.recovered.storageId) === true
+  get memos(): Memos['all'] {
+    return this.#memos.all
   }
 
   /** The reason why this peer stopped by itself; undefined while it runs. */

@@ -75,8 +75,6 @@ export interface EngineMembers {
   remembersVoters(): boolean
   /** The newest voters name this folder of a peer that was let in, also during the joint change. */
   hasVote(peer: PeerId, storageId: string): boolean
-  /** This folder of a peer has replaced a lost one, and counts. */
-  isReplaced(peer: PeerId, storageId: string): boolean
   /** This folder does not count, because another one has replaced it. */
   isOutdated(peer: PeerId, storageId: string): boolean
 }
@@ -174,9 +172,11 @@ export interface HostOptions<ToPeer, FromHolder, ToHolder> {
   readonly clock: Clock
   /** Absent: a peer without data takes part at once. */
   readonly founding?: FoundingOptions | undefined
-  /** It votes in place of a process that is gone, whose promises it does not know. So the cluster has to let it in. @default false */
-  readonly takesOver?: boolean | undefined
-  /** Called, perhaps often, in place of starting over: another process votes in place of this one. */
+  /** The peers that the status shows. @default all */
+  readonly gateways?: Readonly<Record<PeerId, string>> | undefined
+  /** This peer joins a running cluster, and takes no part until the log has admitted it. @default false */
+  readonly joins?: boolean | undefined
+  /** Called, perhaps often, in place of starting over: the cluster no longer counts the log of this peer. */
   replaced?(reason: string): void
   readonly storage: Storage<LogRecord>
   /** Called when the storage is open, because the handshake needs the recovered identity. */

@@ -111,7 +111,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
     clients: new Map(),
     isOver: false,
     host: { peer: self, incarnation },
-    replaces: options.takesOver === true || (record?.type === 'founding' && record.replaces === true),
+    replaces: options.joins === true || (record?.type === 'founding' && record.replaces === true),
     transport: options.transport({
       ...recovered,
       membership,

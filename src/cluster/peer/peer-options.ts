@@ -10,6 +10,7 @@ import type { Transport } from '../../seams/transport.ts'
 import type { FoundingOptions } from '../membership/membership-options.ts'
 import type { Membership } from '../membership/membership.ts'
 import type { HolderMessage, LogRecord, PeerMessage, PeerRecord, GatewayMessage } from '../wire/messages.ts'
+import type { RosterOptions } from '../roster/roster-options.ts'
 import type { WantedVoters } from '../raft/replacement.ts'
 
 export interface PeerTiming {
@@ -39,8 +40,8 @@ export interface PeerOptions {
    * The Raft leader replaces dead voters by learners, and keeps this number of voters. Absent: the voters never change.
    */
   readonly wantedVoters?: WantedVoters | undefined
-  /** The longest lease of a client. @default ten minutes, or the peers' own if that is longer */
-  readonly leaseMaxMs?: number | undefined
+  /** Set in a discovered cluster, whose leader chooses the voters among the replicas. */
+  readonly roster?: RosterOptions | undefined
   /** Above this size of the log, in bytes, new campaigns are refused. */
   readonly logBytesMax: number
   readonly version: string
@@ -50,7 +51,7 @@ export interface PeerOptions {
   /** Absent: a peer without data takes part at once. */
   readonly founding?: FoundingOptions | undefined
   /** As in `HostOptions`. */
-  readonly takesOver?: boolean | undefined
+  readonly joins?: boolean | undefined
   replaced?(reason: string): void
   /** Called when the storage is open, because the handshake needs the recovered identity. */
   readonly transport: (identity: PeerIdentity) => PeerTransport

@@ -14,7 +14,7 @@ interface StatusParts {
 
 /** The status of a peer without data. Engines add their own facts. */
 export function peerStatus(
-  { self, cluster, version, peers, storage, clock }: HostOptions<never, never, never>,
+  { self, cluster, version, peers, gateways = peers, storage, clock }: HostOptions<never, never, never>,
   { contacts, transport, disk }: StatusParts,
 ): PeerStatus {
   const now = clock.monotonicMs()
@@ -33,7 +33,7 @@ export function peerStatus(
     logBytes: storage.bytes(),
     logBytesMax: Number.MAX_SAFE_INTEGER,
     ...(lastWriteMs !== undefined && { lastWriteMs }),
-    peers: Object.entries(peers).map(([id, address]) =>
+    peers: Object.entries(gateways).map(([id, address]) =>
       id === self
         ? { id, address, reachable: true, lastHeardMs: 0, problem: disk.problem ?? null }
         : {

@@ -6,11 +6,12 @@ import type { PeerOptions } from '../peer/peer-options.ts'
 /** Undefined: the client may send this message. */
 export function clientRefusal(
   message: HolderMessage,
-  { founding, leaseMaxMs }: Pick<PeerOptions, 'founding' | 'leaseMaxMs'>,
+  { founding }: Pick<PeerOptions, 'founding'>,
+  roster: { readonly leaseMaxMs: number } | undefined,
 ): GatewayMessage | undefined {
   if (message.type === 'open') {
     const { session, leaseMs } = message.request
-    const max = leaseMaxMs ?? longestClientLeaseMs({ leaseMs: founding?.leaseMs ?? 0 })
+    const max = roster?.leaseMaxMs ?? longestClientLeaseMs({ leaseMs: founding?.leaseMs ?? 0 })
     if (leaseMs <= max) return undefined
     return { type: 'session-ended', session, error: clientLeaseRefusal(leaseMs, max) }
   }

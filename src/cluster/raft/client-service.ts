@@ -6,6 +6,7 @@ import { isMandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { electionState } from '../../registry/registry.ts'
 import type { RegistryEvent } from '../../registry/types.ts'
+import type { MemoField } from '../wire/fields.ts'
 import { HandoverRouter } from '../wire/handover-router.ts'
 import type { GatewayMessage, PeerMessage, PeerStatus } from '../wire/messages.ts'
 import type { EngineHost, HolderGateway, Link } from '../peer/peer-engine.ts'
@@ -48,7 +49,8 @@ interface ClientServiceParts {
   readonly voter: VoterRunner
   readonly sender: PiggybackSender
   readonly stepTime: StepTime
-  readonly changes: MemberChanges
+  readonly changes: Pick<MemberChanges, 'shown' | 'request'>
+  memoQuorums(): MemoField['quorums']
   /** The Raft leader, if this peer knows it. */
   leader(): PeerId | null
   /** Null: this peer does not lead. */
@@ -124,7 +126,12 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
         return
       case 'status':
         this.#read(statusWaitMs(this.#options.timing), (quorum) =>
-          this.#parts.host.memos.answer(link, message, this.#status(quorum, message.election)),
+          this.#parts.host.memos.answer(
+            link,
+            message,
+            this.#status(quorum, message.election),
+            this.#parts.memoQuorums(),
+          ),
         )
         return
       case 'change-members':

@@ -22,10 +22,10 @@ interface LogMembersParts {
 }
 
 export class LogMembers implements EngineMembers {
-  readonly #options: Pick<PeerOptions, 'self' | 'peers'>
+  readonly #options: Pick<PeerOptions, 'self' | 'peers' | 'roster'>
   readonly #parts: LogMembersParts
 
-  constructor(options: Pick<PeerOptions, 'self' | 'peers'>, parts: LogMembersParts) {
+  constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'roster'>, parts: LogMembersParts) {
     this.#options = options
     this.#parts = parts
     if (this.#named.since.index > 0) this.follow()
@@ -56,7 +56,9 @@ export class LogMembers implements EngineMembers {
 
   /** The list of this process may leave out a peer that still votes. That one dials this peer, so it must be known. */
   #followPeers(wanted?: Readonly<Record<PeerId, string>>): void {
-    const { peers } = this.#options
+    const { peers, roster } = this.#options
+    // `RosterMember` keeps the links of a discovered cluster.
+    if (roster !== undefined) return
     const { host, members } = this.#parts
     const now = wanted ?? peers
     const others = members.all.filter((peer) => now[peer] === undefined)
@@ -111,10 +113,6 @@ export class LogMembers implements EngineMembers {
   hasVote(peer: PeerId, storageId: string): boolean {
     const { voters, disks } = this.#named
     return voters.includes(peer) && disks?.[peer] === storageId
-  }
-
-  isReplaced(peer: PeerId, storageId: string): boolean {
-    return this.#parts.returning.isReplaced(peer, storageId)
   }
 
   isOutdated(peer: PeerId, storageId: string): boolean {

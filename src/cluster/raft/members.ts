@@ -28,6 +28,11 @@ export class Members {
     return this.#configuration
   }
 
+  /** Including those that are being removed. */
+  get voters(): readonly PeerId[] {
+    return voters(this.#configuration)
+  }
+
   /** Voters and learners, including this peer. */
   get all(): readonly PeerId[] {
     return this.#all

@@ -15,6 +15,7 @@ import type { Leaderships } from '../wire/founding.ts'
 import type { GatewayMessage, HolderMessage, PeerMessage } from '../wire/messages.ts'
 import type { EngineHost, PeerEngine } from '../peer/peer-engine.ts'
 import type { PeerOptions } from '../peer/peer-options.ts'
+import { RosterMember } from '../roster/roster-member.ts'
 import { clientRefusal } from './client-limits.ts'
 import { ClientService } from './client-service.ts'
 import { Compaction } from './compaction.ts'
@@ -61,13 +62,15 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
   readonly #snapshots: SnapshotExchange
   readonly #returning: ReturningMembers
   readonly #changes: MemberChanges
+  /** In a discovered cluster, it changes the members in place of `#returning` and `#changes`. */
+  readonly #roster: RosterMember | undefined
   readonly #stepTime = new StepTime()
   /** Null: timeouts as configured. */
   readonly #tuning: Tuning | null
   #leader: PeerId | null = null
 
   constructor(options: PeerOptions, host: EngineHost<PeerMessage, GatewayMessage>) {
-    const { self, timing, clock } = options
+    const { self, timing, clock, roster } = options
     const { timers, transport, enqueue, incarnation } = host
     const { withdrawals, ...recovered } = foldRecords(host.records)
     const { snapshot } = recovered
@@ -91,7 +94,14 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     )
     this.#voter = new VoterRunner(
       { self, incarnation, bounds: timing, startedAt: this.#now, withdrawals },
-      { members, clock, host, sender: this.#sender, replied: (reply) => this.#replied(reply) },
+      {
+        members,
+        clock,
+        host,
+        sender: this.#sender,
+        skipsLearners: roster !== undefined,
+        replied: (reply) => this.#replied(reply),
+      },
     )
     this.#machine = new StateMachine(registry, options, this.#voter)
     this.#raft = new RaftRunner(
@@ -108,13 +118,17 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
         },
         sendSnapshot: (to) => this.#snapshots.send(to),
         appended: (entries) => this.#duties.arbiter?.appended(entries),
-        membersChanged: () => this.members.follow(),
+        membersChanged: () => {
+          this.members.follow()
+          this.#roster?.follow()
+        },
         became: (leads, leader) => this.#became(leads, leader),
         readAnswered: (id, index) => this.#clients.readAnswered(id, index),
         refused: (from, error) => options.report({ during: `a message of peer ${from}`, error }),
       },
     )
     this.#changes = new MemberChanges(options, voters, this.#raft)
+    this.#roster = roster && new RosterMember(options, { host, roster, raft: this.#raft })
     const parts = {
       host,
       members,
@@ -123,7 +137,8 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
       voter: this.#voter,
       sender: this.#sender,
       stepTime: this.#stepTime,
-      changes: this.#changes,
+      changes: this.#roster ?? this.#changes,
+      memoQuorums: () => this.#roster?.memoQuorums,
       leader: () => this.#leader,
       arbiter: () => this.#duties.arbiter,
     }
@@ -173,18 +188,20 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     this.#changes.startedWith(peer, undefined)
     this.#raft.feed({ type: 'contact', peer })
     this.#raft.campaignAsFounder()
-    this.#returning.ask(this.#leader, this.#now)
+    if (this.#roster === undefined) this.#returning.ask(this.#leader, this.#now)
+    else this.#roster.peerUp(peer)
     // Proposals that were sent over the last link may be lost.
     this.gateway.retry()
   }
 
   peerRefused(peer: PeerId): void {
     this.#raft.feed({ type: 'evidence', peer })
+    this.#roster?.peerRefused(peer)
     this.#duties.arbiter?.examine(this.#now)
   }
 
   refusal(message: HolderMessage): GatewayMessage | undefined {
-    return clientRefusal(message, this.#options)
+    return clientRefusal(message, this.#options, this.#roster)
   }
 
   lagged(lateMs: number): void {
@@ -205,7 +222,8 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     const { arbiter } = this.#duties
     if (arbiter !== null && this.#raft.acceptsProposals) {
       arbiter.grant(this.#now)
-      this.#returning.letIn(arbiter, this.#now)
+      if (this.#roster === undefined) this.#returning.letIn(arbiter, this.#now)
+      else this.#roster.lead(arbiter, this.#now)
     }
     return this.#raft.drain()
   }
@@ -256,6 +274,8 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
       case 'join':
         if (this.#duties.arbiter !== null) this.#returning.asked(from, message.storageId, this.#now)
         return
+      case 'announce':
+        return this.#roster?.announced(from, message.announcement)
       case 'started-with':
         return this.#changes.startedWith(from, message.peers)
       case 'snapshot-part':
@@ -287,13 +307,15 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     if (leader === this.#leader) return
     this.#leader = leader
     this.#clients.leaderChanged(leader)
+    this.#roster?.leaderChanged(leader)
   }
 
   /** Repeats messages that may be lost, and looks for silent sessions if this peer leads. */
   #everyHeartbeat(now: number): void {
     this.#host.beatHolders()
     this.#raft.campaignAsFounder()
-    this.#returning.ask(this.#leader, now)
+    if (this.#roster === undefined) this.#returning.ask(this.#leader, now)
+    else this.#roster.everyHeartbeat(now)
     this.#sender.flush()
     this.#raft.feed({ type: 'pace', roundTripMs: this.#stepTime.estimateMs })
     const { arbiter } = this.#duties

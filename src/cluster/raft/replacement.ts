@@ -3,7 +3,7 @@ import { voteResult } from '../../protocols/quorum/majority.ts'
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 
 /** A voter is replaced after so long a silence, or at once if it has left for good. */
-const DEAD_AFTER_MS = 10_000
+export const DEAD_AFTER_MS = 10_000
 
 export interface WantedVoters {
   readonly count: number

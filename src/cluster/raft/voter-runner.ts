@@ -17,6 +17,8 @@ interface VoterParts {
   readonly clock: Clock
   readonly host: Pick<EngineHost<never, never>, 'disk' | 'timers' | 'enqueue'>
   readonly sender: PiggybackSender
+  /** For a cluster with many learners, whose keepalives to each other would grow quadratically. @default false */
+  readonly skipsLearners?: boolean
   /** Called for the answers of all voters, including this one. */
   replied(reply: VoterReply): void
 }
@@ -80,7 +82,8 @@ export class VoterRunner {
 
   /** Learners get it as well, so that they support the session as soon as they are voters. */
   toEveryMember(message: VoterRequest): void {
-    for (const member of this.#parts.members.all) {
+    const { members, skipsLearners = false } = this.#parts
+    for (const member of skipsLearners ? members.voters : members.all) {
       if (member === this.voter.self) this.received(member, message)
       else this.#parts.sender.send(member, { kind: 'support', message })
     }

@@ -1,5 +1,6 @@
 /** The messages between replicas without a fixed list of peers, before Raft and beside it. */
-import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
+import type { LogBase } from '../../protocols/raft/types.ts'
 import { highestStart, type Leaderships } from './founding.ts'
 import { id } from './fields.ts'
 import { count, countTo, duration, flag, list, nullable, object, optional, text } from './shapes.ts'
@@ -30,14 +31,31 @@ export interface ClusterPlan {
   readonly waitMs: number
 }
 
-/** Voters have the ids of the founders. If the replica of one is gone, another replica takes over: it votes under that id. */
+export interface KnownMember extends Member {
+  readonly isStopping: boolean
+  /** There is evidence, or an operator's word, that its log no longer exists. */
+  readonly isGone: boolean
+}
+
+/** The members of a cluster, according to one replica's log. */
+export interface KnownMembers extends Configuration {
+  /** Orders such copies: the last term in that log, and the index of its last change of the members. */
+  readonly version: LogBase
+  readonly members: readonly KnownMember[]
+  readonly longestLeaseMs: number
+}
+
+export interface KnownCluster extends KnownMembers {
+  readonly plan: ClusterPlan
+}
+
+/** In releases without a roster, a replica voted under the id of a founder. Their data and their answers say which. */
 export interface Voter {
   readonly id: PeerId
   /** How many replicas were this voter before. */
   readonly turn: number
 }
 
-/** The replica that has a vote. */
 export interface VoterReplica extends Member {
   readonly voter: Voter
 }
@@ -53,21 +71,16 @@ export interface ShownReplica extends Leaderships {
   readonly hasDisk: boolean
   /** Null: the replica has no data. */
   readonly plan: ClusterPlan | null
-  /** The cluster of `plan` has begun, and this replica votes there. */
+  /** The cluster of `plan` has begun, and this replica runs a Raft peer for it. */
   readonly isMember: boolean
-  /** The voter that it has taken over, or is about to. Absent: a founder has its own id. */
+  /** The last cluster that it has known, if any. Absent: its release has no roster. */
+  readonly known?: KnownCluster | null | undefined
+  /** Its peer follows a Raft leader, or is one. */
+  readonly hasLeader?: boolean | undefined
   readonly voter?: Voter | undefined
-  /** The replicas that have the votes, as far as it knows. A spare shows them only after its cluster is gone. */
   readonly voters?: readonly VoterReplica[] | undefined
-  /** Of a member: voters whose replicas are gone, to be taken over. */
-  readonly vacant?: readonly Voter[] | undefined
-  /** It stops soon, or cannot write. So it takes no vote. */
+  /** It stops soon, or cannot write, so it cannot be a founder. */
   readonly isStopping?: boolean | undefined
-  /**
-   * When this replica last gave up a vote that it could not use, by its wall clock.
-   * The value is raised above those of the other replicas, so that this one goes to the end of the line.
-   */
-  readonly claimFailedAt?: number | undefined
   /** The reason why the replica is in no cluster yet. */
   readonly waits: string | null
 }
@@ -81,6 +94,15 @@ export const clusterPlan = object<ClusterPlan>({
   members: list(member, 63),
   tokenFloor: countTo(highestStart + 1),
   waitMs: duration,
+})
+
+export const knownCluster = object<KnownCluster>({
+  plan: clusterPlan,
+  version: object({ term: count, index: count }),
+  voters: list(id, 63),
+  outgoing: optional(list(id, 63)),
+  members: list(object<KnownMember>({ ...memberFields, isStopping: flag, isGone: flag }), 63),
+  longestLeaseMs: duration,
 })
 
 export const voter = object<Voter>({ id, turn: count })
@@ -98,9 +120,9 @@ export const shownReplica = object<ShownReplica>({
   waits: nullable(text(16_384)),
   voter: optional(voter),
   voters: optional(voterReplicas),
-  vacant: optional(list(voter, 63)),
+  known: optional(nullable(knownCluster)),
+  hasLeader: optional(flag),
   isStopping: optional(flag),
-  claimFailedAt: optional(duration),
   highestToken: count,
   longestLeaseMs: duration,
 })
@@ -119,7 +141,8 @@ export interface Located {
   readonly replica: ShownReplica
 }
 
-export const voterOf = ({ id, voter: taken }: ShownReplica): Voter => taken ?? { id, turn: 0 }
+/** The id of a replica in Raft. It is its own, unless its log comes from a release without a roster. */
+export const peerIdOf = ({ id, voter: taken }: ShownReplica): PeerId => taken?.id ?? id
 
 /** Guards accept the tokens of the newer one. */
 export const isNewer = (a: ClusterPlan, b: ClusterPlan): boolean =>
@@ -133,9 +156,9 @@ export function plansIn(replicas: readonly Located[]): readonly ClusterPlan[] {
   )
 }
 
-/** Of the replicas of one cluster, those that vote in it. */
-export function votersIn(replicas: readonly Located[], plan: ClusterPlan): readonly Located[] {
-  return replicas.filter(({ replica }) => replica.isMember && replica.plan?.id === plan.id)
+/** The replicas that run a peer for this cluster. */
+export function membersIn(view: View, plan: ClusterPlan): readonly Located[] {
+  return replicasIn(view).filter(({ replica }) => replica.isMember && replica.plan?.id === plan.id)
 }
 
 /** Each replica once, although several addresses may lead to it. */

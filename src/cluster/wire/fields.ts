@@ -3,6 +3,7 @@ import type { SessionHost } from '../../registry/types.ts'
 import {
   count,
   decimal,
+  list,
   nullable,
   object,
   oneOf,
@@ -32,7 +33,14 @@ export type MemoVersion = Read<typeof memoVersion>
  * In a question for the status: asks for the memo as well, and gives the peer a newer version. In the answer: the newest one. Peers of
  * earlier versions leave it out.
  */
-export const memoField = object({ newest: optional(memoVersion) })
+export const memoField = object({
+  newest: optional(memoVersion),
+  /**
+   * In the answers of a discovered cluster: the sets of voters that each need a majority, two while votes move. The
+   * list is empty if the peer is no member yet.
+   */
+  quorums: optional(list(list(id, 63), 3)),
+})
 export type MemoField = Read<typeof memoField>
 
 /** False for an id that no candidate can have. No peer accepts a message with such an id. */

@@ -91,6 +91,7 @@ export class Memos {
     link: { send(message: TellStatus): void },
     { id, election: name, memo }: AskStatus,
     status: PeerStatus,
+    quorums?: MemoField['quorums'],
   ): void {
     if (memo === undefined || name === null) {
       // No schedule may be left to try again.
@@ -109,7 +110,12 @@ export class Memos {
     this.#save().then(
       () =>
         this.#host.enqueue(() =>
-          link.send({ type: 'status', id, status, memo: newest === undefined ? {} : { newest } }),
+          link.send({
+            type: 'status',
+            id,
+            status,
+            memo: { ...(newest && { newest }), ...(quorums && { quorums }) },
+          }),
         ),
       () => undefined,
     )
@@ -128,7 +134,7 @@ export class Memos {
   #keepLimit(): void {
     const { size } = this.#memos
     const report = (effect: string): void => {
-      const message = `peers keep the ticks of ${MEMOS_MAX} schedules, and ${effect}: put several jobs into one schedule`
+      const message = `peers keep the records of ${MEMOS_MAX} jobs and schedules, and ${effect}: use a database for more`
       const error = new MandateError('LIMIT_EXCEEDED', message, {
         limit: 'schedules',
         value: size,

@@ -5,7 +5,7 @@
 import { mandateErrorCodes, type MandateErrorCode } from '../../errors.ts'
 import type { HeartbeatPromise } from '../../protocols/detector/heartbeat-tuner.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
-import type { Entry, LogBase, LoggedMembers, RaftMessage } from '../../protocols/raft/types.ts'
+import type { Entry, LogBase, LoggedMembers, RaftMessage, Roster } from '../../protocols/raft/types.ts'
 import type { SupportMessage } from '../../protocols/support/types.ts'
 import type { ElectionSnapshot, RegistrySnapshot, SessionSnapshot } from '../../registry/snapshot.ts'
 import type {
@@ -109,12 +109,18 @@ const keepaliveFields = {
 }
 
 const addresses = textRecord(32_768)
+const wishFields = { storageId: id, hasDisk: flag, expect: count, leaseMs: duration, isStopping: flag }
+const roster = object<Roster>({
+  replicas: list(object({ id, address: text(512), ...wishFields }), 63),
+  handover: optional(object({ id, voters: peers })),
+})
 const members = {
   voters: peers,
   outgoing: optional(peers),
   disks: optional(textRecord(16_384)),
   wanted: optional(addresses),
   list: optional(peers),
+  roster: optional(roster),
 }
 /** The place of an entry in the log. */
 const place = { index: count, term: count }
@@ -200,6 +206,16 @@ const proposal = union('type', {
   close: { session },
 })
 
+const announcement = object({
+  wish: object(wishFields),
+  /** The storage id of the sender's log. */
+  disk: id,
+  /** That log has not admitted the sender yet. */
+  isJoining: flag,
+  /** The id of the handover for which the sender has copied its memos. */
+  copied: nullable(id),
+})
+
 export const peerMessage = union('kind', {
   raft: { message: raftMessage },
   support: { message: supportMessage },
@@ -218,6 +234,8 @@ export const peerMessage = union('kind', {
   join: { storageId: id },
   /** From a peer that was started with another list than the one that the log has: id → address. */
   'started-with': { peers: addresses },
+  /** From a replica of a discovered cluster to its leader, until the log agrees. */
+  announce: { announcement },
   ...handoverOfPeers,
 })
 
@@ -439,6 +457,8 @@ export const logRecord = union('type', {
   peer: peerFields,
 })
 
+export type Announcement = Read<typeof announcement>
+export type Wish = Announcement['wish']
 export type OpenRequest = Read<typeof openRequest>
 export type Proposal = Read<typeof proposal>
 export type PeerMessage = Read<typeof peerMessage>

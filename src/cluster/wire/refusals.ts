@@ -12,6 +12,8 @@ export interface Listener {
   readonly self: string
   readonly cluster: string
   readonly peers: readonly string[]
+  /** True in a discovered cluster, which any replica with its id may join. */
+  readonly isOpen?: boolean
   /** Whether this was a peer once. */
   readonly wasPeer?: (id: string) => boolean
   /** False: this peer has no data, so no cluster runs here. */

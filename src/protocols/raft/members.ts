@@ -103,6 +103,7 @@ function appendMembers<Data>(
   const index = lastIndex(raft.log) + 1
   const named = [...incoming, ...(outgoing ?? []), ...learners]
   const { wanted, list } = change.wanted === undefined ? membersOf(raft) : change
+  const roster = change.roster ?? membersOf(raft).roster
   const known = Object.entries(disks).filter(([peer]) => named.includes(peer))
   const members = {
     voters: incoming,
@@ -110,6 +111,7 @@ function appendMembers<Data>(
     ...(learners.length > 0 && { learners }),
     ...(known.length > 0 && { disks: Object.fromEntries(known) }),
     ...(wanted && list && { wanted, list }),
+    ...(roster && { roster }),
   }
   overwrite(raft.log, [{ index, term: raft.term, data: { type: 'members', ...members } }])
   persistEntries(raft, out, index)

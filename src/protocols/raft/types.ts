@@ -18,6 +18,34 @@ export interface LogBase {
   readonly term: number
 }
 
+/** A member of a cluster whose replicas discover each other. */
+export interface RosterEntry {
+  readonly id: PeerId
+  /** Changes whenever the replica loses its log or gives it up. */
+  readonly storageId: string
+  readonly address: string
+  readonly hasDisk: boolean
+  /** The number of voters that it asks for. */
+  readonly expect: number
+  /** The longest lease that it asks the cluster to grant. */
+  readonly leaseMs: number
+  readonly isStopping: boolean
+}
+
+/** The voters that the leader is about to change to. */
+export interface Handover {
+  /** Unique in the cluster. */
+  readonly id: string
+  readonly voters: readonly PeerId[]
+}
+
+/** What the log of a discovered cluster records about its members. Raft replicates it, and does not interpret it. */
+export interface Roster {
+  /** In the order in which they joined. */
+  readonly replicas: readonly RosterEntry[]
+  readonly handover?: Handover
+}
+
 export interface Members extends Configuration {
   /** They receive the log, and count in no majority (Dissertation §4.2.1). */
   readonly learners?: readonly PeerId[]
@@ -27,6 +55,8 @@ export interface Members extends Configuration {
   readonly wanted?: Readonly<Record<PeerId, string>>
   /** The list of peers that was adopted last, as sorted ids. Goes with `wanted`. */
   readonly list?: readonly PeerId[]
+  /** Absent in a change: as before. */
+  readonly roster?: Roster
 }
 
 /** The members from this entry of the log on. */
@@ -40,6 +70,7 @@ export interface LoggedMembers extends LoggedConfiguration {
   /** As in `Members`. Absent: nobody asked for a change. */
   readonly wanted?: Readonly<Record<PeerId, string>>
   readonly list?: readonly PeerId[]
+  readonly roster?: Roster
   /** The entry that last changed any of this. */
   readonly since: LogBase
 }

@@ -1,0 +1,53 @@
+/**
+ * Counts the answers to one question about a memo.
+ *
+ * In a discovered cluster the votes move, so each answer names the sets of voters that it counts for, and only answers
+ * that agree add up. A voter names the next voters as well from the moment that it begins to copy its memos to them.
+ * So a write is either among the copies, or has needed a majority of the next voters too.
+ */
+import type { TellStatus } from '../../cluster/wire/memos.ts'
+import { majoritySize } from '../../protocols/quorum/majority.ts'
+
+export class MemoTally {
+  readonly #asked: readonly string[]
+  /** By peer, because two addresses of a wrong list may lead to the same one. */
+  readonly #answers = new Map<string, TellStatus>()
+  /** The peers that were asked, until one of them tells which still vote. */
+  #voters: readonly string[]
+
+  constructor(asked: readonly string[]) {
+    this.#asked = this.#voters = asked
+  }
+
+  add(answer: TellStatus): void {
+    const { peer, quorum, members } = answer.status
+    this.#answers.set(peer, answer)
+    if (quorum && members !== undefined) this.#voters = members.voters
+  }
+
+  /** The answers that make up a quorum. Undefined: there is none yet. */
+  get quorum(): readonly TellStatus[] | undefined {
+    const all = [...this.#answers.values()]
+    for (const answer of all) {
+      const agreeing = all.filter((other) => setsOf(other) === setsOf(answer))
+      const hasMajority = (voters: readonly string[]): boolean =>
+        agreeing.filter(({ status }) => voters.includes(status.peer)).length >= majoritySize(voters.length)
+      if ((answer.memo?.quorums ?? [this.#voters]).every(hasMajority)) return agreeing
+    }
+    return undefined
+  }
+
+  get haveVotesMoved(): boolean {
+    const all = [...this.#answers.values()]
+    const named = all.flatMap(({ memo }) => memo?.quorums?.flat() ?? [])
+    return new Set(all.map(setsOf)).size > 1 || named.some((peer) => !this.#asked.includes(peer))
+  }
+
+  get shortfall(): string {
+    const { length } = this.#voters
+    const heard = this.#voters.filter((peer) => this.#answers.has(peer)).length
+    return `${heard} of ${length} peers answer, and ${majoritySize(length)} are needed`
+  }
+}
+
+const setsOf = ({ memo }: TellStatus): string => JSON.stringify(memo?.quorums ?? null)

@@ -1,0 +1,47 @@
+/** When a deploy may continue with the next process. `backend.ready()` and `/readyz` share this rule. */
+import { ownProblem, problemKindOf } from '../../cluster/wire/peer-problem.ts'
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { signalIn } from '../../waiting/call-signal.ts'
+import { pause } from '../../waiting/pause.ts'
+import type { ClusterView, EmbeddedBackend, StatusRequest } from './cluster-view.ts'
+import { missingQuorum } from './missing-quorum.ts'
+
+const POLL_MS = 250
+
+/**
+ * Why this process is not ready; undefined if it is. `self` is the id of its peer or replica. A voter is ready when it
+ * follows a quorum, and in Raft it has then applied what the others have committed. A learner or client needs a quorum
+ * among the voters.
+ */
+export function readinessProblem(view: ClusterView, self: string | undefined): string | undefined {
+  const own = view.answers.find(({ peer }) => peer === self)
+  if (own !== undefined && problemKindOf(own, own.peer) === 'unclean-restart')
+    return ownProblem(own) ?? undefined
+  if (view.notAdmitted !== undefined) return view.notAdmitted
+  if (own?.quorum === true) return undefined
+  if (own === undefined && (self === undefined || view.isDiscovered === true)) return missingQuorum(view)
+  const silent = view.silent.find(({ peer }) => peer === self)
+  return silent?.reason ?? missingQuorum(view) ?? 'it has no contact with the quorum of the others'
+}
+
+/** `ready()` as users call it. */
+export function publicReady(
+  backend: Backend<Guarantee>,
+  status: EmbeddedBackend['status'],
+  self: string | undefined,
+): EmbeddedBackend['ready'] {
+  const isEnough: StatusRequest['isEnough'] = ({ peer, quorum }) => quorum && peer === (self ?? peer)
+  let wasReady = false
+  return async (options) => {
+    const signal = signalIn(options)
+    for (;;) {
+      // This also ends the wait when the backend closes.
+      await backend.start({ signal })
+      if (wasReady) return
+      // A lookup may fail while the name is not published yet. That is reported in the background.
+      const view = await status({ signal, isEnough }).catch(() => undefined)
+      if (view !== undefined && readinessProblem(view, self) === undefined) wasReady = true
+      else await pause(backend.env.clock, POLL_MS, signal)
+    }
+  }
+}

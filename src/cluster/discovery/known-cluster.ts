@@ -1,0 +1,133 @@
+/**
+ * What a process knows about a cluster, and whether that cluster can still have a leader. The knowledge is a copy of
+ * the newest Raft membership that any replica has shown. A silent member may be alive, whatever `discover` returns.
+ */
+import { hasMajorityWithout, voters as votersOf } from '../../protocols/quorum/majority.ts'
+import { isNewer as isLater } from '../../protocols/raft/members.ts'
+import {
+  isNewer,
+  peerIdOf,
+  replicasIn,
+  type ClusterPlan,
+  type KnownCluster,
+  type KnownMember,
+  type KnownMembers,
+  type Located,
+  type ShownReplica,
+  type View,
+} from '../wire/discovery-messages.ts'
+
+export type Fate =
+  /** A member follows a Raft leader. */
+  | { readonly is: 'led' }
+  /** Enough voters answer to elect one. */
+  | { readonly is: 'electing' }
+  /** Members of a release without a roster answer. They decide by themselves when their cluster ends. */
+  | { readonly is: 'older-release' }
+  /** Too few voters answer, but the `missing` members may be running the cluster elsewhere, or may come back. */
+  | { readonly is: 'uncertain'; readonly missing: readonly KnownMember[] }
+  /** Every member answers or is gone for good, and those that answer are no majority. */
+  | { readonly is: 'lost' }
+
+/** The cluster before its log has a roster. In older releases, `voters` says which replica holds each founder's vote. */
+export function asFounded(plan: ClusterPlan, voters: ShownReplica['voters'] = []): KnownCluster {
+  return {
+    plan,
+    version: { term: 0, index: voters.reduce((sum, { voter }) => sum + voter.turn, 0) },
+    voters: plan.members.map(({ id }) => id),
+    members: plan.members.map((founder) => {
+      const { storageId, address, hasDisk } = voters.find(({ voter }) => voter.id === founder.id) ?? founder
+      return { id: founder.id, storageId, address, hasDisk, isStopping: false, isGone: false }
+    }),
+    longestLeaseMs: 0,
+  }
+}
+
+function knownBy({ known, plan, isMember, voters, longestLeaseMs }: ShownReplica): KnownCluster | null {
+  if (known !== undefined) return known
+  return plan !== null && isMember ? { ...asFounded(plan, voters), longestLeaseMs } : null
+}
+
+/** Of the clusters with this name, the one to follow: the newest that has a leader, or else the newest. */
+export function bestCluster(own: KnownCluster | null, view: View, name: string): KnownCluster | null {
+  const replicas = replicasIn(view).flatMap(({ replica }) => (replica.cluster === name ? replica : []))
+  const led = replicas.filter(({ hasLeader }) => hasLeader === true)
+  const clusters = led.length > 0 ? led.map(knownBy) : [own, ...replicas.map(knownBy)]
+  const best = clusters.reduce((a, b) => (a === null || (b !== null && isNewer(b.plan, a.plan)) ? b : a))
+  return best && updated(best.plan.id === own?.plan.id ? own : best, view)
+}
+
+/** Adds what the replicas in `view` know about the same cluster, and what their answers prove. */
+export function updated(own: KnownCluster, view: View): KnownCluster {
+  const replicas = replicasIn(view)
+  const told = replicas.flatMap(({ replica }) => knownBy(replica) ?? [])
+  const all = [own, ...told.filter(({ plan }) => plan.id === own.plan.id)]
+  const newest = all.reduce((a, b) => (isLater(b.version, a.version) ? b : a))
+  const gone = new Set(
+    all.flatMap(({ members }) => members.flatMap((each) => (each.isGone ? each.storageId : []))),
+  )
+  const members = newest.members.map((member) => {
+    const found = replicas.find(({ replica }) => replica.storageId === member.storageId)
+    if (found === undefined)
+      return { ...member, isGone: gone.has(member.storageId) || hasEnded(member, view, replicas) }
+    return {
+      ...member,
+      isGone: false,
+      address: isAt(member.address, member, view) ? member.address : found.address,
+    }
+  })
+  const current = all.filter(({ version }) => !isLater(newest.version, version))
+  return { ...newest, members, longestLeaseMs: Math.max(...current.map((each) => each.longestLeaseMs)) }
+}
+
+/**
+ * For a member that was not found. Its process has ended if its address refuses connections, or belongs to another
+ * replica. A member with a data directory may still come back, unless it has come back without its data.
+ */
+function hasEnded({ id, address, hasDisk }: KnownMember, view: View, replicas: readonly Located[]): boolean {
+  const answer = view.get(address)
+  if (answer === undefined || answer.is === 'silent') return false
+  return !hasDisk || replicas.some(({ replica }) => peerIdOf(replica) === id)
+}
+
+export function isAt(address: string, { storageId }: { readonly storageId: string }, view: View): boolean {
+  const answer = view.get(address)
+  return answer?.is === 'replica' && answer.replica.storageId === storageId
+}
+
+export function withGone(known: KnownCluster, isGone: (member: KnownMember) => boolean): KnownCluster {
+  return { ...known, members: known.members.map((each) => (isGone(each) ? { ...each, isGone: true } : each)) }
+}
+
+/**
+ * `replicas`: all that answer, including the one that asks. `logged`: the members in its own log, if an election is
+ * overdue. The newest members may have a majority in vain, because the entry that names them has reached no voter.
+ */
+export function fateOf(
+  known: KnownCluster,
+  replicas: readonly ShownReplica[],
+  logged: KnownMembers = known,
+): Fate {
+  const running = replicas.filter(({ plan, isMember }) => isMember && plan?.id === known.plan.id)
+  if (running.some((each) => each.known === undefined)) return { is: 'older-release' }
+  if (running.some(({ hasLeader }) => hasLeader === true)) return { is: 'led' }
+  const absentOf = ({ members }: KnownMembers): readonly KnownMember[] =>
+    members.filter(({ storageId }) => !replicas.some((each) => each.storageId === storageId))
+  const canElect = (members: KnownMembers): boolean =>
+    hasMajorityWithout(
+      absentOf(members).map(({ id }) => id),
+      members,
+    )
+  if (canElect(known) && canElect(logged)) return { is: 'electing' }
+  // The votes may have moved since this knowledge was current, to any member that has not announced its stop.
+  const voters = votersOf(known)
+  const missing = absentOf(known).filter(
+    ({ id, isGone, isStopping }) => !isGone && (!isStopping || voters.includes(id)),
+  )
+  return missing.length === 0 ? { is: 'lost' } : { is: 'uncertain', missing }
+}
+
+export function recoveryAdvice(missing: readonly KnownMember[]): string {
+  const names = missing.map(({ id, address }) => `${id} at ${address}`).join(', ')
+  return `the cluster has lost its majority, and waits for ${names}. If these replicas are gone for good, run \`mandate recover\``
+}

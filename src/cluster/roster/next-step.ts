@@ -1,0 +1,91 @@
+/** Decides how the Raft leader of a discovered cluster changes its members. It takes one step at a time. */
+import { hasMajorityWithout } from '../../protocols/quorum/majority.ts'
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { Handover, RosterEntry } from '../../protocols/raft/types.ts'
+
+/** Members connect to each other, so their number is limited. Further replicas are clients until there is room. */
+const STAYING_MAX = 20
+/** Includes members that are stopping. The roster has to fit into a handshake. */
+const MEMBERS_MAX = 32
+
+export function hasRoom(members: readonly Pick<RosterEntry, 'isStopping'>[]): boolean {
+  return members.length < MEMBERS_MAX && members.filter((each) => !each.isStopping).length < STAYING_MAX
+}
+
+/**
+ * - `current`: it answers, and has nearly the whole log.
+ * - `behind`: it answers, and is catching up.
+ * - `quiet`: it has missed heartbeats, but may be back in a moment.
+ * - `dead`: it has been silent for long, or its process has ended without a data directory.
+ * - `superseded`: a process without its data asks to join under its id.
+ */
+export type Health = 'current' | 'behind' | 'quiet' | 'dead' | 'superseded'
+
+export interface Situation {
+  /** The leader. */
+  readonly self: PeerId
+  readonly voters: readonly PeerId[]
+  /** Oldest first. */
+  readonly replicas: readonly RosterEntry[]
+  readonly handover: Handover | undefined
+  /** The members that have copied their memos to the voters of `handover`. */
+  readonly copiedBy: readonly PeerId[]
+  readonly healthOf: (peer: PeerId) => Health
+}
+
+export type Step =
+  | { readonly type: 'stay' }
+  /** The leader cannot remove itself, so a voter that stays has to lead first. */
+  | { readonly type: 'transfer'; readonly to: PeerId }
+  /** These replicas are to vote, and need the memos first. */
+  | { readonly type: 'prepare'; readonly voters: readonly PeerId[] }
+  | { readonly type: 'change-voters'; readonly voters: readonly PeerId[] }
+
+export function nextStep(situation: Situation): Step {
+  const { self, voters, handover, copiedBy, healthOf } = situation
+  let next = bestVoters(situation)
+  if (!next.includes(self)) {
+    const to = next.find((peer) => voters.includes(peer) && healthOf(peer) === 'current')
+    if (to !== undefined) return { type: 'transfer', to }
+    next = [...next, self]
+  }
+  if (isSameSet(next, voters)) return { type: 'stay' }
+  const pending = voters.filter((peer) => !copiedBy.includes(peer))
+  const isPrepared = isSameSet(next, handover?.voters ?? []) && hasMajorityWithout(pending, { voters })
+  return { type: isPrepared ? 'change-voters' : 'prepare', voters: next.toSorted() }
+}
+
+/**
+ * Healthy voters keep their votes. Free votes go to the newest learners, because a deploy stops the oldest replicas
+ * next. A dead voter keeps its vote until a learner can take it, so silence never shrinks the cluster.
+ */
+function bestVoters({ self, voters, replicas, healthOf }: Situation): readonly PeerId[] {
+  const staying = replicas.filter(({ id, isStopping }) => !isStopping && healthOf(id) !== 'superseded')
+  const count = Math.max(0, ...staying.map(({ expect }) => expect))
+  const newestFirst = staying.map(({ id }) => id).toReversed()
+  const kept = newestFirst.filter((peer) => voters.includes(peer))
+  const answers = (peer: PeerId): boolean => isAnswering(healthOf(peer))
+  const ranked = [
+    ...kept.filter((peer) => peer === self),
+    ...kept.filter((peer) => peer !== self && answers(peer)),
+    ...kept.filter((peer) => healthOf(peer) === 'quiet'),
+    ...newestFirst.filter((peer) => !voters.includes(peer) && healthOf(peer) === 'current'),
+    ...kept.filter((peer) => healthOf(peer) === 'dead'),
+  ]
+  const best = ranked.slice(0, count)
+  if (2 * best.filter(answers).length > best.length) return best
+  // A voter leaves, and would take the majority with it. The cluster continues with the replicas that answer.
+  const rest = ranked.filter(answers).slice(0, count)
+  return kept.length < voters.length && rest.length > 0 ? rest : voters
+}
+
+/** Whether a member without a vote can be taken off the roster. One that stops has to learn first that it may. */
+export function isRemovable({ isStopping }: RosterEntry, health: Health): boolean {
+  return !isAnswering(health) && (isStopping || health !== 'quiet')
+}
+
+export const isAnswering = (health: Health): boolean => health === 'current' || health === 'behind'
+
+export function isSameSet(one: readonly PeerId[], other: readonly PeerId[]): boolean {
+  return one.length === other.length && one.every((peer) => other.includes(peer))
+}

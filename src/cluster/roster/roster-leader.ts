@@ -1,0 +1,161 @@
+/** While this peer leads a discovered cluster, it writes what the replicas announce to the log, and moves the votes. */
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import { lastIndex } from '../../protocols/raft/log.ts'
+import { changeObstacle, isOtherDisk } from '../../protocols/raft/members.ts'
+import { heartbeatIntervalMs, membersOf } from '../../protocols/raft/state.ts'
+import type { Handover, Members, RosterEntry } from '../../protocols/raft/types.ts'
+import type { PeerContacts } from '../peer/peer-contacts.ts'
+import { delaysChange, type SilentSession } from '../raft/expiry-first.ts'
+import type { RaftRunner } from '../raft/raft-runner.ts'
+import { DEAD_AFTER_MS } from '../raft/replacement.ts'
+import type { Announcement } from '../wire/messages.ts'
+import type { AddressBook } from './address-book.ts'
+import { hasRoom, isAnswering, isRemovable, isSameSet, nextStep, type Health } from './next-step.ts'
+
+interface RosterLeaderParts {
+  readonly raft: RaftRunner
+  readonly contacts: Pick<PeerContacts, 'isUp'>
+  readonly book: AddressBook
+  readonly peers: Readonly<Record<PeerId, string>>
+  /** The members according to the log. */
+  replicas(): readonly RosterEntry[]
+}
+
+export class RosterLeader {
+  readonly #parts: RosterLeaderParts
+  /** Replicas repeat their announcements until the log agrees, so old ones are dropped. */
+  readonly #announced = new Map<PeerId, Announcement & { readonly at: number }>()
+  /** Since when the voters have had to change. */
+  #dueSince: number | undefined
+
+  constructor(parts: RosterLeaderParts) {
+    this.#parts = parts
+  }
+
+  announced(peer: PeerId, announcement: Announcement, now: number): void {
+    if (announcement.isJoining || !isOtherDisk(this.#parts.raft.raft, peer, announcement.disk))
+      this.#announced.set(peer, { ...announcement, at: now })
+  }
+
+  /** Takes the next step if Raft allows it. Returns false if nothing is left to do. */
+  advance(silentSessions: () => readonly SilentSession[], now: number): boolean {
+    const { raft } = this.#parts.raft
+    const { voters, outgoing, roster, since } = membersOf(raft)
+    if (outgoing !== undefined || since.index > raft.commitIndex) return true
+    for (const [peer, { at }] of this.#announced)
+      if (now - at > raft.options.electionTimeoutMs[1]) this.#announced.delete(peer)
+    const health = new Map(this.#parts.replicas().map((each) => [each.id, this.#healthOf(each)]))
+    if (this.#hasOlderRelease(health)) return false
+    const healthOf = (peer: PeerId): Health => health.get(peer) ?? 'behind'
+    const { replicas, disks } = this.#nextReplicas(healthOf)
+    const handover = roster?.handover
+    const copiedBy = voters.filter((peer) => handover && this.#announced.get(peer)?.copied === handover.id)
+    const step = nextStep({ self: raft.self, voters, replicas, handover, copiedBy, healthOf })
+    this.#dueSince = step.type === 'stay' ? undefined : (this.#dueSince ?? now)
+    const change = (to: readonly PeerId[], next?: Handover): boolean => {
+      const learners = replicas.map(({ id }) => id).filter((peer) => !to.includes(peer))
+      return this.#change({
+        voters: to,
+        learners,
+        disks,
+        roster: { replicas, ...(next && { handover: next }) },
+      })
+    }
+    const isOutdated = !isSameRoster(replicas, roster?.replicas ?? [])
+    switch (step.type) {
+      case 'stay':
+        if (!isOutdated && handover === undefined) return false
+        change(voters)
+        return true
+      case 'transfer':
+        if (isOutdated) change(voters)
+        else this.#parts.raft.feed({ type: 'transfer', to: step.to })
+        return true
+      case 'prepare':
+        if (!isSameSet(step.voters, handover?.voters ?? []))
+          change(voters, { id: `${raft.term}.${lastIndex(raft.log) + 1}`, voters: step.voters })
+        else if (isOutdated) change(voters, handover)
+        return true
+      case 'change-voters': {
+        const dueMs = now - (this.#dueSince ?? now)
+        const isUrgent = replicas.some(({ id, isStopping }) => isStopping && voters.includes(id))
+        const waits = !isUrgent && silentSessions().some((session) => delaysChange(session, dueMs))
+        if ((waits || !change(step.voters)) && isOutdated) change(voters, handover)
+        return true
+      }
+      default:
+        return step satisfies never
+    }
+  }
+
+  /** Such a member could not reach the replicas that a change names. */
+  #hasOlderRelease(health: ReadonlyMap<PeerId, Health>): boolean {
+    const { raft, book, contacts } = this.#parts
+    return [...health].some(
+      ([peer, state]) =>
+        peer !== raft.raft.self && isAnswering(state) && contacts.isUp(peer) && !book.knowsRosters(peer),
+    )
+  }
+
+  /** The roster with the announced wishes, without the learners that are gone, and with the replicas that join. */
+  #nextReplicas(healthOf: (peer: PeerId) => Health): {
+    replicas: RosterEntry[]
+    disks: Record<PeerId, string>
+  } {
+    const { raft, contacts, peers } = this.#parts
+    const members = membersOf(raft.raft)
+    const disks = { ...members.disks }
+    const present = this.#parts.replicas()
+    const replicas = present.flatMap((entry) => {
+      const { id } = entry
+      const health = healthOf(id)
+      if (!members.voters.includes(id) && isRemovable(entry, health)) return []
+      if (health === 'superseded') return entry
+      const isReached = isAnswering(health) && id !== raft.raft.self
+      const address = (isReached ? peers[id] : undefined) ?? entry.address
+      return { ...entry, ...this.#announced.get(id)?.wish, address }
+    })
+    for (const [id, { wish, disk, isJoining }] of this.#announced) {
+      const address = peers[id]
+      // An id joins again only after its removal is committed, because its earlier promises count until then.
+      const isNew = isJoining && !present.some((each) => each.id === id)
+      if (!isNew || wish.isStopping || address === undefined || !contacts.isUp(id) || !hasRoom(replicas))
+        continue
+      replicas.push({ id, address, ...wish })
+      disks[id] = disk
+    }
+    return { replicas, disks }
+  }
+
+  #healthOf({ id, hasDisk }: RosterEntry): Health {
+    const { raft } = this.#parts.raft
+    const progress = raft.role.name === 'leader' ? raft.role.progress.get(id) : undefined
+    if (progress === undefined) return 'current'
+    const announced = this.#announced.get(id)
+    if (announced?.isJoining === true && announced.disk !== membersOf(raft).disks?.[id]) return 'superseded'
+    const silentMs = progress.unheardBeats * heartbeatIntervalMs(raft)
+    const [, electionMs] = raft.options.electionTimeoutMs
+    const hasEnded = raft.suspects.has(id)
+    if (silentMs >= Math.max(DEAD_AFTER_MS, electionMs) || (hasEnded && !hasDisk)) return 'dead'
+    if (hasEnded || silentMs >= electionMs) return 'quiet'
+    const isCurrent =
+      progress.match > 0 && progress.match + raft.options.maxEntriesPerAppend >= raft.commitIndex
+    return isCurrent ? 'current' : 'behind'
+  }
+
+  #change(members: Members): boolean {
+    const { raft } = this.#parts
+    if (changeObstacle(raft.raft, members) !== null) return false
+    raft.feed({ type: 'change-members', members })
+    return true
+  }
+}
+
+/** Whether `entry` has all the values of `part`. */
+export function agrees(entry: RosterEntry | undefined, part: Partial<RosterEntry>): boolean {
+  return Object.entries(part).every(([key, value]) => entry?.[key as keyof RosterEntry] === value)
+}
+
+function isSameRoster(one: readonly RosterEntry[], other: readonly RosterEntry[]): boolean {
+  return one.length === other.length && one.every((entry, index) => agrees(other[index], entry))
+}

@@ -1,0 +1,33 @@
+/** The interface between the Raft peer of a discovered cluster and the replica around it. */
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { RosterEntry } from '../../protocols/raft/types.ts'
+import type { KnownMembers } from '../wire/discovery-messages.ts'
+import type { Wish } from '../wire/messages.ts'
+import type { AddressBook } from './address-book.ts'
+
+export interface RosterOptions {
+  /** The roster until the log has one. */
+  readonly founders: readonly RosterEntry[]
+  readonly book: AddressBook
+  /** What this replica wants the roster to say about it. */
+  wish(): Wish
+  /** Copies the memos of this peer. Resolves with true once a majority of `voters` has them. Never rejects. */
+  copyMemos(voters: readonly PeerId[]): Promise<boolean>
+  /** Called once, when the peer has read its log. */
+  attach(standing: Standing): void
+  /** Called inside a turn, when the log names other members. */
+  changed(): void
+}
+
+/** The place of a peer in its cluster. The values are always current. */
+export interface Standing {
+  /** The members according to the log. Undefined until the log has admitted this peer. */
+  readonly members: KnownMembers | undefined
+  readonly hasLeader: boolean
+  /** The cluster has committed that this replica stops, and has no vote. */
+  readonly isReleased: boolean
+  /** For a replica that is stopping: it is released, or waiting would not help the cluster. */
+  readonly mayExit: boolean
+  /** Tells the leader immediately that the wish has changed. */
+  announce(): void
+}
