@@ -8,6 +8,7 @@ import { hasRoom } from '../../cluster/roster/next-step.ts'
 import type { ClusterPlan, KnownCluster } from '../../cluster/wire/discovery-messages.ts'
 import type { BackendEnv, Cancellable, ObserveEvents, Observer } from '../../contract/backend.ts'
 import { MandateError } from '../../errors.ts'
+import type { FailureKind } from '../../errors/kinds.ts'
 import type { Observation } from '../../runtime/session/observations.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { deferred } from '../../waiting/deferred.ts'
@@ -218,6 +219,6 @@ export class ClusterLives {
   }
 }
 
-export function noCluster(reason: string): MandateError<'BACKEND_UNAVAILABLE'> {
-  return new MandateError('BACKEND_UNAVAILABLE', `there is no cluster: ${reason}`, {})
+export function noCluster(reason: string, kind?: FailureKind): MandateError<'BACKEND_UNAVAILABLE'> {
+  return new MandateError('BACKEND_UNAVAILABLE', `there is no cluster: ${reason}`, {}, { kind })
 }

@@ -21,6 +21,7 @@ import type {
   SessionTicket,
 } from '../../contract/backend.ts'
 import { isMandateError, MandateError } from '../../errors.ts'
+import { commonKind } from '../../errors/kinds.ts'
 import { clientLeaseRefusal } from '../../lease/timing-rules.ts'
 import type { Timing } from '../../lease/timing.ts'
 import type { ManagedSession } from '../../runtime/session/managed-session.ts'
@@ -34,7 +35,7 @@ import { ClusterWatch } from './cluster-watch.ts'
 import { raftCapabilities } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import { ReplicaSearch } from './replica-search.ts'
-import { reasonIn, viewWithoutCluster } from './view-without-cluster.ts'
+import { viewWithoutCluster } from './view-without-cluster.ts'
 
 /** How long a replica that stops waits for its vote to move. Docker kills a process after 10 s. */
 const HANDOVER_MS = 8000
@@ -174,8 +175,13 @@ export class DiscoveringDriver implements BackendDriver {
     if (this.#lives.driver !== undefined) return observation
     let isOpen = true
     const tell = (): void => {
-      if (isOpen && this.#lives.driver === undefined)
-        on.unknown(noCluster(reasonIn(this.#search.view, this.#options.cluster)))
+      if (!isOpen || this.#lives.driver !== undefined) return
+      const {
+        answers,
+        silent,
+        noCluster: reason = '',
+      } = viewWithoutCluster(this.#search.view, this.#options.cluster)
+      on.unknown(noCluster(reason, answers.length === 0 ? commonKind(silent) : undefined))
     }
     // A command asks immediately, and its first look finds the cluster.
     void this.#watch.look().then(tell, tell)
