@@ -15,10 +15,12 @@ export function createElection<G extends Guarantee = 'linearizable'>(
   return createCandidate(options, machineDrain(), overdueTurn)
 }
 
-export type { Election } from './election/election.ts'
+export type { Election, TryCampaignResult, TryLeadOptions, TryLeadResult } from './election/election-api.ts'
+export type { StartOptions } from './election/callbacks.ts'
+export type { CandidateState, FailingState, WaitReason } from './election/candidate-state.ts'
 export type { CampaignOptions } from './election/campaign.ts'
 export type { CandidateOptions, ElectionOptions } from './election/options.ts'
-export type { HealthCheck, HealthOptions } from './election/health.ts'
+export type { HealthCheck, HealthOptions, HealthPredicateOptions } from './election/health.ts'
 export type { LeadOptions, Work } from './election/lead.ts'
 export type { ElectionLogger } from './election/logger.ts'
 export type { Leadership, LeadershipJson } from './election/leadership.ts'
@@ -46,6 +48,7 @@ export type { RecordStore } from './runtime/record-store/stored-records.ts'
 export { defineBackend } from './runtime/define-backend.ts'
 export type { BackendOptions } from './runtime/define-backend.ts'
 export type {
+  AdviceLogger,
   Backend,
   BackendDriver,
   BackendEnv,
@@ -65,6 +68,7 @@ export type {
   Metadata,
   ObserveEvents,
   Observer,
+  OngoingFailure,
   OperatorAnswer,
   OperatorRequest,
   HandoverRequest,

@@ -52,8 +52,21 @@ export interface BackgroundFailure {
   readonly error: unknown
   /** A function that you passed in threw the error, such as the work of `lead()`. */
   readonly fromCallback?: true
-  /** The peer in this process, or a schedule, stopped because of the failure. It does not start again by itself. */
+  /** The failure has stopped the peer in this process, a schedule or `election.start()` for good. */
   readonly stopped?: true
+  /** Nothing has failed, but something looks like a mistake. It goes to the logger, not to `onBackgroundFailure`. */
+  readonly isAdvice?: true
+}
+
+/** `console` fits, as do the loggers of pino and winston. */
+export interface AdviceLogger {
+  warn(message: string): void
+}
+
+/** An error that is being retried. `since` is the time of the first failure in a row, in ms since 1970. */
+export interface OngoingFailure {
+  readonly error: unknown
+  readonly since: number
 }
 
 export interface BackendEnv {
@@ -121,6 +134,8 @@ export interface Renewal {
 export interface CandidacyEvents {
   /** The candidate waits for another leadership to end. One call is enough. The number is ignored. */
   waiting(ahead?: number): void
+  /** Only with `expiry: 'observed'`: another leader has written its record since this candidacy began. */
+  rivalIsAlive?(leader: LeaderRecord): void
   /**
    * Called at most once, after the win was verified, and only with a renewal that has not expired. For an advisory
    * backend `token` is the order of its rank (`advisory-rank.ts`).
@@ -147,6 +162,8 @@ export interface CandidacyEvents {
 export interface Candidacy {
   /** True: the backend has reported why `leave` gives `unknown`. @default false */
   readonly hasReported?: boolean
+  /** What keeps this candidacy from reaching the store right now, for `election.state`. */
+  readonly failure?: OngoingFailure | undefined
   /**
    * Cancels the candidacy or resigns. Also releases a win whose news was lost. `unknown`: the release may still take
    * effect, and the election is free at the latest when the lease expires. Always settles. No event is delivered after
@@ -228,6 +245,8 @@ export interface Session {
   onRenewed?(told: (renewal: Renewal) => void): void
   /** Present where another process can release the session (`Backend.releaseSession`). */
   ticket?(): SessionTicket
+  /** As `SessionDriver.releaseAtExit`. */
+  readonly releaseAtExit?: (() => void) | undefined
   /** Releases all elections of the session and ends it. Always settles, and leaves no timer and no socket. */
   close(o: Cancellable): Promise<void>
 }

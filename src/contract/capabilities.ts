@@ -22,6 +22,12 @@ export interface BackendCapabilities<G extends Guarantee = 'linearizable'> {
    * @default 'lease'
    */
   readonly heldBy?: 'lease' | 'process'
+  /**
+   * Who notices that a lease has expired. With `observed`, the store keeps naming a dead leader until a candidate has
+   * watched its record for a whole lease, as on Kubernetes.
+   * @default 'store'
+   */
+  readonly expiry?: 'store' | 'observed'
   /** The source of tokens, in a few words: `raft log index`, `etcd create revision`. */
   readonly tokenSource: string
   /**

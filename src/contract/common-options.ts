@@ -1,6 +1,6 @@
 /** The options that backends share, and their rules. `runtime/common-options.ts` applies them. */
 import type { Random } from '../seams/random.ts'
-import type { BackgroundFailure } from './backend.ts'
+import type { AdviceLogger, BackgroundFailure } from './backend.ts'
 import type { ClockOption } from './clock-option.ts'
 import { anything, isText, isWithin, oneOf, type OptionRules } from './option-problems.ts'
 
@@ -8,12 +8,18 @@ import { anything, isText, isWithin, oneOf, type OptionRules } from './option-pr
 export interface EnvironmentOptions {
   /** @default the system's clocks */
   readonly clock?: ClockOption | undefined
-  /** What a leader does when the wall clock jumps forward. It has no effect if you pass a `clock`. @default 'lose' */
-  readonly onClockStep?: 'lose' | 'ignore' | undefined
+  /**
+   * What a leader does when the wall clock steps forward: `count` the step as lease time used up, `lose` the leadership,
+   * or `ignore` the step. It has no effect if you pass a `clock`.
+   * @default 'count'
+   */
+  readonly onClockStep?: 'count' | 'lose' | 'ignore' | undefined
   /** @default the system's source of randomness */
   readonly random?: Random | undefined
   /** Receives failures that no call of yours can report. @default process.emitWarning */
   readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
+  /** Receives advice about likely mistakes in the setup. `false` drops it. @default process.emitWarning */
+  readonly logger?: AdviceLogger | false | undefined
 }
 
 /** Options of every store. */
@@ -35,9 +41,14 @@ export interface StoreOptions extends CommonOptions {
 
 export const ENVIRONMENT_RULES: OptionRules<EnvironmentOptions> = {
   clock: anything,
-  onClockStep: oneOf('lose', 'ignore'),
+  onClockStep: oneOf('count', 'lose', 'ignore'),
   random: anything,
   onBackgroundFailure: [(value: unknown) => typeof value === 'function', 'a function'],
+  logger: [
+    (value: unknown) => value === false || typeof Reflect.get(Object(value), 'warn') === 'function',
+    'false, or an object with warn(), such as console',
+    'secret',
+  ],
 }
 
 export const COMMON_RULES: OptionRules<CommonOptions> = {

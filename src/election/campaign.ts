@@ -1,6 +1,14 @@
-import type { Cancellable, HandoverRequest, SessionShare } from '../contract/backend.ts'
+import type {
+  Cancellable,
+  HandoverRequest,
+  LeaderRecord,
+  Session,
+  SessionShare,
+} from '../contract/backend.ts'
 import { enter } from './candidacy.ts'
 import type { Entry, Outcome } from './candidacy.ts'
+import type { CandidateState, StateTracker } from './candidate-state.ts'
+import type { RetryRule } from './retry-rule.ts'
 import type { DrainedCandidate } from './drained-candidate.ts'
 import type { HealthWatch } from './health.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
@@ -40,6 +48,11 @@ export interface CampaignContext {
   readonly health: HealthWatch | null
   /** Null: this machine is never drained. */
   readonly drain: DrainedCandidate | null
+  readonly retryRule: RetryRule
+  readonly tracker: StateTracker
+  readonly state: CandidateState
+  /** Called whenever the store has queued or elected the candidate. */
+  accepted(): void
   /** Gives the open session, or opens one. */
   session(signal: AbortSignal): Promise<SessionShare>
   /** Ends the campaign and the leadership for good. */
@@ -48,17 +61,29 @@ export interface CampaignContext {
   entry: Entry | undefined
 }
 
+/** Follows a campaign that may give up. Errors end such a campaign instead of being retried. */
+export interface SingleAttempt {
+  entered(session: Session): void
+  waiting(): void
+  rivalIsAlive(leader: LeaderRecord): void
+}
+
+interface CampaignPlan extends Pick<CampaignOptions, 'onHandoverRequest'> {
+  readonly attempt?: SingleAttempt
+}
+
 /**
  * Campaigns until it wins, while the candidate is healthy. Starts over if the candidacy ends early, or if the lease had run
- * out by the time the win arrived. Retries while the arbiter cannot be reached, once a first session was open.
+ * out by the time the win arrived. Retries outages once a session was open, and other errors once the store has accepted
+ * this candidate.
  * @throws CANCELLED after the release of anything that was won; the error of a refusal, or of the first session
  */
 export async function campaign(
   context: CampaignContext,
   signal: AbortSignal,
-  onHandoverRequest?: CampaignOptions['onHandoverRequest'],
+  plan: CampaignPlan = {},
 ): Promise<HeldLeadershipBase> {
-  const { settings, health, drain } = context
+  const { settings, health, drain, retryRule, tracker } = context
   const { env } = settings.backend
   let hadSession = false
   let shortSessions = 0
@@ -70,18 +95,26 @@ export async function campaign(
       // The peer of this process votes although its candidate waits.
       if (!signal.aborted && (health?.isHealthy === false || drain?.isDrained() === true))
         standBy ??= await settings.backend.standBy?.(settings.leaseMs, { signal, beforeClose: context.close })
+      if (health?.isHealthy === false) tracker.waits('unhealthy')
       await health?.untilHealthy(signal)
+      if (!signal.aborted && drain?.isDrained() === true) tracker.waits('drained')
       await drain?.untilUndrained(signal)
-      const share = await openSession(context, signal, hadSession)
-      if (share !== undefined) {
+      tracker.waits('connecting')
+      try {
+        const share = await openSession(context, signal)
         hadSession = true
         const startMs = env.clock.monotonicMs()
-        const won = await campaignOnce(context, share, { signal, onHandoverRequest })
+        const won = await campaignOnce(context, share, signal, plan)
         if (won !== undefined) return won
         const wasShort = share.hasEnded && env.clock.monotonicMs() - startMs < SHORT_SESSION_MS
         shortSessions = wasShort ? shortSessions + 1 : 0
         if (shortSessions === SHORT_SESSIONS)
           env.report({ during: `campaign for '${settings.name}'`, error: new Error(SESSIONS_END) })
+      } catch (error) {
+        if (signal.aborted) throw cancelled(signal, `the campaign for '${settings.name}'`)
+        const retries = retryRule.hasWorked ? retryRule.retries(error) : hadSession && isTransient(error)
+        if (!retries || plan.attempt !== undefined) throw error
+        reportRetried(context, error)
       }
       await pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
     }
@@ -91,21 +124,18 @@ export async function campaign(
   }
 }
 
-/** Gives undefined if the arbiter cannot be reached and `retries` is set. */
-async function openSession(
-  context: CampaignContext,
-  signal: AbortSignal,
-  retries: boolean,
-): Promise<SessionShare | undefined> {
-  const { name, backend } = context.settings
-  if (signal.aborted) throw cancelled(signal, `the campaign for '${name}'`)
+export function reportRetried({ settings, tracker }: CampaignContext, error: unknown): void {
+  tracker.failed('backend', error)
+  settings.backend.env.report({ during: `campaign for '${settings.name}'`, error })
+}
+
+async function openSession(context: CampaignContext, signal: AbortSignal): Promise<SessionShare> {
+  if (signal.aborted) throw cancelled(signal)
+  context.tracker.opensSession(true)
   try {
     return await context.session(signal)
-  } catch (error) {
-    if (signal.aborted) throw cancelled(signal, `the campaign for '${name}'`)
-    if (!retries || !isTransient(error)) throw error
-    backend.env.report({ during: `campaign for '${name}'`, error })
-    return undefined
+  } finally {
+    context.tracker.opensSession(false)
   }
 }
 
@@ -113,12 +143,22 @@ async function openSession(
 async function campaignOnce(
   context: CampaignContext,
   share: SessionShare,
-  { signal, onHandoverRequest }: CampaignOptions & { readonly signal: AbortSignal },
+  signal: AbortSignal,
+  { onHandoverRequest, attempt }: CampaignPlan,
 ): Promise<HeldLeadershipBase | undefined> {
-  const { settings, health, drain } = context
+  const { settings, health, drain, tracker } = context
   const { name, candidateId } = settings
   publish('mandate:campaign', () => ({ election: name, candidateId }))
-  const entry = enter(settings, share.session, onHandoverRequest)
+  attempt?.entered(share.session)
+  const entry = enter(settings, share.session, {
+    onHandoverRequest,
+    waiting: () => {
+      tracker.waits('standby')
+      context.accepted()
+      attempt?.waiting()
+    },
+    rivalIsAlive: (leader) => attempt?.rivalIsAlive(leader),
+  })
   context.entry = entry
   drain?.entered(entry)
   const outcome = await outcomeWhileHealthy(entry, signal, health)
@@ -128,12 +168,18 @@ async function campaignOnce(
       leadership.expire()
       return undefined
     }
+    context.accepted()
+    tracker.changed()
+    void leadership.lost.then(() => tracker.changed())
     leadership.elected()
     if (settings.logger !== null) logLeadership(leadership, settings.logger, settings.backend.env)
     drain?.leads(leadership)
     if (health !== null) handOverWhenUnhealthy(health, leadership)
     return leadership
   }
+  // The outage that ended this candidacy lasts until the next one is accepted.
+  const { failure } = entry
+  if (failure !== undefined) tracker.failed('backend', failure.error, failure.since)
   // Also releases a win that is still on its way.
   await entry.release()
   if (signal.aborted) throw cancelled(signal, `the campaign for '${name}'`)

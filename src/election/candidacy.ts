@@ -1,10 +1,12 @@
 import { rankOf } from '../contract/backend.ts'
-import type { LossReason, HandoverRequest, Session } from '../contract/backend.ts'
+import type { CandidacyEvents, Guarantee, LossReason, OngoingFailure, Session } from '../contract/backend.ts'
 import { HeldAdvisoryLeadership } from './advisory-leadership.ts'
+import { leaderOf, type LeaderOf } from './leader.ts'
 import { leave } from './leadership-base.ts'
 import type { HeldLeadershipBase, Win } from './leadership-base.ts'
 import { HeldLeadership } from './leadership.ts'
 import type { ElectionSettings } from './options.ts'
+import { trackUntilReleased } from './release-on-exit.ts'
 import { deadlinesOf } from './session-deadline.ts'
 
 export type Outcome =
@@ -17,28 +19,37 @@ export interface Entry {
   readonly outcome: Promise<Outcome>
   /** Undefined before the win. */
   readonly leadership: HeldLeadershipBase | undefined
+  /** The winner as others see it. Undefined before the win. */
+  readonly leader: LeaderOf<Guarantee> | undefined
+  /** What keeps the candidacy from reaching the store. Undefined after its win or release. */
+  readonly failure: OngoingFailure | undefined
   /** Ends the candidacy, and releases what it won or may still win. Never rejects. */
   release(): Promise<void>
   /** Leaves the queue, or gives up the leadership as if an operator had asked for it. */
   giveWay(): void
 }
 
+type EntryEvents = Required<Pick<CandidacyEvents, 'waiting' | 'rivalIsAlive'>> &
+  Pick<Win, 'onHandoverRequest'>
+
 export function enter(
   settings: ElectionSettings,
   session: Session,
-  onHandoverRequest: ((request: HandoverRequest) => void) | undefined,
+  { waiting, rivalIsAlive, onHandoverRequest }: EntryEvents,
 ): Entry {
   const { backend, name, exclusivity, priority, metadata } = settings
   const deadlines = deadlinesOf(session, backend.env.clock, backend.timing)
   let decide!: (outcome: Outcome) => void
   const outcome = new Promise<Outcome>((resolve) => (decide = resolve))
   let leadership: HeldLeadershipBase | undefined
+  let leader: LeaderOf<Guarantee> | undefined
   let end: LossReason | undefined
   let releasing: Promise<void> | undefined
   const candidacy = session.enter(
     { election: name, exclusivity, priority, metadata },
     {
-      waiting: () => undefined,
+      waiting,
+      rivalIsAlive,
       won: ({ token, renewal }) => {
         // `release()` gives back a win that arrives after it.
         if (leadership !== undefined || end !== undefined || releasing !== undefined) return
@@ -53,6 +64,8 @@ export function enter(
           },
           token,
         )
+        leader = leaderOf({ id: settings.candidateId, token, metadata }, settings, session)
+        trackUntilReleased(session, leadership, settings.releaseOnExit)
         decide({ is: 'won', leadership })
       },
       renewed: (renewal) => leadership?.extend(renewal),
@@ -75,6 +88,12 @@ export function enter(
     outcome,
     get leadership() {
       return leadership
+    },
+    get leader() {
+      return leader
+    },
+    get failure() {
+      return leadership === undefined && releasing === undefined ? candidacy.failure : undefined
     },
     release,
     giveWay: () => {

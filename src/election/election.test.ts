@@ -25,12 +25,11 @@ describe('an election', () => {
     ['monthly billing', 0],
     ["report for 'acme'", 0],
   ])('reports the name %j %i times', async (name, times) => {
-    const onBackgroundFailure = vi.fn()
-    const election = createElection({ name, backend: memory({ onBackgroundFailure }) })
+    const logger = { info: vi.fn(), warn: vi.fn() }
+    const election = createElection({ name, backend: memory(), logger })
     await (await election.campaign()).resign()
     await election.lead(() => undefined)
-    const reports = onBackgroundFailure.mock.calls.map(([{ error }]) => String(error))
-    expect(reports.filter((report) => report.includes('elect another leader'))).toHaveLength(times)
+    expect(logger.warn).toHaveBeenCalledTimes(times)
     await election.close()
   })
 
@@ -86,12 +85,16 @@ describe('an election', () => {
     await election.close()
   })
 
-  it('refuses unknown options', async () => {
-    const election = createElection({ name: 'billing', backend: memory() })
+  it('warns once of unknown options in the calls that have always ignored them', async () => {
+    const logger = { info: vi.fn(), warn: vi.fn() }
+    const election = createElection({ name: 'billing', backend: memory(), logger })
     const misspelt = { timeout: 1000 } as never
-    await expect(election.campaign(misspelt)).rejects.toThrow(refusalOf('timeout'))
-    await expect(election.current(misspelt)).rejects.toThrow(refusalOf('timeout'))
-    expect(() => election.observe(misspelt)).toThrow(refusalOf('timeout'))
+    await expect(election.lead(() => 1, misspelt)).rejects.toThrow(refusalOf('timeout'))
+    await election.campaign(misspelt)
+    await election.current(misspelt)
+    election.observe(misspelt)
+    const warning = [expect.stringContaining('timeout')]
+    expect(logger.warn.mock.calls).toEqual([warning, warning])
     expect(() => election.observe((() => undefined) as never)).toThrow(/for await/)
     await election.close()
   })

@@ -1,67 +1,36 @@
 import { oddName } from '../input/suspicious-names.ts'
-import { linkSignals } from '../waiting/abort.ts'
+import { linkSignals, settledOrAborted } from '../waiting/abort.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
-import type { Cancellable, Guarantee, Observer, SessionShare } from '../contract/backend.ts'
+import type { Cancellable, Guarantee, SessionShare } from '../contract/backend.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
+import { BackendShares } from './backend-shares.ts'
+import { BackgroundCampaign } from './background.ts'
+import { workOf, type StartOptions } from './callbacks.ts'
+import { StateTracker, type CandidateState } from './candidate-state.ts'
+import type { Election, TryCampaignResult, TryLeadOptions, TryLeadResult } from './election-api.ts'
+import type { LeaderOf } from './leader.ts'
+import { RetryRule } from './retry-rule.ts'
+import type { AnyWork } from './run-work.ts'
+import { concurrentAttempt, tryCampaign, tryWork, type Skipped } from './try-campaign.ts'
 import { campaign } from './campaign.ts'
 import type { Entry } from './candidacy.ts'
 import type { CampaignContext, CampaignOptions } from './campaign.ts'
 import { DrainedCandidate } from './drained-candidate.ts'
 import { HealthWatch } from './health.ts'
 import { checkLeadOptions, leadUntilDone } from './lead.ts'
-import type { AnyWork, LeadOptions, Work } from './lead.ts'
+import type { LeadOptions, Work } from './lead.ts'
 import { currentState, statesOf } from './observe.ts'
 import type { ElectionState, StateSource } from './observe.ts'
-import { checkCallback, electionSettings, signalOf } from './options.ts'
+import { checkCallback, checkKeys, lenientSignalOf, electionSettings, signalOf } from './options.ts'
 import type { ElectionOptions, ElectionSettings } from './options.ts'
 import { MandateError, isMandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
 import { invalidOption } from '../input/invalid-option.ts'
 
-/**
- * One candidate in one election. Keeps its session open, and its backend running, until `close()`.
- * The methods can be used without the object: `const { lead } = election`.
- */
-export interface Election<G extends Guarantee = 'linearizable'> {
-  readonly name: string
-  readonly candidateId: string
-  /** Whether this candidate leads now. Agrees with `isValid()` of its leadership. Read it again before each step. */
-  readonly isLeader: boolean
-  /** The leadership that this candidate holds now. Undefined if it does not lead. */
-  readonly leadership: LeadershipOf<G> | undefined
-  /**
-   * Runs `work` while this candidate leads, and again after every loss, until `work` returns. Resolves after the release with
-   * the value of `work`, or with undefined if `signal` aborted or the election was closed. While the arbiter cannot be
-   * reached, it retries and reports a background failure.
-   *
-   * Work that ignores its signal goes on: see `drainMs`.
-   * @throws the error of `work` if `onError` returned `stop`; CLOSED; DUPLICATE_ID, INVALID_OPTIONS and other refusals
-   */
-  lead<T>(work: Work<T, G>, options?: LeadOptions): Promise<T | undefined>
-  /**
-   * Resolves when this candidate leads. An election refuses a second `campaign` or `lead` until the first has failed or its
-   * leadership has ended.
-   * @throws CANCELLED after the release of anything that was won; DUPLICATE_ID, INVALID_OPTIONS, BACKEND_UNAVAILABLE,
-   * UNAUTHORIZED, FORBIDDEN, LIMIT_EXCEEDED, CLOSED
-   */
-  campaign(o?: CampaignOptions): Promise<LeadershipOf<G>>
-  /**
-   * Yields the present state, and then every change. A slow reader gets only the newest state. Tokens never go back. Ends
-   * without an error when `signal` aborts or the election is closed.
-   * @throws CLOSED from the call; UNAUTHORIZED, FORBIDDEN from the loop, at its start. A later refusal is the `cause`
-   * of an `unknown`.
-   */
-  observe(o?: Cancellable): AsyncIterable<ElectionState<G>>
-  /**
-   * Reads the present state: `led` or `vacant`. Beside `observe()`, some backends answer with its newest state.
-   * @throws BACKEND_UNAVAILABLE if it is unknown; CANCELLED, CLOSED, UNAUTHORIZED, FORBIDDEN
-   */
-  current(o?: Cancellable): Promise<ElectionState<G>>
-  /** Ends `lead()`, `campaign()`, the leadership and all observers, and releases the backend. Idempotent. Never rejects. */
-  close(): Promise<void>
-  /** The same as `close()`. */
-  [Symbol.asyncDispose](): Promise<void>
-}
+export type { Election } from './election-api.ts'
+
+/** How often an attempt starts over because a call with the same candidate id was just finishing. */
+const DUPLICATE_TRIES = 3
 
 /** Returns a turn of the event loop if the caller must wait for one. */
 type OverdueTurn = () => Promise<void> | undefined
@@ -76,21 +45,22 @@ export function createElection<G extends Guarantee = 'linearizable'>(
 }
 
 /** `G` is the guarantee that the backend declares, hence the casts. */
-class CandidateElection<G extends Guarantee> implements Election<G>, CampaignContext, StateSource {
+class CandidateElection<G extends Guarantee> implements Election<G>, CampaignContext {
   readonly name: string
-  readonly candidateId: string
   readonly settings: ElectionSettings
   readonly health: HealthWatch | null
   readonly drain: DrainedCandidate | null
+  readonly retryRule: RetryRule
+  readonly tracker: StateTracker
   entry: Entry | undefined
   readonly #closed = new AbortController()
   readonly #overdueTurn: OverdueTurn
   /** The newest `lead()` or `campaign()`. */
   #running: Promise<unknown> = Promise.resolve()
-  #share: SessionShare | undefined
-  #observer: { readonly observer: Observer; leave(): Promise<void> } | undefined
+  readonly #shares: BackendShares
+  readonly #source: StateSource
+  #background: BackgroundCampaign | undefined
   #campaigning = false
-  #isNameChecked = false
   #closing: Promise<void> | undefined
 
   constructor(settings: ElectionSettings, drain: Drain | undefined, overdueTurn: OverdueTurn) {
@@ -99,13 +69,23 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     this.settings = settings
     this.#overdueTurn = overdueTurn
     this.name = settings.name
-    this.candidateId = settings.candidateId
-    const { health, backend, candidateId } = settings
+    const { health, backend, leaseMs } = settings
     this.health =
-      health === null
-        ? null
-        : new HealthWatch(health, backend.env, `health check of candidate '${candidateId}'`)
+      health && new HealthWatch(health, backend.env, `health check of candidate '${this.candidateId}'`)
     this.drain = drain === undefined ? null : new DrainedCandidate(drain, settings)
+    this.retryRule = new RetryRule(backend, 'campaign')
+    this.tracker = new StateTracker(backend.env.clock, leaseMs)
+    this.#shares = new BackendShares(settings, this.closed, this.close)
+    this.#source = {
+      settings,
+      closed: this.closed,
+      retryRule: new RetryRule(backend, 'observe'),
+      observer: (signal) => this.#shares.observer(signal),
+    }
+  }
+
+  get candidateId(): string {
+    return this.settings.candidateId
   }
 
   get isLeader(): boolean {
@@ -117,16 +97,18 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     return leadership?.isValid() === true ? (leadership as unknown as LeadershipOf<G>) : undefined
   }
 
-  get election(): string {
-    return this.name
+  get leader(): LeaderOf<G> | undefined {
+    const observed = this.#background?.leader
+    // This candidate knows better than an observer whether it leads, but the observer has the newest metadata.
+    const isOwn = observed !== undefined && observed.id === this.candidateId
+    if (!this.isLeader) return isOwn ? undefined : (observed as LeaderOf<G> | undefined)
+    return (isOwn ? observed : this.entry?.leader) as LeaderOf<G> | undefined
   }
 
-  get guarantee(): Guarantee {
-    return this.settings.backend.capabilities.guarantee
-  }
-
-  get env() {
-    return this.settings.backend.env
+  get state(): CandidateState {
+    if (this.closed.aborted) return this.tracker.stateOf('closed')
+    if (this.isLeader) return this.tracker.stateOf('leading')
+    return this.tracker.stateOf(this.#campaigning ? 'campaigning' : 'idle', this.entry?.failure)
   }
 
   get closed(): AbortSignal {
@@ -137,21 +119,51 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     const signal = signalOf(options, ['signal', 'onError', 'drainMs'])
     checkLeadOptions(asked, options)
     const work: AnyWork<T> = (leadership) => asked(leadership as unknown as LeadershipOf<G>)
-    const { onError, drainMs = this.settings.leaseMs } = options
-    return this.#alone(signal, (stop) => leadUntilDone(this, { work, onError, drainMs, stop }))
+    return this.#leadUntilDone(work, { signal, onError: options.onError, drainMs: options.drainMs })
+  }
+
+  readonly start = async (options: StartOptions<G> = {}): Promise<void> => {
+    checkKeys(options, ['onElected', 'onLost', 'drainMs'], '')
+    checkCallback('onElected', options.onElected)
+    checkCallback('onLost', options.onLost)
+    const work = workOf(options, this.settings.backend.env)
+    checkLeadOptions(work, options)
+    this.#refuseUnlessIdle()
+    this.#background = new BackgroundCampaign(this.#source)
+    await this.#background.begin(this.#leadUntilDone(work, options))
+  }
+
+  readonly tryLead = async <T>(
+    asked: Work<T, G>,
+    options: TryLeadOptions = {},
+  ): Promise<TryLeadResult<T, G>> => {
+    const signal = signalOf(options, ['signal', 'drainMs'])
+    checkLeadOptions(asked, options)
+    const work: AnyWork<T> = (leadership) => asked(leadership as unknown as LeadershipOf<G>)
+    const { drainMs = this.settings.leaseMs } = options
+    const result = await this.#tryAlone(signal, (stop) => tryWork(this, { work, drainMs, stop }))
+    if ('leader' in result) return { ran: false, leader: result.leader as LeaderOf<G> }
+    if ('error' in result) throw result.error
+    return { ran: true, value: result.value }
+  }
+
+  readonly tryCampaign = async (o: CampaignOptions = {}): Promise<TryCampaignResult<G>> => {
+    const signal = signalOf(o, ['signal', 'onHandoverRequest'])
+    checkCallback('onHandoverRequest', o.onHandoverRequest)
+    const result = await this.#tryAlone(signal, (stop) => tryCampaign(this, stop, o.onHandoverRequest))
+    return result as unknown as TryCampaignResult<G>
   }
 
   readonly campaign = async (o: CampaignOptions = {}): Promise<LeadershipOf<G>> => {
-    const given = signalOf(o, ['signal', 'onHandoverRequest', 'onAsked'])
+    const given = lenientSignalOf(o, this.settings, ['signal', 'onHandoverRequest', 'onAsked'])
     // oxlint-disable-next-line typescript/no-deprecated -- still offered
     const { onHandoverRequest = o.onAsked } = o
     checkCallback('onHandoverRequest', onHandoverRequest)
     try {
-      const leadership = await this.#alone(given, (signal) => campaign(this, signal, onHandoverRequest))
+      const leadership = await this.#alone(given, (signal) => campaign(this, signal, { onHandoverRequest }))
       return leadership as unknown as LeadershipOf<G>
     } catch (error) {
-      if (this.closed.aborted && isMandateError(error, 'CANCELLED')) throw this.#closedError()
-      throw error
+      throw this.#orClosed(error)
     }
   }
 
@@ -162,17 +174,17 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
         o,
         'an object, not a callback: write `for await (const state of election.observe())`',
       )
-    const signal = signalOf(o)
+    const signal = lenientSignalOf(o, this.settings)
     this.#refuseIfClosed()
-    return statesOf(this, signal) as AsyncIterable<ElectionState<G>>
+    return statesOf(this.#source, signal) as AsyncIterable<ElectionState<G>>
   }
 
   readonly current = async (o: Cancellable = {}): Promise<ElectionState<G>> => {
-    const signal = signalOf(o)
+    const signal = lenientSignalOf(o, this.settings)
     this.#refuseIfClosed()
     const turn = this.#overdueTurn()
     if (turn !== undefined) await turn
-    return (await currentState(this, signal)) as ElectionState<G>
+    return (await currentState(this.#source, signal)) as ElectionState<G>
   };
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -181,56 +193,73 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   readonly close = (): Promise<void> => (this.#closing ??= this.#close())
 
-  /** Gives the same session again, unless it has ended. */
-  async session(signal: AbortSignal): Promise<SessionShare> {
-    const before = this.#share
-    if (before?.hasEnded === false) return before
-    const { backend, candidateId, leaseMs } = this.settings
-    const beforeClose = (): Promise<void> => this.close()
-    this.#share = await backend.share({ candidateId, leaseMs }, { signal, beforeClose })
-    if (before !== undefined) void this.#settle(before.leave({}))
-    return this.#share
+  session(signal: AbortSignal): Promise<SessionShare> {
+    return this.#shares.session(signal)
   }
 
-  async observer(signal: AbortSignal): Promise<Observer> {
-    const present = this.#present()
-    if (present !== undefined) return present
-    const beforeClose = (): Promise<void> => this.close()
-    const opened = await this.settings.backend.shareObserver({ signal, beforeClose })
-    // Another call may have opened one meanwhile.
-    const other = this.#present()
-    if (other === undefined && !this.closed.aborted) {
-      this.#observer = opened
-      return opened.observer
-    }
-    await this.#settle(opened.leave())
-    if (other === undefined) throw this.#closedError()
-    return other
-  }
-
-  #present(): Observer | undefined {
-    return this.#observer?.observer
+  accepted(): void {
+    this.retryRule.succeeded()
+    this.#background?.accepted()
   }
 
   async #close(): Promise<void> {
     this.#closed.abort(this.#closedError())
+    this.tracker.changed()
     // The signal ends `lead()` and campaigns. A leadership of `campaign()` is released here.
     await Promise.allSettled([this.#running])
     await this.entry?.release()
-    const share = this.#share
-    this.#share = undefined
-    if (share !== undefined) await this.#settle(share.leave({}))
-    if (this.#observer !== undefined) await this.#settle(this.#observer.leave())
-    if (share === undefined) await this.settings.backend.settled?.()
+    await this.#shares.leave()
+    this.settings.releaseId()
     this.drain?.close()
+  }
+
+  /** Keeps the error that ends it in `state`, because the process may live on without a candidate. */
+  async #leadUntilDone<T>(work: AnyWork<T>, options: LeadOptions): Promise<T | undefined> {
+    const { signal, onError, drainMs = this.settings.leaseMs } = options
+    this.#refuseUnlessIdle()
+    let workError: unknown
+    const decide: LeadOptions['onError'] =
+      onError && ((error, attempt) => onError((workError = error), attempt))
+    try {
+      return await this.#alone(signal, (stop) =>
+        leadUntilDone(this, { work, onError: decide, drainMs, stop }),
+      )
+    } catch (error) {
+      this.tracker.failed(error === workError ? 'work' : 'backend', error)
+      throw error
+    }
+  }
+
+  /** Runs `attempt` as the only campaign. If the same candidate is busy in another call, that is a skip, not an error. */
+  async #tryAlone<T>(
+    signal: AbortSignal | undefined,
+    attempt: (stop: AbortSignal) => Promise<T>,
+  ): Promise<T | Skipped> {
+    for (let tries = 1; ; tries++) {
+      this.#refuseIfClosed()
+      const concurrent = concurrentAttempt(this.settings)
+      const own = this.#campaigning || this.isLeader ? this.entry?.leader : undefined
+      const leader = concurrent === undefined ? own : await settledOrAborted(concurrent, signal)
+      if (leader !== undefined) return { won: false, leader }
+      if (concurrent !== undefined) continue
+      try {
+        return await this.#alone(signal, attempt)
+      } catch (error) {
+        if (!isMandateError(error, 'DUPLICATE_ID')) throw this.#orClosed(error)
+        const state = await currentState(this.#source, signal)
+        if (state.type === 'led') return { won: false, leader: state.leader }
+        if (tries >= DUPLICATE_TRIES) throw error
+      }
+    }
   }
 
   /** Runs `task` as the only campaign of this election. */
   async #alone<T>(signal: AbortSignal | undefined, task: (stop: AbortSignal) => Promise<T>): Promise<T> {
-    this.#refuseIfClosed()
-    if (this.#campaigning || this.isLeader) throw this.#alreadyCampaigns()
+    this.#refuseUnlessIdle()
     this.#campaigning = true
-    this.#reportOddName()
+    this.tracker.changed()
+    const suspicion = oddName(this.name)
+    if (suspicion !== undefined) this.settings.advise(suspicion.message)
     const stop = linkSignals([signal, this.closed])
     const checked = this.health?.use()
     const running = task(stop.signal)
@@ -239,19 +268,11 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
       return await running
     } finally {
       this.#campaigning = false
+      this.tracker.changed()
       checked?.()
       stop.unlink()
       // Without a session, `backend.close()` does not close this election, and the watch could keep the process alive.
-      if (this.#share === undefined) this.drain?.close()
-    }
-  }
-
-  /** Waits for `leaving`, and reports its failure. */
-  async #settle(leaving: Promise<void>): Promise<void> {
-    try {
-      await leaving
-    } catch (error) {
-      this.env.report({ during: `close of election '${this.name}'`, error })
+      if (!this.#shares.hasSession) this.drain?.close()
     }
   }
 
@@ -259,10 +280,13 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     if (this.closed.aborted) throw this.#closedError()
   }
 
-  #reportOddName(): void {
-    const error = this.#isNameChecked ? undefined : oddName(this.name)
-    this.#isNameChecked = true
-    if (error !== undefined) this.env.report({ during: 'reading the options', error })
+  #refuseUnlessIdle(): void {
+    this.#refuseIfClosed()
+    if (this.#campaigning || this.isLeader) throw this.#alreadyCampaigns()
+  }
+
+  #orClosed(error: unknown): unknown {
+    return this.closed.aborted && isMandateError(error, 'CANCELLED') ? this.#closedError() : error
   }
 
   #closedError(): MandateError<'CLOSED'> {
@@ -274,7 +298,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   #alreadyCampaigns(): MandateError<'DUPLICATE_ID'> {
     return new MandateError(
       'DUPLICATE_ID',
-      `candidate '${this.candidateId}' already campaigns or leads in election '${this.name}'; use one campaign() or lead() at a time`,
+      `candidate '${this.candidateId}' already campaigns or leads in election '${this.name}'; use one start(), lead() or campaign() at a time`,
       { id: this.candidateId },
     )
   }

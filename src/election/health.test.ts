@@ -79,12 +79,24 @@ describe('health checks', () => {
     [new Response(null, { status: 503 }), 1],
     [new Response(null), 0],
     [true, 0],
-  ])('report once that an answer which sounds like no is a success: %o', async (answer, count) => {
-    const { clock, reports, watch } = watched({ check: () => answer as never })
-    watch.use()
-    await clock.advanceAsync(500)
-    expect(watch.isHealthy).toBe(true)
-    expect(reports.filter(({ error }) => String(error).includes('counts as healthy'))).toHaveLength(count)
+  ])('advise that an answer which sounds like no is a success: %o', async (answer, count) => {
+    const advice: string[] = []
+    const { check } = healthSettings(
+      () => answer,
+      'health',
+      (text) => advice.push(text),
+    )
+    await check(new AbortController().signal)
+    expect(advice).toHaveLength(count)
+  })
+
+  it.each([
+    ['health.isHealthy', { isHealthy: true }],
+    ['health.check', { isHealthy: () => true, check: () => undefined }],
+  ])('refuse a wrong %s beside a predicate', (option, given) => {
+    expect(() => healthSettings(given, 'health')).toThrow(
+      expect.objectContaining({ details: expect.objectContaining({ option }) }),
+    )
   })
 
   it('the first check decides, then three failures in a row, then two successes', async () => {

@@ -1,5 +1,5 @@
 import type { BackendEnv } from '../contract/backend.ts'
-import { MandateError } from '../errors.ts'
+import { MandateError, shown } from '../errors.ts'
 import { afterCheck, unchecked, type Hysteresis } from '../protocols/detector/hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
 import { invalidOption } from '../input/invalid-option.ts'
@@ -22,6 +22,12 @@ export interface HealthOptions {
   readonly successes?: number | undefined
 }
 
+/** Like `HealthOptions`, with a predicate in place of `check`. */
+export interface HealthPredicateOptions extends Omit<HealthOptions, 'check'> {
+  /** Whether this process can do the leader's work. An exception or a timeout counts as false. */
+  readonly isHealthy: (signal: AbortSignal) => boolean | PromiseLike<boolean>
+}
+
 export type HealthSettings = {
   readonly [option in keyof HealthOptions]-?: NonNullable<HealthOptions[option]>
 }
@@ -30,12 +36,17 @@ const DURATION_MAX_MS = 2 ** 31 - 1
 const COUNT_MAX = 1000
 
 /** With every default filled in. @throws INVALID_OPTIONS */
-export function healthSettings(given: unknown, option: string): HealthSettings {
-  if (typeof given === 'function') return healthSettings({ check: given }, option)
+export function healthSettings(
+  given: unknown,
+  option: string,
+  advise?: (advice: string) => void,
+): HealthSettings {
+  if (typeof given === 'function') return healthSettings({ check: given }, option, advise)
   if (typeof given !== 'object' || given === null)
     throw invalidOption(option, given, 'a function, or an object such as { check, intervalMs: 2000 }')
+  if ('isHealthy' in given) return healthSettings(withCheck(given, option), option)
   const defaults = { intervalMs: 2000, timeoutMs: 1000, failures: 3, successes: 2 }
-  const known = ['check', ...Object.keys(defaults)]
+  const known = ['check', 'isHealthy', ...Object.keys(defaults)]
   for (const [key, value] of Object.entries(given)) {
     if (!known.includes(key))
       throw invalidOption(`${option}.${key}`, value, `no such option; they are ${known.join(', ')}`)
@@ -57,7 +68,30 @@ export function healthSettings(given: unknown, option: string): HealthSettings {
     if (Number.isSafeInteger(value) && value >= 1 && value <= COUNT_MAX) continue
     throw invalidOption(`${option}.${name}`, value, `a whole number from 1 to ${COUNT_MAX}`)
   }
-  return settings
+  return advise === undefined ? settings : { ...settings, check: advising(check, advise) }
+}
+
+/** Replaces the predicate by a check that throws. */
+function withCheck({ isHealthy, ...rest }: { isHealthy: unknown; check?: unknown }, option: string): object {
+  if (typeof isHealthy !== 'function') throw invalidOption(`${option}.isHealthy`, isHealthy, 'a function')
+  if (rest.check !== undefined)
+    throw invalidOption(`${option}.check`, rest.check, 'either check or isHealthy')
+  const check: HealthCheck = async (signal) => {
+    const answer: unknown = await isHealthy(signal)
+    if (!answer) throw new Error(`isHealthy returned ${shown(answer)}`)
+  }
+  return { ...rest, check }
+}
+
+/** Only a rejection fails, because a check such as `() => isClosed && fail()` returns false when all is well. */
+function advising(check: HealthCheck, advise: (advice: string) => void): HealthCheck {
+  return async (signal) => {
+    const answer: unknown = await check(signal)
+    if (answer !== false && Reflect.get(Object(answer), 'ok') !== false) return
+    advise(
+      'the health check answered no without throwing, which counts as healthy: use health: { isHealthy } for a predicate',
+    )
+  }
 }
 
 function withoutAbsent(given: object): object {
@@ -83,7 +117,7 @@ export class HealthWatch {
   #state: Hysteresis = unchecked
   /** Whether a check has finished since the last break. */
   #fresh = false
-  #hasWarned = false
+  #hasJustFailed = false
   #cause: unknown
   #run: Run | null = null
   #timer: Timer | null = null
@@ -115,11 +149,20 @@ export class HealthWatch {
   }
 
   /** Resolves when the candidate is healthy, or `signal` aborts. Needs `use()`. */
-  async untilHealthy(signal: AbortSignal): Promise<void> {
-    if (this.isHealthy || signal.aborted) return
+  untilHealthy(signal: AbortSignal): Promise<void> {
+    return this.#until(() => this.isHealthy, signal)
+  }
+
+  /** Resolves when the candidate is healthy, a check has failed, or `signal` aborts. Needs `use()`. */
+  untilChecked(signal: AbortSignal): Promise<void> {
+    return this.#until(() => this.isHealthy || (this.#fresh && this.#hasJustFailed), signal)
+  }
+
+  async #until(isDone: () => boolean, signal: AbortSignal): Promise<void> {
+    if (isDone() || signal.aborted) return
     await new Promise<void>((resolve) => {
       const look = (): void => {
-        if (!this.isHealthy && !signal.aborted) return
+        if (!isDone() && !signal.aborted) return
         this.#changed.delete(look)
         signal.removeEventListener('abort', look)
         resolve()
@@ -172,21 +215,11 @@ export class HealthWatch {
   /** Never rejects. */
   async #ask(run: Run): Promise<void> {
     try {
-      this.#checkAnswer(await this.#settings.check(run.abort.signal))
+      await this.#settings.check(run.abort.signal)
       this.#answered(run, undefined)
     } catch (error) {
       this.#answered(run, { error })
     }
-  }
-
-  /** Only a rejection fails, because a check such as `() => isClosed && fail()` gives false when all is well. */
-  #checkAnswer(answer: unknown): void {
-    const isNo = answer === false || Reflect.get(Object(answer), 'ok') === false
-    if (!isNo || this.#hasWarned) return
-    this.#hasWarned = true
-    const message = `the check gave ${answer === false ? 'false' : 'an answer that is not ok'}, which counts as healthy: throw an error if this process cannot do the work`
-    const error = new MandateError('INVALID_OPTIONS', message, { option: 'candidate.health', value: false })
-    this.#env.report({ during: this.#during, error })
   }
 
   #answered(run: Run, failure: { readonly error: unknown } | undefined): void {
@@ -229,6 +262,7 @@ export class HealthWatch {
     const before = this.#state.is
     this.#state = afterCheck(this.#state, failure === undefined, this.#settings)
     this.#fresh = true
+    this.#hasJustFailed = failure !== undefined
     if (failure !== undefined) this.#cause = failure.error
     if (this.#state.is === 'down' && before !== 'down')
       this.#env.report({ during: this.#during, error: this.#cause })

@@ -4,7 +4,6 @@ import type { Leadership } from './leadership.ts'
 import { MandateError } from '../errors.ts'
 import { ScriptedArbiter } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
-import type { ManualClock } from '../testing/manual-clock.ts'
 
 /** Settles when the signal aborts. */
 function aborted(signal: AbortSignal): Promise<void> {
@@ -16,7 +15,9 @@ function aborted(signal: AbortSignal): Promise<void> {
 
 function scripted() {
   const arbiter = new ScriptedArbiter()
-  const election = createElection({ name: 'billing', backend: arbiter.backend })
+  const warnings: string[] = []
+  const logger = { info: () => undefined, warn: (line: string) => void warnings.push(line) }
+  const election = createElection({ name: 'billing', backend: arbiter.backend, logger })
   const { clock } = arbiter
   /** Lets the newest candidacy win. */
   const win = async (token: bigint) => {
@@ -24,7 +25,7 @@ function scripted() {
     arbiter.candidacy.win(token)
     await clock.advanceAsync(0)
   }
-  return { arbiter, election, clock, win }
+  return { arbiter, election, clock, win, warnings }
 }
 
 describe('lead()', () => {
@@ -127,6 +128,29 @@ describe('lead()', () => {
     await win(2n)
     expect(await result).toBe(2n)
     expect(arbiter.reports.some(({ error }) => String(error).includes('stood still'))).toBe(isBlamed)
+  })
+
+  it('passes work that blocks past its lease to onError, which can stop it', async () => {
+    const { arbiter, election, clock } = scripted()
+    const result = election.lead(() => clock.stall(5000), { onError: () => 'stop' })
+    await clock.advanceAsync(0)
+    arbiter.candidacy.win(1n)
+    await expect(result).rejects.toMatchObject({ code: 'LEADERSHIP_LOST', details: { reason: 'expired' } })
+    expect(election.state).toMatchObject({ type: 'failing', reason: 'work' })
+  })
+
+  it('keeps working through a step of the wall clock, unless the step uses up the lease', async () => {
+    const { election, clock, win } = scripted()
+    void election.lead(({ lost }) => lost)
+    await win(1n)
+    const leadership = election.leadership!
+    const beforeMs = leadership.remainingMs()
+    clock.stepWall(200)
+    expect(leadership.remainingMs()).toBeCloseTo(beforeMs - 200)
+    clock.stepWall(800)
+    expect(leadership.isValid()).toBe(false)
+    await clock.advanceAsync(1)
+    expect(await leadership.lost).toBe('suspended')
   })
 
   it('does not start the work if the leadership has ended before that', async () => {
@@ -258,14 +282,16 @@ describe('work that throws', () => {
     await rejected
   })
 
-  it('reports a word of onError that is no verdict', async () => {
-    const cluster = testCluster()
-    const a = cluster.process('a')
-    const errors = [new Error('a')]
-    const work = async () => (errors.length === 0 ? 'done' : Promise.reject(errors.pop()))
-    const result = a.election('billing').lead(work, { onError: () => 'STOP' as 'stop' })
-    expect(await cluster.run(result)).toBe('done')
-    expect(a.failures.map(({ error }) => String(error))).toEqual([expect.stringContaining('STOP')])
+  it('logs a word of onError that is no verdict', async () => {
+    const { election, clock, win, warnings } = scripted()
+    const result = election.lead(({ token }) => (token === 2n ? 'done' : Promise.reject(new Error('a'))), {
+      onError: () => 'STOP' as 'stop',
+    })
+    await win(1n)
+    await clock.advanceAsync(1000)
+    await win(2n)
+    expect(await result).toBe('done')
+    expect(warnings).toEqual([expect.stringContaining('STOP')])
   })
 
   it('after a loss does not call onError; errors other than the abort are reported', async () => {
@@ -289,79 +315,18 @@ describe('work that throws', () => {
 })
 
 describe('what lead() reports', () => {
-  const after = (clock: ManualClock, ms: number) => () =>
-    new Promise<void>((resolve) => clock.setTimer(ms, resolve))
-
-  it('work that returns nothing at once, because it may have started a timer', async () => {
-    const { arbiter, election, clock, win } = scripted()
-    const result = election.lead(after(clock, 30))
-    await win(1n)
-    await clock.advanceAsync(30)
-    await result
-    expect(arbiter.reports.map(({ error }) => String(error))).toEqual([
-      expect.stringContaining('it returned nothing after 30 ms, so this replica resigns'),
-    ])
-  })
-
   it.each([
-    ['a timer', setTimeout(() => undefined, 0)],
-    ['a cron task', { start: () => undefined, stop: () => undefined }],
-    ['a list of tasks', [{ stop: () => undefined }]],
-    ['a worker of a queue', { close: (): void => undefined }],
-    ['a function that cleans up', () => undefined],
-  ])('work that returns %s', async (_, value) => {
-    const { arbiter, election, win } = scripted()
+    ['a timer', 1, setTimeout(() => undefined, 0)],
+    ['a cron task', 1, { start: () => undefined, stop: () => undefined }],
+    ['a list of promises', 1, [new Promise(() => undefined)]],
+    ['nothing', 0, undefined],
+    ['a result', 0, 'done'],
+  ])('no failure for work that returns %s, and %i lines of advice', async (_, lines, value) => {
+    const { arbiter, election, win, warnings } = scripted()
     const result = election.lead(() => value)
     await win(1n)
     await result
-    expect(arbiter.reports.map(({ error }) => String(error))).toEqual([
-      expect.stringContaining('it returned a timer or task after 0 ms'),
-    ])
-  })
-
-  it('work that returns a task after a slow start', async () => {
-    const { arbiter, election, clock, win } = scripted()
-    const result = election.lead(async () => {
-      await after(clock, 1000)()
-      return { stop: () => undefined }
-    })
-    await win(1n)
-    await clock.advanceAsync(500)
-    arbiter.candidacy.on.renewed(arbiter.candidacy.renewal())
-    await clock.advanceAsync(500)
-    await result
-    expect(String(arbiter.reports[0]?.error)).toContain('it returned a timer or task after 1000 ms')
-  })
-
-  it('work that returns a list of promises', async () => {
-    const { arbiter, election, win } = scripted()
-    const result = election.lead((): unknown => [new Promise(() => undefined)])
-    await win(1n)
-    await result
-    expect(String(arbiter.reports[0]?.error)).toMatch(/returned a list of promises .*Promise\.all/)
-  })
-
-  it('work that returns only the empty results of what it has started', async () => {
-    const { arbiter, election, win } = scripted()
-    const result = election.lead(() => [undefined, undefined])
-    await win(1n)
-    await result
-    expect(arbiter.reports.map(({ error }) => String(error))).toEqual([
-      expect.stringContaining('returned nothing'),
-    ])
-  })
-
-  it('nothing for work that takes a second or has a result', async () => {
-    const { arbiter, election, clock, win } = scripted()
-    const slow = election.lead(after(clock, 1000))
-    await win(1n)
-    await clock.advanceAsync(500)
-    arbiter.candidacy.on.renewed(arbiter.candidacy.renewal())
-    await clock.advanceAsync(500)
-    await slow
-    const quick = election.lead(() => 'done')
-    await win(2n)
-    await quick
+    expect(warnings).toHaveLength(lines)
     expect(arbiter.reports).toEqual([])
   })
 

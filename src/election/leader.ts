@@ -1,5 +1,6 @@
 import { rankOf } from '../contract/backend.ts'
-import type { AdvisoryRank, Guarantee, LeaderRecord, Metadata } from '../contract/backend.ts'
+import type { AdvisoryRank, Guarantee, LeaderRecord, Metadata, Observer } from '../contract/backend.ts'
+import type { ElectionSettings } from './options.ts'
 
 export interface LeaderJson {
   readonly id: string
@@ -45,3 +46,13 @@ export class AdvisoryLeader {
 
 /** The type of the leader that observers see. It depends on the guarantee of the backend. */
 export type LeaderOf<G extends Guarantee> = G extends 'advisory' ? AdvisoryLeader : Leader
+
+/** `source` is the session or observer that has read the record. */
+export function leaderOf(
+  record: LeaderRecord,
+  { name, backend }: ElectionSettings,
+  source: Observer,
+): LeaderOf<Guarantee> {
+  if (backend.capabilities.guarantee === 'advisory') return new AdvisoryLeader(record)
+  return new Leader(record, source.scopeOf?.(name) ?? source.scope)
+}

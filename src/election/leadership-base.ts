@@ -100,6 +100,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   #successor:
     | { readonly to: string; readonly o: Cancellable; readonly answer: (is: HandOverResult) => void }
     | undefined
+  #failure: { readonly error: unknown } | undefined
   #request: HandoverRequest | undefined
   #releasing: Promise<void> | undefined
 
@@ -215,6 +216,23 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   expire(): void {
     this.end('expired')
+  }
+
+  /** Resigns because of an error in work that still has to clean up. `lead()` then treats the work as failed. */
+  fail(error: unknown): void {
+    this.#failure = { error }
+    this.end('resigned', error)
+  }
+
+  get failure(): { readonly error: unknown } | undefined {
+    return this.#failure
+  }
+
+  /** Turns `isValid()` false while the process exits. Listeners of `signal` are not run, as they could change the exit. */
+  invalidate(): void {
+    this.#isHeld = false
+    // The timer fires only if the process survives its `exit` event.
+    this.#win.settings.backend.env.clock.setTimer(0, () => this.end('resigned'))
   }
 
   /** Ends the leadership once: first `isValid()`, then `signal`, then `lost`, even if a listener throws. */

@@ -1,12 +1,16 @@
 import { writeSync } from 'node:fs'
 import type { BackendEnv, LossReason } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
+import { printable } from '../input/control-characters.ts'
 import { isGivenUp } from '../observability/channels.ts'
+
+/** The most pieces of advice that one election logs. */
+const ADVICE_MAX = 20
 
 /** Gets a line when the candidate is elected, and another when it stops leading. `console` fits, as do loggers of pino and winston. */
 export interface ElectionLogger {
   info(message: string): void
-  /** Called if the candidate lost the leadership. If it gave it up, `info` is called. */
+  /** Called for a leadership that was lost rather than given up, and for advice about a likely mistake. */
   warn(message: string): void
 }
 
@@ -56,15 +60,38 @@ export function logLeadership(
   env: Pick<BackendEnv, 'report'>,
 ): void {
   const { candidateId, electionName, title, lost } = leadership
-  const log = (level: keyof ElectionLogger, message: string): void => {
-    // A logger may throw, or return a promise that rejects.
-    const logged = (async () => logger[level](message))()
-    logged.catch((error: unknown) =>
-      env.report({ during: `logger of election '${electionName}'`, error, fromCallback: true }),
-    )
-  }
+  const log = safely(logger, electionName, env)
   log('info', `'${candidateId}' leads election '${electionName}' (${title})`)
   void lost.then((reason) => {
     log(isGivenUp(reason) ? 'info' : 'warn', (leadership.signal.reason as Error).message)
   })
+}
+
+/** Returns a function that logs advice about the use of an election, each text once. */
+export function adviser(
+  logger: ElectionLogger | null,
+  election: string,
+  env: Pick<BackendEnv, 'report'>,
+): (advice: string) => void {
+  let given: Set<string> | undefined
+  return (advice) => {
+    given ??= new Set()
+    if (logger === null || given.has(advice) || given.size === ADVICE_MAX) return
+    given.add(advice)
+    safely(logger, election, env)('warn', printable(`election '${election}': ${advice}`))
+  }
+}
+
+/** A logger may throw, or return a promise that rejects. */
+function safely(
+  logger: ElectionLogger,
+  election: string,
+  env: Pick<BackendEnv, 'report'>,
+): (level: keyof ElectionLogger, message: string) => void {
+  return (level, message) => {
+    const logged = (async () => logger[level](message))()
+    logged.catch((error: unknown) =>
+      env.report({ during: `logger of election '${election}'`, error, fromCallback: true }),
+    )
+  }
 }

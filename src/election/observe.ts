@@ -1,12 +1,7 @@
-import type {
-  BackendEnv,
-  Guarantee,
-  LeaderRecord,
-  Metadata,
-  ObserveEvents,
-  Observer,
-} from '../contract/backend.ts'
-import { AdvisoryLeader, Leader, type LeaderOf } from './leader.ts'
+import type { Guarantee, LeaderRecord, Metadata, ObserveEvents, Observer } from '../contract/backend.ts'
+import { leaderOf, type LeaderOf } from './leader.ts'
+import type { ElectionSettings } from './options.ts'
+import type { RetryRule } from './retry-rule.ts'
 import { Mailbox } from './mailbox.ts'
 import { cancelled, linkSignals, onAbort } from '../waiting/abort.ts'
 import { backOffMs, isTransient } from '../waiting/back-off.ts'
@@ -27,9 +22,8 @@ export type ElectionState<G extends Guarantee = 'linearizable'> =
 export type AnyState = ElectionState<Guarantee>
 
 export interface StateSource {
-  readonly election: string
-  readonly guarantee: Guarantee
-  readonly env: BackendEnv
+  readonly settings: ElectionSettings
+  readonly retryRule: RetryRule
   /** Gives the open observer, or opens one. */
   observer(signal: AbortSignal): Promise<Observer>
   readonly closed: AbortSignal
@@ -44,9 +38,9 @@ export async function currentState(source: StateSource, signal: AbortSignal | un
   const stream = new StateStream(source, signal)
   try {
     const first = await stream.next()
-    if (first.done !== true) return known(source.election, first.value)
-    if (signal?.aborted === true) throw cancelled(signal, `reading election '${source.election}'`)
-    throw new MandateError('CLOSED', `election '${source.election}' is closed`, { what: 'election' })
+    if (first.done !== true) return known(source.settings.name, first.value)
+    if (signal?.aborted === true) throw cancelled(signal, `reading election '${source.settings.name}'`)
+    throw new MandateError('CLOSED', `election '${source.settings.name}' is closed`, { what: 'election' })
   } finally {
     await stream.return()
   }
@@ -91,15 +85,14 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
   }
 
   led(record: LeaderRecord): void {
-    const isAdvisory = this.#source.guarantee === 'advisory'
+    const isAdvisory = this.#source.settings.backend.capabilities.guarantee === 'advisory'
     const newest = this.#newest
     // Backends promise that tokens do not go back, but some may be wrong.
     if (newest !== undefined && record.token < newest.token && !isAdvisory) return
     this.#newest = record
     const isKnown = this.#last?.type === 'led' && newest?.token === record.token
     if (isKnown && newest.id === record.id && same(newest.metadata, record.metadata)) return
-    const scope = this.#observer?.scopeOf?.(this.#source.election) ?? this.#observer?.scope ?? ''
-    const leader = isAdvisory ? new AdvisoryLeader(record) : new Leader(record, scope)
+    const leader = leaderOf(record, this.#source.settings, this.#observer!)
     this.#put({ type: 'led', leader })
   }
 
@@ -113,29 +106,30 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
     const last = this.#last
     const kind = lastingCause(cause)
     if (last?.type !== 'unknown')
-      this.#put({ type: 'unknown', since: this.#source.env.clock.wallMs(), cause })
+      this.#put({ type: 'unknown', since: this.#source.settings.backend.env.clock.wallMs(), cause })
     // The outage is not the cause any more.
     else if (kind !== undefined && kind !== lastingCause(last.cause)) this.#put({ ...last, cause })
   }
 
   #put(state: AnyState): void {
+    if (state.type !== 'unknown') this.#source.retryRule.succeeded()
     this.#last = state
     this.#mailbox.put(state)
   }
 
   async #watch(): Promise<void> {
     const { signal } = this.#stop
-    const { env } = this.#source
+    const { env } = this.#source.settings.backend
     for (let attempt = 1; !signal.aborted; attempt++) {
       try {
         const observer = await this.#source.observer(signal)
         // `#end()` ran while the observer opened, so it had no subscription to close.
         if (signal.aborted) return
         this.#observer = observer
-        this.#subscription = observer.observe(this.#source.election, this)
+        this.#subscription = observer.observe(this.#source.settings.name, this)
         return
       } catch (error) {
-        if (!isTransient(error)) return this.#fail(error)
+        if (!this.#source.retryRule.retries(error)) return this.#fail(error)
         this.unknown(error)
       }
       await pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)

@@ -9,8 +9,10 @@ import {
 import { isSignal, signalIn } from '../waiting/call-signal.ts'
 import type { Backend, BackendCapabilities, Exclusivity, Guarantee, Metadata } from '../contract/backend.ts'
 import { healthSettings } from './health.ts'
-import type { HealthCheck, HealthOptions, HealthSettings } from './health.ts'
-import { loggerOf } from './logger.ts'
+import type { HealthCheck, HealthOptions, HealthPredicateOptions, HealthSettings } from './health.ts'
+import { unknownOptions } from '../input/unknown-options.ts'
+import { DefaultCandidateId } from './candidate-id.ts'
+import { adviser, loggerOf } from './logger.ts'
 import type { ElectionLogger } from './logger.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 
@@ -34,10 +36,20 @@ export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
    * @default lines on stderr, and nothing if NODE_ENV is `test`
    */
   readonly logger?: ElectionLogger | false | undefined
+  /**
+   * Releases the leadership when the process exits, also by an uncaught exception or `process.exit()`, so that the
+   * successor need not wait for the lease. This is best effort. Set it to false if the work starts child processes that
+   * outlive this one.
+   * @default true
+   */
+  readonly releaseOnExit?: boolean | undefined
 }
 
 export interface CandidateOptions {
-  /** Give each process another one. @default the id of the peer, or the host name with a random suffix */
+  /**
+   * Must be unique to the process. Elections with the same explicit id need the same lease.
+   * @default the id of the peer, or the host name with a random suffix; a second lease adds a suffix such as `-30000ms`
+   */
   readonly id?: string | undefined
   /** An integer. Of the candidates that wait, the one with the highest leads next. It does not push out a leader. @default 0 */
   readonly priority?: number | undefined
@@ -47,7 +59,7 @@ export interface CandidateOptions {
    * Checks whether this process can do the work, while it campaigns or leads. An unhealthy candidate does not campaign, and an
    * unhealthy leader resigns. @default always healthy
    */
-  readonly health?: HealthCheck | HealthOptions | undefined
+  readonly health?: HealthCheck | HealthOptions | HealthPredicateOptions | undefined
 }
 
 /** Validated options, with defaults. */
@@ -62,14 +74,27 @@ export interface ElectionSettings {
   readonly health: HealthSettings | null
   /** Null: nothing is logged. */
   readonly logger: ElectionLogger | null
+  readonly releaseOnExit: boolean
+  /** Logs a likely mistake, once. */
+  readonly advise: (advice: string) => void
+  /** Lets an election with another lease have the default id. */
+  readonly releaseId: () => void
 }
 
-export const ELECTION_OPTIONS = ['name', 'backend', 'exclusivity', 'leaseMs', 'candidate', 'logger'] as const
+export const ELECTION_OPTIONS = [
+  'name',
+  'backend',
+  'exclusivity',
+  'leaseMs',
+  'candidate',
+  'logger',
+  'releaseOnExit',
+] as const
 
 /** @throws INVALID_NAME, INVALID_OPTIONS, LIMIT_EXCEEDED */
 export function electionSettings(options: ElectionOptions<Guarantee>): ElectionSettings {
   checkKeys(options, ELECTION_OPTIONS, '')
-  const { name, backend, exclusivity = 'time', candidate = {} } = options
+  const { name, backend, exclusivity = 'time', candidate = {}, releaseOnExit = true } = options
   checkBackend(backend)
   checkKeys(candidate, ['id', 'priority', 'metadata', 'health'], 'candidate.')
   const { capabilities, timing } = backend
@@ -83,18 +108,28 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
   checkCandidateId(candidateId, 'candidate.id')
   checkPriority(priority, 'candidate.priority')
   const metadata = metadataOf(given, capabilities, 'candidate.metadata')
-  const health = candidate.health === undefined ? null : healthSettings(candidate.health, 'candidate.health')
   const logger = loggerOf(options.logger)
+  const advise = adviser(logger, name, backend.env)
+  const health =
+    candidate.health === undefined ? null : healthSettings(candidate.health, 'candidate.health', advise)
+  if (typeof releaseOnExit !== 'boolean') throw invalidOption('releaseOnExit', releaseOnExit, 'true or false')
+  const defaultId =
+    candidateId === candidate.id ? undefined : new DefaultCandidateId(backend, candidateId, leaseMs)
   return {
     name,
     backend,
     exclusivity,
     leaseMs,
-    candidateId,
+    get candidateId() {
+      return defaultId?.value ?? candidateId
+    },
     priority,
     metadata,
     health,
     logger,
+    releaseOnExit,
+    advise,
+    releaseId: () => defaultId?.release(),
   }
 }
 
@@ -133,6 +168,18 @@ export function checkKeys(options: unknown, known: readonly string[], prefix: st
 /** The signal of a call whose options may have only the `known` keys. */
 export function signalOf(options: object, known: readonly string[] = ['signal']): AbortSignal | undefined {
   if (!isSignal(options)) checkKeys(options, known, '')
+  return signalIn(options)
+}
+
+/** As `signalOf`, but only warns of unknown keys, because programs share one options object between these calls. */
+export function lenientSignalOf(
+  options: object,
+  { advise }: ElectionSettings,
+  known: readonly string[] = ['signal'],
+): AbortSignal | undefined {
+  if (typeof options !== 'object' || options === null || isSignal(options)) return signalOf(options, known)
+  const unknown = unknownOptions(options, known)
+  if (unknown !== undefined) advise(unknown.message)
   return signalIn(options)
 }
 

@@ -1,7 +1,7 @@
 import type { LeaseTiming, Renewal, Session } from '../contract/backend.ts'
 import { DeadlineWatch } from './deadline-watch.ts'
 import type { Deadline } from './deadline-watch.ts'
-import { holderValidityMs } from '../lease/deadline.ts'
+import { holderValidityMs, includesJump } from '../lease/deadline.ts'
 import { hasSubscribers } from '../observability/channels.ts'
 import type { Clock, Instant } from '../seams/clock.ts'
 
@@ -67,7 +67,8 @@ export class LiveDeadline implements Deadline {
     if (elapsedMs < this.#validMs) return true
     // The caller may act on this answer, so it is final. The signals abort in the next timer phase.
     this.#holds = false
-    this.#lapse = elapsedMs === Number.POSITIVE_INFINITY ? 'suspended' : 'expired'
+    const monotonicMs = this.#clock.monotonicMs() - this.#sentAt.monotonicMs
+    this.#lapse = includesJump(elapsedMs, monotonicMs) ? 'suspended' : 'expired'
     this.#wasStalled = this.#watch.lateMs > Math.min(STALL_MS, this.#validMs / 4)
     this.#watch.lookSoon()
     return false

@@ -25,3 +25,11 @@ export function holderValidityMs(leaseMs: number, bounds: ClockBounds): number {
 export function grantorSilenceMs(leaseMs: number, bounds: ClockBounds): number {
   return leaseMs * (1 + bounds.maxClockDrift) + bounds.tickMs
 }
+
+/** Clocks that are read one after the other may differ by this much without a jump. */
+const JUMP_MS = 50
+
+/** Whether the elapsed time includes a suspend or a step of the wall clock, which the monotonic clock did not count. */
+export function includesJump(elapsedMs: number, monotonicMs: number): boolean {
+  return elapsedMs - monotonicMs > JUMP_MS
+}

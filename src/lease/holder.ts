@@ -1,5 +1,6 @@
 /** While it leads, a holder renews the record, checks that it still holds it, and stops in time. */
-import { holderValidityMs } from './deadline.ts'
+import type { Instant } from '../seams/clock.ts'
+import { holderValidityMs, includesJump } from './deadline.ts'
 import type {
   Grant,
   HolderRequest,
@@ -50,7 +51,7 @@ export function stepHolder<V extends VersionValue>(
   // Before anything else, because a late success must not revive a leadership.
   const leftMs = remainingMs(state, phase.grant, now)
   if (leftMs <= 0) {
-    return end(state, leftMs === Number.NEGATIVE_INFINITY ? 'suspended' : 'expired')
+    return end(state, lapseOf(phase.grant.sentAt, now))
   }
   switch (input.type) {
     case 'timer':
@@ -231,4 +232,8 @@ function armRenewal<V>(state: LeaseState<V>, grant: Grant<V>, now: Now): LeaseEf
 function armRepetition<V>(state: LeaseState<V>, grant: Grant<V>, now: Now): LeaseEffect<V> {
   const afterMs = roundUp(Math.max(0, state.settings.retryMs / 8 - now.elapsedMs(grant.sentAt)))
   return { type: 'arm', timer: 'renew', afterMs: [afterMs, afterMs] }
+}
+
+function lapseOf(sentAt: Instant, now: Now): 'suspended' | 'expired' {
+  return includesJump(now.elapsedMs(sentAt), now.monotonicMs - sentAt.monotonicMs) ? 'suspended' : 'expired'
 }

@@ -40,7 +40,7 @@ export function stepLease<V extends VersionValue>(
   const { phase } = state
   switch (phase.is) {
     case 'idle':
-      return input.type === 'start' ? look(state) : stay(state)
+      return input.type === 'start' ? look({ ...state, announced: false }) : stay(state)
     case 'looking':
     case 'waiting':
     case 'acquiring':

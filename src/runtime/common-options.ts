@@ -19,6 +19,7 @@ export function backendOptions(
     clock: options.clock ?? systemClock(onClockStep === undefined ? {} : { onClockStep }),
     random: options.random,
     onBackgroundFailure: options.onBackgroundFailure,
+    logger: options.logger,
     defaultCandidateId: options.candidateId,
   }
 }

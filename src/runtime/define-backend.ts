@@ -4,6 +4,7 @@ import { checkCandidateId, checkElectionName, checkLease } from '../contract/bac
 import { signalIn } from '../waiting/call-signal.ts'
 import { requestWithin } from '../waiting/within.ts'
 import type {
+  AdviceLogger,
   Backend,
   BackendDriver,
   BackendEnv,
@@ -29,7 +30,7 @@ import { backendClosed, OpenCalls } from './open-calls.ts'
 import { twoLeases } from './session/failures.ts'
 import { SharedResource } from './shared-resource.ts'
 import type { Reference } from './shared-resource.ts'
-import { warn, warnSparingly } from './warn.ts'
+import { adviserOf, warn, warnSparingly } from './warn.ts'
 import { isMandateError, MandateError } from '../errors.ts'
 import { type ClockOption, withBothNames } from '../contract/clock-option.ts'
 import type { Random } from '../seams/random.ts'
@@ -46,6 +47,8 @@ export interface BackendOptions {
   readonly random?: Random | undefined
   /** Receives failures that no call of yours can report. @default a process warning */
   readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
+  /** Receives advice about likely mistakes in the setup. `false` drops it. @default a process warning */
+  readonly logger?: AdviceLogger | false | undefined
   readonly timing: LeaseTiming
   /** @default host name and a random suffix, the same for every election on this backend */
   readonly defaultCandidateId?: string | undefined
@@ -360,12 +363,13 @@ async function inTurn(close: () => Promise<void>, driver: { release(): Promise<v
 function environment(options: BackendOptions): BackendEnv {
   const clock = withBothNames(options.clock ?? systemClock())
   const report = options.onBackgroundFailure ?? warnSparingly(clock)
+  const advise = adviserOf(options.logger, clock)
   return {
     clock,
     random: options.random ?? systemRandom(),
     report: (failure) => {
       // The listener belongs to the user. An error in it must not end a renewal, nor the process.
-      const told = (async () => report(failure))()
+      const told = (async () => (failure.isAdvice === true ? advise : report)(failure))()
       told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
     },
   }

@@ -1,5 +1,5 @@
 import { isError, messageOf } from '../errors.ts'
-import type { BackgroundFailure } from '../contract/backend.ts'
+import type { AdviceLogger, BackgroundFailure } from '../contract/backend.ts'
 import type { Clock } from '../seams/clock.ts'
 import { printable } from '../input/control-characters.ts'
 
@@ -40,6 +40,16 @@ export function warnSparingly(clock: Clock): (failure: BackgroundFailure) => voi
     const during = repetitions.toShow(failure.during, messageOf(failure.error), clock.monotonicMs())
     if (during !== undefined) warn({ ...failure, during })
   }
+}
+
+/** Advice stays away from `onBackgroundFailure`, where programs page somebody or exit. */
+export function adviserOf(
+  logger: AdviceLogger | false | undefined,
+  clock: Clock,
+): (advice: BackgroundFailure) => void {
+  if (logger === undefined) return warnSparingly(clock)
+  if (logger === false) return () => undefined
+  return ({ during, error }) => logger.warn(printable(`${during}: ${messageOf(error)}`))
 }
 
 /** Reports a failure as a warning, if no listener was given. */

@@ -497,7 +497,12 @@ describe('a schedule', () => {
     const { cluster, start, end, leads } = replicasOf('store')
     const a = start('a')
     await cluster.until(() => leads(a))
-    const twin = createSchedule({ name: 'other', backend: a.process.backend, leaseMs: 5000 })
+    const twin = createSchedule({
+      name: 'other',
+      backend: a.process.backend,
+      leaseMs: 5000,
+      candidate: { id: 'a' },
+    })
     await expect(cluster.run(twin.run('report', MINUTE_MS, () => 1))).rejects.toThrow('leaseMs is 5000')
     await cluster.run(twin.close())
     await end()

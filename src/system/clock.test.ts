@@ -59,7 +59,7 @@ describe('elapsedMs', () => {
 
   it('follows the policy after a forward clock step', () => {
     const fake = fakeTime()
-    const losing = systemClock({ time: fake.time })
+    const losing = systemClock({ time: fake.time, onClockStep: 'lose' })
     const ignoring = systemClock({ time: fake.time, onClockStep: 'ignore' })
     const since = losing.holderInstant()
     fake.pass(10)
@@ -68,6 +68,7 @@ describe('elapsedMs', () => {
     fake.at.bootMs += 20
     expect(losing.elapsedMs(since)).toBe(Number.POSITIVE_INFINITY)
     expect(ignoring.elapsedMs(since)).toBe(10)
+    expect(systemClock({ time: fake.time }).elapsedMs(since)).toBe(60_010)
   })
 
   it('is infinite after a suspend that a larger backward step of the wall clock would hide', () => {
@@ -88,6 +89,7 @@ describe('elapsedMs', () => {
     fake.at.wallMs -= 3_600_000
     expect(clock.elapsedMs(since)).toBe(20)
     expect(ignoring.elapsedMs(since)).toBe(10)
+    expect(systemClock({ time: fake.time }).elapsedMs(since)).toBe(60_010)
   })
 
   it('counts a suspend that is too short for certainty, also behind a backward clock step', () => {

@@ -15,10 +15,9 @@ export interface SystemTime extends ClockReadings {
 
 export interface SystemClockOptions {
   /**
-   * What happens to a leadership if the wall clock is set forward. `lose` ends it. `ignore` trusts the monotonic clock,
-   * unless the time since boot proves a suspend. On macOS that time comes from the wall clock, so there a step always
-   * ends a leadership.
-   * @default 'lose'
+   * What happens to a leadership if the wall clock is set forward. On macOS the time since boot comes from the wall
+   * clock, so there a step looks like a suspend, which always ends a leadership.
+   * @default 'count'
    */
   readonly onClockStep?: ClockStepPolicy
   readonly time?: SystemTime
@@ -33,7 +32,7 @@ const MAX_TIMEOUT_MS = 2 ** 31 - 1
  * stand still, nothing reports that, and only the fencing token protects.
  */
 export function systemClock(options: SystemClockOptions = {}): Clock {
-  const { onClockStep = 'lose', time = nodeTime } = options
+  const { onClockStep = 'count', time = nodeTime } = options
   return {
     holderInstant: anchors(time),
     elapsedMs: (since) => elapsedSince(time, since, onClockStep),

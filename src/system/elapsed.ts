@@ -11,11 +11,13 @@ export interface ClockReadings {
 }
 
 /**
- * What to do if the wall clock jumps ahead and the machine did not sleep. `lose`: the deadline may have passed, because
- * a virtual machine that was paused can look the same. `ignore`: only the monotonic clock counts, for machines whose
- * wall clock is often set. Then a pause of less than 50 ms that stops the monotonic clock is not counted.
+ * What to do if the wall clock jumps ahead and the machine did not sleep. A paused virtual machine can look the same.
+ *
+ * - `count`: the step counts as time that has passed. This is safe if the clock catches up fully after such a pause.
+ * - `lose`: any amount of time may have passed.
+ * - `ignore`: only the monotonic clock counts, so a pause that stops it goes unnoticed.
  */
-export type ClockStepPolicy = 'lose' | 'ignore'
+export type ClockStepPolicy = 'count' | 'lose' | 'ignore'
 
 /** How far the wall clock may be apart from the monotonic clock before the time since boot is read. */
 const WALL_APART_MS = 50
@@ -78,7 +80,10 @@ export function elapsedSince(read: ClockReadings, since: Instant, onClockStep: C
   const wallMs = read.wallMs() - since.wallMs
   const monotonicMs = read.monotonicMs() - since.monotonicMs
   const aheadMs = wallMs - monotonicMs
-  if (aheadMs > WALL_APART_MS) return elapsedAfterJump(read, since, onClockStep)
+  if (aheadMs > WALL_APART_MS) {
+    const elapsedMs = elapsedAfterJump(read, since, onClockStep)
+    return onClockStep === 'count' ? elapsedMs + aheadMs : elapsedMs
+  }
   // A step back may hide a suspend. Or the process was interrupted, and there was no step.
   if (aheadMs < -WALL_APART_MS) return elapsedAfterStepBack(read, since, onClockStep)
   if (onClockStep === 'ignore') return monotonicMs

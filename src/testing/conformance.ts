@@ -32,6 +32,7 @@ import { shutdown } from './conformance/shutdown.ts'
 import type { CaseDefinition } from './conformance/theme.ts'
 import { tokens } from './conformance/tokens.ts'
 import { transfer } from './conformance/transfer.ts'
+import { tryLead } from './conformance/try-lead.ts'
 import { watchElection } from './conformance/watch-election.ts'
 
 export type {
@@ -62,6 +63,7 @@ const DEFINITIONS: readonly CaseDefinition[] = [
   ...limits,
   ...leadership,
   ...leadWork,
+  ...tryLead,
   ...watchElection,
   ...schedule,
   ...jobs,

@@ -1,6 +1,6 @@
 import type { Cancellable, Exclusivity, LossReason } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
-import type { LeadOptions, Work } from '../election/lead.ts'
+import type { Work } from '../election/lead.ts'
 import type { Leadership } from '../election/leadership.ts'
 import type { ElectionState } from '../election/observe.ts'
 
@@ -252,12 +252,36 @@ class WatchedElection implements Election {
     return this.#election.leadership
   }
 
-  readonly lead = <T>(work: Work<T>, options?: LeadOptions): Promise<T | undefined> => {
-    const watched = (leadership: Leadership): T | PromiseLike<T> => {
+  get leader(): Election['leader'] {
+    return this.#election.leader
+  }
+
+  get state(): Election['state'] {
+    return this.#election.state
+  }
+
+  readonly lead: Election['lead'] = (work, options) => this.#election.lead(this.#watched(work), options)
+
+  readonly tryLead: Election['tryLead'] = (work, options) =>
+    this.#election.tryLead(this.#watched(work), options)
+
+  readonly start: Election['start'] = (options) =>
+    this.#election.start({
+      ...options,
+      onElected: this.#watched((leadership) => options?.onElected?.(leadership)),
+    })
+
+  readonly tryCampaign: Election['tryCampaign'] = async (o) => {
+    const result = await this.#election.tryCampaign(o)
+    if (result.won) this.#history.elected(result.leadership, this)
+    return result
+  }
+
+  #watched<T>(work: Work<T>): Work<T> {
+    return (leadership) => {
       this.#history.elected(leadership, this)
       return work(leadership)
     }
-    return this.#election.lead(watched, options)
   }
 
   readonly campaign = async (o?: Cancellable): Promise<Leadership> => {

@@ -104,14 +104,14 @@ describe('manualClock', () => {
     expect(firedAt).toBe(1_000)
   })
 
-  it('counts a forward step of the wall clock as a possible loss', () => {
+  it('counts a forward step of the wall clock as time that has passed', () => {
     const clock = manualClock()
     const since = clock.holderInstant()
     clock.stepWall(-5_000)
     clock.advance(10)
     expect(clock.elapsedMs(since)).toBe(20)
     clock.stepWall(10_000)
-    expect(clock.elapsedMs(since)).toBe(Number.POSITIVE_INFINITY)
+    expect(clock.elapsedMs(since)).toBe(5010)
     const ignoring = manualClock({ onClockStep: 'ignore' })
     const anchor = ignoring.holderInstant()
     ignoring.stepWall(10_000)

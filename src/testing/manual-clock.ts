@@ -10,7 +10,7 @@ export interface ManualClockOptions {
   readonly rate?: number
   /** Where the wall clock starts, in ms since 1970. @default 1700000000000 */
   readonly wallMs?: number
-  /** @default 'lose' */
+  /** @default 'count' */
   readonly onClockStep?: ClockStepPolicy
 }
 
@@ -107,7 +107,7 @@ export async function advanceUntil(
 }
 
 function clockOn(timeline: Timeline, options: ManualClockOptions): ManualClock {
-  const { rate = 1, wallMs = FIRST_WALL_MS, onClockStep = 'lose' } = options
+  const { rate = 1, wallMs = FIRST_WALL_MS, onClockStep = 'count' } = options
   // The clocks start at different values, so that a mix-up shows.
   const machine: Machine = {
     rate,

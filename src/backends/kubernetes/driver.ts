@@ -42,6 +42,7 @@ export const kubernetesCapabilities: BackendCapabilities = {
   guarantee: 'linearizable',
   exclusivity: ['time'],
   tokenSource: 'resourceVersion of the acquiring write',
+  expiry: 'observed',
   order: 'race',
   transfer: 'hint',
   proclaim: true,

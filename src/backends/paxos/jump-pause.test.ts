@@ -1,4 +1,4 @@
-/** A leader whose wall clock is set forward, on virtual time. */
+/** A leader whose wall clock is set past its deadline, on virtual time. */
 import { expect, it } from 'vitest'
 import { engineWorld } from '../../../test/support/peer-world.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
@@ -35,7 +35,7 @@ it.each([
   const second = (await candidate('q', 2)).enter()
   await world.advance(1000)
 
-  p.clock.stepWall(200)
+  p.clock.stepWall(2000)
   await world.advance(600)
   expect(won).toEqual(['p'])
   if (releases) void first.leave({})

@@ -1,9 +1,9 @@
 /**
- * After a jump of the clock, the proposer would release all elections at its next step. Their leaders may still be
- * stopping, and count on the rest of the lease. So the proposer pauses until they have released, or the lease is over.
+ * After a jump of the clock past the deadline, the proposer would release all elections at its next step.
+ * Their leaders may still be stopping, and count on the rest of the lease. So the proposer pauses until they have released, or the lease is over.
  * To the protocol this is a paused process.
  */
-import { holderValidityMs, type ClockBounds } from '../../lease/deadline.ts'
+import { holderValidityMs, includesJump, type ClockBounds } from '../../lease/deadline.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Renewal } from '../../contract/backend.ts'
 
@@ -37,15 +37,17 @@ export class JumpPause {
   update(renewal: Renewal | null): boolean {
     if (renewal === null) return false
     const { sentAt, grantedMs } = renewal
-    if (sentAt !== this.#jumpedAfter?.sentAt && this.#clock.elapsedMs(sentAt) === Infinity) {
+    const validMs = holderValidityMs(grantedMs, this.#bounds)
+    const elapsedMs = this.#clock.elapsedMs(sentAt)
+    const passedMs = this.#clock.monotonicMs() - sentAt.monotonicMs
+    if (sentAt !== this.#jumpedAfter?.sentAt && elapsedMs >= validMs && includesJump(elapsedMs, passedMs)) {
       this.#jumpedAfter = renewal
       this.#delayed = []
       this.#session.jumped(renewal)
     }
     const delayed = this.#delayed
     if (delayed === undefined) return false
-    const passedMs = this.#clock.monotonicMs() - sentAt.monotonicMs
-    if (this.#session.leads() && passedMs < holderValidityMs(grantedMs, this.#bounds)) return true
+    if (this.#session.leads() && passedMs < validMs) return true
     this.#delayed = undefined
     for (const step of delayed) step()
     return false

@@ -24,6 +24,7 @@ export const recordStoreCapabilities: BackendCapabilities = {
   guarantee: 'linearizable',
   exclusivity: ['time'],
   tokenSource: "the winner's clock in microseconds, or the last token plus one",
+  expiry: 'observed',
   order: 'race',
   transfer: 'hint',
   proclaim: true,

@@ -12,7 +12,8 @@ import type {
   TimerName,
 } from '../../lease/machine-types.ts'
 import { newCandidacy, stepLease } from '../../lease/machine.ts'
-import type { VersionValue } from '../../lease/record.ts'
+import { isOwn, type VersionValue } from '../../lease/record.ts'
+import { signOfLife } from '../../lease/sign-of-life.ts'
 import { publish } from '../../observability/channels.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
@@ -44,6 +45,7 @@ export class LeaseCandidacy<V extends VersionValue> {
   /** Settles with the request that is under way. */
   #answered: Promise<void> = Promise.resolve()
   #update: { readonly metadata: Metadata; readonly settle: (isPublished: boolean) => void } | undefined
+  #lastSeen: LeaseSeen<V> | undefined
   #wasLeading = false
   #asked: 'read' | 'write' = 'read'
 
@@ -112,7 +114,20 @@ export class LeaseCandidacy<V extends VersionValue> {
     this.#update?.settle(false)
   }
 
+  #lookForRival(seen: LeaseSeen<V>): void {
+    const alive = this.#lastSeen && signOfLife(this.#lastSeen, seen)
+    this.#lastSeen = seen
+    if (alive === undefined || alive.record === null || isOwn(alive.record, this.#host.settings)) return
+    this.#claim.rivalIsAlive?.({
+      id: alive.record.holder,
+      token: alive.token,
+      metadata: alive.record.metadata,
+    })
+  }
+
   #step(input: LeaseInput<V>): void {
+    if (input.type === 'hint' && input.seen !== undefined) this.#lookForRival(input.seen)
+    if (input.type === 'read-done' && input.outcome.is === 'read') this.#lookForRival(input.outcome)
     const { clock } = this.#host.env
     const now = { monotonicMs: clock.monotonicMs(), elapsedMs: clock.elapsedMs.bind(clock) }
     const { state, effects } = stepLease(this.#state, input, now)

@@ -20,6 +20,7 @@ export class GuardedSession implements Session {
   ended: Promise<unknown> | undefined
   readonly ticket?: () => SessionTicket
   readonly onRenewed?: (told: (renewal: Renewal) => void) => void
+  readonly releaseAtExit: (() => void) | undefined
   readonly #session: Session
   readonly #rules: EntryRules
   /** By election. Leaving an old candidacy late must not remove the next one of the same election. */
@@ -29,6 +30,7 @@ export class GuardedSession implements Session {
     this.#session = session
     this.#rules = rules
     this.scope = session.scope
+    this.releaseAtExit = session.releaseAtExit?.bind(session)
     const { ticket, onRenewed } = session
     if (ticket !== undefined) this.ticket = () => ticket.call(session)
     if (onRenewed === undefined) return
@@ -51,6 +53,9 @@ export class GuardedSession implements Session {
     return {
       get hasReported() {
         return candidacy.hasReported === true
+      },
+      get failure() {
+        return candidacy.failure
       },
       leave: async (o) => {
         try {
@@ -77,6 +82,7 @@ export class GuardedSession implements Session {
     const handoverRequested = (request: HandoverRequest): void => on.handoverRequested?.(request)
     return {
       waiting: (ahead) => on.waiting(ahead),
+      rivalIsAlive: (leader) => on.rivalIsAlive?.(leader),
       won: (grant) => on.won(grant),
       renewed: (renewal) => on.renewed(renewal),
       rankChanged,

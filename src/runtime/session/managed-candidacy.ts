@@ -6,6 +6,7 @@ import type {
   CandidacyRequest,
   LossReason,
   Metadata,
+  OngoingFailure,
   OperatorRequest,
   Renewal,
 } from '../../contract/backend.ts'
@@ -27,6 +28,8 @@ export interface CandidacyHost {
   readonly over: AbortSignal
   /** Returns `own`, or the newest renewal of the session, unless that lease has run out. */
   liveRenewal(own: Renewal | undefined): Renewal | undefined
+  /** Why the session is not being renewed. */
+  failure(): OngoingFailure | undefined
   /** Calls `proven` at the next renewal. */
   awaitProof(candidacy: ManagedCandidacy): void
   /** The next candidacy in this election waits for `released`. */
@@ -62,6 +65,7 @@ export class ManagedCandidacy implements Candidacy {
   /** `claim.lost` was called before `acquire` resolved. */
   #isLost = false
   #isToldToWait = false
+  #failure: OngoingFailure | undefined
   /** An operator's request that arrived before the win which it names. */
   #earlyRequest: OperatorRequest | undefined
   /** The newest update of the metadata. */
@@ -82,9 +86,13 @@ export class ManagedCandidacy implements Candidacy {
         return abort.signal
       },
       waiting: () => {
+        this.#failure = undefined
         if (this.#isToldToWait || !this.#isAsking()) return
         this.#isToldToWait = true
         this.#tell(() => on.waiting())
+      },
+      rivalIsAlive: (leader) => {
+        if (this.#isAsking()) this.#tell(() => on.rivalIsAlive?.(leader))
       },
       lost: (reason, cause) => this.#lost(reason, cause),
       renewed: (renewal) => {
@@ -102,6 +110,10 @@ export class ManagedCandidacy implements Candidacy {
     return this.#state.is === 'held'
   }
 
+  get failure(): OngoingFailure | undefined {
+    return this.#failure ?? this.#host.failure()
+  }
+
   /** Asks the store until there is an answer. */
   async campaign(): Promise<void> {
     const isNews = newFailures(this.#host.clock)
@@ -114,10 +126,12 @@ export class ManagedCandidacy implements Candidacy {
         if (!this.#isAsking()) return
         if (this.#isLost) continue
         checkToken(token)
+        this.#failure = undefined
         this.#state = { is: 'granted', token }
         return this.proven()
       } catch (error) {
         if (!this.#isAsking()) return
+        this.#failure = { error, since: this.#failure?.since ?? this.#host.clock.wallMs() }
         if (isRefusal(error)) return void this.end('refused', error)
         if (isNews(error)) this.#host.report(`campaign for '${this.claim.election}'`, error)
         await this.#host.pause(tries)

@@ -48,6 +48,7 @@ export class ManagedSession implements Session {
   readonly ticket?: () => SessionTicket
   /** Absent where each election has a lease of its own. */
   readonly onRenewed?: (told: (renewal: Renewal) => void) => void
+  readonly releaseAtExit: (() => void) | undefined
   readonly #options: ManagedSessionOptions
   readonly #driver: SessionDriver
   readonly #host: CandidacyHost
@@ -98,6 +99,7 @@ export class ManagedSession implements Session {
     this.#options = options
     this.#driver = driver
     this.scope = driver.scope
+    this.releaseAtExit = driver.releaseAtExit?.bind(driver)
     // Every candidacy of the session may listen, so thousands of listeners are not a leak.
     allowManyListeners(this.#over.signal)
     this.#host = this.#hostOfCandidacies()
@@ -246,6 +248,7 @@ export class ManagedSession implements Session {
       clock: env.clock,
       over: this.#over.signal,
       liveRenewal: (own) => unexpired(own ?? this.#renewals.newest ?? null, env.clock, timing) ?? undefined,
+      failure: () => this.#renewals.failure,
       awaitProof: (candidacy) => {
         this.#unproven.add(candidacy)
         this.#renewals.hurry()

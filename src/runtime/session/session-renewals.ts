@@ -1,8 +1,8 @@
 /** Renews one session at the store, and notices when the store does not answer any more. */
-import type { BackendEnv, Renewal } from '../../contract/backend.ts'
+import type { BackendEnv, OngoingFailure, Renewal } from '../../contract/backend.ts'
 import { lastingCause } from '../../errors.ts'
 import type { Instant, Timer } from '../../seams/clock.ts'
-import { wrongAnswer } from './failures.ts'
+import { sessionGone, wrongAnswer } from './failures.ts'
 import type { SessionDriver } from './store-driver.ts'
 
 /** The part of the lease after which the session is renewed. */
@@ -43,6 +43,8 @@ export class SessionRenewals {
   readonly #env: BackendEnv
   readonly #on: RenewalEvents
   readonly #over: AbortSignal
+  readonly #openedAt: Instant
+  #failure: OngoingFailure | undefined
   #renewTimer: Timer | undefined
   #silenceTimer: Timer | undefined
   /** The causes that were reported since the last successful renewal. */
@@ -55,12 +57,21 @@ export class SessionRenewals {
     this.#env = env
     this.#over = over
     this.#on = on
+    this.#openedAt = env.clock.holderInstant()
     this.leaseMs = grantedMs ?? leaseMs
     if (grantedMs !== undefined && openingRenews !== false) this.newest = { sentAt, grantedMs }
     // The lease counts from the request, and the answer may have been read late by a program that was still loading.
     const usedMs = env.clock.monotonicMs() - sentAt.monotonicMs
     this.#renewIn(Math.max(0, this.leaseMs * RENEW_SHARE - usedMs))
     this.#awaitRenewal()
+  }
+
+  /** Why the session is not being renewed. Drivers that renew by themselves report no error, so silence counts too. */
+  get failure(): OngoingFailure | undefined {
+    if (this.#failure !== undefined || this.#driver.grantedMs === undefined) return this.#failure
+    const { monotonicMs, wallMs } = this.newest?.sentAt ?? this.#openedAt
+    const isSilent = this.#env.clock.monotonicMs() - monotonicMs > SILENT_LEASES * this.leaseMs
+    return isSilent ? { error: sessionGone(), since: wallMs } : undefined
   }
 
   /** The next renewal is sent at once. */
@@ -73,6 +84,7 @@ export class SessionRenewals {
     if (this.#over.aborted || renewal.sentAt.monotonicMs < (this.newest?.sentAt.monotonicMs ?? 0)) return
     this.newest = renewal
     this.leaseMs = renewal.grantedMs
+    this.#failure = undefined
     this.#reported.clear()
     this.#awaitRenewal()
     this.#on.renewed(renewal)
@@ -103,6 +115,7 @@ export class SessionRenewals {
         throw wrongAnswer('renew', grantedMs, 'the time to live in ms, or undefined if the session has ended')
       this.renewed({ sentAt, grantedMs })
     } catch (error) {
+      this.#failure = { error, since: this.#failure?.since ?? sentAt.wallMs }
       const kind = lastingCause(error)
       if (!this.#reported.has(kind) && !this.#over.aborted) this.#env.report({ during: 'renewal', error })
       this.#reported.add(kind)

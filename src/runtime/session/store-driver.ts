@@ -7,6 +7,7 @@ import type {
   BackendDriver,
   Cancellable,
   CandidacyRequest,
+  LeaderRecord,
   LossReason,
   Metadata,
   ObserveEvents,
@@ -63,8 +64,10 @@ export interface SessionEvents {
 export interface Claim extends CandidacyRequest {
   /** Aborts when the candidate gives up. */
   readonly signal: AbortSignal
-  /** The candidate waits for another leadership to end. One call is enough. */
+  /** The candidate waits for another leadership to end. Call it in each `acquire` that has to wait. */
   waiting(): void
+  /** Only with `expiry: 'observed'`: another leader has written its record since this claim first read it. */
+  rivalIsAlive?(leader: LeaderRecord): void
   /**
    * The store took the election away while the session lives. May be called in the same turn in which `acquire`
    * resolves.
@@ -121,6 +124,12 @@ export interface SessionDriver {
   renew?(o: Cancellable): Promise<number | undefined>
   /** The data with which another process can end this session. `held` lists the elections that it leads. */
   ticket?(held: readonly string[]): SessionTicket
+  /**
+   * Ends the session from an `exit` listener, after its leaderships have become invalid. No promise or timer runs
+   * afterwards, so write the request synchronously to a connection that is already open, and do not wait for an answer.
+   * An exception is ignored. Without this method, successors wait for the lease.
+   */
+  releaseAtExit?: (() => void) | undefined
   /** True if `close` does not free the session's elections at once. Each claim is then released before. */
   readonly releasesFirst?: boolean
   /** Ends the session at the store. Settles soon after `signal` aborts, and leaves no timer and no socket. */

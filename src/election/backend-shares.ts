@@ -1,0 +1,60 @@
+import type { Observer, SessionShare } from '../contract/backend.ts'
+import type { ElectionSettings } from './options.ts'
+
+/** One election's shares in the session and the observer of its backend. They keep the backend running. */
+export class BackendShares {
+  readonly #settings: ElectionSettings
+  readonly #closed: AbortSignal
+  readonly #beforeClose: () => Promise<void>
+  #session: SessionShare | undefined
+  #observer: { readonly observer: Observer; leave(): Promise<void> } | undefined
+
+  /** `closed` aborts when the election closes, and the backend calls `close` before it closes itself. */
+  constructor(settings: ElectionSettings, closed: AbortSignal, close: () => Promise<void>) {
+    this.#settings = settings
+    this.#closed = closed
+    this.#beforeClose = close
+  }
+
+  get hasSession(): boolean {
+    return this.#session !== undefined
+  }
+
+  /** Resolves with the same session again, unless it has ended. */
+  async session(signal: AbortSignal): Promise<SessionShare> {
+    const before = this.#session
+    if (before?.hasEnded === false) return before
+    const { backend, candidateId, leaseMs } = this.#settings
+    this.#session = await backend.share({ candidateId, leaseMs }, { signal, beforeClose: this.#beforeClose })
+    if (before !== undefined) void this.#settle(before.leave({}))
+    return this.#session
+  }
+
+  async observer(signal: AbortSignal): Promise<Observer> {
+    if (this.#observer !== undefined) return this.#observer.observer
+    const opened = await this.#settings.backend.shareObserver({ signal, beforeClose: this.#beforeClose })
+    // Meanwhile the election may have closed, or another call may have opened one.
+    const kept = this.#closed.aborted ? undefined : (this.#observer ??= opened)
+    if (kept !== opened) await this.#settle(opened.leave())
+    if (kept === undefined) throw this.#closed.reason
+    return kept.observer
+  }
+
+  /** Never rejects. */
+  async leave(): Promise<void> {
+    const session = this.#session
+    this.#session = undefined
+    if (session !== undefined) await this.#settle(session.leave({}))
+    if (this.#observer !== undefined) await this.#settle(this.#observer.leave())
+    if (session === undefined) await this.#settings.backend.settled?.()
+  }
+
+  /** Waits for `leaving`, and reports its failure. */
+  async #settle(leaving: Promise<void>): Promise<void> {
+    try {
+      await leaving
+    } catch (error) {
+      this.#settings.backend.env.report({ during: `close of election '${this.#settings.name}'`, error })
+    }
+  }
+}

@@ -1,0 +1,45 @@
+import type { BackendEnv, Guarantee, LossReason } from '../contract/backend.ts'
+import type { LeadershipOf } from './advisory-leadership.ts'
+import { isAbort, type AnyWork } from './run-work.ts'
+
+export interface StartOptions<G extends Guarantee = 'linearizable'> {
+  /**
+   * Called each time this candidate is elected. The leadership continues after it returns. If it throws or rejects, the
+   * error is reported, and the candidate resigns and campaigns again after a back-off.
+   */
+  readonly onElected?: ((leadership: LeadershipOf<G>) => unknown) | undefined
+  /**
+   * Called once for each `onElected`, as soon as that leadership ends, also on `close()`. It does not wait for a promise
+   * from `onElected`, so that it can stop what that promise is waiting for.
+   */
+  readonly onLost?: ((reason: LossReason) => unknown) | undefined
+  /** How long a release waits for the promises of both callbacks, in ms. @default the lease */
+  readonly drainMs?: number | undefined
+}
+
+/** Turns the callbacks of `start()` into work for `lead()` that lasts as long as the leadership. */
+export function workOf<G extends Guarantee>(
+  { onElected, onLost }: StartOptions<G>,
+  env: BackendEnv,
+): AnyWork<void> {
+  return async (leadership) => {
+    const report = (callback: string, error: unknown): void => {
+      if (isAbort(error, leadership.signal)) return
+      env.report({
+        during: `${callback} of election '${leadership.electionName}'`,
+        error,
+        fromCallback: true,
+      })
+    }
+    const begin = async (): Promise<void> => {
+      try {
+        await onElected?.(leadership as unknown as LeadershipOf<G>)
+      } catch (error) {
+        if (leadership.isValid()) leadership.fail(error)
+        else report('onElected', error)
+      }
+    }
+    const ending = leadership.lost.then(onLost).catch((error: unknown) => report('onLost', error))
+    await Promise.all([begin(), ending])
+  }
+}

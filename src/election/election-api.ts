@@ -1,0 +1,92 @@
+import type { Cancellable, Guarantee } from '../contract/backend.ts'
+import type { LeadershipOf } from './advisory-leadership.ts'
+import type { StartOptions } from './callbacks.ts'
+import type { CampaignOptions } from './campaign.ts'
+import type { CandidateState } from './candidate-state.ts'
+import type { LeadOptions, Work } from './lead.ts'
+import type { LeaderOf } from './leader.ts'
+import type { ElectionState } from './observe.ts'
+
+export interface TryLeadOptions extends Pick<LeadOptions, 'drainMs'> {
+  /** Cancels the attempt, or aborts the work. The call then rejects with CANCELLED. */
+  readonly signal?: AbortSignal | undefined
+}
+
+export type TryLeadResult<T, G extends Guarantee = 'linearizable'> =
+  | { readonly ran: true; readonly value: T }
+  | { readonly ran: false; readonly leader: LeaderOf<G> }
+
+export type TryCampaignResult<G extends Guarantee = 'linearizable'> =
+  | { readonly won: true; readonly leadership: LeadershipOf<G> }
+  | { readonly won: false; readonly leader: LeaderOf<G> }
+
+/**
+ * One candidate in one election. Keeps its session open, and its backend running, until `close()`.
+ * The methods can be used without the object: `const { lead } = election`.
+ */
+export interface Election<G extends Guarantee = 'linearizable'> {
+  readonly name: string
+  readonly candidateId: string
+  /** Whether this candidate leads now. Agrees with `isValid()` of its leadership. Read it again before each step. */
+  readonly isLeader: boolean
+  /** The leadership that this candidate holds now. Undefined if it does not lead. */
+  readonly leadership: LeadershipOf<G> | undefined
+  /**
+   * The last known leader, without a request. It is kept up to date while `start()` runs, and may be stale during an
+   * outage. Undefined if the election is vacant, or if nothing is known.
+   */
+  readonly leader: LeaderOf<G> | undefined
+  /** Whether this candidate leads, waits or is failing, since when and why. It makes no request, so it suits health checks. */
+  readonly state: CandidateState
+  /**
+   * Campaigns in the background until `close()`. Resolves when the store has accepted the candidate, or after 5 s if that
+   * takes longer, so that an outage does not hold up the start of an application. Errors are retried as by `lead()`.
+   * @throws a refusal within that time, such as UNAUTHORIZED; a later one is reported and shown by `state`
+   */
+  start(options?: StartOptions<G>): Promise<void>
+  /**
+   * Runs `work` once, unless another candidate or another call in this process leads. Resolves after the release. This
+   * prevents overlap, not repetition: a caller that arrives after the work has finished runs it again.
+   * @throws the error of `work`; LEADERSHIP_LOST if the leadership ended before the work did; the errors of `tryCampaign`
+   */
+  tryLead<T>(work: Work<T, G>, options?: TryLeadOptions): Promise<TryLeadResult<T, G>>
+  /**
+   * Like `campaign()`, but gives up as soon as it sees another leader. On Kubernetes and record stores it waits for that
+   * leader's next renewal, because only a renewal shows that the leader is alive.
+   * @throws BACKEND_UNAVAILABLE if the store cannot say; NOT_LEADER if this candidate is unhealthy or drained; CANCELLED,
+   * CLOSED, UNAUTHORIZED and other refusals
+   */
+  tryCampaign(o?: CampaignOptions): Promise<TryCampaignResult<G>>
+  /**
+   * Runs `work` while this candidate leads, and again after every loss, until `work` returns. Resolves after the release with
+   * the value of `work`, or with undefined if `signal` aborted or the election was closed. Outages are reported and
+   * retried. Once the backend has worked, so is every other error of the store, such as a refused login.
+   *
+   * Work that ignores its signal goes on: see `drainMs`.
+   * @throws the error of `work` if `onError` returned `stop`; CLOSED; DUPLICATE_ID; refusals at the start, such as UNAUTHORIZED
+   */
+  lead<T>(work: Work<T, G>, options?: LeadOptions): Promise<T | undefined>
+  /**
+   * Resolves when this candidate leads. An election refuses a second `campaign` or `lead` until the first has failed or its
+   * leadership has ended. Once the store has accepted this candidate, its errors are reported and retried.
+   * @throws CANCELLED after the release of anything that was won; DUPLICATE_ID, INVALID_OPTIONS, BACKEND_UNAVAILABLE,
+   * UNAUTHORIZED, FORBIDDEN, LIMIT_EXCEEDED, CLOSED
+   */
+  campaign(o?: CampaignOptions): Promise<LeadershipOf<G>>
+  /**
+   * Yields the present state, and then every change. A slow reader gets only the newest state. Tokens never go back. Ends
+   * without an error when `signal` aborts or the election is closed.
+   * @throws CLOSED from the call; UNAUTHORIZED, FORBIDDEN from the loop, if the backend has never worked. A later refusal
+   * is the `cause` of an `unknown`.
+   */
+  observe(o?: Cancellable): AsyncIterable<ElectionState<G>>
+  /**
+   * Reads the present state: `led` or `vacant`. Beside `observe()`, some backends answer with its newest state.
+   * @throws BACKEND_UNAVAILABLE if it is unknown; CANCELLED, CLOSED, UNAUTHORIZED, FORBIDDEN
+   */
+  current(o?: Cancellable): Promise<ElectionState<G>>
+  /** Ends `lead()`, `campaign()`, the leadership and all observers, and releases the backend. Idempotent. Never rejects. */
+  close(): Promise<void>
+  /** The same as `close()`. */
+  [Symbol.asyncDispose](): Promise<void>
+}

@@ -1,0 +1,102 @@
+/** Runs work under one leadership, for `lead()`, `tryLead()` and `start()`. */
+import type { BackendEnv } from '../contract/backend.ts'
+import { isError, isMandateError, MandateError } from '../errors.ts'
+import { answerWithin } from '../waiting/within.ts'
+import type { HeldLeadershipBase } from './leadership-base.ts'
+
+/** The type of work for every guarantee. */
+export type AnyWork<T> = (leadership: HeldLeadershipBase) => T | PromiseLike<T>
+
+type Settled<T> =
+  | { readonly is: 'value'; readonly value: T }
+  | { readonly is: 'error'; readonly error: unknown }
+
+/** How one leadership ended. */
+type LeadResult<T> =
+  | Settled<T>
+  | { readonly is: 'lost' }
+  /** The lease ran out while the event loop was blocked, or the process was paused. */
+  | { readonly is: 'blocked'; readonly error: unknown }
+  /** Resigned or transferred, so other candidates may go first. */
+  | { readonly is: 'resigned' }
+
+export interface WorkPlan<T> {
+  readonly work: AnyWork<T>
+  readonly drainMs: number
+  readonly stop: AbortSignal
+}
+
+/** Runs the work under one leadership. Releases it when the work has stopped. */
+export async function leadOnce<T>(
+  leadership: HeldLeadershipBase,
+  plan: WorkPlan<T>,
+  env: BackendEnv,
+): Promise<LeadResult<T>> {
+  let drained = (): void => undefined
+  leadership.drainFirst(new Promise((resolve) => (drained = resolve)))
+  const stop = (): void => leadership.end('resigned')
+  plan.stop.addEventListener('abort', stop, { once: true })
+  try {
+    // The event loop may have run since the win.
+    if (plan.stop.aborted) leadership.end('resigned')
+    if (!leadership.isValid()) return { is: 'lost' }
+    const working = settle(plan.work, leadership)
+    leadership.working = working
+    const ended = leadership.lost.then(() => undefined)
+    const result = await Promise.race([working, ended])
+    // Work that was aborted may return early, so its value is ignored.
+    if (result !== undefined && leadership.isValid()) return result
+    leadership.expire()
+    await drain(working, leadership, plan.drainMs, env)
+    const { reason, failure } = leadership
+    if (failure !== undefined) return { is: 'error', error: failure.error }
+    if (leadership.wasStalled && reason === 'expired')
+      return { is: 'blocked', error: blockedTooLong(leadership) }
+    return { is: reason === 'resigned' || reason === 'transferred' ? 'resigned' : 'lost' }
+  } finally {
+    plan.stop.removeEventListener('abort', stop)
+    drained()
+    await leadership.release()
+  }
+}
+
+/** Waits for aborted work to stop, and reports its failure. The lease is still renewed, unless it was lost. */
+async function drain(
+  working: Promise<Settled<unknown>>,
+  leadership: HeldLeadershipBase,
+  drainMs: number,
+  env: BackendEnv,
+): Promise<void> {
+  const during = `work of election '${leadership.electionName}'`
+  const reportFailure = (result: Settled<unknown>): void => {
+    if (result.is === 'error' && !isAbort(result.error, leadership.signal))
+      env.report({ during, error: result.error })
+  }
+  const result = await answerWithin(working, undefined, { clock: env.clock, ms: drainMs })
+  if (result !== undefined) return reportFailure(result)
+  const message = `it did not stop within ${drainMs} ms after its signal aborted`
+  env.report({ during, error: new MandateError('TIMEOUT', message, { afterMs: drainMs }) })
+  void working.then(reportFailure)
+}
+
+/** Runs the work. Never rejects. */
+async function settle<T>(work: AnyWork<T>, leadership: HeldLeadershipBase): Promise<Settled<T>> {
+  try {
+    return { is: 'value', value: await work(leadership) }
+  } catch (error) {
+    return { is: 'error', error }
+  }
+}
+
+/** Whether aborted work failed only because it was aborted. */
+export function isAbort(error: unknown, signal: AbortSignal): boolean {
+  if (error === signal.reason || isMandateError(error, 'LEADERSHIP_LOST')) return true
+  return isError(error) && (error.name === 'AbortError' || error.cause === signal.reason)
+}
+
+function blockedTooLong(leadership: HeldLeadershipBase): MandateError<'LEADERSHIP_LOST'> {
+  const { message, details } = leadership.signal.reason as MandateError<'LEADERSHIP_LOST'>
+  const advice =
+    'The lease ran out while the event loop stood still. Unless the process was paused, avoid long synchronous calls such as execSync, or choose a longer leaseMs'
+  return new MandateError('LEADERSHIP_LOST', `${message}. ${advice}`, details)
+}
