@@ -58,7 +58,9 @@ test('all problems of flags, variables and file are reported together', async ()
   expect(message).toContain("--priority: 'high' is not a whole number")
   expect(message).toContain("MANDATE_EXCLUSIVITY: 'both' is not a value of exclusivity: write time or token")
   expect(message).toContain("lease: '3' has no unit")
-  expect(message).toContain("no key 'run.grase' (known: grace, wait, onLoss, restart, shell, killSignal)")
+  expect(message).toContain(
+    "no key 'run.grase' (known: grace, wait, oncePer, onLoss, restart, shell, killSignal)",
+  )
   expect(message).toContain("run.wait: 'soon' is not a duration")
   expect(message).toContain("no key 'extra'")
   expect(message).toContain('version 2 is not known')

@@ -31,6 +31,7 @@ export interface SettingValues extends ServeSettingValues {
   readonly lease: number | undefined
   readonly grace: number
   readonly wait: number | undefined
+  readonly oncePer: number | undefined
   readonly onLoss: OnLoss
   readonly restart: RestartPolicy
   readonly shell: boolean
@@ -105,6 +106,12 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
     flag: '--wait <duration>',
     help: 'give up with exit code 75 when not elected by then',
     path: 'run.wait',
+    ...duration,
+  },
+  oncePer: {
+    flag: '--once-per <duration>',
+    help: 'for cron: exit with 0 if any host has started the command within this period',
+    path: 'run.oncePer',
     ...duration,
   },
   onLoss: {

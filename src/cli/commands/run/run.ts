@@ -22,6 +22,7 @@ import type { CommandLine } from './guard-protocol.ts'
 import { healthWatch } from './health-watch.ts'
 import { isFirstProcess } from './init-script.ts'
 import { endBeforeBackend, moduleWarnings } from './module-backend.ts'
+import { OncePer, planOnce } from './once-per.ts'
 import type { RunAnswers } from './run-answers.ts'
 import { flushLogs } from '../../terminal/log-queue.ts'
 import { RunLog } from './run-log.ts'
@@ -116,7 +117,7 @@ async function start(
   // If somebody asks an advisory backend for a mode, `createElection` refuses it and says why.
   const isAdvisory =
     backend.capabilities.guarantee === 'advisory' && resolved.exclusivity.source === 'default'
-  const plan: RunPlan = {
+  const plan = planOnce({
     ...valuesOf(resolved),
     election: name,
     id,
@@ -125,7 +126,7 @@ async function start(
     command,
     backend: description,
     waitedMs: isModule ? performance.now() - startMs : 0,
-  }
+  })
   announce(plan, log, !isModule || backend.releaseSession !== undefined)
   if (isModule)
     for (const text of moduleWarnings(plan, backend, resolved.lease.value !== undefined))
@@ -156,7 +157,8 @@ async function start(
       ...(plan.exclusivity === 'none' ? {} : { exclusivity: plan.exclusivity }),
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
     })
-    const parts = { backend, election, guard, inbox, log, env: process.env, quorum, health }
+    const once = plan.oncePer === undefined ? null : new OncePer(plan, plan.oncePer, backend, log)
+    const parts = { backend, election, guard, inbox, log, env: process.env, quorum, health, once }
     const supervisor = new Supervisor(plan, { ...parts, delay, peerFailed: peerFailure.signal })
     if (access !== undefined) {
       const { startAnswers } = await import('./run-answers.ts')
@@ -173,8 +175,8 @@ async function start(
       })
     }
     const ending = await supervisor.run()
-    if (ending.whose === 'command' && ending.code === 0 && !inbox.wasStopped)
-      log.note('the next replica that waits runs the command again; for a job of cron, see docs/run.md')
+    if (ending.whose === 'command' && ending.code === 0 && !inbox.wasStopped && once === null)
+      log.note('the next replica that waits runs the command again; for a cron job, add --once-per')
     return ending
   } finally {
     quorum.stop()

@@ -16,6 +16,7 @@ import { CommandRun } from './command-run.ts'
 import type { CommandEnd, HeldLeadership } from './command-run.ts'
 import { GuardLink } from './guard-link.ts'
 import { whyNotElected } from './leader-watch.ts'
+import type { OncePer } from './once-per.ts'
 import { KEEPS_FAILING, RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
 import type { CommandCounts } from './run-answers.ts'
 import type { Ending, RunLog } from './run-log.ts'
@@ -40,6 +41,8 @@ export interface RunParts {
   /** Aborts with the error that has stopped the peer of this process. */
   readonly peerFailed: AbortSignal
   readonly delay: Delay
+  /** Null without `--once-per`. */
+  readonly once: OncePer | null
 }
 
 /** A guard that dies more often has a cause that starting it again does not remove, such as a limit of memory. */
@@ -82,7 +85,9 @@ export class Supervisor {
     this.#plan = plan
     this.#parts = parts
     this.#guard = parts.guard
-    this.#stopOrFailure = AbortSignal.any([this.stopping, parts.peerFailed])
+    this.#stopOrFailure = AbortSignal.any(
+      [this.stopping, parts.peerFailed, parts.once?.givenUp].filter((signal) => signal !== undefined),
+    )
   }
 
   /** For metrics. */
@@ -91,7 +96,7 @@ export class Supervisor {
   }
 
   async run(): Promise<Ending> {
-    const { election, health, inbox } = this.#parts
+    const { election, health, inbox, once } = this.#parts
     inbox.attach({
       hasCommand: () => this.#leads,
       forward: (signal) => this.#commandRun?.forward(signal),
@@ -103,6 +108,7 @@ export class Supervisor {
       },
     })
     const endChecks = health?.use()
+    void once?.watch(this.stopping)
     try {
       for (let { waitedMs } = this.#plan; ; waitedMs = 0) {
         const ending = await this.#campaignOnce(waitedMs)
@@ -131,7 +137,7 @@ export class Supervisor {
 
   /** Undefined: campaign again. */
   async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
-    const { backend, log, health, delay } = this.#parts
+    const { backend, log, health, delay, once } = this.#parts
     const { election, id, wait: waitMs = 0 } = this.#plan
     this.#handover = new AbortController()
     this.#resignMs = 0
@@ -139,6 +145,8 @@ export class Supervisor {
     delay.reason = undefined
     const leadership = await this.#campaign(waitedMs, (message) => (delay.reason = message))
     if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
+    const skipped = await once?.decide(leadership)
+    if (skipped !== undefined) return skipped
     if (leadership === 'stopped') return this.#stoppedEnding()
     if (leadership === 'not-elected') {
       const reason =
@@ -171,6 +179,7 @@ export class Supervisor {
       const msg = `the guard ${end.reason}; its command was killed`
       log.event({ event: 'guard', level: 'error', token, reason: 'guard-lost', msg })
     }
+    await once?.end(end)
     const resigningAtMs = performance.now()
     await this.#resign(leadership, end)
     this.#resignMs = performance.now() - resigningAtMs

@@ -1,0 +1,171 @@
+/**
+ * `mandate run --once-per`: of the hosts that cron starts together, one runs the command. The election's memo holds the
+ * same record as that of a scheduled job. The period counts from the previous start, so it has no boundary that hosts
+ * with different clocks could fall on either side of.
+ */
+import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { isMandateError, messageOf } from '../../../errors.ts'
+import type { MemoBackend } from '../../../jobs/memos.ts'
+import { checkedBackend } from '../../../jobs/options.ts'
+import { withEnd, withStart, type JobRecord, type RunEnd } from '../../../jobs/record.ts'
+import { StoredRecord } from '../../../jobs/stored-record.ts'
+import { isTransient } from '../../../waiting/back-off.ts'
+import { pauseAtMost } from '../../../waiting/pause.ts'
+import { timeLimit } from '../../../waiting/within.ts'
+import { answerLimitOf } from '../../diagnosis/read-only-backend.ts'
+import { exitCode, exitCodeOf, UsageError } from '../../terminal/exit-codes.ts'
+import type { CommandEnd, HeldLeadership } from './command-run.ts'
+import type { Ending, RunLog } from './run-log.ts'
+import type { RunPlan } from './run-plan.ts'
+
+/** Covers the hour that daylight saving time takes from a day, and clock skew. */
+const TOLERANCE_MAX_MS = 65 * 60_000
+const LOOK_MS = 1000
+
+/** How much sooner than a full period the next run may start. */
+function toleranceMs(periodMs: number): number {
+  return Math.min(periodMs / 4, TOLERANCE_MAX_MS)
+}
+
+export function isDue(nowMs: number, previousMs: number, periodMs: number): boolean {
+  return nowMs >= previousMs + periodMs - toleranceMs(periodMs)
+}
+
+/** A cron job has to end: it never campaigns twice, and waits only so long for the previous period's run. */
+export function planOnce(plan: RunPlan): RunPlan {
+  if (plan.oncePer === undefined) return plan
+  if (plan.oncePer === 0) throw new UsageError('--once-per needs the period of the job, such as 24h.')
+  if (plan.restart === 'always') throw new UsageError('--once-per cannot be combined with --restart always.')
+  // Even with `--wait 0s`, the losers have to see the winner's record before they can exit with 0.
+  const wait = Math.max(plan.wait ?? toleranceMs(plan.oncePer), 3 * plan.leaseMs)
+  return { ...plan, onLoss: 'exit', wait }
+}
+
+export class OncePer {
+  readonly #plan: RunPlan
+  readonly #periodMs: number
+  readonly #backend: MemoBackend
+  readonly #log: RunLog
+  readonly #record: StoredRecord
+  /** When cron started this process, which a slow login or election must not shift. */
+  readonly #tick = Math.round(performance.timeOrigin)
+  readonly #givenUp = new AbortController()
+  /** Why the latest attempts to read the record have failed. */
+  #outage: { readonly error: unknown; readonly sinceMs: number } | undefined
+  /** Set once this process is elected. */
+  #token: bigint | undefined
+
+  /** @throws INVALID_OPTIONS, UNSUPPORTED */
+  constructor(plan: RunPlan, periodMs: number, backend: Backend<Guarantee>, log: RunLog) {
+    this.#plan = plan
+    this.#periodMs = periodMs
+    this.#backend = checkedBackend(backend)
+    this.#log = log
+    this.#record = new StoredRecord(this.#backend, plan.election, plan.election)
+  }
+
+  /** Aborts when there is no point in campaigning any longer. */
+  get givenUp(): AbortSignal {
+    return this.#givenUp.signal
+  }
+
+  /** Reads the record during the campaign, because the winner keeps the election until its command has ended. */
+  async watch(stop: AbortSignal): Promise<void> {
+    const { clock } = this.#backend.env
+    while (!stop.aborted && this.#token === undefined) {
+      const askedAtMs = clock.monotonicMs()
+      try {
+        const record = await this.#record.read(stop)
+        this.#outage = undefined
+        if (this.#skipping(record) !== undefined) return this.#givenUp.abort()
+      } catch (error) {
+        if (stop.aborted) return
+        this.#outage = { error, sinceMs: this.#outage?.sinceMs ?? askedAtMs }
+        const hasLasted = clock.monotonicMs() - this.#outage.sinceMs >= answerLimitOf(this.#backend)
+        if (hasLasted || isRefusal(error)) return this.#givenUp.abort()
+      }
+      await pauseAtMost(clock, LOOK_MS, stop)
+    }
+  }
+
+  /** Call it after the campaign. Resolves with how to exit, or with undefined if `run` should carry on as usual. */
+  async decide(result: HeldLeadership | 'stopped' | 'not-elected'): Promise<Ending | undefined> {
+    // Only advisory backends have no token, and the constructor refuses them.
+    if (typeof result === 'object') return this.#begin(result.token ?? 0n)
+    if (result === 'stopped' && !this.givenUp.aborted) return undefined
+    return this.#outage === undefined ? this.#skipping(this.#record.newest) : storeFailed(this.#outage.error)
+  }
+
+  async #begin(token: bigint): Promise<Ending | undefined> {
+    if (this.#token !== undefined)
+      return { code: exitCode.internal, whose: 'mandate', why: 'the run was interrupted' }
+    this.#token = token
+    try {
+      const found = await this.#record.open(this.#limit())
+      const skipping = this.#skipping(found)
+      if (skipping !== undefined) return skipping
+      const start = {
+        tick: this.#tick,
+        replica: this.#plan.id,
+        token: token.toString(),
+        startedAt: Date.now(),
+      }
+      const started = withStart(this.#closeOpenRun(found), start)
+      await this.#record.write(started, token, this.#limit())
+      return undefined
+    } catch (error) {
+      return storeFailed(error)
+    }
+  }
+
+  /** Never rejects, because the command's exit code matters more than its record. */
+  async end(end: CommandEnd): Promise<void> {
+    if (this.#token === undefined) return
+    try {
+      const record = this.#record.newest
+      await this.#record.write(withEnd(record, runEndOf(end)), this.#token, this.#limit())
+    } catch (error) {
+      this.#log.warn('backend', `the end of this run could not be recorded: ${messageOf(error)}`)
+    }
+  }
+
+  #skipping({ tick, replica }: JobRecord): Ending | undefined {
+    if (tick === null || isDue(this.#tick, tick, this.#periodMs)) return undefined
+    const run = `'${replica}' started this job at ${new Date(tick).toISOString()}`
+    if (tick <= Date.now() + TOLERANCE_MAX_MS)
+      return { code: exitCode.done, whose: 'mandate', why: `skipped, because ${run}` }
+    const why = `${run}, which is in the future: check the clocks, or use another name`
+    return { code: exitCode.configuration, whose: 'mandate', why }
+  }
+
+  #closeOpenRun(record: JobRecord): JobRecord {
+    if (record.outcome !== 'running') return record
+    this.#log.warn(
+      'backend',
+      `the previous run, on '${record.replica}', was interrupted and may be half done`,
+    )
+    return withEnd(record, { outcome: 'interrupted', endedAt: null })
+  }
+
+  #limit(): AbortSignal {
+    return timeLimit(answerLimitOf(this.#backend))
+  }
+}
+
+function runEndOf(end: CommandEnd): RunEnd {
+  const endedAt = Date.now()
+  if (end.is === 'cannot-run') return { outcome: 'failed', endedAt, error: end.why }
+  if (end.is !== 'ended' || !end.byItself) return { outcome: 'interrupted', endedAt }
+  return end.exitCode === 0
+    ? { outcome: 'succeeded', endedAt }
+    : { outcome: 'failed', endedAt, error: end.why }
+}
+
+function isRefusal(error: unknown): boolean {
+  return isMandateError(error) && !isTransient(error) && error.code !== 'CANCELLED'
+}
+
+function storeFailed(error: unknown): Ending {
+  const code = isRefusal(error) ? exitCodeOf(error) : exitCode.unreachable
+  return { code, whose: 'mandate', why: `the job's record is not available: ${messageOf(error)}` }
+}
