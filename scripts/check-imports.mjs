@@ -13,7 +13,7 @@ const BACKENDS = [...CLUSTER, ...RUNTIME, 'runtime', 'cluster']
 const ELECTION = [...CLUSTER, 'contract']
 const METRICS = [...BACKENDS, 'backends', 'election']
 const LIBRARY = [...METRICS, 'metrics']
-const PRODUCT = [...LIBRARY, 'schedule', 'jobs', 'url', 'index', 'testing', 'cli']
+const PRODUCT = [...LIBRARY, 'schedule', 'spread', 'jobs', 'url', 'index', 'testing', 'cli']
 
 /**
  * The rooms of src/, and simulator/, with what each may import besides itself.
@@ -41,7 +41,8 @@ export const ROOMS = {
   url: { imports: [...BACKENDS, 'backends'], node: true, packages: false },
   election: { imports: ELECTION, node: true, packages: false },
   schedule: { imports: [...RUNTIME, 'runtime', 'election'], node: false, packages: false },
-  jobs: { imports: [...RUNTIME, 'election', 'schedule', 'metrics'], node: true, packages: true },
+  jobs: { imports: [...RUNTIME, 'election', 'schedule', 'spread', 'metrics'], node: true, packages: true },
+  spread: { imports: [...RUNTIME, 'election'], node: false, packages: false },
   metrics: { imports: METRICS, node: true, packages: true },
   // The public entry point wires the system's clock to an election, so it sees more than the election does.
   index: { imports: LIBRARY, node: false, packages: false },

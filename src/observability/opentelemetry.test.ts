@@ -9,6 +9,7 @@ import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '
 import { expect, onTestFinished, test } from 'vitest'
 import { START, testWorld } from '../../test/jobs/replicas.ts'
 import { MandateInstrumentation } from './opentelemetry.ts'
+import { SpreadWorld, tenants } from '../../test/support/spread-world.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
 /** The real SDK, which exports into memory. */
@@ -112,4 +113,22 @@ test('jobs report their outcomes, their duration and their last success', async 
       [1, 'failed'],
     ])
   expect(await read('mandate.job.last_success')).toEqual([[START / 1000 + 2, undefined]])
+})
+
+test('a spread has one series for each replica, and none for its elections', async () => {
+  const { spans, read } = telemetry()
+  const world = new SpreadWorld(tenants(4))
+  const [first] = await world.start(2)
+  expect(await read('mandate.spread.keys.led')).toEqual([
+    [2, undefined],
+    [2, undefined],
+  ])
+  await world.stop(first!)
+  await world.untilAllLed()
+  expect(await read('mandate.spread.keys.led')).toEqual([
+    [0, undefined],
+    [4, undefined],
+  ])
+  expect(await read('mandate.leaderships')).toEqual([])
+  expect(spans.getFinishedSpans()).toEqual([])
 })

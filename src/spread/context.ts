@@ -1,0 +1,37 @@
+import type { BackendEnv, Metadata } from '../contract/backend.ts'
+import { spreadElectionName } from '../contract/spread-names.ts'
+import type { SpreadPart } from '../contract/spread-names.ts'
+import { createElection } from '../election/election.ts'
+import type { Election } from '../election/election.ts'
+import type { Drain } from '../seams/drain.ts'
+import { overdueTurn } from '../system/event-loop.ts'
+import type { KeySet } from './key-set.ts'
+import type { SpreadSettings } from './options.ts'
+import type { Plan } from './plan.ts'
+
+/** What the parts of a replica share during one call of `lead()`. */
+export interface ReplicaContext {
+  readonly settings: SpreadSettings
+  readonly env: BackendEnv
+  readonly drain: Drain | undefined
+  readonly keys: KeySet
+  /** The newest plan that this replica has seen. It stays in force while there is no planner. */
+  readonly plan: Plan | undefined
+  /** Ends `lead()` with this error. */
+  readonly fail: (error: unknown) => void
+}
+
+/** Creates one of the spread's elections. They all share one session, because they have the same candidate and lease. */
+export function electionOf(
+  { name, backend, exclusivity, leaseMs, candidateId }: SpreadSettings,
+  part: SpreadPart,
+  metadata: Metadata = {},
+  drain?: Drain,
+): Election {
+  const candidate = { id: candidateId, metadata }
+  return createElection(
+    { name: spreadElectionName(name, part), backend, exclusivity, leaseMs, candidate, logger: false },
+    drain,
+    overdueTurn,
+  )
+}

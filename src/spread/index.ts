@@ -1,0 +1,23 @@
+/**
+ * One leader for each of many keys, such as tenants or shards, spread evenly over the replicas.
+ *
+ * @module
+ */
+import { machineDrain } from '../system/drain-folder.ts'
+import { spreadSettings } from './options.ts'
+import type { SpreadOptions } from './options.ts'
+import { ReplicaSpread } from './spread.ts'
+import type { Spread } from './spread.ts'
+
+/**
+ * Creates this replica's part in a spread. It opens nothing until you call `lead()` or `current()`.
+ * @throws INVALID_NAME, INVALID_OPTIONS, LIMIT_EXCEEDED; UNSUPPORTED for a backend without tokens or `proclaim()`
+ */
+export function createSpread(options: SpreadOptions): Spread {
+  return new ReplicaSpread(spreadSettings(options), machineDrain())
+}
+
+export type { KeyLeadership } from './key-leadership.ts'
+export type { KeyWork, SpreadLeadOptions, SpreadOptions } from './options.ts'
+export type { SpreadState } from './replica.ts'
+export type { Spread } from './spread.ts'

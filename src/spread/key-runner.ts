@@ -1,0 +1,127 @@
+import type { Leadership } from '../election/leadership.ts'
+import { isError, isMandateError, MandateError, messageOf } from '../errors.ts'
+import { orAborted } from '../waiting/abort.ts'
+import { backOffMs } from '../waiting/back-off.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
+import { answerWithin } from '../waiting/within.ts'
+import type { ReplicaContext } from './context.ts'
+import { HeldKeyLeadership } from './key-leadership.ts'
+import type { KeyLeadership } from './key-leadership.ts'
+import type { KeyWork, SpreadLeadOptions } from './options.ts'
+import type { Stop } from './task-set.ts'
+
+const RETRY_FIRST_MS = 1000
+const RETRY_MAX_MS = 30_000
+/** Work that has run for this long has recovered, so its next failure counts as the first. */
+const RECOVERED_MS = 60_000
+
+export interface WorkOptions {
+  readonly work: KeyWork
+  readonly onError: SpreadLeadOptions['onError']
+  readonly drainMs: number
+}
+
+type Outcome = { readonly error: unknown } | 'ended'
+
+/** Runs the user's work for the keys that this replica leads, and retries each key by itself. */
+export class KeyRunner {
+  readonly leaderships = new Map<string, KeyLeadership>()
+  /** The keys that wait for their next attempt. */
+  readonly failing = new Set<string>()
+  readonly #context: ReplicaContext
+  readonly #options: WorkOptions
+  readonly #changed: () => void
+
+  constructor(context: ReplicaContext, options: WorkOptions, changed: () => void) {
+    this.#context = context
+    this.#options = options
+    this.#changed = changed
+  }
+
+  /** Leads `key` until it is told to stop. @throws the error of the work, if `onError` returned `stop` */
+  async run(key: string, slot: Leadership, stop: Stop): Promise<void> {
+    const { clock } = this.#context.env
+    let attempt = 0
+    let lastMessage: string | undefined
+    while (!stop.isRequested && slot.isValid()) {
+      const startedAtMs = clock.monotonicMs()
+      const outcome = await this.#runOnce(new HeldKeyLeadership(key, slot), stop)
+      if (outcome === 'ended') return
+      const { error } = outcome
+      attempt = clock.monotonicMs() - startedAtMs >= RECOVERED_MS ? 1 : attempt + 1
+      const isNews = attempt === 1 || messageOf(error) !== lastMessage
+      lastMessage = messageOf(error)
+      if (isNews && this.#options.onError === undefined)
+        this.#context.env.report({
+          during: `${this.#during(key)}, which runs again`,
+          error,
+          fromCallback: true,
+        })
+      await this.#backOff(key, error, attempt, stop.signal)
+    }
+  }
+
+  async #runOnce(leadership: HeldKeyLeadership, stop: Stop): Promise<Outcome> {
+    this.leaderships.set(leadership.key, leadership)
+    this.#changed()
+    stop.onRequest = () => leadership.end()
+    const working = this.#work(leadership)
+    const first = await Promise.race([working, leadership.lost])
+    const hasFailed = typeof first === 'object' && leadership.isValid()
+    // The abort lets a failed attempt clean up its timers and connections before the next one starts.
+    if (hasFailed) leadership.end()
+    await leadership.lost
+    this.leaderships.delete(leadership.key)
+    this.#changed()
+    if (hasFailed) return first
+    await this.#drain(working, leadership)
+    return 'ended'
+  }
+
+  async #work(leadership: KeyLeadership): Promise<Outcome> {
+    try {
+      await this.#options.work(leadership.key, leadership)
+      return 'ended'
+    } catch (error) {
+      return { error }
+    }
+  }
+
+  async #backOff(key: string, error: unknown, attempt: number, stop: AbortSignal): Promise<void> {
+    const { clock, random } = this.#context.env
+    this.failing.add(key)
+    try {
+      const verdict = await orAborted(Promise.resolve(this.#options.onError?.(error, attempt, key)), stop)
+      if (verdict === 'stop') throw error
+      await pauseAtMost(clock, backOffMs(random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), stop)
+    } finally {
+      this.failing.delete(key)
+      this.#changed()
+    }
+  }
+
+  /** Waits for aborted work to stop, and reports it if it fails or takes too long. */
+  async #drain(working: Promise<Outcome>, { key, signal }: KeyLeadership): Promise<void> {
+    const { env } = this.#context
+    const { drainMs } = this.#options
+    const stopped = working.then((outcome) => {
+      if (outcome !== 'ended' && !isAbort(outcome.error, signal))
+        env.report({ during: this.#during(key), error: outcome.error })
+    })
+    if ((await answerWithin(stopped, 'late', { clock: env.clock, ms: drainMs })) !== 'late') return
+    const message = `it did not stop within ${drainMs} ms after its signal aborted`
+    env.report({
+      during: this.#during(key),
+      error: new MandateError('TIMEOUT', message, { afterMs: drainMs }),
+    })
+  }
+
+  #during(key: string): string {
+    return `work of key ${JSON.stringify(key)} in spread '${this.#context.settings.name}'`
+  }
+}
+
+function isAbort(error: unknown, signal: AbortSignal): boolean {
+  if (isMandateError(error, 'LEADERSHIP_LOST')) return true
+  return isError(error) && (error.name === 'AbortError' || error.cause === signal.reason)
+}

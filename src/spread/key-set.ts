@@ -1,0 +1,54 @@
+import { MandateError } from '../errors.ts'
+import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
+import { SLOT_COUNT, slotOf } from './slots.ts'
+
+export const KEYS_MAX = 100_000
+const KEY_LENGTH_MAX = 1024
+
+/** A checked copy of the keys of a spread, grouped by slot. */
+export class KeySet {
+  readonly #all = new Set<string>()
+  readonly #bySlot = Array.from({ length: SLOT_COUNT }, (): string[] => [])
+
+  /** @throws INVALID_OPTIONS, LIMIT_EXCEEDED */
+  constructor(keys: Iterable<string>) {
+    // A string is iterable too, but its characters are surely not meant as keys.
+    if (typeof keys !== 'object' || keys === null || !(Symbol.iterator in keys))
+      throw invalidOption('keys', NOT_SHOWN, 'an array or a Set of strings')
+    let index = 0
+    for (const key of keys) {
+      checkKey(key, `keys[${index++}]`)
+      if (this.#all.add(key).size > KEYS_MAX) throw tooMany(this.#all.size)
+    }
+    for (const key of this.#all) this.#bySlot[slotOf(key)]?.push(key)
+  }
+
+  get size(): number {
+    return this.#all.size
+  }
+
+  /** The number of keys in each slot. */
+  get weights(): readonly number[] {
+    return this.#bySlot.map((keys) => keys.length)
+  }
+
+  has(key: string): boolean {
+    return this.#all.has(key)
+  }
+
+  inSlot(slot: number): readonly string[] {
+    return this.#bySlot[slot] ?? []
+  }
+}
+
+/** @throws INVALID_OPTIONS */
+export function checkKey(key: unknown, option: string): void {
+  if (typeof key !== 'string') throw invalidOption(option, key, 'a string, such as String(id)')
+  if (key === '' || key.length > KEY_LENGTH_MAX)
+    throw invalidOption(option, key.slice(0, 80), `1 to ${KEY_LENGTH_MAX} characters`)
+}
+
+function tooMany(value: number): MandateError<'LIMIT_EXCEEDED'> {
+  const message = `a spread takes at most ${KEYS_MAX} keys: group them into shards, and make each shard a key`
+  return new MandateError('LIMIT_EXCEEDED', message, { limit: 'keys', value, max: KEYS_MAX })
+}

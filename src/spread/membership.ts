@@ -1,0 +1,115 @@
+import type { LossReason } from '../contract/backend.ts'
+import type { Election } from '../election/election.ts'
+import { HealthWatch } from '../election/health.ts'
+import type { Leadership } from '../election/leadership.ts'
+import { isGivenUp } from '../observability/channels.ts'
+import { linkSignals, onAbort } from '../waiting/abort.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
+import { answerWithin } from '../waiting/within.ts'
+import type { ReplicaContext } from './context.ts'
+import { publishPlans } from './planner.ts'
+import { holdSeat } from './seat.ts'
+
+/**
+ * A replica that knows no plan waits this long before it offers to make one. Replicas that know the last plan go first, and
+ * those that start together all get a share of the first plan.
+ */
+const GATHER_MS = 1000
+/** How long the replicas may take to come back after an outage. It covers the longest delay between two campaigns. */
+const RETURN_MS = 5000
+const REJOIN_MS = 250
+
+export interface MembershipEvents {
+  /** Resolves when this replica has seen its first plan. */
+  readonly planSeen: Promise<void>
+  seatChanged(): void
+  left(reason: LossReason): void
+}
+
+/** Keeps this replica on a seat while it is healthy and not drained, and offers it as the planner meanwhile. */
+export class Membership {
+  seat: number | undefined
+  readonly #context: ReplicaContext
+  readonly #planning: Election
+  readonly #events: MembershipEvents
+  readonly #health: HealthWatch | null
+  #former: number | undefined
+  #suspectsOutage = false
+
+  constructor(context: ReplicaContext, planning: Election, events: MembershipEvents) {
+    const { health, candidateId } = context.settings
+    this.#context = context
+    this.#planning = planning
+    this.#events = events
+    this.#health =
+      health && new HealthWatch(health, context.env, `health check of candidate '${candidateId}'`)
+  }
+
+  async run(stop: AbortSignal): Promise<void> {
+    const stopChecks = this.#health?.use()
+    try {
+      while (!stop.aborted) {
+        await this.#health?.untilHealthy(stop)
+        await this.#sitWhileHealthy(stop)
+        await pauseAtMost(this.#context.env.clock, REJOIN_MS, stop)
+      }
+    } finally {
+      stopChecks?.()
+    }
+  }
+
+  async #sitWhileHealthy(stop: AbortSignal): Promise<void> {
+    const unhealthy = new AbortController()
+    const unwatch = this.#health?.onceUnhealthy(() => unhealthy.abort())
+    const either = linkSignals([stop, unhealthy.signal])
+    try {
+      await holdSeat(this.#context, {
+        former: this.#former,
+        signal: either.signal,
+        whileSeated: (seat, leadership) => this.#whileSeated(seat, leadership),
+      })
+    } finally {
+      either.unlink()
+      unwatch?.()
+    }
+  }
+
+  async #whileSeated(seat: number, leadership: Leadership): Promise<void> {
+    this.#former = seat
+    this.#setSeat(seat)
+    onAbort(leadership.signal, () => this.#setSeat(undefined))
+    await Promise.all([
+      this.#offerToPlan(seat, leadership.signal).catch(this.#context.fail),
+      this.#moveIfOverlooked(seat, leadership),
+    ])
+    const reason = await leadership.lost
+    this.#suspectsOutage = !isGivenUp(reason)
+    this.#events.left(this.#health?.isHealthy === false ? 'unhealthy' : reason)
+  }
+
+  #setSeat(seat: number | undefined): void {
+    this.seat = seat
+    this.#events.seatChanged()
+  }
+
+  async #offerToPlan(seat: number, signal: AbortSignal): Promise<void> {
+    const { clock } = this.#context.env
+    // The first replica to return from an outage must not assign every key to itself.
+    const own = { seat, patientUntilMs: clock.monotonicMs() + (this.#suspectsOutage ? RETURN_MS : 0) }
+    await answerWithin(this.#events.planSeen, undefined, { clock, ms: GATHER_MS, signal })
+    if (signal.aborted) return
+    await this.#planning.lead((leadership) => publishPlans(this.#context, own, leadership), { signal })
+  }
+
+  /** The planner watches only a few seats above those it knows. If it overlooks this one, a lower seat must be free. */
+  async #moveIfOverlooked(seat: number, { signal, resign }: Leadership): Promise<void> {
+    const { env, settings } = this.#context
+    for (let misses = 0; misses < 2;) {
+      await pauseAtMost(env.clock, settings.leaseMs + RETURN_MS, signal)
+      if (signal.aborted) return
+      misses = this.#context.plan?.seats.includes(seat) === false ? misses + 1 : 0
+    }
+    this.#former = undefined
+    await resign()
+  }
+}

@@ -1,0 +1,65 @@
+/** The work of the one replica that leads the plan election: it watches the seats and publishes who should lead what. */
+import type { Leadership } from '../election/leadership.ts'
+import { deferred } from '../waiting/deferred.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
+import { answerWithin } from '../waiting/within.ts'
+import { assignSlots, settledSeats } from './assignment.ts'
+import type { ReplicaContext } from './context.ts'
+import { encodePlan } from './plan.ts'
+import type { Plan } from './plan.ts'
+import { Roster } from './roster.ts'
+
+/** How often the plan is checked against the keys and the time. A check that changes nothing sends no request. */
+const REVIEW_MS = 1000
+/** Changes of seats that arrive within this time go into one plan. */
+const BATCH_MS = 5
+
+export interface PlannerSeat {
+  readonly seat: number
+  /** Until this monotonic time, missing replicas keep their slots. */
+  readonly patientUntilMs: number
+}
+
+export async function publishPlans(
+  context: ReplicaContext,
+  own: PlannerSeat,
+  leadership: Leadership,
+): Promise<void> {
+  const { clock } = context.env
+  const { signal } = leadership
+  let change = deferred<void>()
+  const roster = new Roster(context, own.seat, () => change.resolve())
+  let plan: Plan | undefined
+  let published: string | undefined
+  try {
+    while (!signal.aborted) {
+      change = deferred()
+      plan = nextPlan(context, own, roster, plan ?? context.plan) ?? plan
+      if (plan !== undefined && JSON.stringify(plan) !== published) {
+        const answer = await leadership.proclaim(encodePlan(plan), { signal })
+        published = answer === 'done' ? JSON.stringify(plan) : undefined
+      }
+      await answerWithin(change.promise, undefined, { clock, ms: REVIEW_MS, signal })
+      await pauseAtMost(clock, BATCH_MS, signal)
+    }
+  } finally {
+    await roster.close()
+  }
+}
+
+/** Returns undefined if it is too early to say who is there. */
+function nextPlan(
+  context: ReplicaContext,
+  own: PlannerSeat,
+  roster: Roster,
+  last: Plan | undefined,
+): Plan | undefined {
+  const agesMs = roster.agesMs()
+  if (agesMs === undefined) return undefined
+  const isAnyMissing = last?.seats.some((seat) => !agesMs.has(seat)) === true
+  if (isAnyMissing && context.env.clock.monotonicMs() < own.patientUntilMs) return undefined
+  const { weights } = context.keys
+  const seats = [...agesMs.keys()].toSorted((a, b) => a - b)
+  const settled = settledSeats(agesMs, context.settings.settleMs)
+  return { seats, owners: assignSlots({ owners: last?.owners ?? [], weights, seats, settled }), weights }
+}

@@ -1,0 +1,72 @@
+/** A replica shows that it is alive by leading one of the numbered seat elections. */
+import type { Election } from '../election/election.ts'
+import type { Leadership } from '../election/leadership.ts'
+import { linkSignals, onAbort } from '../waiting/abort.ts'
+import { electionOf } from './context.ts'
+import type { ReplicaContext } from './context.ts'
+import { isMember, MEMBER, SEAT_COUNT } from './plan.ts'
+
+export interface SeatRequest {
+  /** The seat to try first. A replica that gets its seat back after an outage keeps its slots. */
+  readonly former: number | undefined
+  readonly signal: AbortSignal
+  /** Runs until the seat's leadership ends. */
+  readonly whileSeated: (seat: number, leadership: Leadership) => Promise<void>
+}
+
+/** Takes the lowest free seat. Resolves when that seat is lost, when `signal` aborts, or if every seat is taken. */
+export async function holdSeat(context: ReplicaContext, request: SeatRequest): Promise<void> {
+  const { former, signal, whileSeated } = request
+  const all = Array.from({ length: SEAT_COUNT }, (_, seat) => seat)
+  // The elections stay open, because closing the last one would close the session between two attempts.
+  const tried: Election[] = []
+  try {
+    for (const seat of new Set([former ?? 0, ...all])) {
+      if (signal.aborted) return
+      // Seat 0 is always tried, in case a stale plan lists every seat.
+      if (seat !== former && seat > 0 && context.plan?.seats.includes(seat) === true) continue
+      const election = electionOf(context.settings, `seat.${seat}`, MEMBER, context.drain)
+      tried.push(election)
+      if (await leadUnlessTaken(election, (leadership) => whileSeated(seat, leadership), signal)) return
+    }
+  } finally {
+    await Promise.all(tried.map((election) => election.close()))
+  }
+}
+
+/**
+ * Leads the seat once, or resolves with false as soon as another replica is seen on it. Unlike `tryLead()`, this waits
+ * through outages, and does not spend a lease on finding out whether that replica is alive.
+ */
+async function leadUnlessTaken(
+  election: Election,
+  work: (leadership: Leadership) => Promise<void>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const over = new AbortController()
+  const won = new AbortController()
+  const leading = linkSignals([signal, over.signal])
+  const watching = linkSignals([leading.signal, won.signal])
+  const watch = async (): Promise<void> => {
+    for await (const state of election.observe({ signal: watching.signal })) {
+      if (state.type !== 'led' || won.signal.aborted) continue
+      if (isMember(state.leader) && state.leader.id !== election.candidateId) over.abort()
+    }
+  }
+  let working: Promise<void> | undefined
+  const sit = (leadership: Leadership): Promise<unknown> => {
+    won.abort()
+    onAbort(leadership.signal, () => over.abort())
+    working = work(leadership)
+    // The seat is released without waiting for the work, so that successors line up while the keys drain.
+    return Promise.race([working, leadership.lost])
+  }
+  try {
+    await Promise.all([watch(), election.lead(sit, { signal: leading.signal })])
+    await working
+    return won.signal.aborted
+  } finally {
+    watching.unlink()
+    leading.unlink()
+  }
+}

@@ -1,0 +1,155 @@
+import type { Cancellable } from '../contract/backend.ts'
+import type { Election } from '../election/election.ts'
+import { checkLeadOptions } from '../election/lead.ts'
+import type { ElectionState } from '../election/observe.ts'
+import { checkCallback, signalOf } from '../election/options.ts'
+import { MandateError } from '../errors.ts'
+import type { Drain } from '../seams/drain.ts'
+import { cancelled, onAbort } from '../waiting/abort.ts'
+import { deferred } from '../waiting/deferred.ts'
+import type { Deferred } from '../waiting/deferred.ts'
+import { electionOf } from './context.ts'
+import type { KeyLeadership } from './key-leadership.ts'
+import { checkKey, KeySet } from './key-set.ts'
+import type { KeyWork, SpreadLeadOptions, SpreadSettings } from './options.ts'
+import { Replica } from './replica.ts'
+import type { SpreadState } from './replica.ts'
+import { slotOf } from './slots.ts'
+
+/** One replica's part in a spread. The methods can be used without the object: `const { setKeys } = spread`. */
+export interface Spread {
+  readonly name: string
+  readonly candidateId: string
+  /**
+   * Resolves when the plan first includes this replica, which is the moment to report readiness. It may have no keys yet.
+   * If `lead()` ends before that, this rejects with its error, or with CANCELLED.
+   */
+  readonly joined: Promise<void>
+  readonly state: SpreadState
+  /**
+   * Replaces the keys: at most 100,000 strings of 1 to 1,024 characters. Call it on every replica, because a key runs only
+   * if its owner knows it. Removed keys are aborted, and the others go on undisturbed. If it throws, nothing has changed.
+   * @throws INVALID_OPTIONS, LIMIT_EXCEEDED
+   */
+  setKeys(keys: Iterable<string>): void
+  /**
+   * Joins the spread once `setKeys()` has been called, and runs `work` for each key that this replica leads. Resolves after
+   * `signal` has aborted or the spread was closed, when all keys are released. It retries through outages of the store.
+   * @throws the error of `work` if `onError` returned `stop`; DUPLICATE_ID while another `lead()` runs; CLOSED,
+   * INVALID_OPTIONS, and refusals of the store at the start
+   */
+  lead(work: KeyWork, options?: SpreadLeadOptions): Promise<void>
+  /** The leadership of `key` if this replica holds it now. Sends no request. */
+  leadershipOf(key: string): KeyLeadership | undefined
+  /**
+   * Reads which replica leads the slot of `key`. The state is `vacant` during a handover, and for a key that is not among
+   * those of `setKeys()`. It also works without `setKeys()` and `lead()`, and keeps the backend open until `close()`.
+   * @throws BACKEND_UNAVAILABLE, CANCELLED, CLOSED, INVALID_OPTIONS, UNAUTHORIZED, FORBIDDEN
+   */
+  current(key: string, o?: Cancellable): Promise<ElectionState>
+  /** Ends `lead()` and releases the backend. Idempotent. Never rejects. */
+  close(): Promise<void>
+  /** The same as `close()`. */
+  [Symbol.asyncDispose](): Promise<void>
+}
+
+export class ReplicaSpread implements Spread {
+  readonly name: string
+  readonly candidateId: string
+  readonly #settings: SpreadSettings
+  readonly #drain: Drain | undefined
+  /** The elections that `current()` reads, by slot. */
+  readonly #readers = new Map<number, Election>()
+  #joined = optionalPromise()
+  #keys: KeySet | undefined
+  #replica: Replica | undefined
+  #running: Promise<void> | undefined
+  #closing: Promise<void> | undefined
+
+  constructor(settings: SpreadSettings, drain?: Drain) {
+    this.name = settings.name
+    this.candidateId = settings.candidateId
+    this.#settings = settings
+    this.#drain = drain
+  }
+
+  get joined(): Promise<void> {
+    return this.#joined.promise
+  }
+
+  get state(): SpreadState {
+    const keys = this.#keys?.size ?? 0
+    return this.#replica?.state ?? { isJoined: false, replicas: 0, keys, ledKeys: 0, failingKeys: 0 }
+  }
+
+  readonly setKeys = (keys: Iterable<string>): void => {
+    this.#keys = new KeySet(keys)
+    this.#replica?.setKeys(this.#keys)
+  }
+
+  readonly lead = async (work: KeyWork, options: SpreadLeadOptions = {}): Promise<void> => {
+    const signal = signalOf(options, ['signal', 'onError', 'drainMs'])
+    const { onError, drainMs = this.#settings.leaseMs } = options
+    checkLeadOptions(work, { drainMs })
+    checkCallback('onError', onError)
+    if (this.#closing !== undefined) throw this.#closedError()
+    if (this.#replica !== undefined) throw this.#alreadyLeads()
+    if (this.#running !== undefined) this.#joined = optionalPromise()
+    const replica = new Replica(this.#settings, this.#drain, { work, onError, drainMs }, this.#joined.resolve)
+    this.#replica = replica
+    if (this.#keys !== undefined) replica.setKeys(this.#keys)
+    const unlisten = onAbort(signal, replica.stop)
+    try {
+      this.#running = replica.run(this.close)
+      await this.#running
+      this.#joined.reject(cancelled(signal, `joining spread '${this.name}'`))
+    } catch (error) {
+      this.#joined.reject(error)
+      throw error
+    } finally {
+      unlisten()
+      this.#replica = undefined
+    }
+  }
+
+  readonly leadershipOf = (key: string): KeyLeadership | undefined => this.#replica?.leadershipOf(key)
+
+  readonly current = async (key: string, o: Cancellable = {}): Promise<ElectionState> => {
+    checkKey(key, 'key')
+    if (this.#closing !== undefined) throw this.#closedError()
+    const slot = slotOf(key)
+    const reader = this.#readers.get(slot) ?? electionOf(this.#settings, `slot.${slot}`)
+    this.#readers.set(slot, reader)
+    const state = await reader.current(o)
+    return this.#keys?.has(key) === false ? { type: 'vacant' } : state
+  }
+
+  readonly close = (): Promise<void> => (this.#closing ??= this.#close());
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  async #close(): Promise<void> {
+    this.#replica?.stop()
+    await Promise.allSettled([this.#running])
+    this.#joined.reject(this.#closedError())
+    await Promise.all([...this.#readers.values()].map((reader) => reader.close()))
+  }
+
+  #closedError(): MandateError<'CLOSED'> {
+    return new MandateError('CLOSED', `spread '${this.name}' is closed; create another`, { what: 'spread' })
+  }
+
+  #alreadyLeads(): MandateError<'DUPLICATE_ID'> {
+    const message = `'${this.candidateId}' already takes part in spread '${this.name}'; use one lead() at a time`
+    return new MandateError('DUPLICATE_ID', message, { id: this.candidateId })
+  }
+}
+
+/** A promise that nobody has to await, so its rejection does not count as unhandled. */
+function optionalPromise(): Deferred<void> {
+  const optional = deferred<void>()
+  optional.promise.catch(() => undefined)
+  return optional
+}
