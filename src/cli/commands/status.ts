@@ -28,6 +28,7 @@ import {
   openReader,
   silence,
 } from '../diagnosis/read-only-backend.ts'
+import { spreadTable, withSpreads, type StatusWithSpreads } from '../diagnosis/spread-status.ts'
 import { hideSecrets } from '../../input/secrets.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
@@ -46,7 +47,8 @@ export async function status(given: CommandContext): Promise<number> {
   try {
     const look = (): Promise<Found> => lookAt(context, backend, name)
     const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)
-    const { report, noQuorum } = found
+    const { noQuorum } = found
+    const report = await withSpreads(found.report, backend, name)
     if (wantsJson(context)) printJson('status', version, report)
     else printReport(report)
     // The table shows the reasons of single peers in its column PROBLEM.
@@ -221,7 +223,7 @@ function reasonOf(problem: unknown): string {
   return readable(error)
 }
 
-function printReport({ cluster, elections, backend }: StatusReport): void {
+function printReport({ cluster, elections, spreads, backend }: StatusWithSpreads): void {
   const palette = paletteFor(1, process.env)
   if (cluster === null)
     print(
@@ -239,6 +241,11 @@ function printReport({ cluster, elections, backend }: StatusReport): void {
       `cluster ${printable(cluster.id)}: ${state}, ${quorum.reachable} of ${cluster.peers.length} peers answer${term}\n`,
     )
     print(peerTable(cluster.peers, isRaft))
+    print('')
+  }
+  if (spreads !== undefined) {
+    print(spreadTable(spreads))
+    if (elections.length === 0) return
     print('')
   }
   if (elections.length === 0 && cluster === null) {

@@ -8,7 +8,11 @@ import { Counter } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { SettingValues } from '../../config/settings.ts'
-import { JobWatch } from '../../http/dashboard/job-watch.ts'
+import type { JobRecord } from '../../../jobs/record.ts'
+import { jobsOf } from '../../diagnosis/job-reports.ts'
+import { spreadMetrics, spreadsNamed } from '../../diagnosis/spread-reports.ts'
+import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
+import { StoreWatch } from '../../http/dashboard/store-watch.ts'
 import { LeaderHistory } from '../../http/dashboard/leader-history.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import type { HttpAccess } from '../../http/access.ts'
@@ -63,7 +67,9 @@ export class ElectionAnswers {
   readonly #counts: ElectionMetrics
   readonly #failures = new Counter()
   readonly #history = new LeaderHistory()
-  readonly #jobs: JobWatch
+  readonly #jobs: StoreWatch<JobRecord>
+  /** A spread has no candidates under its own name, so only an observer looks for one. */
+  readonly #spreads: StoreWatch<SpreadReport> | undefined
   #failedAtMs = Number.NEGATIVE_INFINITY
   #server: HttpServer | undefined
   #election: Election | undefined
@@ -72,7 +78,9 @@ export class ElectionAnswers {
     const { election, leaseMs, livezTolerance: toleranceMs, candidate } = options
     this.#options = options
     this.#view = new ElectionView(options)
-    this.#jobs = new JobWatch(options.backend, election)
+    this.#jobs = new StoreWatch(() => jobsOf(options.backend, election))
+    if (options.candidate === null)
+      this.#spreads = new StoreWatch(() => spreadsNamed(options.backend, election))
     this.#liveness = new Liveness({ leaseMs, toleranceMs })
     const nowMs = (): number => performance.now()
     this.#counts = new ElectionMetrics({ election, candidateId: candidate?.id ?? '', leaseMs, nowMs })
@@ -105,8 +113,9 @@ export class ElectionAnswers {
   async observe(election: Election): Promise<void> {
     const { stop: signal, log, backend, candidate, election: name } = this.#options
     this.#election = election
-    // The first scrape should already have the jobs.
+    // The first scrape should already have the jobs and the spread.
     if (candidate === null) this.#jobs.look()
+    this.#spreads?.look()
     while (!signal.aborted) {
       try {
         for await (const state of election.observe({ signal })) {
@@ -171,6 +180,7 @@ export class ElectionAnswers {
       cluster,
       elections: [{ name, state, leader, reason, waiting }],
       jobs: this.#jobs.look(),
+      spreads: this.#spreads?.look() ?? [],
       leaderships: this.#history.leaderships(at),
     }
   }
@@ -186,7 +196,12 @@ export class ElectionAnswers {
     })
     // Jobs have no standing candidate, so only an observer looks for them.
     const jobs = candidate === null ? this.#jobs.look() : []
-    return [...ofElection, ...jobMetrics(this.#options.election, jobs), ...(metrics?.() ?? [])]
+    return [
+      ...ofElection,
+      ...jobMetrics(this.#options.election, jobs),
+      ...spreadMetrics(this.#spreads?.look() ?? []),
+      ...(metrics?.() ?? []),
+    ]
   }
 
   #notLive(): string | undefined {

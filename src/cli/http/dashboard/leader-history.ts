@@ -1,4 +1,5 @@
 /** The leaderships of the last hour, as this process observed them. */
+import { spreadOfElection } from '../../../contract/spread-names.ts'
 
 const KEPT_MS = 3_600_000
 /** An election whose leader changes all the time must not fill the memory. */
@@ -36,7 +37,8 @@ export class LeaderHistory {
     const before = this.#current
     this.#current = new Map(
       elections
-        .filter(({ state }) => state !== 'unknown')
+        // One deploy of a spread would push all other leaderships out of the history.
+        .filter(({ name, state }) => state !== 'unknown' && spreadOfElection(name) === undefined)
         .map((each) => [each.name, currentOf(each, before.get(each.name), this.#ended, nowMs)]),
     )
     const goesOn = ({ election, token }: ObservedLeadership): boolean =>

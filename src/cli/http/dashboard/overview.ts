@@ -2,6 +2,7 @@
 import type { JobRecord } from '../../../jobs/record.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
+import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
 import type { ObservedLeadership } from './leader-history.ts'
 
 export interface Overview {
@@ -17,6 +18,8 @@ export interface Overview {
   readonly cluster: StatusReport['cluster']
   /** The scheduled jobs that run under the election's name. */
   readonly jobs?: readonly JobRecord[]
+  /** The spread of the election's name, for backends that do not list its parts in `elections`. */
+  readonly spreads?: readonly SpreadReport[]
   /** Those of the last hour, the latest first. */
   readonly leaderships: readonly ObservedLeadership[]
 }

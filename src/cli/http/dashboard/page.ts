@@ -5,6 +5,8 @@ import type { PeerReport } from '../../diagnosis/cluster-report.ts'
 import { JOB_COLUMNS, jobCells } from '../../diagnosis/job-reports.ts'
 import type { Answer } from '../http-server.ts'
 import { markOf } from '../../diagnosis/read-only-backend.ts'
+import { foldSpreads, SPREAD_COLUMNS, spreadRows } from '../../diagnosis/spread-reports.ts'
+import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
 import type { ObservedLeadership } from './leader-history.ts'
 import { Markup, markup } from './markup.ts'
 import type { Health, Overview } from './overview.ts'
@@ -29,10 +31,12 @@ const script = new Markup('<script type="module" src="ui/live.js"></script>')
 /** `operations`: what an operator can do here; null: nothing. */
 export function dashboardPage(
   command: string,
-  overview: Overview,
+  observed: Overview,
   health: Health,
   operations: Operations | null,
 ): Answer {
+  const { elections, spreads } = foldSpreads(observed.elections)
+  const overview = { ...observed, elections }
   const { cluster, leaderships, at } = overview
   return page(
     200,
@@ -44,6 +48,7 @@ export function dashboardPage(
 <main data-live>
 ${jobTable(overview)}
 ${electionTable(overview)}
+${spreadTable(spreads.length > 0 ? spreads : observed.spreads)}
 ${cluster === null ? '' : peerTable(cluster.peers)}
 ${leadershipTable(leaderships, at)}
 </main>`,
@@ -142,6 +147,11 @@ function electionTable({ elections, leaderships, at }: Overview): Markup {
 function jobTable({ jobs = [], at }: Overview): Markup {
   const rows = jobs.map((record) => jobCells(record, at).map(user))
   return rows.length === 0 ? markup`` : table('Jobs', JOB_COLUMNS, rows)
+}
+
+function spreadTable(spreads: readonly SpreadReport[] = []): Markup {
+  const rows = spreads.flatMap(spreadRows).map((row) => row.map(user))
+  return rows.length === 0 ? markup`` : table('Spreads', SPREAD_COLUMNS, rows)
 }
 
 function peerTable(peers: readonly PeerReport[]): Markup {
