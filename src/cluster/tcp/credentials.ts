@@ -8,6 +8,7 @@ import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { MandateError } from '../../errors.ts'
 import { roles, type Identity, type Role } from '../../seams/connector.ts'
+import { otherRuntime } from '../../system/other-runtime.ts'
 import { beginsWithCertificate, pemOf } from '../../system/tls/pem.ts'
 import { expiryCheck } from '../../system/tls/certificate-expiry.ts'
 import {
@@ -168,7 +169,7 @@ function isHost(certificate: PeerCertificate, address: string): boolean {
 
 /** Bun and Deno ignore `pskCallback`, so every handshake would fail without saying why. @throws UNSUPPORTED */
 function requirePreSharedKeys(): void {
-  const runtime = ['Bun', 'Deno'].find((name) => name in globalThis)
+  const runtime = otherRuntime()
   if (runtime === undefined) return
   const message = `secretFile needs TLS with a pre-shared key, which ${runtime} does not support: use certificates (the tls option) or Node.js`
   throw new MandateError('UNSUPPORTED', message, { feature: 'secretFile' })

@@ -4,6 +4,7 @@
  */
 import { uptime } from 'node:os'
 import type { SessionTicket } from '../../../contract/backend.ts'
+import { otherRuntime } from '../../../system/other-runtime.ts'
 import type { BackendDescription } from '../../../url/description.ts'
 
 export interface Deadline {
@@ -66,7 +67,15 @@ export function deadlineAfter(from: ReturnType<typeof readClocks>, delayMs: numb
 
 /** Call it before asking how much of a lease remains. Then a pause in between makes a deadline too early, never too late. */
 export function readClocks(): { readonly monotonicNs: bigint; readonly bootMs: number } {
-  return { monotonicNs: process.hrtime.bigint(), bootMs: uptime() * 1000 }
+  return { monotonicNs: process.hrtime.bigint(), bootMs: sharedMs() }
+}
+
+/**
+ * Bun and Deno round the time since boot to seconds, and count `hrtime` from the start of each process, which makes the
+ * guard's run behind. There the wall clock is the only precise one that both processes share.
+ */
+function sharedMs(): number {
+  return otherRuntime() === undefined ? uptime() * 1000 : Date.now()
 }
 
 /** The time since boot moves in steps of 10 ms, and is read a little later. */
@@ -75,5 +84,6 @@ const BOOT_SLACK_MS = 20
 /** In ms; negative if the deadline is past by one of the clocks. */
 export function remainingUntil(deadline: Deadline): number {
   const monotonicMs = Number(BigInt(deadline.monotonicNs) - process.hrtime.bigint()) / 1e6
-  return Math.min(monotonicMs, deadline.bootMs + BOOT_SLACK_MS - uptime() * 1000)
+  const slackMs = otherRuntime() === undefined ? BOOT_SLACK_MS : 0
+  return Math.min(monotonicMs, deadline.bootMs + slackMs - sharedMs())
 }

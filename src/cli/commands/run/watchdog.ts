@@ -60,9 +60,9 @@ export class Watchdog {
     // On a machine without a shell, the guard has to be enough.
     shell.once('error', () => undefined)
     shell.stdin.on('error', () => undefined)
-    // The shell must not keep this process alive.
+    // The shell must not keep this process alive. On Bun its input is no socket, and keeps nothing alive.
     shell.unref()
-    if (shell.pid !== undefined) (shell.stdin as Socket).unref()
+    if (shell.pid !== undefined) (shell.stdin as Partial<Socket>).unref?.()
     if (this.#groups !== '') shell.stdin.write(`${this.#groups}\n`)
   }
 }
