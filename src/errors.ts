@@ -179,7 +179,6 @@ const lastingKinds: ReadonlySet<FailureKind | undefined> = new Set([
   'permissions',
   'election-permissions',
   'policy',
-  'tables-lost',
   'protocol',
   'unknown-host',
   'read-only',

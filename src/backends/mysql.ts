@@ -13,21 +13,20 @@ import {
   SQL_PREFIX,
 } from './database/define-database.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
-import type { Claimed } from './database/election-table.ts'
-import { Link } from './database/link.ts'
-import { LOCK_WAIT_S, LockWait } from './database/lock-wait.ts'
 import { sourceOf } from './mysql/clients.ts'
-import type { Connection, MysqlDatabase } from './mysql/clients.ts'
-import { statementsFor } from './mysql/statements.ts'
+import type { MysqlDatabase } from './mysql/clients.ts'
+import { migrationFor } from './mysql/statements.ts'
 import { MysqlTable } from './mysql/table.ts'
 import { withTlsBackOff } from './mysql/tls-back-off.ts'
 
+export type { UrlProvider } from './database/url-source.ts'
 export type { MysqlConnection, MysqlDatabase, MysqlPool, MysqlWithCallbacks } from './mysql/clients.ts'
 
 export interface MysqlOptions extends DatabaseOptions {
   /**
-   * The database of the application: a pool or a connection of `mysql2`, with callbacks or promises, or a URL, which
-   * needs `mysql2` to be installed. A connection must have no other use, and is not opened again when it breaks.
+   * A URL or a function that returns one, which need `mysql2` to be installed, or a pool or a connection of `mysql2`.
+   * A pool only provides the settings for private connections. A connection must have no other use, and is not opened
+   * again when it breaks.
    */
   readonly database: MysqlDatabase
   /** The prefix of the table names, which may begin with a database: `ops.mandate`. @default 'mandate' */
@@ -39,7 +38,7 @@ export const mysqlCapabilities: BackendCapabilities = databaseCapabilities
 const [isClient, EXPECTED] = databaseRule(
   /^mysql:\/\//,
   ['promise', 'getConnection', 'threadId'],
-  'a mysql:// URL, or a pool or a connection of mysql2',
+  'a mysql:// URL or a function that returns one, or a pool or a connection of mysql2',
 )
 
 /** The clients of `mariadb` and `mysql` look alike, and answer in another form. So does a pool cluster with callbacks. */
@@ -64,24 +63,13 @@ const RULES = {
 export function mysql(options: MysqlOptions): Backend {
   checkDatabase(options, RULES)
   const { database, prefix = 'mandate' } = options
-  const statements = statementsFor(prefix)
   const source = sourceOf(database)
-  const open = withTlsBackOff(source.connect)
-  return defineDatabase(options, (o, history) => {
-    const link = new Link({ clock: o.env.clock, open, hint: source.hint, ...o })
-    const wait = async ({ query }: Connection, { election, seen }: Claimed): Promise<readonly string[]> => {
-      await query(statements.hear, [election, seen, LOCK_WAIT_S])
-      return []
-    }
-    const lockWait = source.isPool ? new LockWait({ ...o, database, open, wait, leaders: 1 }) : undefined
-    // Another server may grant leases meanwhile, and this one may never hear of them.
-    const onReadOnly = (): void => history.seen('read-only', o.env.clock.monotonicMs())
-    return new MysqlTable({ link, lockWait, statements, onReadOnly, leaseMs: o.leaseMs, env: o.env })
-  })
+  const connect = withTlsBackOff(source.connect)
+  return defineDatabase(options, (o) => new MysqlTable({ ...source, connect }, prefix, o))
 }
 
 /** The statements that create the tables, for use in a migration. `prefix` as in the options. @throws INVALID_OPTIONS */
 export function mysqlSchema(prefix = 'mandate'): readonly string[] {
   checkSchemaPrefix(prefix)
-  return statementsFor(prefix).schema
+  return migrationFor(prefix)
 }

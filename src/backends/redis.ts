@@ -11,19 +11,17 @@ import {
   defineDatabase,
 } from './database/define-database.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
-import { Link } from './database/link.ts'
 import type { OptionRule } from '../contract/option-problems.ts'
-import { connect } from './redis/clients.ts'
 import type { RedisDatabase } from './redis/clients.ts'
-import { sentinelCount } from './redis/sentinels.ts'
 import { RedisTable } from './redis/table.ts'
 
+export type { UrlProvider } from './database/url-source.ts'
 export type { IoRedis, NodeRedis, RedisDatabase } from './redis/clients.ts'
 
 export interface RedisOptions extends DatabaseOptions {
   /**
-   * The client of the application: a `Redis` or `Cluster` of `ioredis`, a client or cluster of `redis`, or a URL, which
-   * needs `ioredis` to be installed. The backend opens two connections of its own beside it.
+   * A URL or a function that returns one, which need `ioredis` to be installed; a `Redis` or `Cluster` of `ioredis`; or
+   * a client or cluster of `redis`. A client only provides the settings for two private connections.
    */
   readonly database: RedisDatabase
   /** The prefix of all keys. It is written in braces, so that a cluster keeps them together. @default 'mandate' */
@@ -42,7 +40,7 @@ const DATABASE = databaseRule(
     ['duplicate', 'defineCommand'],
     ['duplicate', 'evalSha'],
   ],
-  'a redis:// or rediss:// URL, or a client of ioredis or redis, which is not a pool; createSentinel needs redis 6 or newer',
+  'a redis:// or rediss:// URL or a function that returns one, or a client of ioredis or redis, which is not a pool; createSentinel needs redis 6 or newer',
 )
 
 /**
@@ -53,18 +51,5 @@ const DATABASE = databaseRule(
 export function redis(options: RedisOptions): Backend {
   checkDatabase(options, { database: DATABASE, prefix: PREFIX })
   const { database, prefix = 'mandate' } = options
-  const channel = `{${prefix}}:changes`
-  return defineDatabase(options, ({ env, notices, leaseMs, connectMs }) => {
-    const heard = (election: string): void => notices.received(election)
-    const warn = (error: Error): void => env.report({ during: 'connecting to Redis', error })
-    const open = async (o: { readonly signal: AbortSignal; readonly lost: () => void }) => {
-      const connection = await connect({ database, channel, heard, warn, ...o })
-      notices.arrive = true
-      return connection
-    }
-    const hasSentinels = typeof database !== 'string' && sentinelCount(database) > 0
-    const hint = hasSentinels ? 'the master and one of the listed sentinels must answer' : undefined
-    const link = new Link({ clock: env.clock, notices, connectMs, hint, open })
-    return new RedisTable({ link, env, prefix, channel, leaseMs })
-  })
+  return defineDatabase(options, (o) => new RedisTable(database, prefix, o))
 }

@@ -20,7 +20,6 @@ export const failureKinds = [
   'read-only',
   'store-full',
   'locked',
-  'tables-lost',
   'foreign-data',
   'server-error',
   // The peers of an embedded cluster

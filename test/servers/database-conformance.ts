@@ -64,7 +64,7 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
   let worlds = 0
   beforeAll(async () => {
     shared = await start()
-    // A new Redis elects no leader for one lease, because it may have lost its data.
+    await suiteOf.prepare?.(shared, 'idle')
     idle = backend(shared.address, { prefix: 'idle', leaseMs: 10_000 })
     const leadership = await createElection({ name: 'pulse', backend: idle }).campaign()
     let beats = 0

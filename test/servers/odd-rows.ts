@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import type { Backend } from '../../src/contract/backend.ts'
 import type { DatabaseOptions } from '../../src/backends/database/define-database.ts'
 import { createElection } from '../../src/election/election.ts'
+import { manualClock } from '../../src/testing/manual-clock.ts'
 
 export interface RowEdits {
   /** Gives the election `billing` to the leader of `reports`, and keeps its token. */
@@ -33,23 +34,14 @@ export function playOddRows(tablesOf: (prefix: string) => Promise<Tables>): void
     expect(await candidate(tables, 'billing', 'observer').current()).toMatchObject({ leader })
   })
 
-  it("a candidate warns once of a promoted standby's slow clock, but not of a long lease", async () => {
+  it("replaces a dead leader after one lease, although the server's clock was set back", async () => {
     const tables = await tablesOf('slow_clock')
-    await candidate(tables, 'billing', 'former').campaign()
-    const told: string[] = []
-    const next = candidate(tables, 'billing', 'next', {
-      onBackgroundFailure: ({ error }) => void told.push(String(error)),
-      leaseMs: 10_000,
-    })
-    const warningsAfterCampaign = async (): Promise<number> => {
-      await expect(next.campaign({ signal: AbortSignal.timeout(500) })).rejects.toMatchObject({
-        code: 'CANCELLED',
-      })
-      return told.filter((text) => text.includes("server's clock is behind")).length
-    }
-    expect(await warningsAfterCampaign()).toBe(0)
+    // Its clock stands still, so it never renews.
+    const former = await candidate(tables, 'billing', 'former', {
+      leaseMs: 3000,
+      clock: manualClock(),
+    }).campaign()
     await tables.prolong()
-    await expect.poll(warningsAfterCampaign).toBe(1)
-    expect(await warningsAfterCampaign()).toBe(1)
+    expect((await candidate(tables, 'billing', 'next').campaign()).token).toBeGreaterThan(former.token)
   })
 }

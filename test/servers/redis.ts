@@ -18,7 +18,11 @@ export class RedisServer extends LoneServer {
     super(options)
     this.bus = bus
     this.url = `redis://${this.address}`
-    this.operator = new Redis(this.url, { lazyConnect: true, retryStrategy: () => 20 })
+    this.operator = new Redis(this.url, {
+      lazyConnect: true,
+      enableReadyCheck: !options.args.includes('--rename-command'),
+      retryStrategy: () => 20,
+    })
     // The server is killed under it.
     this.operator.on('error', () => undefined)
   }

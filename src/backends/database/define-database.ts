@@ -1,5 +1,4 @@
 /** The common part of all database backends: options, capabilities and timing. */
-import { MandateError } from '../../errors.ts'
 import type { Backend, BackendEnv, BackendCapabilities } from '../../contract/backend.ts'
 import { checkOptions, isWithin } from '../../contract/option-problems.ts'
 import type { OptionRule, OptionRules } from '../../contract/option-problems.ts'
@@ -8,7 +7,9 @@ import { DatabaseUrl, URL_RULES } from '../../input/database-url.ts'
 import { DatabaseDriver } from './driver.ts'
 import type { ElectionTable } from './election-table.ts'
 import { Notices } from './notices.ts'
-import { ServerHistory } from './server-history.ts'
+import { History } from './history.ts'
+import { Sweeper } from './sweeper.ts'
+import { isUrlSource } from './url-source.ts'
 import { COMMON_RULES, type CommonOptions } from '../../contract/common-options.ts'
 import { backendOptions, storeTiming } from '../../runtime/common-options.ts'
 import { ignoredKeys } from './url-warnings.ts'
@@ -28,7 +29,8 @@ export const databaseCapabilities: BackendCapabilities = {
   exclusivity: ['time'],
   tokenSource: 'clock of the database',
   order: 'race',
-  transfer: 'none',
+  transfer: 'directed',
+  operatorRequests: true,
   proclaim: true,
   earlyLoss: [],
   limits: { minLeaseMs: LEASE_MIN_MS, nameBytes: 253, metadataBytes: 4096, nestedNames: true },
@@ -39,7 +41,7 @@ const RULES: OptionRules<DatabaseOptions> = {
   leaseMs: [(value: unknown) => isWithin(value, LEASE_MIN_MS, LEASE_MAX_MS), '500 to 3600000 ms'],
 }
 
-/** For a URL with a scheme, or a client that has one of these members, or all members of one list. */
+/** For a URL with a scheme, a function, or a client that has one of these members, or all members of one list. */
 export const databaseRule = (
   scheme: RegExp,
   members: readonly (string | readonly string[])[],
@@ -48,7 +50,7 @@ export const databaseRule = (
   (value: unknown) =>
     typeof value === 'string'
       ? scheme.test(value) && DatabaseUrl.parse(value) !== undefined
-      : members.some((all) => [all].flat().every((member) => member in Object(value))),
+      : isUrlSource(value) || members.some((all) => [all].flat().every((member) => member in Object(value))),
   expected,
   'secret',
 ]
@@ -83,51 +85,32 @@ export interface TableEnv {
   readonly leaseMs: number
   /** How long opening a connection may take. */
   readonly connectMs: number
+  /** Call it when the server refuses a write as a replica does, because another server may be granting leases. */
+  readonly suspect: () => void
 }
 
 export function defineDatabase(
   options: DatabaseOptions & { readonly database?: unknown; readonly prefix?: string | undefined },
-  create: (o: TableEnv, history: ServerHistory) => ElectionTable,
+  create: (o: TableEnv) => ElectionTable,
   capabilities = databaseCapabilities,
 ): Backend {
   const { leaseMs = LEASE_DEFAULT_MS } = options
   const connectMs = Math.max(CONNECT_MIN_MS, leaseMs / 2)
   const timing = storeTiming(options, leaseMs)
   const unanswered = new Map<string, string>()
-  const history = new ServerHistory()
+  const sweeper = new Sweeper()
+  let shared: History | undefined
   return defineStore(
     (env) => {
       for (const error of ignoredKeys(options))
         env.report({ during: 'reading the URL of the database', error })
-      if (poolSizeOf(options.database) === 1)
-        env.report({ during: 'borrowing a connection', error: poolOfOne() })
+      const history = (shared ??= new History(env.clock, leaseMs))
       const notices = new Notices(env.clock)
-      const table = create({ env, notices, leaseMs, connectMs }, history)
-      return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered, history })
+      const table = create({ env, notices, leaseMs, connectMs, suspect: () => history.suspect() })
+      return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered, history, sweeper })
     },
     backendOptions(options, timing),
   )
-}
-
-interface AnyPool {
-  /** Of `pg`. */
-  readonly totalCount?: number
-  readonly options?: { readonly max?: number }
-  /** Of `mysql2`, with callbacks and with promises. */
-  readonly config?: { readonly connectionLimit?: number }
-  readonly pool?: AnyPool
-}
-
-/** Infinity for anything but a pool that lends connections. */
-export function poolSizeOf(database: unknown): number {
-  const { totalCount, options, config, pool } = Object(database) as AnyPool
-  return (totalCount === undefined ? (pool?.config ?? config)?.connectionLimit : options?.max) || Infinity
-}
-
-function poolOfOne(): MandateError<'INVALID_OPTIONS'> {
-  const message =
-    'the election keeps the only connection of this pool, so other queries wait for ever: allow more connections, or give a URL'
-  return new MandateError('INVALID_OPTIONS', message, { option: 'database' })
 }
 
 /** Accepts any text, because a migration tool may replace a placeholder in it. @throws INVALID_OPTIONS */

@@ -1,152 +1,144 @@
 /** Elections in any database that has an `ElectionTable`. */
-import { duplicateId } from '../../errors.ts'
 import type {
   BackendCapabilities,
   Cancellable,
-  LeaderRecord,
   Memo,
   ObserveEvents,
+  OperatorRequest,
   SessionRequest,
   SessionTicket,
 } from '../../contract/backend.ts'
-import { idInUse, twoLeases } from '../../runtime/session/failures.ts'
+import type { ElectionList, ListOptions } from '../../contract/election-list.ts'
 import type { SessionDriver, SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
-import { pause } from '../../waiting/pause.ts'
-import type { LivingSession, SeenElection } from './election-table.ts'
-import { followLeader } from './follow-leader.ts'
-import { clockHint, DatabaseHost, STANDBY_LEASES } from './host.ts'
-import type { Database } from './host.ts'
+import type { Call, EndingSession } from './election-table.ts'
+import { observe } from './observe.ts'
+import { DatabaseHost, type Database } from './host.ts'
+import { join } from './join.ts'
+import { STANDBY_LEASES } from './leases.ts'
+import { listElections } from './list-elections.ts'
+import { askLeader } from './mailbox.ts'
 import { askWithin } from './request-queue.ts'
-import { DatabaseSession, endingSession } from './session.ts'
-import type { OpenSession } from './session.ts'
+import { HISTORY_NOTE, memoName } from './row-names.ts'
+import { DatabaseSession } from './session.ts'
+import type { Sweeper } from './sweeper.ts'
 
 /** A start has many round trips. It may take half of the lease, within these bounds. */
 const START_MS = [5000, 30_000] as const
 
 export interface DatabaseDriverOptions extends Database {
   readonly capabilities: BackendCapabilities
+  readonly sweeper: Sweeper
   /**
-   * Sessions by lease and candidate id that may be open although the answer was lost. The next session of the candidate takes the
-   * same id. Otherwise it would have to wait until the first one expires. All drivers of a backend share one map.
+   * By lease and candidate id, the sessions that may exist although their answer was lost. The next attempt takes the
+   * same id, or it would have to wait for the first one to expire. All drivers of a backend share one map.
    */
   readonly unanswered: Map<string, string>
 }
-
-/** No election has this name, because a name has no control character. */
-const memoRow = (election: string): string => `\u0001${election}`
 
 export class DatabaseDriver implements StoreDriver {
   readonly capabilities: BackendCapabilities
   readonly memo: Memo = {
     read: async (election, o) => {
-      await this.scope(o)
-      return this.#host.ask((call) => this.#host.table.readMemo(memoRow(election), call), o)
+      if (this.#hasStore === undefined) await this.#prepare(o)
+      return (await this.#host.read(memoName(election), o.signal)).metadata
     },
-    write: (election, change, o) =>
-      this.#host.ask((call) => this.#host.table.writeMemo(memoRow(election), change, call), o),
+    write: async (election, { from, to }, o) => {
+      if (this.#hasStore !== true) await this.#createIfMissing(o)
+      await this.#host.swaps.add({ name: memoName(election), from, to }, o.signal)
+    },
   }
   readonly #host: DatabaseHost
+  readonly #sweeper: Sweeper
   readonly #unanswered: Map<string, string>
-  #scope: Promise<string> | undefined
-  #hasJoined = false
+  /** By candidate id, the lease of its session in this process. */
+  readonly #ownLeases = new Map<string, number>()
+  #preparing: Promise<boolean> | undefined
+  #creating: Promise<void> | undefined
+  #hasStore: boolean | undefined
 
-  constructor({ capabilities, unanswered, ...database }: DatabaseDriverOptions) {
+  constructor({ capabilities, unanswered, sweeper, ...database }: DatabaseDriverOptions) {
     this.capabilities = capabilities
     this.#unanswered = unanswered
+    this.#sweeper = sweeper
     this.#host = new DatabaseHost(database)
   }
 
-  scope({ signal }: Cancellable): Promise<string> {
-    const { table, env, closed, timing } = this.#host
-    const timeoutMs = Math.min(Math.max(START_MS[0], timing.leaseMs / 2), START_MS[1])
-    const limits = { timeoutMs, signal: closed.signal }
-    this.#scope ??= askWithin(env.clock, limits, (each) => table.prepare({ signal: each })).catch(
-      (error: unknown) => {
-        this.#scope = undefined
-        throw error
-      },
-    )
-    return settledOrAborted(this.#scope, signal)
+  async scope(o: Cancellable): Promise<string> {
+    if (this.#hasStore === undefined) await this.#prepare(o)
+    if (this.#host.history.scope === undefined) await this.#host.read(HISTORY_NOTE, o.signal)
+    return this.scopeOf()
   }
 
-  async open(request: SessionRequest, _on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
+  /** Empty until the store exists. Nobody leads before that, so no token has this scope. */
+  scopeOf(): string {
+    return this.#host.history.scope ?? ''
+  }
+
+  async open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
     const { env, timing } = this.#host
     const { candidateId, leaseMs = timing.leaseMs } = request
+    await this.#createIfMissing(o)
     const key = `${leaseMs} ${candidateId}`
     const id = this.#unanswered.get(key) ?? env.random.id()
+    this.#unanswered.set(key, id)
+    const wanted = { id, candidateId, leaseMs, forMs: leaseMs * STANDBY_LEASES }
+    const joined = await join(this.#host, wanted, {
+      signal: o.signal,
+      ownLeaseMs: this.#ownLeases.get(candidateId),
+    })
     this.#unanswered.delete(key)
-    try {
-      const open = await this.#join({ id, candidateId, forMs: leaseMs * STANDBY_LEASES }, leaseMs, o)
-      return new DatabaseSession(this.#host, open)
-    } catch (error) {
-      this.#unanswered.set(key, id)
-      throw error
-    }
-  }
-
-  async #join(session: LivingSession, leaseMs: number, o: Cancellable): Promise<OpenSession> {
-    const { table, env, ownLeases } = this.#host
-    const scope = await this.scope(o)
-    let leftMs = Infinity
-    let renewals = 0
-    for (;;) {
-      const sentAt = env.clock.monotonicMs()
-      const takenMs = await this.#host.ask((call) => table.join({ ...session, leaseMs }, call), o)
-      if (takenMs <= 0) {
-        this.#hasJoined = true
-        ownLeases.set(session.candidateId, leaseMs)
-        const history = await this.#host.ask((call) => table.renew(session, call), o)
-        this.#host.history.opened(session.id, history, env.clock.monotonicMs())
-        return { scope, leaseMs, sentAt, history, ...session }
-      }
-      // The session of a dead process ends soon, but its last renewal may arrive late.
-      if (takenMs > leftMs && ++renewals >= 2) throw duplicateId(session.candidateId)
-      const ownMs = ownLeases.get(session.candidateId) ?? leaseMs
-      // The other election may be closed soon, so this is no refusal yet.
-      if (leftMs === Infinity && ownMs !== leaseMs)
-        env.report({
-          during: 'waiting for another election to be closed',
-          error: twoLeases(session.candidateId, leaseMs, ownMs),
-        })
-      // A short wait after an earlier session is probably for that one.
-      else if (leftMs === Infinity && (takenMs > leaseMs || !this.#hasJoined))
-        env.report(idInUse(session.candidateId, takenMs, clockHint(takenMs, leaseMs)))
-      const pauseMs = Math.min(takenMs, leaseMs / 2, ownMs / 2)
-      // Without a renewal, the whole pause passes. Half of it is left for rounding and drift.
-      leftMs = takenMs - Math.floor(pauseMs / 2)
-      await pause(env.clock, pauseMs, o.signal)
-    }
+    this.#ownLeases.set(candidateId, leaseMs)
+    const closed = (): void => void this.#ownLeases.delete(candidateId)
+    return new DatabaseSession(this.#host, joined, { sweeper: this.#sweeper, on, closed })
   }
 
   async releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released'> {
-    await this.#host.ask((call) => this.#host.table.leave(endingSession(ticket), call), o)
+    const { queue, table } = this.#host
+    const session = JSON.parse(ticket.session) as EndingSession
+    if (this.#hasStore === true || (await this.#prepare(o)))
+      await queue.run((call) => table.leave(session, call), o)
     return 'released'
   }
 
   observe(election: string, on: ObserveEvents): { close(): void } {
-    const host = this.#host
-    let seen: SeenElection | undefined
-    let newest = 0n
-    const read = async (
-      { signal }: Cancellable,
-      isNoticed: boolean,
-    ): Promise<LeaderRecord | null | undefined> => {
-      const last = isNoticed ? undefined : seen
-      seen = undefined
-      seen = await (last === undefined
-        ? host.readShared(election, { signal })
-        : host.read(election, { signal, last }))
-      // A database that lost its newest writes shows an older leader, or none while the newest one may still lead.
-      if (seen.token < newest) return seen.leader === null && seen.freeInMs <= 0 ? null : undefined
-      newest = seen.token
-      return seen.leader
-    }
-    return followLeader(election, on, { notices: host.notices, read, againInMs: () => host.againInMs(seen) })
+    return observe(this.#host, election, on)
+  }
+
+  requestHandover(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'> {
+    return askLeader(this.#host, request, o)
+  }
+
+  async listElections(o: ListOptions): Promise<ElectionList> {
+    if (this.#hasStore === undefined) await this.#prepare(o)
+    return listElections(this.#host, o)
   }
 
   async close(): Promise<void> {
     this.#host.closed.abort(new Error('the backend was closed'))
     await this.#host.table.close()
+  }
+
+  async #prepare({ signal }: Cancellable): Promise<boolean> {
+    const { table } = this.#host
+    this.#preparing ??= this.#patiently((call) => table.prepare(call)).finally(
+      () => (this.#preparing = undefined),
+    )
+    return (this.#hasStore = await settledOrAborted(this.#preparing, signal))
+  }
+
+  async #createIfMissing(o: Cancellable): Promise<void> {
+    const { table, history } = this.#host
+    if (await this.#prepare(o)) return
+    const create = (call: Call): Promise<void> => table.create(history.scope, call)
+    this.#creating ??= this.#patiently(create).finally(() => (this.#creating = undefined))
+    await settledOrAborted(this.#creating, o.signal)
+    this.#hasStore = true
+  }
+
+  #patiently<T>(request: (call: Call) => Promise<T>): Promise<T> {
+    const { env, closed, timing } = this.#host
+    const timeoutMs = Math.min(Math.max(START_MS[0], timing.leaseMs / 2), START_MS[1])
+    return askWithin(env.clock, { timeoutMs, signal: closed.signal }, (signal) => request({ signal }))
   }
 }

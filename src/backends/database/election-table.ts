@@ -1,22 +1,21 @@
 /**
- * The operations that a database needs for elections. Each method is one statement, script or short transaction, and
- * takes all times from the server's clock.
+ * What a database has to provide for elections: session rows, named rows, and compare-and-set on a single row. All
+ * decisions are made by the driver. `test/support/database/model-table.ts` is the shortest implementation.
  *
- * Each process has one session. An election belongs to the session that won it, until that session expires or releases
- * it.
+ * A process has one session, which it renews. The row of an election points to the session that won it, and is *vacant*
+ * if it points to no session, or to one that has no row. Memos and the driver's own records are named rows, too.
+ *
+ * Times that end in `Us` are microseconds since 1970 by the server's clock. A list never names a row twice, and a locked
+ * row should be skipped rather than fail its list.
  */
-import type { Exclusivity, LeaderRecord, MemoChange, Metadata } from '../../contract/backend.ts'
+import type { Exclusivity } from '../../contract/backend.ts'
+
+/** The most rows that the driver writes in one request, and the size of a page. */
+export const BATCH_MAX = 250
 
 export interface Call {
   /** Ends the wait for the answer. The request may still take effect. */
   readonly signal: AbortSignal
-}
-
-export interface ReadCall extends Call {
-  /** A session without an election, which is renewed by the same request. */
-  readonly standby?: LivingSession | undefined
-  /** The lease of the reading candidate. After a fail-over, nobody may win for at least this time. Absent: an observer reads. */
-  readonly leaseMs?: number | undefined
 }
 
 export interface SessionIdentity {
@@ -24,96 +23,154 @@ export interface SessionIdentity {
   readonly candidateId: string
 }
 
-export interface LivingSession extends SessionIdentity {
-  /** How long the session lives from now on without a renewal. */
+export interface NewSession extends SessionIdentity {
+  readonly leaseMs: number
+  /** How long the session lives from now on. */
   readonly forMs: number
 }
 
-export interface NewSession extends LivingSession {
-  readonly leaseMs: number
-}
-
 export interface EndingSession extends SessionIdentity {
-  /** The elections that the session leads. */
+  /** The elections that the session may lead, for a table that cannot find them. */
   readonly elections: readonly string[]
+  /** Ends the session only if it has not been renewed since this expiry was read. */
+  readonly expiresAtUs?: number
 }
 
-export interface SeenElection {
-  /** Grows with each win and each release. 0n: the election does not exist yet. */
-  readonly token: bigint
-  /** The session that holds the election, or held it last. */
-  readonly session: string | null
-  readonly leader: LeaderRecord | null
-  /**
-   * The rest of the leader's lease. After a fail-over, the rest of the time in which nobody may win. In ms, rounded up.
-   */
-  readonly freeInMs: number
-  /** How long the leader's session still lives, as a multiple of its lease. */
-  readonly leasesLeft?: number
-  /** What `renew` would answer, or null from a replica. Absent if the server can always tell that it was promoted. */
-  readonly history?: string | null | undefined
-  /** True if the request has also renewed the session that it named. */
-  readonly isRenewed: boolean
-  /** How often the answer was used again, because the leader's session was alive. @default 0 */
-  readonly unread?: number
-  /** True if a notice will arrive when the election is free. @default `Notices.arrive` */
-  readonly isNoticed?: boolean
-  /** The exclusivity of the leader. @default 'time' */
-  readonly exclusivity?: Exclusivity
-}
-
-export interface Claimed {
-  readonly election: string
-  readonly session: string
-  /** The token that the session has read or won. */
-  readonly seen: bigint
-}
-
-export interface Bid extends Claimed {
-  readonly candidateId: string
-  readonly metadata: Metadata
-  readonly exclusivity: Exclusivity
+export interface SessionRow {
+  readonly id: string
+  readonly expiresAtUs: number
   readonly leaseMs: number
-  /** A lower bound of the new token. */
+}
+
+export interface RowVersion {
+  readonly name: string
+  /** Grows with each win and each release. 0n also stands for a row that does not exist. */
+  readonly token: bigint
+}
+
+export interface RowContent extends RowVersion {
+  readonly session: string | null
+  /** The candidate id of `session`. */
+  readonly holder: string | null
+  readonly metadata: string | null
+}
+
+export interface NamedRow extends RowContent {
+  /** The row of `session`, even if it has expired. It must not be read before the named row is. */
+  readonly lease: SessionRow | null
+  /** @default 'time' */
+  readonly exclusivity?: Exclusivity
+  /** For how long the table itself wakes the readers of this row when it changes. @default by `Notices.arrive` */
+  readonly watchedForMs?: number
+}
+
+/**
+ * Takes a row that is vacant and still has `token`, creating it if that is 0n. The new token is the server's time, or
+ * `above + 1` if that is greater. Durable, and announced as `- SESSION NAME`.
+ */
+export interface Bid extends RowVersion {
+  /** At least `token`. */
   readonly above: bigint
+  readonly metadata: string
+  readonly exclusivity: Exclusivity
+}
+
+/** Moves the session's expiry to `forMs` from now, if it still is `fromUs` and has not passed. Durable. */
+export interface RenewalRequest {
+  readonly fromUs: number
+  readonly forMs: number
+  /** They may be skipped if the session was not renewed. */
+  readonly bids: readonly Bid[]
+}
+
+export interface SyncRequest {
+  /** The rows to read, which include those of the bids. */
+  readonly names: readonly string[]
+  readonly session?: SessionIdentity
+  /** Only with `session`. Without a renewal, the request writes nothing. */
+  readonly renewal?: RenewalRequest | undefined
+}
+
+/** The state after the writes of a request. */
+export interface View {
+  /** Tokens compare only within one scope. */
+  readonly scope: string
+  readonly nowUs: number
+  /** Changes whenever the server may have lost writes by a restart or a failover. Null if it offers no such value. */
+  readonly identity: string | null
+  /** The longest lease of the sessions that were alive within their last lease, or 0. */
+  readonly longestLeaseMs: number
+  /** The session row of the request's candidate id, which may have another `id`. */
+  readonly own: SessionRow | null
+  readonly isRenewed: boolean
+  /** Rows that do not exist may be left out. */
+  readonly rows: readonly NamedRow[]
+}
+
+export interface Release extends RowVersion {
+  /** The candidate id that should lead next. */
+  readonly successor: string | null
+}
+
+export interface Swap {
+  readonly name: string
+  readonly from: string | null
+  readonly to: string
+}
+
+/** The filters only save traffic. A table may ignore them, because the driver checks each row again. */
+export interface PageRequest {
+  /** `next` of the previous page. */
+  readonly cursor?: string | undefined
+  readonly session?: string
+  readonly namePrefix?: string
+  /** Vacant rows with a lower token, except those of `swap`. */
+  readonly vacantBelow?: bigint
+}
+
+export interface Page {
+  readonly rows: readonly NamedRow[]
+  /** Undefined after the last page. */
+  readonly next: string | undefined
 }
 
 export interface ElectionTable {
-  /** Creates missing tables, and resolves with the scope within which tokens compare. */
-  prepare(o: Call): Promise<string>
-  /** Opens a session. Resolves with 0, or with how long another session of this candidate id still lives, in ms. */
-  join(session: NewSession, o: Call): Promise<number>
+  /** Connects, and finds out what the server can do. Creates nothing. False: the store is missing or incomplete. */
+  prepare(o: Call): Promise<boolean>
+  /** Creates what is missing. `formerScope` is given if this process has seen the store before, and should be kept. */
+  create(formerScope: string | undefined, o: Call): Promise<void>
   /**
-   * Resolves with undefined if the session has expired, otherwise with a text. If the text changes, the database may
-   * have lost its newest writes: a standby was promoted, or a backup restored.
+   * For a store without a history note: the time from which no lost leader can be at work. That is 0 if it was created
+   * without a `formerScope` and cannot merely have been emptied. Undefined if the table cannot vouch for the store.
    */
-  renew(session: LivingSession, o: Call): Promise<string | undefined>
-  /** Ends a session, perhaps that of another process, and frees its elections. */
+  safeFromUs(o: Call): Promise<number | undefined>
+  /** Inserts the session, unless its candidate id has one. */
+  join(session: NewSession, o: Call): Promise<void>
+  /** Renews, bids and reads, in this order. It need not be atomic. Undefined: the store is missing. */
+  sync(request: SyncRequest, o: Call): Promise<View | undefined>
+  /** Deletes a session, perhaps of another process. Announces each of its elections as `TOKEN SESSION NAME`. */
   leave(session: EndingSession, o: Call): Promise<void>
-  read(election: string, o: ReadCall): Promise<SeenElection>
-  /** Creates an election, if `take` needs one that exists. */
-  make?(election: string, o: Call): Promise<void>
+  /** Writes `leave` to the open connection before it returns, because the process is exiting. */
+  leaveNow?(session: EndingSession): void
+  /**
+   * Frees each row that still has `token` and is vacant or held by `session`, creating it if the token is 0n. It gets
+   * no session, no metadata, the successor as its holder, and the server's time or `token + 1` as its token.
+   * Announced as `TOKEN SESSION NAME`, or with a successor as `- SESSION NAME`. Resolves with the freed names.
+   */
+  free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]>
+  /** Replaces the metadata if token and session are unchanged, and announces it. False: nothing was written. */
+  publish(row: RowContent, o: Call): Promise<boolean>
+  /** Replaces the metadata of each row if it still is `from`. Such rows have the token 0n. Durable. */
+  swap(swaps: readonly Swap[], o: Call): Promise<void>
+  /** Overwrites or creates rows. Those without a session are announced as `- - NAME`. */
+  put(rows: readonly RowContent[], o: Call): Promise<void>
+  /** Deletes each row that still has `token`. */
+  remove(rows: readonly RowVersion[], o: Call): Promise<void>
+  /** Reads about `BATCH_MAX` rows. It may leave out those of `swap`. A missing store has none. */
+  list(request: PageRequest, o: Call): Promise<Page>
+  /** Deletes up to `BATCH_MAX` sessions that had been expired for their own lease at `beforeUs`. */
+  purge(beforeUs: number, o: Call): Promise<void>
   /** Token mode: lets others notice the death of this session's process, if they can. */
   prove?(session: string, o: Call): Promise<void>
-  /**
-   * Wins the election, and renews the session. Resolves with the new token, or with undefined if the election has
-   * changed or is not free.
-   */
-  take(bid: Bid, o: Call): Promise<bigint | undefined>
-  /**
-   * Releases the election, and makes an earlier `take` fail that is still under way. Resolves with false if the session
-   * did not hold it. After a fail-over, the database may have an older token than the session.
-   *
-   * Does nothing if another living session holds the election. After a fail-over, that session may have the same token.
-   */
-  free(claimed: Claimed, o: Call): Promise<boolean>
-  /** Resolves with false if the session does not hold the election. */
-  publish(claimed: Claimed, metadata: Metadata, o: Call): Promise<boolean>
-  /** True if a request failed because it did not wait for a locked row. It had no effect. */
-  isLocked?(error: unknown): boolean
-  /** The metadata in a row that no election has. */
-  readMemo(row: string, o: Call): Promise<string | null>
-  /** Replaces it if it is still `from`. */
-  writeMemo(row: string, change: MemoChange, o: Call): Promise<unknown>
   close(): Promise<void>
 }

@@ -1,68 +1,51 @@
 import type { BackendEnv, LeaseTiming } from '../../contract/backend.ts'
-import { settledOrAborted } from '../../waiting/abort.ts'
-import { deferred } from '../../waiting/deferred.ts'
-import type { Call, ElectionTable, LivingSession, ReadCall, SeenElection } from './election-table.ts'
+import { Batch } from './batch.ts'
+import type { Call, ElectionTable, NamedRow, PageRequest } from './election-table.ts'
+import type { RowContent, RowVersion, Swap, SyncRequest } from './election-table.ts'
+import { DOUBTS, type History } from './history.ts'
+import { Leases } from './leases.ts'
 import type { Notices } from './notices.ts'
 import { RequestQueue } from './request-queue.ts'
-import type { RequestOptions } from './request-queue.ts'
-import type { ServerHistory } from './server-history.ts'
+import { isElection, TOKEN_FLOOR } from './row-names.ts'
+import { Snapshot } from './snapshot.ts'
 
 export interface Database {
   readonly table: ElectionTable
   readonly notices: Notices
   readonly env: BackendEnv
   readonly timing: LeaseTiming
-  readonly history: ServerHistory
+  readonly history: History
 }
 
-/** A session without an election lives for so many leases, and is renewed once per lease. */
-export const STANDBY_LEASES = 3
-/**
- * The share of the lease that a request may take. If a renewal gets no answer, another one still fits into the lease.
- */
+/** The share of the lease that a request may take. If a renewal gets no answer, another one still fits. */
 const REQUEST_SHARE = 0.4
 const REQUEST_MAX_MS = 5000
 /** The pause between two reads if no notices arrive, as a share of the lease. */
 const POLL_SHARE = 1 / 10
-const POLL_MIN_MS = 50
-const POLL_MAX_MS = 5000
-/** The clocks of two machines run at different rates, so a reader waits a little longer than the lease. */
-const MARGIN_MS = 1
+export const POLL_MAX_MS = 5000
 /** A shorter wait needs no explanation. */
-const QUIET_UNREPORTED_MS = 3000
+const UNEXPLAINED_MS = 1000
 
-/** After so many leases an election is read although its leader lives, because an operator may have deleted it. */
-const UNREAD_LEASES = 10
-
-export interface ReadOptions extends RequestOptions {
-  /** Returns the session to renew, if it is due when the request is sent. */
-  readonly standby?: () => LivingSession | undefined
-  readonly leaseMs?: number
-  /** The last answer, if no notice has arrived since. */
-  readonly last?: SeenElection | undefined
-}
-
-/** The state that the sessions and observers of one driver share. */
-export class DatabaseHost {
+/** The connection and the knowledge that the sessions and observers of one driver share. */
+export class DatabaseHost implements Database {
   readonly table: ElectionTable
   readonly notices: Notices
   readonly env: BackendEnv
   readonly timing: LeaseTiming
-  readonly history: ServerHistory
+  readonly history: History
+  readonly leases: Leases
+  readonly pollMs: number
   readonly closed = new AbortController()
-  /** The highest token that this process has read. New tokens are above it, even if the database lost the newest ones. */
-  highest = 0n
-  /** By candidate id, the lease of its session in this process. */
-  readonly ownLeases = new Map<string, number>()
-  readonly #requests: RequestQueue
-  /** By session: the end of its lease as it was read last, in `clock.monotonicMs()`. */
-  readonly #leases = new Map<string, number>()
-  /** By election: the shared read that waits for its turn. */
-  readonly #unsent = new Map<string, Promise<SeenElection>>()
-  /** The end of the quiet time that was reported last, in `clock.monotonicMs()`. */
-  #quietUntil = -Infinity
-  /** The end of the wait that was last blamed on the server's clock. */
-  #slowClockUntil = -Infinity
+  readonly queue: RequestQueue
+  readonly swaps: Batch<Swap, void>
+  readonly puts: Batch<RowContent, void>
+  readonly removals: Batch<RowVersion, void>
+  /** By session: a read that is under way and will show whether that session was renewed. */
+  readonly probes = new Map<string, Promise<unknown>>()
+  readonly #reads: Batch<{ readonly name: string }, Snapshot>
+  readonly #evictions = new Map<string, Promise<void>>()
+  #explainedUntilMs = -Infinity
+  #stampUs = 0
 
   constructor({ table, notices, env, timing, history }: Database) {
     this.table = table
@@ -70,126 +53,90 @@ export class DatabaseHost {
     this.env = env
     this.timing = timing
     this.history = history
+    this.leases = new Leases(env.clock, history.serverClock)
+    this.pollMs = Math.min(POLL_MAX_MS, timing.leaseMs * POLL_SHARE)
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
-    this.#requests = new RequestQueue(env.clock, requestMs, this.closed.signal)
-  }
-
-  ask<T>(request: (call: Call) => Promise<T>, o: RequestOptions = {}): Promise<T> {
-    return this.#requests.run((signal) => request({ signal }), o)
-  }
-
-  async read(election: string, { standby, last, leaseMs, ...o }: ReadOptions): Promise<SeenElection> {
-    return this.ask(
-      async (call) =>
-        this.#unchanged(last) ?? this.#read(election, { ...call, leaseMs, standby: standby?.() }),
-      o,
+    this.queue = new RequestQueue(env.clock, requestMs, this.closed.signal)
+    this.swaps = new Batch(this.queue, (swaps, call) => table.swap(swaps, call))
+    this.puts = new Batch(this.queue, (rows, call) => table.put(rows, call))
+    this.removals = new Batch(this.queue, (rows, call) => table.remove(rows, call))
+    this.#reads = new Batch(
+      this.queue,
+      (reads, call) => this.sync({ names: reads.map(({ name }) => name) }, call),
+      { mayRepeatNames: true },
     )
   }
 
-  /** Callers share a read until it is sent. Otherwise frequent ones would fill the queue, and delay a takeover. */
-  readShared(election: string, { signal }: RequestOptions): Promise<SeenElection> {
-    const known = this.#unsent.get(election)
-    if (known !== undefined) return settledOrAborted(known, signal)
-    const { promise, resolve, reject } = deferred<SeenElection>()
-    this.#unsent.set(election, promise)
-    const forget = (): void => {
-      if (this.#unsent.get(election) === promise) this.#unsent.delete(election)
+  async read(name: string, signal?: AbortSignal): Promise<NamedRow> {
+    return (await this.#reads.add({ name }, signal)).row(name)
+  }
+
+  /** Sends a request whose turn has come, and learns from its answer. */
+  async sync(request: SyncRequest, call: Call): Promise<Snapshot> {
+    const { history, leases } = this
+    const view = await this.table.sync({ ...request, names: [...new Set(request.names)] }, call)
+    // After a timeout, newer answers may have overtaken this one.
+    call.signal.throwIfAborted()
+    if (view === undefined) return new Snapshot(view)
+    history.scope = view.scope
+    history.serverClock.saw(view.nowUs)
+    for (const { name, token, metadata, lease } of view.rows) {
+      if (lease !== null) leases.saw(lease)
+      const used = name === TOKEN_FLOOR ? BigInt(metadata ?? 0) : isElection(name) ? token : 0n
+      if (used > history.highest) history.highest = used
     }
-    const send = (call: Call): Promise<SeenElection> => {
-      forget()
-      return this.#read(election, call)
+    return new Snapshot(view)
+  }
+
+  async *pages(filter: PageRequest, signal?: AbortSignal): AsyncGenerator<readonly NamedRow[]> {
+    let cursor: string | undefined
+    do {
+      const request = { ...filter, cursor }
+      const page = await this.queue.run((call) => this.table.list(request, call), { signal })
+      yield page.rows
+      cursor = page.next
+    } while (cursor !== undefined)
+  }
+
+  /** For how long observers regard the session of this row as alive. Candidates ask `leases`, which is more careful. */
+  aliveForMs({ lease }: NamedRow): number {
+    if (lease === null) return 0
+    return Math.max(0, lease.expiresAtUs - this.history.serverClock.earliestUs()) / 1000
+  }
+
+  /** Deletes the session of a row unless it has been renewed, which makes all its elections vacant. */
+  async evict({ lease, holder }: Pick<NamedRow, 'lease' | 'holder'>): Promise<void> {
+    if (lease === null) return
+    const { id, expiresAtUs } = lease
+    if (!this.#evictions.has(id)) {
+      const session = { id, expiresAtUs, candidateId: holder ?? '', elections: [] }
+      const leaving = this.queue.run((call) => this.table.leave(session, call))
+      this.#evictions.set(
+        id,
+        leaving.finally(() => this.#evictions.delete(id)),
+      )
     }
-    this.ask(send).finally(forget).then(resolve, reject)
-    return settledOrAborted(promise, signal)
+    await this.#evictions.get(id)
   }
 
-  async #read(election: string, call: ReadCall): Promise<SeenElection> {
-    const seen = this.#withQuietTime(await this.table.read(election, call), call)
-    if (seen.token > this.highest) this.highest = seen.token
-    this.#leases.set(seen.session ?? '', this.env.clock.monotonicMs() + seen.freeInMs)
-    return seen
+  /** A token for a row of `puts`: about the server's time, and never the same twice in a row. */
+  stamp(): bigint {
+    const nowUs = this.history.serverClock.earliestUs()
+    const isTaken = nowUs <= this.#stampUs && this.#stampUs - nowUs < 1_000_000
+    this.#stampUs = isTaken ? this.#stampUs + 1 : nowUs
+    return BigInt(this.#stampUs)
   }
 
-  /** Makes a candidate wait one lease after a change of servers. A former primary may not know that it was replaced. */
-  #withQuietTime(seen: SeenElection, { leaseMs }: ReadCall): SeenElection {
-    const now = this.env.clock.monotonicMs()
-    if (seen.history === undefined && seen.leader === null && seen.freeInMs > 0) this.history.wasQuiet(now)
-    if (leaseMs === undefined || typeof seen.history !== 'string') return seen
-    this.history.seen(seen.history, now)
-    const quietMs = this.history.changedAtMs + Math.max(leaseMs, this.timing.leaseMs) - now
-    return quietMs > seen.freeInMs ? { ...seen, freeInMs: quietMs } : seen
-  }
-
-  /** Reports a lease with more time left than any renewal gives. A living leader corrects that with its next renewal. */
-  reportSlowClock({ freeInMs, leasesLeft = 0 }: SeenElection): void {
-    const now = this.env.clock.monotonicMs()
-    if (leasesLeft <= STANDBY_LEASES + 1 || now < this.#slowClockUntil) return
-    this.#slowClockUntil = now + freeInMs
-    const message = `the server's clock is behind, or was set back: if the leader is dead, nobody wins for ${Math.ceil(freeInMs / 1000)} s. Synchronise the clocks of the database's machines`
+  /** Logs why a winner does not work yet, once for all elections. */
+  explainWait(waitMs: number): void {
+    const nowMs = this.env.clock.monotonicMs()
+    if (waitMs < UNEXPLAINED_MS || nowMs < this.#explainedUntilMs) return
+    this.#explainedUntilMs = nowMs + waitMs
+    const message = `${DOUBTS[this.history.lastDoubt]}, so an earlier leader may still be at work. This process starts leading in ${Math.round(waitMs / 1000)} s`
     this.env.report({
       during: 'waiting for a lease to end',
       activity: 'await-lease',
       error: new Error(message),
     })
   }
-
-  /** For a candidate that waits although nobody leads. Reports it once for all elections. */
-  reportQuietTime(leftMs: number): void {
-    const now = this.env.clock.monotonicMs()
-    if (leftMs < QUIET_UNREPORTED_MS || now < this.#quietUntil) return
-    this.#quietUntil = now + leftMs
-    const hint = clockHint(leftMs, Math.max(this.timing.leaseMs, ...this.ownLeases.values()))
-    const message = `the server was just started or replaced, and may have lost a leader: nobody wins for ${Math.ceil(leftMs / 1000)} s${hint}`
-    this.env.report({
-      during: 'waiting for a lease to end',
-      activity: 'await-lease',
-      error: new Error(message),
-    })
-  }
-
-  /**
-   * Reports once that bids with the same token were refused for a lease. A session that has ended is refused, too, but a
-   * renewal shows that sooner.
-   */
-  refusals(election: string, leaseMs: number): { add(seen: bigint): void; clear(): void } {
-    let token: bigint | undefined
-    let reportAtMs = Infinity
-    const add = (seen: bigint): void => {
-      const now = this.env.clock.monotonicMs()
-      if (seen !== token) [token, reportAtMs] = [seen, now + leaseMs]
-      if (now < reportAtMs) return
-      reportAtMs = Infinity
-      const message = `nobody leads '${election}', but an open transaction holds its row, probably one of the last leader: if that process hangs, end it or its connection to the database. A full disk of the server can also block a commit`
-      this.env.report({ during: 'waiting for a transaction to end', error: new Error(message) })
-    }
-    return { add, clear: () => (token = undefined) }
-  }
-
-  /**
-   * A process that waits for many elections of one leader reads one of them in each lease. The answer says how long that
-   * leader lives, and notices tell about the rest.
-   */
-  #unchanged(last: SeenElection | undefined): SeenElection | undefined {
-    const now = this.env.clock.monotonicMs()
-    for (const [session, endsAt] of this.#leases) if (endsAt <= now) this.#leases.delete(session)
-    const endsAt = this.#leases.get(last?.session ?? '')
-    if (last === undefined || endsAt === undefined || !this.notices.arrive) return undefined
-    const { unread = 0 } = last
-    if (unread === UNREAD_LEASES) return undefined
-    return { ...last, freeInMs: endsAt - now, isRenewed: false, unread: unread + 1 }
-  }
-
-  /** The time until an election is read again without a notice. `seen` is the last answer, if there was one. */
-  againInMs(seen?: SeenElection): number {
-    const { leaseMs } = this.timing
-    const isNoticed = seen !== undefined && (seen.isNoticed ?? this.notices.arrive)
-    const maxMs = isNoticed ? leaseMs : Math.min(POLL_MAX_MS, Math.max(POLL_MIN_MS, leaseMs * POLL_SHARE))
-    return seen !== undefined && seen.freeInMs > 0 ? Math.min(seen.freeInMs + MARGIN_MS, maxMs) : maxMs
-  }
-}
-
-/** Ends the report of a wait that no session with this lease can cause. */
-export function clockHint(waitMs: number, leaseMs: number): string {
-  if (waitMs <= (STANDBY_LEASES + 1) * leaseMs) return ''
-  return ". If no process has such a long lease, the server's clock is behind or was set back"
 }

@@ -30,6 +30,8 @@ export function destroySoon(client: object): void {
 }
 
 export class Link<Open extends { close(): Promise<void> }> {
+  /** The connection while it is open. */
+  current: Open | undefined
   readonly #options: LinkOptions<Open>
   #connection: Promise<Open> | undefined
   #attempt = new AbortController()
@@ -64,6 +66,7 @@ export class Link<Open extends { close(): Promise<void> }> {
   async close(): Promise<void> {
     const connection = this.#connection
     this.#connection = undefined
+    this.current = undefined
     this.#attempt.abort(new Error('the backend was closed'))
     // Waits until `#connect` has added an aborted attempt to `#closing`.
     await connection?.catch(() => undefined)
@@ -97,8 +100,11 @@ export class Link<Open extends { close(): Promise<void> }> {
     // A connection that opens too late is closed.
     connecting.catch(() => this.#end(opening))
     connecting.then(
-      // Notices from before this connection were missed.
-      () => notices?.received(),
+      (opened) => {
+        if (this.#connection === connecting) this.current = opened
+        // Notices from before this connection were missed.
+        notices?.received()
+      },
       () => this.#drop(connecting),
     )
     return connecting
@@ -108,6 +114,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     if (this.#connection !== connection) return
     const { notices } = this.#options
     this.#connection = undefined
+    this.current = undefined
     if (notices !== undefined) notices.arrive = false
     this.#end(connection)
   }

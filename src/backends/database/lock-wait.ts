@@ -3,8 +3,7 @@
  * or is dead. The readers of its elections are then woken. Each wait needs a connection of its own.
  */
 import { requestWithin } from '../../waiting/within.ts'
-import { poolSizeOf, type TableEnv } from './define-database.ts'
-import type { Claimed } from './election-table.ts'
+import type { TableEnv } from './define-database.ts'
 import { Link } from './link.ts'
 import type { LinkOptions } from './link.ts'
 
@@ -16,17 +15,19 @@ const ARRIVAL_MS = 100
 /** The pause after a failure. The server may have no connection left. */
 const AGAIN_MS = 5000
 
-/** The number of waits by the pool that lends their connections, over all backends of this process. */
-const waitsByPool = new WeakMap<object, { count: number }>()
+export interface WatchedLeader {
+  readonly election: string
+  readonly session: string
+  readonly token: bigint
+}
 
 export interface LockWaitOptions<Open> extends TableEnv {
-  readonly database: string | object
   readonly open: LinkOptions<Open>['open']
   /**
-   * Waits for the lock of this leader for LOCK_WAIT_S at most. `seen` is the token that was read. Resolves with the
+   * Waits for the lock of this leader for LOCK_WAIT_S at most. Opening took `loginMs`. Resolves with the
    * notices of the elections that it has freed. Without any, they are read again.
    */
-  wait(open: Open, leader: Claimed): Promise<readonly string[]>
+  wait(open: Open, leader: WatchedLeader, loginMs: number): Promise<readonly string[]>
   /** The number of leaders for which it waits at a time. */
   readonly leaders: number
 }
@@ -38,29 +39,22 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   /** For each wait, the time by which the server has most likely received it, in `clock.monotonicMs()`. */
   readonly #arrivesAtMs = new WeakMap<ReadonlySet<string>, number>()
   readonly #links = new Set<Link<Open>>()
-  readonly #waits: { count: number }
   #notBefore = -Infinity
 
   constructor(options: LockWaitOptions<Open>) {
     this.#options = options
-    const pool = Object(options.database) as object
-    this.#waits = waitsByPool.get(pool) ?? { count: 0 }
-    waitsByPool.set(pool, this.#waits)
   }
 
   /**
    * Wakes the readers of this election when its leader gives up the lock. Returns false if there is no wait, or if it
    * has just begun: the leader may give up the lock between their read and the arrival of the wait.
    */
-  covers(leader: Claimed): boolean {
+  covers(leader: WatchedLeader): boolean {
     const { session, election } = leader
-    const { env, leaders, database } = this.#options
+    const { env, leaders } = this.#options
     let elections = this.#elections.get(session)
     if (elections === undefined) {
       if (this.#elections.size >= leaders || env.clock.monotonicMs() < this.#notBefore) return false
-      // The application needs its pool, too, so the waits take less than half of it.
-      if (this.#waits.count + 1 >= poolSizeOf(database) / 2) return false
-      this.#waits.count++
       elections = new Set()
       this.#elections.set(session, elections)
       void this.#wait(leader, elections)
@@ -74,24 +68,24 @@ export class LockWait<Open extends { close(): Promise<void> }> {
     await Promise.all([...this.#links].map((link) => link.close()))
   }
 
-  async #wait(leader: Claimed, elections: ReadonlySet<string>): Promise<void> {
+  async #wait(leader: WatchedLeader, elections: ReadonlySet<string>): Promise<void> {
     const { env, notices, connectMs, open, wait } = this.#options
     const link = new Link({ clock: env.clock, connectMs, open })
     this.#links.add(link)
     const limits = { timeoutMs: (LOCK_WAIT_S + ANSWER_S) * 1000 }
+    const startMs = env.clock.monotonicMs()
     let freed: readonly string[] = []
     try {
       freed = await requestWithin(env.clock, limits, (signal) =>
         link.run(signal, (opened) => {
           this.#arrivesAtMs.set(elections, env.clock.monotonicMs() + ARRIVAL_MS)
-          return wait(opened, leader)
+          return wait(opened, leader, env.clock.monotonicMs() - startMs)
         }),
       )
     } catch {
       this.#notBefore = Math.max(this.#notBefore, env.clock.monotonicMs() + AGAIN_MS)
     }
     this.#elections.delete(leader.session)
-    this.#waits.count--
     const changed = [...elections].map((election) => `- ${leader.session} ${election}`)
     for (const notice of freed.length > 0 ? freed : changed) notices.received(notice)
     await link.close()

@@ -5,7 +5,7 @@ import { pauseAtMost } from '../../waiting/pause.ts'
 export interface Notice {
   /** The session that changed the election. */
   readonly by: string
-  /** The token of an election that was freed, which is all that a `take` needs to know. */
+  /** The token of an election that was freed, which is all that a bid needs to know. */
   readonly freed: bigint | undefined
 }
 
@@ -48,10 +48,18 @@ export class Notices {
     for (const readers of woken) for (const wake of [...readers]) wake(notice)
   }
 
+  /** Returns a function that stops listening. */
+  listen(election: string, wake: (notice: Notice) => void): () => void {
+    const readers = this.#readers.get(election) ?? new Set()
+    this.#readers.set(election, readers.add(wake))
+    return () => {
+      readers.delete(wake)
+      if (readers.size === 0 && this.#readers.get(election) === readers) this.#readers.delete(election)
+    }
+  }
+
   /** The reader is closed when `signal` aborts. */
   reader(election: string, signal: AbortSignal): Reader {
-    const readers = this.#readers.get(election) ?? new Set()
-    this.#readers.set(election, readers)
     let newest: Notice | undefined
     let resolve: (() => void) | undefined
     const wake = (notice: Notice): void => {
@@ -60,15 +68,14 @@ export class Notices {
     }
     const close = (): void => {
       signal.removeEventListener('abort', close)
-      readers.delete(wake)
-      if (readers.size === 0 && this.#readers.get(election) === readers) this.#readers.delete(election)
+      unlisten()
       wake(GAP)
     }
-    readers.add(wake)
+    const unlisten = this.listen(election, wake)
     signal.addEventListener('abort', close)
     return {
       next: async (ms) => {
-        if (newest === undefined) {
+        if (newest === undefined && !signal.aborted) {
           const woken = new Promise<void>((onWake) => (resolve = onWake))
           const timer = this.#clock.setTimer(ms, () => resolve?.())
           await woken

@@ -8,6 +8,7 @@ import type { Clock } from '../../seams/clock.ts'
 import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
 import { deferred, type Deferred } from '../../waiting/deferred.ts'
 import { NoAnswer, requestWithin, type RequestLimits } from '../../waiting/within.ts'
+import type { Call } from './election-table.ts'
 
 export interface RequestOptions {
   /** Ends the wait of the caller. A request that was sent still blocks the next one until its answer arrives. */
@@ -47,8 +48,8 @@ export class RequestQueue {
 
   /** @throws CANCELLED, and what the request throws */
   async run<T>(
-    request: (signal: AbortSignal) => Promise<T>,
-    { signal, isRenewal = false }: RequestOptions,
+    request: (call: Call) => Promise<T>,
+    { signal, isRenewal = false }: RequestOptions = {},
   ): Promise<T> {
     if (this.#isBusy) {
       const turn = deferred<void>()
@@ -62,7 +63,7 @@ export class RequestQueue {
       throw cancelled(signal)
     }
     const limits = { timeoutMs: this.#timeoutMs, signal: this.#closed }
-    const answer = askWithin(this.#clock, limits, request)
+    const answer = askWithin(this.#clock, limits, (limit) => request({ signal: limit }))
     const { others } = this.#waiting
     const earlier = others.length
     answer.then(

@@ -1,277 +1,269 @@
 /** One session in a database: a row that expires, and the elections that point to it. */
-import { between } from '../../seams/random.ts'
 import type { Cancellable, Metadata, SessionTicket } from '../../contract/backend.ts'
-import { otherExclusivity } from '../embedded/refusals.ts'
-import type { Claim, SessionDriver } from '../../runtime/session/store-driver.ts'
+import type { Claim, SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
+import type { Timer } from '../../seams/clock.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
 import { pause } from '../../waiting/pause.ts'
-import type {
-  Call,
-  Claimed,
-  EndingSession,
-  LivingSession,
-  SeenElection,
-  SessionIdentity,
-} from './election-table.ts'
-import { STANDBY_LEASES, type DatabaseHost } from './host.ts'
-import { Releases } from './releases.ts'
+import { Batch } from './batch.ts'
+import { Campaign, type CampaignSession } from './campaign.ts'
+import type { Bid, Call, EndingSession, NamedRow, Release } from './election-table.ts'
+import { POLL_MAX_MS, type DatabaseHost } from './host.ts'
+import type { JoinedSession } from './join.ts'
+import { STANDBY_LEASES } from './leases.ts'
+import { Leftovers } from './leftovers.ts'
+import { Mailbox } from './mailbox.ts'
+import type { Snapshot } from './snapshot.ts'
+import { isWaiting } from './standbys.ts'
+import type { Sweeper } from './sweeper.ts'
+import { Witness } from './witness.ts'
 
-export interface OpenSession extends LivingSession {
-  readonly scope: string
-  readonly leaseMs: number
-  /** `clock.monotonicMs()` before the session was requested. */
-  readonly sentAt: number
-  /** The result of `renew` when the session was opened. */
-  readonly history: string | undefined
+/** A session hears of its own release first. Without this pause it would win again and again. */
+const YIELD_MS = 100
+/** Each renewal reads this many of the session's elections in turn, because their rows may have been deleted. */
+const CHECKS_PER_RENEWAL = 50
+/** The share of its life after which a standby is renewed by a read that is sent anyway, or else on its own. */
+const RENEW_WITH_READ = 1 / 6
+const RENEW_ALONE = 1 / 3
+
+interface SessionOptions {
+  readonly sweeper: Sweeper
+  readonly on: SessionEvents
+  /** Called when the session's row has been deleted. */
+  readonly closed: () => void
 }
 
-/** How long a leader waits before it reads its election again, if notices arrive. */
-const WITH_NOTICES_MS = 3_600_000
-const YIELD_MS = 100
-/** The pause between two attempts if another candidate was faster, or a transaction holds the row. */
-const RETRY_MS = [10, 50] as const
-/** The losers of an election lock its row for a moment, just when the winner publishes its address. */
-const PUBLISH_PAUSE_MS = { first: 5, last: 320 }
+interface Exchange {
+  readonly name: string
+  readonly bid: Bid | undefined
+}
 
-export class DatabaseSession implements SessionDriver {
+export class DatabaseSession implements SessionDriver, CampaignSession {
+  readonly id: string
+  readonly candidateId: string
   readonly scope: string
+  readonly leaseMs: number
   readonly grantedMs: number
+  readonly holding = new Set<Campaign>()
+  readonly releaseAtExit?: () => void
   readonly #host: DatabaseHost
-  readonly #identity: SessionIdentity
-  /**
-   * A new server that lacks the sessions may wait only for the lease of the backend. The leader that it has lost most
-   * likely had the lease of this session. In `clock.monotonicMs()`.
-   */
-  readonly #quietUntil: number
-  /** The elections that each claim holds, or may hold because an answer is missing. */
-  readonly #held = new Map<Claim, Claimed & { readonly isWon: boolean }>()
-  readonly #releases: Releases
-  /** The result of the last `renew`. */
-  #history: string | undefined
-  /** False: the last renewal has failed, or found no session. */
-  #isRenewed = true
-  #checking: { readonly history: string; readonly done: Promise<unknown> } | undefined
-  #renewal: { readonly sentAt: number; readonly forMs: number }
+  readonly #sweeper: Sweeper
+  readonly #closed: () => void
+  readonly #witness: Witness
+  readonly #leftovers: Leftovers
+  readonly #mailbox: Mailbox
+  readonly #exchanges: Batch<Exchange, Snapshot>
+  readonly #releases: Batch<Release, Set<string>>
+  readonly #campaigns = new Map<string, Campaign>()
+  /** By election: the end of the pause after its release, in `clock.monotonicMs()`. */
+  readonly #yieldUntilMs = new Map<string, number>()
+  readonly #askedToResign = new WeakSet<Campaign>()
+  readonly #unlisten: () => void
+  /** The check of all elections after the doubt with this `History.version`. */
+  #check: { readonly version: number; readonly done: Promise<unknown> } | undefined
+  #proof: Promise<void> | undefined
+  #beat: Timer | undefined
+  #isOver = false
 
-  constructor(host: DatabaseHost, open: OpenSession) {
-    const { scope, leaseMs, id, candidateId, sentAt, forMs, history } = open
-    this.scope = scope
-    this.grantedMs = leaseMs
+  constructor(host: DatabaseHost, joined: JoinedSession, { sweeper, on, closed }: SessionOptions) {
+    const { table, queue, notices } = host
+    this.id = joined.id
+    this.candidateId = joined.candidateId
+    this.scope = joined.view.scope
+    this.leaseMs = this.grantedMs = joined.leaseMs
     this.#host = host
-    this.#identity = { id, candidateId }
-    this.#releases = new Releases(host, id)
-    this.#renewal = { sentAt, forMs }
-    this.#history = history
-    this.#quietUntil = leaseMs > host.timing.leaseMs ? host.history.changedAtMs + leaseMs : -Infinity
+    this.#sweeper = sweeper
+    this.#closed = closed
+    this.#check = { version: host.history.version, done: Promise.resolve() }
+    this.#witness = new Witness(host, joined, () => {
+      this.#stop()
+      on.ended()
+    })
+    this.#leftovers = new Leftovers(host, this, (election) => this.#campaigns.has(election))
+    this.#exchanges = new Batch(queue, (exchanges, call) => this.#send(exchanges, call))
+    this.#releases = new Batch(
+      queue,
+      async (releases, call) => new Set(await table.free(this.id, releases, call)),
+    )
+    this.#mailbox = new Mailbox(host, this.id, (request) => {
+      const campaign = this.#campaigns.get(request.election)
+      if (campaign !== undefined) this.#askedToResign.add(campaign)
+      return on.handoverRequested(request)
+    })
+    // A new connection wakes all listeners, too. The server may have crashed before a release reached its disk.
+    this.#unlisten = notices.listen(this.#mailbox.name, () => {
+      this.leftBehind()
+      if (this.holding.size > 0) this.#renew([], {}).catch(() => undefined)
+    })
+    if (table.leaveNow !== undefined) this.releaseAtExit = () => table.leaveNow?.(this.#ending())
+    this.#scheduleBeat()
   }
 
   async acquire(claim: Claim): Promise<bigint> {
-    const { table, notices, env } = this.#host
-    // The notice of a release reaches the session that sent it first. Without a pause it would win again and again.
-    if (this.#releases.suspend(claim)) await pause(env.clock, YIELD_MS, claim.signal)
-    const quietMs = this.#quietUntil - env.clock.monotonicMs()
-    if (quietMs > 0) {
-      claim.waiting()
-      this.#host.reportQuietTime(quietMs)
-      await pause(env.clock, quietMs, claim.signal)
-    }
-    if (claim.exclusivity === 'token')
-      await this.#host.ask(async (call) => table.prove?.(this.#identity.id, call), claim)
-    const reader = notices.reader(claim.election, claim.signal)
-    try {
-      // The token of the free election, from a notice or from a read.
-      let free: bigint | undefined
-      let last: SeenElection | undefined
-      const refusals = this.#host.refusals(claim.election, this.grantedMs)
-      for (;;) {
-        if (free === undefined) {
-          const seen = await this.#read(claim, last)
-          last = undefined
-          const { leader, exclusivity = 'time' } = seen
-          if (leader !== null && seen.session === this.#identity.id) {
-            const asked = this.#held.get(claim)
-            // An earlier request took effect, and its answer was lost.
-            if (asked !== undefined && seen.token > asked.seen) return this.#won(claim, seen.token)
-            // A promoted standby may lack the release of an earlier leadership.
-            const left = this.#hold(claim, seen.token, false)
-            await this.#host.ask((call) => table.free(left, call), claim)
-            continue
-          }
-          if (leader !== null && exclusivity !== claim.exclusivity) throw otherExclusivity(claim, exclusivity)
-          if (seen.freeInMs > 0) {
-            refusals.clear()
-            claim.waiting()
-            if (leader === null) this.#host.reportQuietTime(seen.freeInMs)
-            else this.#host.reportSlowClock(seen)
-            const notice = await reader.next(this.#host.againInMs(seen))
-            if (notice === undefined) last = seen
-            free = notice?.freed
-            continue
-          }
-          free = seen.token
-        }
-        if (free === 0n) await this.#host.ask(async (call) => table.make?.(claim.election, call), claim)
-        const token = await this.#take(claim, free)
-        if (token !== undefined) return this.#won(claim, token)
-        refusals.add(free)
-        free = (await reader.next(between(env.random, ...RETRY_MS)))?.freed
-      }
-    } finally {
-      reader.close()
-    }
+    const { clock } = this.#host.env
+    const campaign = this.#campaigns.get(claim.election) ?? new Campaign(this.#host, this, claim)
+    this.#campaigns.set(claim.election, campaign)
+    const yieldMs = (this.#yieldUntilMs.get(claim.election) ?? -Infinity) - clock.monotonicMs()
+    if (yieldMs > 0) await pause(clock, yieldMs, claim.signal)
+    if (claim.exclusivity === 'token') await settledOrAborted(this.#prove(), claim.signal)
+    return campaign.acquire()
   }
 
-  async release(claim: Claim): Promise<'released' | 'absent'> {
-    const held = this.#held.get(claim)
-    if (held === undefined) {
-      this.#releases.ended(claim)
-      return 'released'
-    }
-    const history = this.#history
-    const isFreed = await this.#host.ask((call) => this.#host.table.free(held, call))
-    this.#held.delete(claim)
-    // This is remembered even if nothing was freed, because the answer to an earlier attempt may be lost.
-    if (held.isWon || isFreed) this.#releases.ended(claim, { history, isFresh: isFreed })
-    else this.#releases.ended(claim, { history: undefined, isFresh: false, bidOn: held.seen })
-    return isFreed ? 'released' : 'absent'
+  async release(
+    claim: Claim,
+    o: { readonly successor?: string | undefined },
+  ): Promise<'released' | 'absent'> {
+    const { env, notices, pollMs } = this.#host
+    const campaign = this.#campaigns.get(claim.election)
+    if (campaign === undefined) return 'released'
+    const hasLed = campaign.token !== undefined
+    const isReleased = await campaign.release(o.successor ?? null)
+    const nowMs = env.clock.monotonicMs()
+    // An operator wants another leader, so standbys that have to poll get the time for it.
+    const extraMs = this.#askedToResign.has(campaign) && !notices.arrive ? pollMs : 0
+    if (hasLed) this.#yieldUntilMs.set(claim.election, nowMs + YIELD_MS + extraMs)
+    this.#campaigns.delete(claim.election)
+    this.#leftovers.released()
+    this.#sweeper.released(nowMs)
+    return isReleased ? 'released' : 'absent'
   }
 
   async updateMetadata(claim: Claim, metadata: Metadata, o: Cancellable): Promise<boolean> {
-    const { table, env } = this.#host
-    for (let pauseMs = PUBLISH_PAUSE_MS.first; ; pauseMs *= 2) {
-      const held = this.#held.get(claim)
-      if (held === undefined) return false
-      try {
-        return await this.#host.ask((call) => table.publish(held, metadata, call), o)
-      } catch (error) {
-        if (pauseMs > PUBLISH_PAUSE_MS.last || table.isLocked?.(error) !== true) throw error
-      }
-      await pause(env.clock, pauseMs, claim.signal)
-    }
+    return this.#campaigns.get(claim.election)?.publish(metadata, o) ?? false
   }
 
-  async renew(o: Cancellable): Promise<number | undefined> {
-    const sentAt = this.#host.env.clock.monotonicMs()
-    // The lease of a later win counts from that win, so a session without an election is renewed less often.
-    if (this.#living.isStandby && sentAt - this.#renewal.sentAt < this.#renewal.forMs / STANDBY_LEASES)
-      return this.grantedMs
-    let forMs = 0
-    const renew = (call: Call): Promise<string | undefined> => {
-      // A request that was sent before this one may have won an election meanwhile.
-      const living = this.#living
-      forMs = living.forMs
-      return this.#host.table.renew(living, call)
+  async isWaiting({ election }: Claim, candidateId: string, o: Cancellable): Promise<boolean> {
+    return candidateId !== this.candidateId && isWaiting(this.#host, { election, candidateId }, o)
+  }
+
+  async renew(o: Cancellable): Promise<number> {
+    // A bid renews the session, so the lease of a later win is covered even if nothing is sent now.
+    if (this.holding.size > 0 || this.#witness.usedShare >= RENEW_ALONE) {
+      const due = this.#nextToCheck()
+      const renewing = this.#renew(
+        due.map(({ claim }) => claim.election),
+        o,
+      )
+      const read = async (name: string): Promise<NamedRow> => (await renewing).row(name)
+      await Promise.all([renewing, ...due.map((campaign) => campaign.check(read))])
+      await this.#checkAfterDoubt()
     }
-    this.#isRenewed = false
-    const history = await this.#host.ask(renew, { ...o, isRenewal: true })
-    if (history === undefined) return undefined
-    this.#isRenewed = true
-    this.#host.history.seen(history, this.#host.env.clock.monotonicMs())
-    // Until this check ends, the lease of each leader counts from the earlier renewal.
-    if (history !== this.#history) {
-      await this.#checkAll(history)
-      this.#history = history
-    }
-    void this.#releases.repeat(history)
-    this.#renewal = { sentAt, forMs }
+    this.#tidy()
     return this.grantedMs
   }
 
-  ticket(
-    elections: readonly string[] = [...this.#held.values()].map(({ election }) => election),
-  ): SessionTicket {
-    return { session: JSON.stringify({ ...this.#identity, elections }) }
+  ticket(elections: readonly string[]): SessionTicket {
+    return { session: JSON.stringify(this.#ending(elections)) }
   }
 
   async close(): Promise<void> {
-    this.#host.ownLeases.delete(this.#identity.candidateId)
-    this.#host.history.closed(this.#identity.id, !this.#isRenewed)
-    await this.#host.ask((call) => this.#host.table.leave(endingSession(this.ticket()), call))
+    const { queue, table } = this.#host
+    this.#stop()
+    await queue.run((call) => table.leave(this.#ending(), call))
+    this.#closed()
+    // A short-lived process never gets to a renewal.
+    await this.#sweeper.sweepIfDue(this.#host, 1)
   }
 
-  /** The session with its life from now on. */
-  get #living(): LivingSession & { readonly isStandby: boolean } {
-    const isStandby = this.#held.size === 0
-    return { ...this.#identity, isStandby, forMs: this.grantedMs * (isStandby ? STANDBY_LEASES : 1) }
+  async exchange(name: string, bid: Bid | undefined, signal: AbortSignal): Promise<NamedRow> {
+    return (await this.#exchanges.add({ name, bid }, signal)).row(name)
   }
 
-  /** Renews the session with the same request if it is due and leads nothing. */
-  async #read({ election, signal }: Claim, last: SeenElection | undefined): Promise<SeenElection> {
-    const sentAt = this.#host.env.clock.monotonicMs()
-    const standby = (): LivingSession | undefined => {
-      const isDue = this.#living.isStandby && sentAt - this.#renewal.sentAt > this.grantedMs / 2
-      // Only `renew` notices a new server, which may lack releases.
-      return isDue && this.#releases.isEmpty ? this.#living : undefined
+  async free(release: Release): Promise<boolean> {
+    return (await this.#releases.add(release)).has(release.name)
+  }
+
+  leftBehind(): void {
+    this.#leftovers.suspect()
+  }
+
+  get #lifeMs(): number {
+    return this.leaseMs * (this.holding.size > 0 ? 1 : STANDBY_LEASES)
+  }
+
+  #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {
+    const names = exchanges.map(({ name }) => name)
+    const bids = exchanges.flatMap(({ bid }) => bid ?? [])
+    // After an unanswered bid, a read may find the win. It counts only together with a renewal.
+    const dueShare = this.holding.size === 0 ? RENEW_WITH_READ : 1
+    const isDue = bids.length > 0 || this.#witness.usedShare >= dueShare
+    return this.#witness.sync({ names, bids, forMs: isDue ? this.#lifeMs : undefined }, call)
+  }
+
+  async #renew(elections: readonly string[], { signal }: Cancellable): Promise<Snapshot> {
+    const names = [this.#mailbox.name, ...elections]
+    const send = (call: Call): Promise<Snapshot> =>
+      this.#witness.sync({ names, bids: [], forMs: this.#lifeMs }, call)
+    this.#beat?.cancel()
+    const sentAtMs = this.#host.env.clock.monotonicMs()
+    const snapshot = await this.#host.queue
+      .run(send, { signal, isRenewal: true })
+      .finally(() => this.#scheduleBeat(sentAtMs))
+    // Without an answer the operator keeps asking.
+    this.#mailbox.open(snapshot.row(this.#mailbox.name)).catch(() => undefined)
+    return snapshot
+  }
+
+  /** Renews more often than the lease needs: as evidence, or to read the mailbox where no notices arrive. */
+  #scheduleBeat(fromMs = this.#host.env.clock.monotonicMs()): void {
+    const { env, notices } = this.#host
+    const { beatMs } = this.#witness
+    this.#beat?.cancel()
+    if (this.#isOver || (beatMs === Infinity && notices.arrive)) return
+    const delayMs = fromMs + Math.min(beatMs, POLL_MAX_MS) - env.clock.monotonicMs()
+    this.#beat = env.clock.setTimer(Math.max(0, delayMs), () => {
+      if (beatMs === Infinity && this.holding.size === 0) this.#scheduleBeat()
+      else this.#renew([], {}).catch(() => undefined)
+    })
+  }
+
+  #nextToCheck(): readonly Campaign[] {
+    const due: Campaign[] = []
+    for (const campaign of this.holding) if (due.push(campaign) === CHECKS_PER_RENEWAL) break
+    for (const campaign of due) {
+      this.holding.delete(campaign)
+      this.holding.add(campaign)
     }
-    const seen = await this.#host.read(election, { signal, standby, last, leaseMs: this.grantedMs })
-    if (seen.isRenewed) this.#renewal = { sentAt, forMs: this.grantedMs * STANDBY_LEASES }
-    return seen
+    return due
   }
 
-  async #take(claim: Claim, seen: bigint): Promise<bigint | undefined> {
-    const { table, env, highest } = this.#host
-    const { metadata, exclusivity, signal } = claim
-    const { candidateId } = this.#identity
-    const unanswered = this.#held.get(claim)
-    const claimed = this.#hold(claim, seen, false)
-    const bid = { ...claimed, candidateId, metadata, exclusivity, leaseMs: this.grantedMs, above: highest }
-    const sentAt = env.clock.monotonicMs()
-    const token = await this.#host.ask((call) => table.take(bid, call), { signal })
-    if (token !== undefined) this.#renewal = { sentAt, forMs: this.grantedMs }
-    else {
-      // An earlier request with the same token may still take effect, and the release prevents that.
-      if (unanswered?.seen !== seen) this.#held.delete(claim)
-      // The session may have expired while the machine slept. The next renewal shows it.
-      this.#renewal = { sentAt: -Infinity, forMs: this.grantedMs }
-    }
-    return token
+  /** The store may have lost a win and kept the session, so a renewal counts only after every row was read again. */
+  async #checkAfterDoubt(): Promise<void> {
+    const { version } = this.#host.history
+    if (this.#check?.version !== version)
+      this.#check = { version, done: Promise.all([...this.holding].map((campaign) => campaign.check())) }
+    await this.#check.done.catch((error: unknown) => {
+      this.#check = undefined
+      throw error
+    })
   }
 
-  #won(claim: Claim, token: bigint): bigint {
-    this.#hold(claim, token, true)
-    void this.#watch(claim)
-    return token
+  #prove(): Promise<void> {
+    const { queue, table } = this.#host
+    this.#proof ??= queue
+      .run(async (call) => table.prove?.(this.id, call))
+      .finally(() => (this.#proof = undefined))
+    return this.#proof
   }
 
-  #hold(claim: Claim, seen: bigint, isWon: boolean): Claimed {
-    const held = { election: claim.election, session: this.#identity.id, seen, isWon }
-    this.#held.set(claim, held)
-    return held
+  #tidy(): void {
+    const nowMs = this.#host.env.clock.monotonicMs()
+    for (const [election, untilMs] of this.#yieldUntilMs)
+      if (untilMs <= nowMs) this.#yieldUntilMs.delete(election)
+    void this.#leftovers.freeIfDue()
+    void this.#sweeper.sweepIfDue(this.#host)
   }
 
-  /** Reads the election again after a notice of another session, because an operator may have deleted the row. */
-  async #watch(claim: Claim): Promise<void> {
-    const { notices } = this.#host
-    const reader = notices.reader(claim.election, claim.signal)
-    while (!claim.signal.aborted) {
-      const notice = await reader.next(notices.arrive ? WITH_NOTICES_MS : this.grantedMs / 2)
-      if (claim.signal.aborted) return
-      // If the check gets no answer, the renewals fail as well.
-      if (notice?.by !== this.#identity.id) await this.#check(claim).catch(() => reader.rest())
-    }
+  #ending(
+    elections: readonly string[] = [...this.holding].map(({ claim }) => claim.election),
+  ): EndingSession {
+    return { id: this.id, candidateId: this.candidateId, elections }
   }
 
-  /** Reports the loss of an election that another session holds. */
-  async #check(claim: Claim): Promise<void> {
-    const { session, token } = await this.#host.read(claim.election, claim)
-    const held = this.#held.get(claim)
-    if (held?.isWon === true && (session !== held.session || token !== held.seen))
-      claim.lost(claim.exclusivity === 'token' ? 'superseded' : undefined)
+  #stop(): void {
+    this.#isOver = true
+    this.#witness.close()
+    this.#beat?.cancel()
+    this.#unlisten()
+    for (const campaign of this.#campaigns.values()) campaign.close()
   }
-
-  /** A promoted standby may lack the newest grants of this session. Renewals share a check, which may take long. */
-  async #checkAll(history: string): Promise<void> {
-    const checks = (): Promise<unknown> =>
-      Promise.all([...this.#held.keys()].map((claim) => this.#check(claim)))
-    const checking = this.#checking?.history === history ? this.#checking : { history, done: checks() }
-    this.#checking = checking
-    try {
-      await checking.done
-    } finally {
-      if (this.#checking === checking) this.#checking = undefined
-    }
-  }
-}
-
-export function endingSession({ session }: SessionTicket): EndingSession {
-  return JSON.parse(session) as EndingSession
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { inspect } from 'node:util'
 import { expect, it } from 'vitest'
 import { mysqlSchema } from '../mysql.ts'
-import { MYSQL } from '../mysql/table.ts'
+import { MYSQL } from '../mysql/error-codes.ts'
 import { sqlFailure } from './sql-failure.ts'
 
 it('a missing certificate file is not blamed on the server', async () => {

@@ -23,9 +23,6 @@ export interface SqlServer {
   readonly hints?: Readonly<Record<string, string>>
 }
 
-export const TABLE_DROPPED =
-  'a table of the elections was dropped or emptied, or the connection looks in another schema. Start this process again. If that does not help, stop all processes, and run the statements of postgresSchema() or mysqlSchema()'
-
 export const codeOf = (error: unknown): string =>
   String((error as { readonly code?: unknown } | undefined)?.code)
 

@@ -3,13 +3,15 @@ import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
 import { KEEP_ALIVE_MS, storeLookup as lookup } from '../../system/store-lookup.ts'
-import { borrowAlive } from '../database/borrow-alive.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
-import type { Row, SqlConnection } from '../database/sql-table.ts'
+import { loadMysql } from './load-client.ts'
+import type { SqlConnection } from '../database/sql-requests.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { HangingStatements } from './hanging-statements.ts'
 import { mysqlOptions } from '../database/client-tls.ts'
-import { loadMysql } from './load-client.ts'
+import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
+import { queryBy, withValues } from './query.ts'
+import { copierOf } from './pool.ts'
 
 interface Field {
   buffer(): Buffer | null
@@ -46,7 +48,7 @@ export interface MysqlWithCallbacks {
   promise(): MysqlPool | MysqlConnection
 }
 
-export type MysqlDatabase = string | MysqlPool | MysqlConnection | MysqlWithCallbacks
+export type MysqlDatabase = string | UrlProvider | MysqlPool | MysqlConnection | MysqlWithCallbacks
 
 export interface Connection extends SqlConnection {
   /** The names of the locks that the connection holds. */
@@ -86,10 +88,14 @@ const ROWS_AS_TEXT = {
 
 export function sourceOf(database: MysqlDatabase): ConnectionSource {
   const hanging = new HangingStatements()
-  if (typeof database === 'string') return { isPool: true, connect: (o) => byUrl(database, hanging, o) }
+  if (isUrlSource(database))
+    return { isPool: true, connect: async (o) => byUrl(await urlFrom(database), hanging, o) }
   const client = 'promise' in database ? database.promise() : database
-  if ('getConnection' in client)
+  if ('getConnection' in client) {
+    const copy = copierOf(client)
+    if (copy !== undefined) return { isPool: true, connect: (o) => byPool(copy(), hanging, o) }
     return { isPool: true, hint: POOL_HINT, connect: (o) => byPool(client, hanging, o) }
+  }
   // The application's own connection stays open.
   return { isPool: false, connect: ({ lost }) => prepared(client, lost, () => undefined) }
 }
@@ -99,8 +105,8 @@ async function byPool(
   hanging: HangingStatements,
   { signal, lost }: ConnectOptions,
 ): Promise<Connection> {
-  // The last user may have left a transaction open, in which no win would be committed.
-  const ask = async (lent: MysqlConnection): Promise<void> => {
+  // The last user of a borrowed connection may have left a transaction open, in which no win would be committed.
+  const reset = async (lent: MysqlConnection): Promise<void> => {
     await lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
     // The last user may also have selected another database. Elections there are separate.
     // `changeUser` overwrites the configuration of the connection.
@@ -108,8 +114,9 @@ async function byPool(
       (pool.pool as CorePool | undefined)?.config?.connectionConfig ?? lent.config ?? {}
     if (database) await lent.query({ sql: `USE \`${database.replaceAll('`', '``')}\``, ...ROWS_AS_TEXT })
   }
-  const lent = await borrowAlive({ borrow: () => pool.getConnection(), ask, destroy }, signal)
+  const lent = await pool.getConnection()
   try {
+    await settledOrAborted(reset(lent), signal)
     // The connection is destroyed, because its settings must not reach the next user.
     const preparing = prepared(lent, lost, () => destroy(lent)).then((ready) => hanging.admit(ready))
     return endingStatements(await settledOrAborted(preparing, signal))
@@ -176,7 +183,7 @@ async function byUrl(
     if (socket?.closed === false) await new Promise((resolve) => socket?.once('close', resolve))
   }
   try {
-    const connecting = createConnection({ ...options, stream })
+    const connecting = createConnection({ ...options, stream, multipleStatements: true })
     signal.addEventListener('abort', giveUp)
     const connection = await connecting
     const ready = await prepared(connection, lost, () => {
@@ -210,16 +217,13 @@ async function prepared(
 ): Promise<Connection> {
   client.on('error', lost)
   client.on('end', lost)
-  const query = async (text: string, values: readonly unknown[] = []): Promise<readonly Row[]> => {
-    const sql = text.replaceAll(/\$(\d)/g, (_, index: string) => literal(values[Number(index) - 1]))
+  const send = async (sql: string): Promise<unknown> => {
     const [result] = await client.query({ sql, ...ROWS_AS_TEXT }).catch((error: unknown) => {
       // If a statement is running, the client reports a loss to it alone.
       if ((error as { readonly fatal?: unknown }).fatal === true) lost()
       throw error
     })
-    if (Array.isArray(result)) return result as readonly Row[]
-    const { affectedRows, insertId } = result as { readonly affectedRows: number; readonly insertId: number }
-    return affectedRows > 0 || insertId > 0 ? [{ answer: insertId }] : []
+    return result
   }
   const stopListening = (): void => {
     client.off('end', lost)
@@ -228,7 +232,7 @@ async function prepared(
     client.off('error', ignore)
     client.on('error', ignore)
   }
-  await query(SETTINGS).catch((error: unknown) => {
+  const query = await queryBy(send, SETTINGS).catch((error: unknown) => {
     stopListening()
     throw error
   })
@@ -236,6 +240,7 @@ async function prepared(
     locks: new Set(),
     threadId: client.threadId ?? undefined,
     query,
+    queryNow: (text, values) => writeQuery(client, withValues(text, values)),
     close: async () => {
       stopListening()
       await end()
@@ -243,8 +248,18 @@ async function prepared(
   }
 }
 
-/** Text as a literal that needs no escapes, which depend on the server's mode, and no character set. */
-function literal(value: unknown): string {
-  if (typeof value !== 'string') return String(value)
-  return /^[\w ./:-]*$/.test(value) ? `'${value}'` : `x'${Buffer.from(value).toString('hex')}'`
+/** Writes the packet itself, because `mysql2` would queue the statement behind one that is running. */
+function writeQuery(client: MysqlConnection, sql: string): void {
+  const COM_QUERY = 3
+  const QUERY_ATTRIBUTES = 1 << 27
+  const core = Reflect.get(client, 'connection') as {
+    readonly config: { readonly clientFlags: number }
+    readonly serverCapabilityFlags: number
+    write(packet: Buffer): void
+  }
+  const hasAttributes = (core.config.clientFlags & core.serverCapabilityFlags & QUERY_ATTRIBUTES) !== 0
+  const header = [0, 0, 0, 0, COM_QUERY, ...(hasAttributes ? [0, 1] : [])]
+  const packet = Buffer.concat([Buffer.from(header), Buffer.from(sql)])
+  packet.writeUIntLE(packet.length - 4, 0, 3)
+  core.write(packet)
 }

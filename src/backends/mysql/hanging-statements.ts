@@ -3,7 +3,7 @@
  * semi-synchronous replica is away. Each repetition would take another one, until the server refuses the application.
  */
 import { MandateError } from '../../errors.ts'
-import type { SqlConnection } from '../database/sql-table.ts'
+import type { SqlConnection } from '../database/sql-requests.ts'
 
 const HANGING_MAX = 3
 

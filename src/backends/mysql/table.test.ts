@@ -1,6 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import { sqlFailure } from '../database/sql-failure.ts'
-import { MYSQL, MysqlTable } from './table.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
+import { MYSQL } from './error-codes.ts'
+import { MysqlTable } from './table.ts'
 
 it('shows how to send a password to a server that takes it over TLS only', () => {
   const error = Object.assign(new Error('needs the public key'), { code: 'PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED' })
@@ -12,14 +14,21 @@ it('shows how to send a password to a server that takes it over TLS only', () =>
 
 /** A table whose reads fail with `code`. */
 function failingWith(code: string) {
-  const abandon = vi.fn()
+  const abandon = vi.fn(() => Promise.resolve())
   const query = async (text: string) => {
-    if (text === 'read') throw Object.assign(new Error(code), { code })
+    if (text.startsWith('SELECT')) throw Object.assign(new Error(code), { code })
     return []
   }
-  const link = { run: (_: unknown, use: (...given: unknown[]) => unknown) => use({ query }, abandon) }
-  const table = new MysqlTable({ link, statements: { scope: 'read', schema: ['create'] } } as never)
-  return { abandon, prepared: table.prepare({ signal: new AbortController().signal }) }
+  const source = {
+    isPool: false,
+    connect: async () => ({ query, close: abandon, locks: new Set<string>(), threadId: 1 }),
+  }
+  const table = new MysqlTable(source, 'mandate', {
+    env: { clock: manualClock() },
+    connectMs: 1000,
+    leaseMs: 1000,
+  } as never)
+  return { abandon, prepared: table.create(undefined, { signal: new AbortController().signal }) }
 }
 
 it('leaves a node of Galera that has lost its cluster', async () => {

@@ -1,163 +1,234 @@
 /** Elections in tables of MySQL or MariaDB. */
-import { MandateError } from '../../errors.ts'
-import type { Metadata } from '../../contract/backend.ts'
-import type { Bid, Call, Claimed, LivingSession, SeenElection } from '../database/election-table.ts'
-import type { NewSession, SessionIdentity } from '../database/election-table.ts'
-import { codeOf } from '../database/sql-failure.ts'
-import type { SqlServer } from '../database/sql-failure.ts'
-import { SqlTable } from '../database/sql-table.ts'
-import type { Row, SqlTableOptions } from '../database/sql-table.ts'
-import type { Connection } from './clients.ts'
-import { IS_WRITABLE, type Statements } from './statements.ts'
+import { kindOf, MandateError } from '../../errors.ts'
+import type { TableEnv } from '../database/define-database.ts'
+import type {
+  Call,
+  ElectionTable,
+  EndingSession,
+  NewSession,
+  Page,
+  PageRequest,
+  Release,
+  RowContent,
+  RowVersion,
+  Swap,
+  SyncRequest,
+  View,
+} from '../database/election-table.ts'
+import { Link } from '../database/link.ts'
+import { SqlRequests } from '../database/sql-requests.ts'
+import { isTrue, pageOf, viewOf, type Row } from '../database/sql-rows.ts'
+import { Bell } from './bell.ts'
+import type { Connection, ConnectionSource } from './clients.ts'
+import { MYSQL } from './error-codes.ts'
+import { THEN, withValues } from './query.ts'
+import { MysqlSetup } from './setup.ts'
+import { migrationFor, statementsFor, type Statements } from './statements.ts'
 
-export const MYSQL: SqlServer = {
-  name: 'MySQL',
-  codes: {
-    login: /^(ER_ACCESS_DENIED_ERROR|PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED)$/,
-    rights: /^ER_(DB|TABLE|COLUMN)ACCESS_DENIED/,
-    missing: /^ER_NO_SUCH_TABLE$/,
-    foreign: /^ER_(BAD_FIELD_ERROR|WRONG_VALUE_COUNT_ON_ROW)$/,
-    database: /^ER_(BAD|NO)_DB_ERROR$/,
-    locked: /^ER_LOCK_WAIT_TIMEOUT$/,
-    readOnly: /^ER_(OPTION_PREVENTS_STATEMENT|CANT_EXECUTE_IN_READ_ONLY|READ_ONLY_MODE)/,
-  },
-  // A node of Galera that has lost its cluster answers with the second one.
-  spoilt: /^ER_(MUST_CHANGE_PASSWORD|UNKNOWN_COM_ERROR)$/,
-  hints: {
-    PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
-      "it takes this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
-      'If the server made its own certificate, also name its ca.pem in NODE_EXTRA_CA_CERTS',
-  },
-}
+type Step = readonly [name: keyof Statements, ...values: unknown[]]
 
-/** Another transaction holds a row, or was faster. Nothing was written. */
-const isConflict = (error: unknown): boolean =>
-  ['ER_LOCK_WAIT_TIMEOUT', 'ER_LOCK_DEADLOCK', 'ER_CHECKREAD'].includes(codeOf(error))
+const changedRows = (result: Row | undefined): number => Number(result?.['count'] ?? 0)
 
-export class MysqlTable extends SqlTable<Connection, Statements> {
-  /**
-   * Elections with a `take` whose answer is missing. Its transaction may still hold the row. The next `take` would wait
-   * for it, and delay the renewals of this process.
-   */
-  readonly #unanswered = new Set<string>()
+/** All processes lock rows in the same order, which prevents deadlocks. */
+const byName = <T extends { readonly name: string }>(rows: readonly T[]): T[] =>
+  rows.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+
+export class MysqlTable implements ElectionTable {
+  readonly #options: TableEnv
+  readonly #prefix: string
+  readonly #isPool: boolean
+  readonly #link: Link<Connection>
+  readonly #sql: SqlRequests
+  readonly #setup: MysqlSetup
+  readonly #bell: Bell
+  /** The rows of writes that failed. A transaction may hold one, and waiting for it again would delay the renewals. */
+  readonly #suspects = new Set<string>()
   #hasJoined = false
   #wasWritable = false
-  /** When a read last left a server that had become read-only, by `performance.now()`. */
+  /** When a read last left a server that had become read-only, in `clock.monotonicMs()`. */
   #leftAtMs = -Infinity
 
-  constructor(options: SqlTableOptions<Connection, Statements>) {
-    super(options, MYSQL)
+  constructor(source: ConnectionSource, prefix: string, o: TableEnv) {
+    this.#options = o
+    this.#prefix = prefix
+    this.#isPool = source.isPool
+    this.#link = new Link({ ...o, clock: o.env.clock, open: source.connect, hint: source.hint })
+    this.#sql = new SqlRequests({ ...o, link: this.#link, server: MYSQL, schema: migrationFor(prefix) })
+    this.#setup = new MysqlSetup(this.#sql, o.env, prefix)
+    this.#bell = new Bell(this.#link, source, prefix, o)
   }
 
-  override async join(session: NewSession, o: Call): Promise<number> {
-    const hasLeft = !this.#hasJoined && this.#leftAtMs !== -Infinity
-    this.#hasJoined = true
+  prepare(o: Call): Promise<boolean> {
+    return this.#setup.find(o)
+  }
+
+  create(formerScope: string | undefined, o: Call): Promise<void> {
+    return this.#setup.create(formerScope, o)
+  }
+
+  safeFromUs(o: Call): Promise<number | undefined> {
+    return this.#setup.safeFromUs(o)
+  }
+
+  async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {
     // A connection that was opened on a read-only server stays read-only.
-    if (hasLeft) await this.#abandon(o)
-    return super.join(session, o)
+    if (!this.#hasJoined && this.#leftAtMs !== -Infinity) await this.#abandon(o)
+    this.#hasJoined = true
+    await this.#ask('join', [candidateId, id, forMs, leaseMs], o)
+    if (this.#setup.features.locks) await this.#bell.use('hold', id, o)
   }
 
-  override async renew(session: LivingSession, o: Call): Promise<string | undefined> {
-    const server = await super.renew(session, o)
-    if (server !== undefined) await this.#lock('hold', session.id, o)
-    return server
+  async sync({ names, session, renewal }: SyncRequest, o: Call): Promise<View | undefined> {
+    const { id = '', candidateId = null } = session ?? {}
+    const results = await this.#change(renewal?.bids ?? [], o, (bids) => {
+      const steps: Step[] = []
+      const list = bids.map(({ name, token, above, metadata }) => [name, token, above, metadata])
+      if (renewal !== undefined) steps.push(['renew', candidateId, id, renewal.fromUs, renewal.forMs])
+      if (bids.length > 0) steps.push(...creating(bids), ['take', list, id, candidateId])
+      return [...steps, ['read', names, candidateId]]
+    })
+    const isRenewed = changedRows(results[0]) > 0
+    if (isRenewed && this.#setup.features.locks) void this.#bell.use('hold', id, o)
+    const rows = results.filter((row) => 'scope' in row)
+    const view = viewOf(rows, (named, row) =>
+      isTrue(row['can_hear']) && this.#bell.hears(named) ? Infinity : undefined,
+    )
+    if (view === undefined) return undefined
+    // An observer may have started before the tables existed.
+    await this.#setup.inspect(o)
+    if (this.#isDemoted(isTrue(rows[0]?.['is_writable']))) await this.#abandon(o)
+    return { ...view, isRenewed }
   }
 
-  override async leave(session: SessionIdentity, o: Call): Promise<void> {
-    await super.leave(session, o)
-    void this.#lock('drop', session.id, o)
+  async leave({ id, expiresAtUs = 0 }: EndingSession, o: Call): Promise<void> {
+    await this.#ask('leave', [id, expiresAtUs], o)
+    void this.#bell.use('drop', id, o)
   }
 
-  async make(election: string, o: Call): Promise<void> {
-    await this.ask(this.options.statements.make, [election], o)
+  /** The end of the connection then wakes the standbys. */
+  leaveNow({ id }: EndingSession): void {
+    this.#link.current?.queryNow?.(this.#statement('leave'), [id, 0])
   }
 
-  override async take(bid: Bid, o: Call): Promise<bigint | undefined> {
-    const { election, seen } = bid
-    const { test } = this.options.statements
-    if (this.#unanswered.has(election) && (await this.ask(test, [election, seen], o)).length === 0)
-      return undefined
-    this.#unanswered.add(election)
-    try {
-      const token = await super.take(bid, o)
-      this.#unanswered.delete(election)
-      return token
-    } catch (error) {
-      if (!isConflict((error as Error).cause)) throw error
-      return undefined
+  async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
+    const results = await this.#change(releases, o, (unlocked) => {
+      // Only a release that waits for its row keeps new transactions of the former leader out.
+      const sent = unlocked.length > 0 ? unlocked : releases
+      const list = sent.map(({ name, token, successor }) => [name, token, successor])
+      return [...creating(sent), ['free', list, session], ['freed', list]]
+    })
+    void this.#bell.use('ring', session, o)
+    // If a successor was quick, only the count shows that its row was freed.
+    const isComplete = changedRows(results.findLast((row) => 'count' in row)) === releases.length
+    return (isComplete ? releases : results).flatMap(({ name }) => (typeof name === 'string' ? [name] : []))
+  }
+
+  async publish({ name, token, session, metadata }: RowContent, o: Call): Promise<boolean> {
+    const values = [name, token, session, metadata]
+    const written = await this.#ask('publish', values, o)
+    void this.#bell.use('ring', session ?? '', o)
+    // Some servers count only the rows that a statement has really changed.
+    return changedRows(written[0]) > 0 || (await this.#ask('isPublished', values, o)).length > 0
+  }
+
+  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
+    await this.#ask('swap', [byName(swaps).map(({ name, from, to }) => [name, from, to])], o)
+  }
+
+  async put(rows: readonly RowContent[], o: Call): Promise<void> {
+    await this.#ask(
+      'put',
+      [byName(rows).map((row) => [row.name, row.token, row.session, row.holder, row.metadata])],
+      o,
+    )
+  }
+
+  async remove(rows: readonly RowVersion[], o: Call): Promise<void> {
+    await this.#ask('remove', [byName(rows).map(({ name, token }) => [name, token])], o)
+  }
+
+  async list({ cursor = '', namePrefix = '', session, vacantBelow }: PageRequest, o: Call): Promise<Page> {
+    return pageOf(
+      await this.#ask('list', [cursor, `${namePrefix}%`, session ?? null, vacantBelow ?? null], o),
+    )
+  }
+
+  async purge(beforeUs: number, o: Call): Promise<void> {
+    await this.#ask('purge', [beforeUs], o)
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.#link.close(), this.#bell.close()])
+  }
+
+  /** Sends the steps for these rows. If a transaction holds one of them, the others get a second attempt. */
+  async #change<T extends RowVersion>(
+    rows: readonly T[],
+    o: Call,
+    stepsFor: (unlocked: readonly T[]) => readonly Step[],
+  ): Promise<readonly Row[]> {
+    for (let attempt = 1; ; attempt++) {
+      const sent = await this.#withoutLocked(rows, o)
+      for (const { name } of sent) this.#suspects.add(name)
+      try {
+        const results = await this.#askAll(stepsFor(sent), o)
+        for (const { name } of sent) this.#suspects.delete(name)
+        return results
+      } catch (error) {
+        if (attempt === 2 || sent.length === 0 || kindOf(error) !== 'locked') throw error
+      }
     }
   }
 
-  override async free(claimed: Claimed, o: Call): Promise<boolean> {
-    const wasHeld = await super.free(claimed, o)
-    void this.#lock('ring', claimed.session, o)
-    return wasHeld
+  async #withoutLocked<T extends RowVersion>(rows: readonly T[], o: Call): Promise<readonly T[]> {
+    if (!rows.some(({ name }) => this.#suspects.has(name))) return byName(rows)
+    const found = await this.#ask('unlocked', [rows.map(({ name }) => name)], o)
+    const unlocked = new Set(found.map((row) => row['name']))
+    return byName(rows).filter(({ name, token }) => token === 0n || unlocked.has(name))
   }
 
-  override async publish(claimed: Claimed, metadata: Metadata, o: Call): Promise<boolean> {
-    const isWritten = await super.publish(claimed, metadata, o)
-    void this.#lock('ring', claimed.session, o)
-    // Some servers count only the rows that a statement has really changed.
-    return isWritten || (await this.read(claimed.election, o)).session === claimed.session
+  #statement(name: keyof Statements): string {
+    return statementsFor(this.#prefix, this.#setup.features)[name]
   }
 
-  /** A write that has changed nothing may have met a server that only reads. */
-  protected override async ask(text: string, values: readonly unknown[], o: Call): Promise<readonly Row[]> {
-    const rows = await super.ask(text, values, o)
-    if (rows.length > 0 || !text.includes(IS_WRITABLE)) return rows
-    if ((await super.ask(this.options.statements.isReadOnly, [], o)).length === 0) return rows
-    this.options.onReadOnly?.()
+  #ask(name: keyof Statements, values: readonly unknown[], o: Call): Promise<readonly Row[]> {
+    return this.#askAll([[name, ...values]], o)
+  }
+
+  /** Dropped tables behave like empty ones. A write that has changed nothing may have met a server that only reads. */
+  async #askAll(steps: readonly Step[], o: Call): Promise<readonly Row[]> {
+    const isWrite = !this.#statement(steps[0]![0]).startsWith('SELECT')
+    const all: readonly Step[] = isWrite && steps.at(-1)?.[0] !== 'read' ? [...steps, ['isWritable']] : steps
+    const text = all.map(([name, ...values]) => withValues(this.#statement(name), values)).join(THEN)
+    const purpose = steps.map(([name]) => name).join()
+    const call = ['join', 'read', 'renew,read'].includes(purpose) ? { ...o, vital: purpose } : o
+    const rows = (await this.#sql.unlessMissing(this.#sql.ask(text, [], call))) ?? []
+    if (rows[0]?.['count'] !== 0 || rows.at(-1)?.['is_writable'] !== '0') return rows
+    this.#options.suspect()
     await this.#abandon(o)
     const message = 'this server only reads, as a replica does: read_only is set'
     throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { kind: 'read-only' })
   }
 
-  protected override async inspect(o: Call): Promise<void> {
-    // The variable is deprecated, and a proxy may refuse it.
-    const found = await this.ask(this.options.statements.logsStatements, [], o).catch(() => [])
-    if (found.length === 0) return
-    const reason =
-      'binlog_format is STATEMENT, so a replica computes other tokens, and after a fail-over nobody may be elected: set it to ROW or MIXED'
-    const error = new MandateError('INVALID_OPTIONS', reason, { option: 'database' })
-    this.options.env.report({ during: 'reading the settings of the server', error })
-  }
-
-  /** An observer writes nothing that could be refused. True at most once a lease, and never for a replica from the start. */
-  protected override isDemoted(row: Row): boolean {
-    const readOnly = row['read_only'] as string | undefined
-    // A single connection reaches no other server.
-    if (readOnly === undefined || this.#hasJoined || this.options.lockWait === undefined) return false
-    const isWritable = ['0', 'OFF'].includes(readOnly)
+  /** An observer writes nothing that could be refused. True at most once per lease, and never for a replica from the start. */
+  #isDemoted(isWritable: boolean): boolean {
+    const nowMs = this.#options.env.clock.monotonicMs()
     this.#wasWritable ||= isWritable
-    if (isWritable || !this.#wasWritable || performance.now() - this.#leftAtMs < this.options.leaseMs)
-      return false
-    this.#leftAtMs = performance.now()
+    // A single connection reaches no other server.
+    if (isWritable || !this.#wasWritable || this.#hasJoined || !this.#isPool) return false
+    if (nowMs - this.#leftAtMs < this.#options.leaseMs) return false
+    this.#leftAtMs = nowMs
     return true
-  }
-
-  protected override watch(leader: Claimed, row: Row): Partial<SeenElection> {
-    return { isNoticed: row['can_hear'] === '1' && this.options.lockWait?.covers(leader) === true }
   }
 
   /** The next statement gets a new connection, which may reach the new primary. */
   async #abandon({ signal }: Call): Promise<void> {
-    await this.options.link.run(signal, async (_, abandon) => abandon()).catch(() => undefined)
+    await this.#link.run(signal, async (_, abandon) => abandon()).catch(() => undefined)
   }
+}
 
-  /**
-   * Releases the lock of a session for a moment (`ring`) or for good (`drop`), or takes it again (`hold`): a lock ends
-   * with its connection. No caller waits for the answer to a release, because the write before it counts in any case.
-   */
-  async #lock(how: 'hold' | 'ring' | 'drop', session: string, { signal }: Call): Promise<void> {
-    const { link, statements } = this.options
-    const lock = async ({ locks, query }: Connection): Promise<void> => {
-      if (locks.has(session) !== (how !== 'hold')) return
-      const [row] = await query(statements[how], [session])
-      // A connection that was lost may still hold it.
-      if (row?.['is_held'] === '1') locks.add(session)
-      else locks.delete(session)
-    }
-    // If a cluster refuses locks, elections are read at short intervals.
-    await link.run(signal, lock).catch(() => undefined)
-  }
+/** An UPDATE needs a row, so those that do not exist are inserted with the token 0 first. */
+function creating(rows: readonly RowVersion[]): readonly Step[] {
+  const missing = rows.filter(({ token }) => token === 0n).map(({ name }) => [name])
+  return missing.length > 0 ? [['make', missing]] : []
 }

@@ -1,11 +1,16 @@
 /** Opens connections with the PostgreSQL client of the application. Only the members that are used are declared. */
 import { MandateError } from '../../errors.ts'
 import { KEEP_ALIVE_MS, storeSocket } from '../../system/store-lookup.ts'
-import { borrowAlive } from '../database/borrow-alive.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
-import type { Row, SqlConnection } from '../database/sql-table.ts'
-import { pgOptions } from '../database/client-tls.ts'
 import { loadPg } from './load-client.ts'
+import type { SqlConnection } from '../database/sql-requests.ts'
+import type { Row } from '../database/sql-rows.ts'
+import { pgOptions } from '../database/client-tls.ts'
+import { codeOf } from '../database/sql-failure.ts'
+import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
+import { withValues } from './lock-timeout.ts'
+import { copierOf } from './pool.ts'
 
 /** A connected client of `pg`. */
 export interface PgClient {
@@ -53,6 +58,7 @@ export interface ConnectionEvents extends Opening {
 export interface ListeningConnection extends SqlConnection {
   /** The id of the server process, as told at the login. A pooler makes one up. */
   readonly loginPid?: unknown
+  readonly isListenRefused?: boolean
 }
 
 export interface ConnectionSource {
@@ -62,16 +68,18 @@ export interface ConnectionSource {
   connectAside?(o: Opening): Promise<SqlConnection>
   /** True if all statements of a connection reach the same session of the server, which keeps locks. */
   readonly hasSessions: boolean
+  /** True if each connection takes a place in the application's pool. */
+  readonly isBorrowed?: boolean
   /** A likely reason why no connection opens. */
   readonly hint?: string
 }
 
-export type PostgresDatabase = string | PgPool | PgClient | PostgresJs
+export type PostgresDatabase = string | UrlProvider | PgPool | PgClient | PostgresJs
 
 export function sourceOf(database: PostgresDatabase, connectMs: number): ConnectionSource {
-  if (typeof database === 'string') return fromClients(() => openUrl(database, connectMs))
+  if (isUrlSource(database)) return fromClients(async () => openUrl(await urlFrom(database), connectMs))
   if ('unsafe' in database) return fromPostgresJs(database)
-  if ('totalCount' in database) return { ...fromClients((signal) => lend(database, signal)), hint: POOL_HINT }
+  if ('totalCount' in database) return fromPool(database, connectMs)
   const client = { client: database, isShared: true, close: () => Promise.resolve() }
   const hint = 'perhaps connect() was not called on the Client, or it is busy'
   return { connect: (channel, on) => listenBy(client, channel, on), hasSessions: true, hint }
@@ -127,31 +135,39 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
   return { client, close }
 }
 
-async function lend(pool: PgPool, signal: AbortSignal | undefined): Promise<OpenClient> {
-  const borrow = async (): Promise<LentClient> => {
-    const lent = await pool.connect()
-    // The pool handles errors only while the connection is not lent.
-    lent.on('error', () => undefined)
-    return lent
-  }
-  // The last user may have left a transaction open, in which no win would be committed. A needless ROLLBACK is logged.
-  const ask = async (lent: LentClient): Promise<void> => {
-    const isOutside = (): boolean => lent.getTransactionStatus?.() === 'I'
-    // A BEGIN may still be under way. If its transaction has failed, so does this statement.
-    if (isOutside()) await lent.query('SELECT 1').catch(() => lent.query('ROLLBACK'))
-    if (!isOutside()) await lent.query('ROLLBACK')
-  }
-  const client = await borrowAlive({ borrow, ask, destroy, hasIdle: () => pool.idleCount !== 0 }, signal)
-  // The connection is destroyed. Otherwise its next user would get our notices.
-  return { client, close: async () => destroy(client) }
+function fromPool(pool: PgPool, connectMs: number): ConnectionSource {
+  const copy = copierOf(pool, connectMs)
+  if (copy !== undefined) return fromClients(() => take(copy()))
+  return { ...fromClients((signal) => borrow(pool, signal)), isBorrowed: true, hint: POOL_HINT }
 }
 
-type LentClient = Awaited<ReturnType<PgPool['connect']>>
-
-function destroy(lent: LentClient): void {
-  destroySoon(lent)
-  lent.release(true)
+async function take(pool: PgPool): Promise<OpenClient> {
+  const client = await pool.connect()
+  // The pool handles errors only while the connection is not lent.
+  client.on('error', () => undefined)
+  // The connection is destroyed, because its next user would get our notices.
+  const close = async (): Promise<void> => {
+    destroySoon(client)
+    client.release(true)
+  }
+  return { client, close }
 }
+
+async function borrow(pool: PgPool, signal: AbortSignal | undefined): Promise<OpenClient> {
+  const lent = await take(pool)
+  // The last user may have left a transaction open, in which no win would be committed.
+  await settledOrAborted(lent.client.query('ROLLBACK'), signal).catch(async (error: unknown) => {
+    await lent.close()
+    throw error
+  })
+  return lent
+}
+
+/**
+ * True if the server lacks a statement or forbids it: not supported, a syntax error or a missing privilege, or an error that
+ * a trigger or an emulation raised. A standby refuses with another code, and is left for the primary.
+ */
+export const isUnsupported = (error: unknown): boolean => /^(0A|42|P0|XX)/.test(codeOf(error))
 
 /** The application may use its client, too. Its rollback would undo a renewal that was counted. */
 function assertNoTransaction(client: PgClient): void {
@@ -161,10 +177,12 @@ function assertNoTransaction(client: PgClient): void {
   throw new MandateError('BACKEND_UNAVAILABLE', message, {})
 }
 
-/** The client of an application may rename `is_held` to `isHeld`, `IsHeld` or `is-held`. */
+/** The client of an application may rename `lease_ms` to `leaseMs`, `LeaseMs` or `lease-ms`. */
 function withColumnNames(row: unknown): Row {
   const nameOf = (key: string): string => key.replaceAll(/-|\B(?=[A-Z])/g, '_').toLowerCase()
-  return Object.fromEntries(Object.entries(row as Row).map(([key, value]) => [nameOf(key), value]))
+  return 'lease_ms' in (row as Row)
+    ? (row as Row)
+    : Object.fromEntries(Object.entries(row as Row).map(([key, value]) => [nameOf(key), value]))
 }
 
 function connectionOf({ client, close, isShared = false }: OpenClient): SqlConnection {
@@ -176,6 +194,11 @@ function connectionOf({ client, close, isShared = false }: OpenClient): SqlConne
       // A transaction may have begun while the statement waited in the queue of the client.
       if (isShared) assertNoTransaction(client)
       return (result?.rows ?? []).map(withColumnNames)
+    },
+    queryNow: (text, values) => {
+      const { connection } = client as { readonly connection?: { query(text: string): void } }
+      if (isShared) assertNoTransaction(client)
+      connection?.query(withValues(text, values))
     },
     close,
   }
@@ -202,7 +225,7 @@ async function listenBy(
     await client.query(`LISTEN "${channel}"`)
     return { ...connectionOf(open), close, loginPid: Reflect.get(client, 'processID') }
   } catch (error) {
-    // A standby refuses to listen.
+    if (isUnsupported(error)) return { ...connectionOf(open), close, isListenRefused: true }
     await close()
     throw error
   }
@@ -227,7 +250,12 @@ function fromPostgresJs(sql: PostgresJs): ConnectionSource {
         })
         return { query, close: async () => void unlisten().catch(() => undefined) }
       }
-      await listening
+      try {
+        await listening
+      } catch (error) {
+        if (isUnsupported(error)) return { query, close: () => Promise.resolve(), isListenRefused: true }
+        throw error
+      }
       hasListened = true
       return { query, close: unlisten }
     },

@@ -3,9 +3,9 @@ import { messageOf } from '../../errors.ts'
 import type { TableEnv } from '../database/define-database.ts'
 import { Link } from '../database/link.ts'
 import type { LinkOptions } from '../database/link.ts'
-import type { SqlConnection } from '../database/sql-table.ts'
+import type { SqlConnection } from '../database/sql-requests.ts'
 import { answerWithin } from '../../waiting/within.ts'
-import type { ConnectionSource, ListeningConnection } from './clients.ts'
+import { isUnsupported, type ConnectionSource, type ListeningConnection } from './clients.ts'
 import { withLockTimeout } from './lock-timeout.ts'
 
 /** For each wait of the probe, unless the server is far away. Behind a pooler, both waits delay the start. */
@@ -16,7 +16,7 @@ const PROBE_REPEATS_MAX = 2
 
 type ProbeStage = 'connecting' | 'sending' | 'sent'
 
-export interface PostgresLinkOptions extends TableEnv {
+export interface PostgresLinkOptions extends Omit<TableEnv, 'suspect'> {
   readonly source: ConnectionSource
   readonly channel: string
   /** Takes the locks of sessions, whose ids are `$1` with spaces between them. */
@@ -26,6 +26,7 @@ export interface PostgresLinkOptions extends TableEnv {
 export class PostgresLink {
   /** The sessions whose locks the connection holds. A new connection takes them again. */
   readonly locked = new Set<string>()
+  isListenRefused = false
   readonly #options: PostgresLinkOptions
   readonly #link: Link<SqlConnection>
   /** True if notices of other connections arrive. Undefined before the first connection. */
@@ -53,6 +54,8 @@ export class PostgresLink {
       }
       const startMs = env.clock.monotonicMs()
       const connection = await source.connect(channel, { notice, lost, signal: o.signal })
+      this.isListenRefused = connection.isListenRefused === true
+      if (this.isListenRefused) this.#isNotified = false
       this.#isNotified ??= await this.#isProbeReceived(
         connection,
         env.clock.monotonicMs() - startMs,
@@ -62,12 +65,16 @@ export class PostgresLink {
       const timeoutMs = Math.ceil(connectMs)
       // The only Client of an application is never abandoned.
       if (!this.keepsLocks) return source.connectAside ? withLockTimeout(connection, timeoutMs) : connection
-      await connection.query(`SET lock_timeout = ${timeoutMs}`).catch(() => undefined)
       if (this.locked.size > 0)
         await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
+      await connection.query(`SET lock_timeout = ${timeoutMs}`).catch(() => undefined)
       return connection
     }
     this.#link = new Link({ clock: env.clock, notices, connectMs, hint: source.hint, open })
+  }
+
+  get current(): SqlConnection | undefined {
+    return this.#link.current
   }
 
   get keepsLocks(): boolean {
@@ -99,6 +106,7 @@ export class PostgresLink {
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []
     let stage = 'connecting' as ProbeStage
+    let isForbidden = false
     let refusal: string | undefined
     const received = new Promise<boolean>((resolve) => {
       const payload = `probe ${env.random.id()}`
@@ -117,7 +125,10 @@ export class PostgresLink {
           await aside.close()
         }
       }
-      send().catch((error: unknown) => (refusal = messageOf(error)))
+      send().catch((error: unknown) => {
+        refusal = messageOf(error)
+        if (isUnsupported(error) && stage === 'sending') isForbidden = true
+      })
     })
     const ms = Math.min(connectMs / 4, Math.max(PROBE_MAX_MS, loginMs))
     // Two waits, because an application that starts may block the event loop for all of the first.
@@ -126,7 +137,7 @@ export class PostgresLink {
     if (signal.aborted) return undefined
     if (isReceived) return true
     // A notice waits for the commit of the one before, which hangs while a synchronous standby is away.
-    if (stage === 'sending' && Number(own?.['pid']) === connection.loginPid) return true
+    if (stage === 'sending' && !isForbidden && Number(own?.['pid']) === connection.loginPid) return true
     const [cause, fix] = causeAndFix(stage, refusal)
     const effect =
       'elections are read at short intervals instead, and a dead leader is followed when its lease is over, in token mode too'

@@ -2,20 +2,22 @@
  * A server that waits for a lock does not notice that its client has left. Without a time limit, abandoned statements
  * pile up until the server has no connection left.
  */
-import type { SqlConnection } from '../database/sql-table.ts'
+import type { SqlConnection } from '../database/sql-requests.ts'
 
 /**
  * For a connection whose session other clients may get, as behind a pooler. The limit is part of each request, which is
  * one transaction. A request with two statements takes no parameters, so the values are written into its text.
  */
-export function withLockTimeout({ query, close }: SqlConnection, timeoutMs: number): SqlConnection {
+export function withLockTimeout(connection: SqlConnection, timeoutMs: number): SqlConnection {
   return {
-    close,
-    query: (text, values = []) => {
-      const statement = text.replaceAll(/\$(\d+)/g, (_, n: string) => literalOf(values[Number(n) - 1]))
-      return query(`SET LOCAL lock_timeout = ${timeoutMs}; ${statement}`)
-    },
+    ...connection,
+    query: (text, values = []) =>
+      connection.query(`SET LOCAL lock_timeout = ${timeoutMs}; ${withValues(text, values)}`),
   }
+}
+
+export function withValues(text: string, values: readonly unknown[]): string {
+  return text.replaceAll(/\$(\d+)/g, (_, n: string) => literalOf(values[Number(n) - 1]))
 }
 
 /** The server reads it in the same way with any `standard_conforming_strings` and `backslash_quote`. */

@@ -1,172 +1,129 @@
 /**
- * The statements of `postgres()`. `mandate_store` has one row. `mandate_session` has one for each process, so that one
- * UPDATE renews all that a process leads. All times come from `clock_timestamp()`, because `now()` is the start of the
- * transaction.
- *
- * Two sessions never hold one election, because `take` deletes the row of the expired session first. If that session is
- * renewed at the same moment, either the renewal comes first and nothing is deleted, or it finds no row. `take` also
- * names the token that was read, and each win and release raises it.
- *
- * `mandate_election.seen` is the token that the leader had read before its win. In token mode its bits are inverted, so
- * that tables of earlier versions need no new column.
- *
- * Each INSERT names its key, so it fails on a table without one. A restore adds the keys last, and would fail on a
- * second row.
+ * Each operation of `ElectionTable` as one statement. Lists arrive as JSON, which all clients send in the same way.
+ * Their rows are looked up in LATERAL subqueries, because the planner would scan a table that has grown since its last
+ * ANALYZE. All times come from `clock_timestamp()`, since `now()` is the start of the transaction.
  */
-import { createHash } from 'node:crypto'
-import { LOCK_WAIT_S } from '../database/lock-wait.ts'
+import { BATCH_MAX } from '../database/election-table.ts'
+import { locksOf } from './locks.ts'
+import { channelOf, microsOf, tablesOf } from './schema.ts'
 
-/** If the connection of a leader breaks, it has so long to take its lock again. */
-const GRACE_S = 0.01
-
-const inMs = (parameter: string): string => `clock_timestamp() + ${parameter}::float8 * interval '1 ms'`
-const leftMs = (until: string): string =>
-  `greatest(0, extract(epoch FROM ${until} - clock_timestamp()) * 1000)::float8`
+/** What makes elections faster, and may be missing on a hosted server. */
+export interface Features {
+  readonly identity: boolean
+  readonly notices: boolean
+  readonly locks: boolean
+}
 
 export type Statements = ReturnType<typeof statementsFor>
 
-/** The channel for notices. PostgreSQL allows 63 bytes, and a prefix with a schema may have more. */
-export function channelOf(prefix: string): string {
-  return prefix.length <= 63 ? prefix : createHash('sha256').update(prefix).digest('hex').slice(0, 32)
-}
+const NOW_US = microsOf('clock_timestamp()')
+const inMs = (parameter: string): string => `clock_timestamp() + ${parameter}::float8 * interval '1 ms'`
+const millisOf = (interval: string): string => `(extract(epoch FROM ${interval}) * 1000)::float8`
+const listOf = (parameter: string, columns: string): string =>
+  `json_to_recordset(${parameter}::text::json) AS given (${columns})`
 
-/** The table names begin with `prefix`, which may include a schema. */
-export function statementsFor(prefix: string) {
-  const channel = channelOf(prefix)
-  // A schema may be named as a keyword is, such as `user`.
-  const quoted = prefix.replace(/^(\w+)\./, '"$1".')
-  const [store, session, election] = ['store', 'session', 'election'].map((table) => `${quoted}_${table}`)
-  /** Changes when the newest writes may be lost: a standby was promoted, or a backup or a dump restored. */
-  const TIMELINE = `(left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.' || '${store}'::regclass::oid)`
-  /** Without this, a crash of the server could undo a win, a renewal or a release, and then two candidates would lead, or none. */
-  const durably = `CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END`
-  const nextToken = 'greatest($7::bigint + 1, floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint)'
+/** Otherwise a crash of the server could undo a win or a renewal. */
+const DURABLY = `CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END`
+/** A release need not wait for the disk. The next win does, and flushes everything before it. */
+const LAZILY = `set_config('synchronous_commit', 'off', true)`
+
+const COLUMNS = 'name, token, seen, session, holder, metadata'
+/** Of the named row `e` and its session `s`. */
+const ROW = `e.name, e.token::text, e.session, e.holder, e.metadata, e.seen < 0 AS is_by_token,
+  ${microsOf('s.expires_at')}::text AS expires_us, ${millisOf('s.lease')} AS lease_ms`
+
+export function statementsFor(prefix: string, features: Features) {
+  const { store, session, election } = tablesOf(prefix)
   /** In the format that `Notices.received` reads. */
   const notify = (token: string, by: string, name: string): string =>
-    `pg_notify('${channel}', concat(${token}, ' ', ${by}, ' ', ${name}))`
-  /**
-   * The locks of a session, and the waits for them. Each connection of the session locks its own number, because the server may notice late
-   * that an earlier connection is lost.
-   */
-  const locksOf = (id: string): string =>
-    `FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 2 AND classid = hashtext(${id})::oid`
+    features.notices
+      ? `pg_notify('${channelOf(prefix)}', concat(${token}, ' ', ${by}, ' ', ${name}))`
+      : 'NULL'
+  // A restored dump has new tables, and any other copy of the data has a server with another start time.
+  const identity = `concat(${microsOf('pg_postmaster_start_time()')}, '.', '${election}'::regclass::oid)`
+  const isUnwatched = `CASE WHEN e.seen < 0 AND e.holder <> $2
+    THEN (SELECT bool_and(granted AND pid <> pg_backend_pid()) ${locksOf('e.session')}) END`
+  const isVacant = `NOT EXISTS (SELECT 1 FROM ${session} WHERE id = e.session)`
+  const named = `SELECT e.* FROM json_array_elements_text($1::text::json) AS given (name),
+    LATERAL (SELECT ${COLUMNS} FROM ${election} WHERE name = given.name LIMIT 1) e`
+  /** Locks the listed rows that meet a condition. A transaction of a former leader may hold some of them. */
+  const lockIf = (condition: string): string =>
+    `LATERAL (SELECT 1 FROM ${election} e WHERE e.name = given.name AND e.token = given.token AND ${condition}
+      FOR UPDATE SKIP LOCKED) locked`
+
+  /** $1: the names, $2: the candidate id. A statement does not see its own writes, so they are passed in. */
+  const view = (rows: string, renewedUntil: string): string => `SELECT o.*, ${ROW},
+  ${features.locks ? isUnwatched : 'false'} AS is_unwatched
+FROM (
+  SELECT 'postgres:' || scope AS scope, ${NOW_US}::text AS now_us, ${features.identity ? identity : 'NULL'} AS server_identity,
+    (SELECT ${millisOf('max(lease)')} FROM ${session} WHERE expires_at + lease > now()) AS longest_ms,
+    m.id AS own_id, ${millisOf('m.lease')} AS own_lease_ms, ${renewedUntil} IS NOT NULL AS is_renewed,
+    ${microsOf(`coalesce(${renewedUntil}, m.expires_at)`)}::text AS own_expires_us
+  FROM ${store} LEFT JOIN ${session} m ON m.candidate = $2 LIMIT 1
+) o LEFT JOIN (${rows}) e ON true LEFT JOIN ${session} s ON s.id = e.session`
+
+  /** $3: the session, $4: its last expiry, $5: its life in ms. */
+  const renewed = `renewed AS (
+  UPDATE ${session} SET expires_at = ${inMs('$5')}
+  WHERE id = $3 AND ${microsOf('expires_at')} = $4::bigint AND expires_at > clock_timestamp()
+  RETURNING expires_at, ${DURABLY}
+)`
+  const renewedUntil = '(SELECT expires_at FROM renewed)'
+
   return {
-    // One request is one transaction. Without the lock, two processes could not create the tables at the same time.
-    schema: [
-      `SELECT pg_advisory_xact_lock(7218);
-CREATE TABLE IF NOT EXISTS ${store} (
-  one boolean PRIMARY KEY CHECK (one), scope text NOT NULL, timeline text NOT NULL, quiet_until timestamptz NOT NULL);
-CREATE TABLE IF NOT EXISTS ${session} (
-  candidate text PRIMARY KEY, id text NOT NULL UNIQUE, expires_at timestamptz NOT NULL, lease interval NOT NULL)
-  WITH (fillfactor = 50);
-CREATE TABLE IF NOT EXISTS ${election} (
-  name text PRIMARY KEY, token bigint NOT NULL, seen bigint, session text, holder text, metadata text)`,
-      `INSERT INTO ${store} VALUES (true, gen_random_uuid(), ${TIMELINE}, 'epoch') ON CONFLICT (one) DO NOTHING`,
-    ],
-    scope: `SELECT 'postgres:' || scope AS answer FROM ${store}`,
-    /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */
-    schemas: `SELECT nspname::text AS answer FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-WHERE relname = '${store}' ORDER BY c.oid <> '${store}'::regclass, 1`,
-    /** The tables that look empty to this login, because they have row-level security and no policy for it. */
-    hidden: `SELECT t::text AS answer FROM unnest(ARRAY[to_regclass('${session}'), to_regclass('${election}')]) t
-WHERE row_security_active(t) AND NOT EXISTS (SELECT FROM pg_policy, unnest(polroles) r
-  WHERE polrelid = t AND polpermissive AND polcmd IN ('r', '*') AND (r = 0 OR pg_has_role(r, 'USAGE')))`,
-    quiet: `UPDATE ${store} SET timeline = ${TIMELINE}, quiet_until = greatest(${inMs('$1')},
-  clock_timestamp() + (SELECT max(lease) FROM ${session} WHERE expires_at + lease > clock_timestamp()))
-WHERE timeline <> ${TIMELINE}`,
-    // FOR UPDATE reads the renewal that the INSERT has waited for, which the snapshot lacks.
-    join: `WITH mine AS (
-  INSERT INTO ${session} AS known (candidate, id, expires_at, lease)
-  VALUES ($1, $2, ${inMs('$3')}, $4::float8 * interval '1 ms')
-  ON CONFLICT (candidate) DO UPDATE SET id = excluded.id, expires_at = excluded.expires_at, lease = excluded.lease
-  WHERE known.expires_at <= clock_timestamp() OR known.id = excluded.id RETURNING id
-) SELECT CASE WHEN EXISTS (SELECT FROM mine) THEN 0 ELSE
-  coalesce((SELECT greatest(1, ${leftMs('expires_at')}) FROM ${session} WHERE candidate = $1 FOR UPDATE), 1) END AS answer`,
-    renew: `UPDATE ${session} SET expires_at = ${inMs('$2')} WHERE id = $1 AND expires_at > clock_timestamp()
-RETURNING ${TIMELINE} AS answer, ${durably}`,
-    leave: `WITH gone AS (DELETE FROM ${session} WHERE id = $1 RETURNING id)
-SELECT ${notify('token', 'gone.id', 'name')} FROM ${election}, gone WHERE session = gone.id`,
-    read: `WITH renewed AS (
-  UPDATE ${session} SET expires_at = ${inMs('$3')} WHERE id = $2 AND expires_at > clock_timestamp() RETURNING 1
-) SELECT e.token::text, e.session, e.holder, e.metadata, o.timeline <> ${TIMELINE} AS is_moved,
-  EXISTS (SELECT FROM renewed) AS is_renewed, s.expires_at > clock_timestamp() AS is_held,
-  ${leftMs('greatest(s.expires_at, o.quiet_until)')} AS free_in_ms, e.seen < 0 AS is_by_token,
-  ${leftMs('s.expires_at')} / 1000 / extract(epoch FROM s.lease) AS leases_left,
-  CASE WHEN e.seen < 0 THEN (SELECT bool_and(granted AND pid <> pg_backend_pid()) ${locksOf('e.session')}) END AS is_unwatched
-FROM ${store} o LEFT JOIN ${election} e ON e.name = $1 LEFT JOIN ${session} s ON s.id = e.session`,
-    take: `WITH dead AS (
-  DELETE FROM ${session} s USING ${election} e
-  WHERE e.name = $1 AND e.token = $2::bigint AND s.id = e.session AND s.expires_at <= clock_timestamp() RETURNING s.id
-), free AS (
-  SELECT e.name FROM ${election} e WHERE e.name = $1 AND e.token = $2::bigint
-    AND (e.session IS NULL OR e.session IN (SELECT id FROM dead) OR NOT EXISTS (SELECT FROM ${session} s WHERE s.id = e.session))
-  FOR UPDATE SKIP LOCKED -- a transaction of the former leader may lock the row
-), mine AS (
-  UPDATE ${session} SET expires_at = ${inMs('$4')} WHERE id = $3 AND expires_at > clock_timestamp()
-    AND EXISTS (SELECT FROM ${store} WHERE timeline = ${TIMELINE} AND quiet_until <= clock_timestamp())
-    AND ($2::bigint = 0 OR EXISTS (SELECT FROM free)) RETURNING id, ${nextToken} AS next
-), taken AS (
-  UPDATE ${election} e SET token = greatest(e.token + 1, mine.next), seen = e.token # $8::bigint, session = mine.id, holder = $5, metadata = $6
-  FROM free, mine WHERE e.name = free.name RETURNING e.name, e.token
-), made AS (
-  INSERT INTO ${election} (name, token, seen, session, holder, metadata)
-  SELECT $1, next, $8::bigint, id, $5, $6 FROM mine WHERE $2::bigint = 0 ON CONFLICT (name) DO NOTHING RETURNING name, token
-) SELECT ${durably}, token::text AS answer, ${notify("'-'", '$3::text', 'name')} FROM (TABLE taken UNION ALL TABLE made) won`,
-    free: `WITH blocked AS (
-  INSERT INTO ${election} (name, token) SELECT $1, 1 WHERE $3::bigint = 0 ON CONFLICT (name) DO NOTHING
-), mine AS (
-  SELECT name, session = $2 AS is_held FROM ${election} e WHERE name = $1 AND CASE
-    WHEN session = $2 THEN token <= $3::bigint OR seen IN ($3::bigint, ~$3::bigint)
-    ELSE token = $3::bigint AND NOT EXISTS (SELECT FROM ${session} WHERE id = e.session AND expires_at > clock_timestamp())
-  END FOR UPDATE NOWAIT
-), freed AS (
-  UPDATE ${election} e SET session = NULL, token = e.token + 1 FROM mine WHERE e.name = mine.name RETURNING e.token
-) SELECT ${durably}, is_held AS answer, ${notify('freed.token', '$2::text', 'mine.name')} FROM mine, freed`,
-    /** Makes `postgresGuard` refuse a token whose release waits for its transactions. Same parameters as `free`. */
+    read: view(named, 'NULL::timestamptz'),
+    renew: `WITH ${renewed} ${view(named, renewedUntil)}`,
+    /** $6: the bids. */
+    bid: `WITH ${renewed}, won AS (
+  INSERT INTO ${election} AS e (${COLUMNS})
+  SELECT name, greatest(above + 1, ${NOW_US}), CASE exclusivity WHEN 'token' THEN ~token ELSE token END, $3, $2, metadata
+  FROM renewed, ${listOf('$6', 'name text, token bigint, above bigint, exclusivity text, metadata text')}
+    LEFT JOIN ${lockIf(isVacant)} (is_locked) ON true
+  WHERE token = 0 OR is_locked = 1 ORDER BY name
+  ON CONFLICT (name) DO UPDATE SET token = excluded.token, seen = excluded.seen, session = $3, holder = $2, metadata = excluded.metadata
+  WHERE excluded.seen IN (e.token, ~e.token)
+  RETURNING ${COLUMNS}, ${notify("'-'", 'session', 'name')}
+) ${view(`SELECT ${COLUMNS} FROM won UNION ALL ${named} WHERE given.name NOT IN (SELECT name FROM won)`, renewedUntil)}`,
+    /** $1: the candidate id, $2: the session, $3: its life in ms, $4: its lease in ms. */
+    join: `INSERT INTO ${session} (candidate, id, expires_at, lease)
+VALUES ($1, $2, ${inMs('$3')}, $4::float8 * interval '1 ms') ON CONFLICT (candidate) DO NOTHING`,
+    /** $1: the session, $2: its expiry, or 0 for any. */
+    leave: `WITH gone AS (
+  DELETE FROM ${session} WHERE id = $1 AND $2::bigint IN (0, ${microsOf('expires_at')}) RETURNING id, ${LAZILY}
+) SELECT count(${notify('token', 'id', 'name')}) FROM ${election}, gone WHERE session = id AND ascii(name) >= 32`,
+    /** $1: the session, $2: the releases. */
+    free: `INSERT INTO ${election} AS e (name, token, seen, holder)
+SELECT name, greatest(token + 1, ${NOW_US}), token, successor
+FROM ${listOf('$2', 'name text, token bigint, successor text')}
+  LEFT JOIN ${lockIf(`(e.session = $1 OR ${isVacant})`)} (is_locked) ON true
+WHERE token = 0 OR is_locked = 1 ORDER BY name
+ON CONFLICT (name) DO UPDATE SET token = excluded.token, session = NULL, holder = excluded.holder, metadata = NULL
+WHERE e.token = excluded.seen
+RETURNING name, ${LAZILY}, ${notify("CASE WHEN holder IS NULL THEN token::text ELSE '-' END", '$1::text', 'name')}`,
+    /** Makes `postgresGuard` refuse tokens whose release waits for their transactions. Same parameters as `free`. */
     resigned: `INSERT INTO ${election} (name, token)
-SELECT chr(2) || name, token FROM ${election} WHERE name = $1 AND session = $2 AND token = $3::bigint
+SELECT chr(2) || name, token FROM ${listOf('$2', 'name text, token bigint')} JOIN ${election} USING (name, token) WHERE session = $1
 ON CONFLICT (name) DO UPDATE SET token = excluded.token`,
-    publish: `WITH mine AS (SELECT name FROM ${election} WHERE name = $1 AND session = $2 FOR UPDATE NOWAIT)
-UPDATE ${election} e SET metadata = $3 FROM mine WHERE e.name = mine.name RETURNING ${notify("'-'", '$2::text', 'e.name')}`,
-    readMemo: `SELECT metadata FROM ${election} WHERE name = $1`,
-    writeMemo: `WITH written AS (
-  INSERT INTO ${election} AS known (name, token, metadata) VALUES ($1, 0, $3)
-  ON CONFLICT (name) DO UPDATE SET metadata = excluded.metadata WHERE known.metadata = $2 RETURNING 1
-) SELECT ${durably} FROM written`,
-    lock: `SELECT pg_advisory_lock(hashtext(id), pg_backend_pid()) FROM unnest(string_to_array($1, ' ')) id`,
-    unlock: 'SELECT pg_advisory_unlock(hashtext($1), pg_backend_pid())',
-    /**
-     * Waits until the process of this leader has died, and frees its elections in token mode. The server does both, so
-     * this works even if the process that sent the statement has died as well. Does nothing if the leader holds no lock.
-     * Answers with the notices that were sent, one a line.
-     */
-    succeed: (id: string): string => `SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
-SELECT set_config('lock_timeout', '${LOCK_WAIT_S}s', true), set_config('statement_timeout', '0', true),
-  (SELECT set_config('transaction_timeout', '0', true) WHERE current_setting('transaction_timeout', true) <> '0'),
-  set_config('synchronous_commit', 'off', true); -- the next win waits for the disk
-DO $$
-DECLARE
-  leader text := convert_from('\\x${Buffer.from(id).toString('hex')}', 'UTF8');
-  connection int;
-  was_held boolean := false;
-  notices text;
-BEGIN
-  -- Another process waits already.
-  IF EXISTS (SELECT ${locksOf('leader')} AND NOT granted) THEN RETURN; END IF;
-  LOOP
-    SELECT pid INTO connection ${locksOf('leader')} AND granted AND objid = pid::oid LIMIT 1;
-    EXIT WHEN NOT FOUND;
-    PERFORM pg_advisory_xact_lock_shared(hashtext(leader), connection);
-    was_held := true;
-    PERFORM pg_sleep(${GRACE_S});
-  END LOOP;
-  WITH freed AS (
-    UPDATE ${election} SET session = NULL, token = token + 1
-    WHERE was_held AND session = leader AND seen < 0 RETURNING concat(token, ' ', leader, ' ', name) AS notice
-  ) SELECT string_agg(concat(notice, pg_notify('${channel}', notice)), chr(10)) INTO notices FROM freed;
-  PERFORM set_config('mandate.notices', notices, true);
-EXCEPTION WHEN lock_not_available THEN NULL; -- the leader is alive
-END $$;
-SELECT current_setting('mandate.notices', true) AS answer`,
+    /** $1: the election, $2: its token, $3: the session, $4: the metadata. */
+    publish: `UPDATE ${election} SET metadata = $4
+WHERE name = (SELECT name FROM ${election} WHERE name = $1 AND token = $2::bigint AND session = $3 FOR UPDATE SKIP LOCKED)
+RETURNING ${notify("'-'", 'session', 'name')}`,
+    /** $1: the new texts, $2: the old ones, each as an object by name. */
+    swap: `INSERT INTO ${election} AS e (name, token, metadata) SELECT key, 0, value FROM json_each_text($1::text::json) ORDER BY key
+ON CONFLICT (name) DO UPDATE SET metadata = excluded.metadata WHERE e.metadata = (SELECT $2::text::jsonb) ->> e.name
+RETURNING ${DURABLY}`,
+    put: `INSERT INTO ${election} (name, token, session, holder, metadata)
+SELECT * FROM ${listOf('$1', 'name text, token bigint, session text, holder text, metadata text')} ORDER BY name
+ON CONFLICT (name) DO UPDATE SET token = excluded.token, session = excluded.session, holder = excluded.holder, metadata = excluded.metadata
+RETURNING ${LAZILY}, CASE WHEN session IS NULL THEN ${notify("'-'", "'-'", 'name')} END`,
+    remove: `DELETE FROM ${election}
+WHERE name = ANY (ARRAY(SELECT name FROM ${listOf('$1', 'name text, token bigint')}, ${lockIf('true')})) RETURNING ${LAZILY}`,
+    /** $1: the cursor, $2: a prefix, $3: a session or an empty text, $4: a bound for vacant rows or 0. */
+    list: `SELECT ${ROW} FROM ${election} e LEFT JOIN ${session} s ON s.id = e.session
+WHERE e.name > $1 AND e.token > 0 AND left(e.name, length($2::text)) = $2 AND $3::text IN ('', e.session)
+  AND ($4::bigint = 0 OR s.id IS NULL AND e.token < $4::bigint)
+ORDER BY e.name LIMIT ${BATCH_MAX}`,
+    purge: `DELETE FROM ${session} WHERE id IN (
+  SELECT id FROM ${session} WHERE ${microsOf('expires_at + lease')} < $1::bigint LIMIT ${BATCH_MAX} FOR UPDATE SKIP LOCKED)`,
   }
 }

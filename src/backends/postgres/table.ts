@@ -1,117 +1,161 @@
 /** Elections in tables of PostgreSQL. */
-import { isMandateError, MandateError } from '../../errors.ts'
-import type { Call, Claimed, SeenElection, SessionIdentity } from '../database/election-table.ts'
-import { LOCK_WAIT_S } from '../database/lock-wait.ts'
-import { codeOf, ROW_SECURITY_FIX } from '../database/sql-failure.ts'
-import { isTrue, SqlTable } from '../database/sql-table.ts'
-import type { Row, SqlConnection, SqlTableOptions } from '../database/sql-table.ts'
-import type { PostgresLink } from './link.ts'
-import type { Statements } from './statements.ts'
+import type { TableEnv } from '../database/define-database.ts'
+import type {
+  Call,
+  ElectionTable,
+  EndingSession,
+  NamedRow,
+  NewSession,
+  Page,
+  PageRequest,
+  Release,
+  RowContent,
+  RowVersion,
+  Swap,
+  SyncRequest,
+  View,
+} from '../database/election-table.ts'
+import { LOCK_WAIT_S, LockWait, type WatchedLeader } from '../database/lock-wait.ts'
+import { SqlRequests, type SqlConnection } from '../database/sql-requests.ts'
+import { isTrue, pageOf, viewOf, type Row } from '../database/sql-rows.ts'
+import type { ConnectionSource } from './clients.ts'
+import { POSTGRES } from './error-codes.ts'
+import { PostgresLink } from './link.ts'
+import { graceMsFor, LOCK, succession, UNLOCK } from './locks.ts'
+import { channelOf, migrationFor } from './schema.ts'
+import { PostgresSetup } from './setup.ts'
+import { statementsFor, type Statements } from './statements.ts'
 
-const UNKNOWN_AUTHORITY =
-  "its certificate is self-signed, or of an unknown authority. Add 'sslrootcert=FILE' to the URL, with that authority as PEM in UTF-8"
+const json = (value: unknown): string =>
+  JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? String(each) : each))
 
-const SERVER = {
-  name: 'PostgreSQL',
-  codes: {
-    login: /^28/,
-    rights: /^(42501|3F000)$/,
-    missing: /^42P01$/,
-    foreign: /^42703$/,
-    database: /^3D000$/,
-    locked: /^55P03$/,
-    readOnly: /^(25006|55000)$/,
-  },
-  conflict: /^40001$/,
-  otherRights: ', USAGE on their schema and CONNECT on the database',
-  hints: {
-    '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA',
-    '42P10': 'a table of the elections has no primary key. Wait for the end of a restore, or add that key',
-    DEPTH_ZERO_SELF_SIGNED_CERT: UNKNOWN_AUTHORITY,
-    SELF_SIGNED_CERT_IN_CHAIN: UNKNOWN_AUTHORITY,
-    UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNKNOWN_AUTHORITY,
-    UNABLE_TO_GET_ISSUER_CERT_LOCALLY: UNKNOWN_AUTHORITY,
-  },
-}
-
-interface PostgresTableOptions extends SqlTableOptions<SqlConnection, Statements> {
-  readonly link: PostgresLink
-  readonly prefix: string
-}
-
-export class PostgresTable extends SqlTable<SqlConnection, Statements> {
-  readonly #link: PostgresLink
+export class PostgresTable implements ElectionTable {
   readonly #prefix: string
+  readonly #link: PostgresLink
+  readonly #sql: SqlRequests
+  readonly #setup: PostgresSetup
+  /** Absent if there is only one connection. */
+  readonly #lockWait: LockWait<SqlConnection> | undefined
+  #statements: Statements
 
-  constructor(options: PostgresTableOptions) {
-    super(options, SERVER)
-    this.#link = options.link
-    this.#prefix = options.prefix
-  }
-
-  protected override async inspect(o: Call): Promise<void> {
-    await this.#refuseHiddenRows(o)
-    await this.#reportOtherSchemas(o)
-  }
-
-  /** The server refuses only writes. An observer would find every election vacant. @throws FORBIDDEN */
-  async #refuseHiddenRows(o: Call): Promise<void> {
-    const [table] = await this.ask(this.options.statements.hidden, [], o).catch((error: unknown) => {
-      // A login needs no right to the catalog of policies.
-      if (isMandateError(error, 'FORBIDDEN')) return []
-      throw error
-    })
-    if (table === undefined) return
-    const reason = `row-level security hides the rows of ${String(table['answer'])}`
-    throw new MandateError('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })
-  }
-
-  /** Logins with another `search_path` find other tables of the same name, and elect a leader of their own. */
-  async #reportOtherSchemas(o: Call): Promise<void> {
-    const found = await this.ask(this.options.statements.schemas, [], o)
-    const [own, ...others] = found.map((row) => String(row['answer']))
-    if (others.length === 0) return
-    const message =
-      `this login elects in the schema ${own}, by the search_path of its connection, and the tables in ${others.join(', ')} have other leaders: ` +
-      'if they belong together, stop all processes and name one schema in their prefix; ' +
-      `otherwise write prefix=${own}.${this.#prefix}`
-    const error = new MandateError('INVALID_OPTIONS', message, { option: 'prefix', value: this.#prefix })
-    this.options.env.report({ during: 'looking for the tables', error })
-  }
-
-  override async leave(session: SessionIdentity, o: Call): Promise<void> {
-    const wasLocked = this.#link.locked.delete(session.id) && this.#link.keepsLocks
-    await super.leave(session, o)
-    // The connection may outlive many sessions, and the server has room for some thousand locks.
-    if (wasLocked) await this.ask(this.options.statements.unlock, [session.id], o)
-  }
-
-  /** New transactions of the guard pass a waiting release, so they could keep the row locked for ever. */
-  override async free(claimed: Claimed, o: Call): Promise<boolean> {
-    try {
-      return await super.free(claimed, o)
-    } catch (error) {
-      const { election, session, seen } = claimed
-      if (this.isLocked(error)) await this.ask(this.options.statements.resigned, [election, session, seen], o)
-      throw error
+  constructor(source: ConnectionSource, prefix: string, o: TableEnv) {
+    this.#prefix = prefix
+    this.#link = new PostgresLink({ ...o, source, channel: channelOf(prefix), lockStatement: LOCK })
+    this.#sql = new SqlRequests({ ...o, link: this.#link, server: POSTGRES, schema: migrationFor(prefix) })
+    this.#setup = new PostgresSetup(this.#sql, o.env, prefix)
+    this.#statements = statementsFor(prefix, { identity: false, notices: false, locks: false })
+    const wait = async (
+      { query }: SqlConnection,
+      { session }: WatchedLeader,
+      loginMs: number,
+    ): Promise<readonly string[]> => {
+      const sentAtMs = o.env.clock.monotonicMs()
+      await query('SELECT 1')
+      const graceMs = graceMsFor(loginMs, o.env.clock.monotonicMs() - sentAtMs)
+      const [row] = await query(succession(prefix, session, graceMs))
+      return (row?.['answer'] as string | null)?.match(/.+/g) ?? []
     }
+    const { connectAside: open, hasSessions, isBorrowed } = source
+    if (open !== undefined && hasSessions)
+      this.#lockWait = new LockWait({ ...o, open, wait, leaders: isBorrowed ? 1 : Infinity })
   }
 
-  isLocked(error: unknown): boolean {
-    return SERVER.codes.locked.test(codeOf((error as Error).cause))
+  async prepare(o: Call): Promise<boolean> {
+    const features = await this.#setup.features(o)
+    const notices = features.notices && !this.#link.isListenRefused
+    this.#statements = statementsFor(this.#prefix, { ...features, notices })
+    return this.#setup.find(o)
+  }
+
+  create(formerScope: string | undefined, o: Call): Promise<void> {
+    return this.#setup.create(formerScope, o)
+  }
+
+  safeFromUs(o: Call): Promise<number | undefined> {
+    return this.#setup.safeFromUs(o)
+  }
+
+  async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {
+    await this.#ask('join', [candidateId, id, forMs, leaseMs], o)
+  }
+
+  async sync({ names, session, renewal }: SyncRequest, o: Call): Promise<View | undefined> {
+    const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
+    const statement = renewal === undefined ? 'read' : renewal.bids.length === 0 ? 'renew' : 'bid'
+    if (renewal !== undefined) values.push(session?.id, renewal.fromUs, renewal.forMs)
+    if (statement === 'bid') values.push(json(renewal?.bids))
+    return viewOf(await this.#ask(statement, values, o), (named, row) => this.#watch(named, row))
+  }
+
+  async leave({ id, expiresAtUs = 0 }: EndingSession, o: Call): Promise<void> {
+    const wasLocked = this.#link.locked.delete(id) && this.#link.keepsLocks
+    await this.#ask('leave', [id, expiresAtUs], o)
+    // The connection may outlive many sessions, and the server has room for only some thousand locks.
+    if (wasLocked) await this.#sql.ask(UNLOCK, [id], o)
+  }
+
+  leaveNow({ id }: EndingSession): void {
+    this.#link.current?.queryNow?.(this.#statements.leave, [id, 0])
+  }
+
+  async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
+    const values = [session, json(releases)]
+    const freed = await this.#ask('free', values, o)
+    // New transactions of the guard pass a waiting release, so they could keep its row locked forever.
+    if (freed.length < releases.length) await this.#ask('resigned', values, o)
+    return freed.map((row) => row['name'] as string)
+  }
+
+  async publish({ name, token, session, metadata }: RowContent, o: Call): Promise<boolean> {
+    return (await this.#ask('publish', [name, token, session, metadata], o)).length > 0
+  }
+
+  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
+    const byName = (side: 'from' | 'to'): string =>
+      JSON.stringify(Object.fromEntries(swaps.map((swap) => [swap.name, swap[side]])))
+    await this.#ask('swap', [byName('to'), byName('from')], o)
+  }
+
+  async put(rows: readonly RowContent[], o: Call): Promise<void> {
+    await this.#ask('put', [json(rows)], o)
+  }
+
+  async remove(rows: readonly RowVersion[], o: Call): Promise<void> {
+    await this.#ask('remove', [json(rows.map(({ name, token }) => ({ name, token })))], o)
+  }
+
+  async list(
+    { cursor = '', namePrefix = '', session = '', vacantBelow = 0n }: PageRequest,
+    o: Call,
+  ): Promise<Page> {
+    return pageOf(await this.#ask('list', [cursor, namePrefix, session, vacantBelow], o))
+  }
+
+  async purge(beforeUs: number, o: Call): Promise<void> {
+    await this.#ask('purge', [Math.floor(beforeUs)], o)
   }
 
   async prove(session: string, o: Call): Promise<void> {
     const { locked, keepsLocks } = this.#link
-    if (keepsLocks && !locked.has(session)) await this.ask(this.options.statements.lock, [session], o)
+    if (!(await this.#setup.features(o)).locks) return
+    if (keepsLocks && !locked.has(session)) await this.#sql.ask(LOCK, [session], o)
     locked.add(session)
   }
 
-  protected override watch(leader: Claimed, row: Row): Partial<SeenElection> {
-    if (!isTrue(row['is_by_token'])) return {}
-    if (isTrue(row['is_unwatched'])) this.options.lockWait?.covers(leader)
-    // The process that waits for the leader's lock may die. Then another one has to wait for it.
-    const freeInMs = Math.min(Number(row['free_in_ms']), LOCK_WAIT_S * 500)
-    return { exclusivity: 'token', freeInMs }
+  async close(): Promise<void> {
+    await Promise.all([this.#link.close(), this.#lockWait?.close()])
+  }
+
+  /** Dropped tables behave like empty ones. The next `sync` ends the session, and a new one creates them again. */
+  async #ask(name: keyof Statements, values: readonly unknown[], o: Call): Promise<readonly Row[]> {
+    const call = ['join', 'read', 'renew'].includes(name) ? { ...o, vital: name } : o
+    return (await this.#sql.unlessMissing(this.#sql.ask(this.#statements[name], values, call))) ?? []
+  }
+
+  #watch({ name, token, lease, exclusivity }: NamedRow, row: Row): number | undefined {
+    if (exclusivity !== 'token' || lease === null) return undefined
+    if (isTrue(row['is_unwatched'])) this.#lockWait?.covers({ election: name, session: lease.id, token })
+    // The process that waits for the leader's lock may die, and then another one has to take its place.
+    return this.#link.keepsLocks ? LOCK_WAIT_S * 500 : undefined
   }
 }

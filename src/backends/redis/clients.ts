@@ -18,7 +18,8 @@ import {
   sentinelsFrom,
   subscribeToSentinels,
 } from './sentinels.ts'
-import { isRedisError } from './failures.ts'
+import { isRedisError, unlessRefused } from './failures.ts'
+import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
 export interface IoRedis {
@@ -32,10 +33,15 @@ export interface NodeRedis {
   duplicate(): unknown
 }
 
-export type RedisDatabase = string | IoRedis | NodeRedis
+export type RedisDatabase = string | UrlProvider | IoRedis | NodeRedis
 
 export interface Connection {
   run(script: string, keys: readonly string[], args: readonly string[]): Promise<unknown>
+  /** Writes a script to the socket before it returns. Absent if the client defers its writes. */
+  readonly runNow?: ((...request: Parameters<Connection['run']>) => void) | undefined
+  /** Sends a command without keys to the server that runs the scripts. */
+  command(name: string, ...args: readonly string[]): Promise<unknown>
+  readonly isSubscribed: boolean
   close(): Promise<void>
 }
 
@@ -61,6 +67,7 @@ interface IoRedisClient extends Client {
   nodes?(role: 'master'): IoRedisClient[]
   duplicate(...options: readonly object[]): IoRedisClient
   eval(script: string, keyCount: number, ...rest: readonly string[]): Promise<unknown>
+  call(name: string, ...args: readonly string[]): Promise<unknown>
   subscribe(channel: string): Promise<unknown>
 }
 interface NodeRedisClient extends Client {
@@ -73,6 +80,7 @@ interface NodeRedisClient extends Client {
     script: string,
     options: { readonly keys: readonly string[]; readonly arguments: readonly string[] },
   ): Promise<unknown>
+  sendCommand(words: readonly string[]): Promise<unknown>
   subscribe(channel: string, heard: (message: string) => void): Promise<unknown>
 }
 
@@ -82,8 +90,8 @@ interface NodeRedisClient extends Client {
  */
 export function connect(options: ConnectOptions): Promise<Connection> {
   const { database: client } = options
-  const sentinels = typeof client === 'string' ? 0 : sentinelCount(client)
-  if (typeof client === 'string' || sentinels < 2) return connectFrom(0, options)
+  const sentinels = isUrlSource(client) ? 0 : sentinelCount(client)
+  if (isUrlSource(client) || sentinels < 2) return connectFrom(0, options)
   return firstToOpen({ ...options, client, sentinels }, (firstSentinel, attempt) =>
     connectFrom(firstSentinel, { ...options, ...attempt }),
   )
@@ -106,13 +114,10 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
   const giveUp = (): void => void close()
   signal.addEventListener('abort', giveUp)
   try {
-    const isIoRedis = typeof database === 'string' || 'defineCommand' in database
-    const {
-      run,
-      ears,
-      others = [],
-      hasMoved,
-    } = await (isIoRedis ? overIoRedis(database, open, attempt) : overNodeRedis(database, open, attempt))
+    const client = isUrlSource(database) ? await urlFrom(database) : database
+    const isIoRedis = typeof client === 'string' || 'defineCommand' in client
+    const over = await (isIoRedis ? overIoRedis(client, open, attempt) : overNodeRedis(client, open, attempt))
+    const { run, command, isSubscribed, ears, others = [], hasMoved } = over
     ours.push(...others)
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
@@ -134,6 +139,9 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
     }
     return {
       run: (...request) => Promise.all([run(...request), contact.confirm()]).then(answered, refused),
+      runNow: isIoRedis ? (...request) => void run(...request).catch(() => undefined) : undefined,
+      command,
+      isSubscribed,
       close,
     }
   } catch (error) {
@@ -178,8 +186,7 @@ function isCluster(database: RedisDatabase): boolean {
 /** How long to wait for a silent server before a socket is destroyed. */
 const DISCONNECT_MS = 200
 
-interface Opened {
-  readonly run: Connection['run']
+interface Opened extends Pick<Connection, 'run' | 'command' | 'isSubscribed'> {
   /** The connection for notices. */
   readonly ears: Client
   /** Further connections to close. */
@@ -187,6 +194,9 @@ interface Opened {
   /** True if the keys have got another master in their cluster. */
   readonly hasMoved: () => boolean
 }
+
+const isAllowed = async (request: unknown): Promise<boolean> =>
+  (await unlessRefused(Promise.resolve(request).then(() => true))) ?? false
 
 type Open = <G extends Client>(client: G) => Promise<G>
 
@@ -204,6 +214,9 @@ async function overIoRedis(
     disconnectTimeout: DISCONNECT_MS,
     connectionName: 'mandate',
     stringNumbers: false,
+    enableAutoPipelining: false,
+    // The check needs INFO. Only with Sentinel does it find out more than the first script would.
+    ...((typeof database === 'string' || sentinelCount(database) === 0) && { enableReadyCheck: false }),
     // After a planned fail-over of Sentinel, the old master renews leases for ten more seconds.
     failoverDetector: true,
     sentinelReconnectStrategy: () => SENTINEL_RECONNECT_MS,
@@ -238,9 +251,15 @@ async function overIoRedis(
   )
     throw new Error('the sentinels have named another master in the meantime')
   ears.on('message', (_channel: string, election: string) => heard(election))
-  await ears.subscribe(channel)
+  const isSubscribed = await isAllowed(ears.subscribe(channel))
   const hasMoved = (): boolean => ownerNow() !== owner
-  return { ears, hasMoved, run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args) }
+  return {
+    ears,
+    hasMoved,
+    isSubscribed,
+    command: (...words) => (node ?? commands).call(...words),
+    run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args),
+  }
 }
 
 async function overNodeRedis(
@@ -273,7 +292,7 @@ async function overNodeRedis(
     throw new Error('a root node knows no master for the keys: perhaps it was removed from the cluster')
   const node = owner === undefined ? commands : await clientOfNode(commands, owner)
   const ears = await open((node ?? commands).duplicate())
-  await ears.subscribe(channel, heard)
+  const isSubscribed = await isAllowed(ears.subscribe(channel, heard))
   // The application may want its own answers as buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
@@ -282,6 +301,8 @@ async function overNodeRedis(
     ears,
     others,
     hasMoved,
+    isSubscribed,
+    command: (...words) => (node ?? commands).sendCommand(words),
     run: (script, keys, args) => plain.eval(script, { keys, arguments: args }),
   }
 }

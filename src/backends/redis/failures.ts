@@ -8,6 +8,8 @@ const CONDITIONS = {
   'wrong-login': /WRONGPASS|NOAUTH|invalid password|invalid username/,
   'no-permission': /NOPERM|No permissions|can't run this command/i,
   'unknown-command': /^ERR unknown/,
+  // How a server declines a command that it does not offer. Limits and outages use the same code.
+  refused: /^ERR(?!.*(max |limit|READONLY|CLUSTERDOWN|NOREPLICAS))/,
   'read-only': /READONLY/,
   'no-replicas': /NOREPLICAS/,
   'cluster-down': /CLUSTERDOWN/,
@@ -19,6 +21,16 @@ const CONDITIONS = {
   'cannot-connect': /\b(connect|getaddrinfo) E/,
   reset: /^(\w+ ECONNRESET|Socket closed)/,
   timeout: /timed? ?out/i,
+}
+
+/** Resolves with undefined if the server does not offer the command. An outage is no such answer. */
+export async function unlessRefused<T>(request: Promise<T>): Promise<T | undefined> {
+  try {
+    return await request
+  } catch (error) {
+    if (isRedisError(error, 'no-permission', 'refused')) return undefined
+    throw error
+  }
 }
 
 /** True if an error of the client reports one of these conditions. */

@@ -1,152 +1,171 @@
 /**
- * The scripts of `redis()`, for Redis 6 and later. Times and tokens are microseconds by the clock of the server, kept
- * as text.
+ * Each operation of `ElectionTable` as one script, for Redis 6 and later. Times and tokens are microseconds, as text.
  *
- * There are three KEYS: the data that all elections share; the sessions, with a field for each candidate id: `ID END
- * LEASE`; and one election. They never expire. Each script names every key that it reads. So while a slot of a cluster
- * moves, Redis refuses the script instead of showing a part of the keys.
+ * KEYS are the store with its scope; the sessions, with the field `ID EXPIRY LEASE` for each candidate id; an index of
+ * the rows' names; and then a hash for each row. None of them expires. Each script names every key that it reads, so
+ * while a cluster moves their slot, Redis refuses the script instead of showing only some of the keys.
+ *
+ * ARGV begins with the channel, the time if scripts may not read it, and whether they may call INFO.
  */
+import { BATCH_MAX } from '../database/election-table.ts'
+
 const common = `
-local clock = redis.call('TIME')
-local now = clock[1] * 1000000 + clock[2]
+local at = 0
+local function arg() at = at + 1 return ARGV[at] end
+local channel, now, hasInfo = arg(), tonumber(arg()), arg() == '1'
+local replication = hasInfo and redis.call('INFO', 'replication') or ''
 local function text(number) return string.format('%.0f', number) end
-local replication = redis.call('INFO', 'replication')
-local function server() return string.match(replication, 'master_replid:(%x+)') end
+local function announce(token, by, name)
+  if channel ~= '' then redis.pcall('PUBLISH', channel, token .. ' ' .. by .. ' ' .. name) end
+end
+local hasWritten = false
 local function put(key, ...)
-  if string.find(replication, 'role:slave.*_read_only:0') then error('READONLY, although replica-read-only is off') end
-  redis.call('HDEL', key, '') -- where memory is full, Redis refuses a script whose first write may need more
+  if not hasWritten then
+    if string.find(replication, 'role:slave.*_read_only:0') then error('READONLY, although replica-read-only is off') end
+    redis.call('HDEL', key, '') -- if memory is full, Redis refuses a script whose first write may need more
+    hasWritten = true
+  end
   redis.call('HSET', key, ...)
 end
-local function session(candidate)
-  local id, ends, lease = string.match(redis.call('HGET', KEYS[2], candidate) or '', '^(%S+) (%d+) (%d+)$')
-  return id, tonumber(ends or 0), lease
+local function write(key, name, token, session, holder, metadata)
+  put(key, 'token', token, 'session', session, 'holder', holder, 'metadata', metadata)
+  put(KEYS[3], name, '')
 end
-local function renew(candidate, id, forMs)
-  local known, ends, lease = session(candidate)
-  if known ~= id or ends <= now then return 0 end
-  put(KEYS[2], candidate, id .. ' ' .. text(now + (forMs and forMs * 1000 or lease)) .. ' ' .. lease)
-  return 1
+local function parse(session)
+  local id, ends, lease = string.match(session or '', '^(%S+) (%d+) (%d+)$')
+  return id, tonumber(ends), tonumber(lease)
+end
+-- Token, session, holder, metadata, and the field of that session unless the row is vacant.
+local function read(key)
+  local row = redis.call('HMGET', key, 'token', 'session', 'holder', 'metadata')
+  local session = row[3] and redis.call('HGET', KEYS[2], row[3])
+  return {row[1] or '0', row[2] or '', row[3] or '', row[4] or '', session and parse(session) == row[2] and session or ''}
 end
 `
 
-/**
- * Sets the time until which nobody may win. A promoted replica, a server that read its file, and one that was emptied
- * may lack the newest writes. They grant nothing for the longest lease that any session may rely on. ARGV: the lease of
- * the candidate in ms, the scope.
- */
-const quiet = `
-local function quietUntil()
-  local known = redis.call('HMGET', KEYS[1], 'server', 'quiet', 'since')
-  -- The process that came first may have had a shorter lease. Older versions write no 'since'.
-  if known[1] == server() then return math.max(known[2], (known[3] or 0) + ARGV[1] * 1000) end
-  local longest = ARGV[1] * 1000
-  local sessions = redis.call('HGETALL', KEYS[2])
-  for i = 2, #sessions, 2 do
-    local ends, lease = string.match(sessions[i], ' (%d+) (%d+)$')
-    if ends + lease > now then longest = math.max(longest, lease) end
-  end
-  put(KEYS[1], 'server', server(), 'quiet', text(now + longest), 'since', text(now))
-  redis.call('HSETNX', KEYS[1], 'scope', ARGV[2])
-  return now + longest
+const timed = `${common}
+if not now then
+  local clock = redis.call('TIME')
+  now = clock[1] * 1000000 + clock[2]
 end
 `
 
 export const scripts = {
-  /**
-   * ARGV: the lease in ms, a new scope, the channel. A notice without an election shows whether this user may publish.
-   * A server that has just started without data may have lost it.
-   */
-  prepare: `${common}
-redis.call('PUBLISH', ARGV[3], '- - ')
-redis.call('HDEL', KEYS[1], '') -- as in put()
-if redis.call('HSETNX', KEYS[1], 'scope', ARGV[2]) == 1 then
-  -- Redis subtracts whole seconds of the clock, which may give one too many.
-  local upSeconds = math.max(0, string.match(redis.call('INFO', 'server'), 'uptime_in_seconds:(%d+)') - 1)
-  local since = now - upSeconds * 1000000
-  redis.call('HSET', KEYS[1], 'server', server(), 'quiet', text(since + ARGV[1] * 1000), 'since', text(since))
+  /** Answers with the scope, and with what earlier versions know about failovers. */
+  find: `return redis.call('HMGET', KEYS[1], 'scope', 'server', 'quiet')`,
+
+  // Separate scripts, because some servers refuse a command even in redis.pcall.
+  tryTime: `return redis.call('TIME')`,
+  tryInfo: `return redis.call('INFO', 'replication')`,
+  tryPublish: `return redis.call('PUBLISH', ARGV[1], '- - ')`,
+
+  /** The scope. */
+  create: `${common}
+if not redis.call('HGET', KEYS[1], 'scope') then put(KEYS[1], 'scope', arg()) end`,
+
+  /** Candidate id, session, its life in ms, its lease in ms. */
+  join: `${timed}
+local candidate, id, forMs, leaseMs = arg(), arg(), arg(), arg()
+put(KEYS[2], candidate, redis.call('HGET', KEYS[2], candidate) or id .. ' ' .. text(now + forMs * 1000) .. ' ' .. text(leaseMs * 1000))`,
+
+  /** Candidate id, session, its last expiry, its life in ms; for each bid: name, token, lower bound, metadata. */
+  sync: `${timed}
+local scope = redis.call('HGET', KEYS[1], 'scope')
+if not scope then return end
+local candidate, id, from, forMs = arg(), arg(), tonumber(arg()), arg()
+local known, ends, lease = parse(redis.call('HGET', KEYS[2], candidate))
+local isRenewed = known == id and ends == from and ends > now
+if isRenewed then put(KEYS[2], candidate, id .. ' ' .. text(now + forMs * 1000) .. ' ' .. text(lease)) end
+local rows = {}
+for i = 4, #KEYS do
+  local row = read(KEYS[i])
+  local name, token, above, metadata = arg(), arg(), arg(), arg()
+  if isRenewed and row[1] == token and row[5] == '' then
+    write(KEYS[i], name, text(math.max(now, above + 1)), id, candidate, metadata)
+    announce('-', id, name)
+    row = read(KEYS[i])
+  end
+  rows[i - 3] = row
 end
-local memory = redis.call('INFO', 'memory')
-local isLimited = string.match(memory, 'maxmemory:(%d+)') ~= '0'
-return {redis.call('HGET', KEYS[1], 'scope'), isLimited and string.match(memory, 'maxmemory_policy:(%S+)') or ''}`,
-
-  /** ARGV: candidate, session, its life in ms, its lease in ms. Forgets the sessions that ended a lease ago. */
-  join: `${common}
-local id, ends = session(ARGV[1])
-if id == ARGV[2] and ends > now then return 0 end -- the answer was lost
-if ends > now then return math.ceil((ends - now) / 1000) end
-local sessions = redis.call('HGETALL', KEYS[2])
-for i = 2, #sessions, 2 do
-  local ended, lease = string.match(sessions[i], ' (%d+) (%d+)$')
-  if ended + lease <= now then redis.call('HDEL', KEYS[2], sessions[i - 1]) end
+local longest = 0
+for _, session in ipairs(candidate == '' and {} or redis.call('HVALS', KEYS[2])) do
+  local _, ends, lease = parse(session)
+  if ends + lease > now then longest = math.max(longest, lease) end
 end
-put(KEYS[2], ARGV[1], ARGV[2] .. ' ' .. text(now + ARGV[3] * 1000) .. ' ' .. text(ARGV[4] * 1000))
-return 0`,
+local identity = string.match(replication, 'master_replid:%x+') or ''
+return {scope, text(now), identity, text(longest), redis.call('HGET', KEYS[2], candidate) or '', isRenewed and 1 or 0, rows}`,
 
-  /** ARGV: candidate, session, its life in ms. */
-  renew: `${common}
-if renew(ARGV[1], ARGV[2], ARGV[3]) == 0 then return end
-return server()`,
-
-  /** ARGV: candidate, session, the channel, the elections that it may hold. */
+  /** Candidate id, session, its expiry or 0; for each row: name. */
   leave: `${common}
-if session(ARGV[1]) ~= ARGV[2] then return end
-redis.call('HDEL', KEYS[2], ARGV[1])
-for i = 4, #ARGV do redis.call('PUBLISH', ARGV[3], '- ' .. ARGV[2] .. ' ' .. ARGV[i]) end`,
+local candidate, id, expected = arg(), arg(), tonumber(arg())
+local known, ends = parse(redis.call('HGET', KEYS[2], candidate))
+if known ~= id or (expected ~= 0 and ends ~= expected) then return end
+redis.call('HDEL', KEYS[2], candidate)
+for i = 4, #KEYS do
+  local row, name = read(KEYS[i]), arg()
+  if row[2] == id then announce(row[1], id, name) end
+end`,
 
-  /** ARGV: lease, scope, and a session that holds nothing: candidate, session, its life in ms. */
-  read: `${common}${quiet}
-local renewed = ARGV[3] ~= '' and renew(ARGV[3], ARGV[4], ARGV[5]) or 0
-local election = redis.call('HMGET', KEYS[3], 'token', 'session', 'holder', 'metadata')
-local id, ends, lease = session(election[3] or '')
-if id ~= election[2] then ends = 0 end
-local free = math.max(ends, quietUntil(), now)
-return {election[1], election[2], election[3], election[4], ends > now and 1 or 0, math.ceil((free - now) / 1000), renewed,
-  math.ceil((ends - now) / (lease or 1))}`,
-
-  /** ARGV: lease, scope, candidate, session, the token that was read, metadata, a lower bound, the channel, the election. */
-  take: `${common}${quiet}
-local election = redis.call('HMGET', KEYS[3], 'token', 'session', 'holder')
-if (election[1] or '0') ~= ARGV[5] or quietUntil() > now then return end
-local id, ends = session(election[3] or '')
-if id and id == election[2] then
-  if ends > now then return end
-  redis.call('HDEL', KEYS[2], election[3]) -- it would come back if the clock were set back
+  /** Session; for each row: name, token, successor. */
+  free: `${timed}
+local id, freed = arg(), {}
+for i = 4, #KEYS do
+  local row, name, token, successor = read(KEYS[i]), arg(), arg(), arg()
+  if row[1] == token and (row[2] == id or row[5] == '') then
+    token = text(math.max(now, token + 1))
+    write(KEYS[i], name, token, '', successor, '')
+    announce(successor == '' and token or '-', id, name)
+    freed[#freed + 1] = name
+  end
 end
-if renew(ARGV[3], ARGV[4]) == 0 then return end
-local token = text(math.max(now, ARGV[5] + 1, ARGV[7] + 1))
-put(KEYS[3], 'token', token, 'session', ARGV[4], 'holder', ARGV[3], 'metadata', ARGV[6], 'seen', ARGV[5])
-redis.call('PUBLISH', ARGV[8], '- ' .. ARGV[4] .. ' ' .. ARGV[9])
-return token`,
+return freed`,
 
-  /**
-   * ARGV: session, its token or the one that it read, the channel, the election. Raises the token, so that a late
-   * \`take\` fails. A late release of an earlier leadership has an older token than the present one, and no effect.
-   * The election of another living session stays as it is.
-   */
-  free: `${common}
-local election = redis.call('HMGET', KEYS[3], 'token', 'session', 'seen', 'holder')
-local isNewest = (election[1] or '0') == ARGV[2]
-local isOlder = tonumber(election[1] or 0) < tonumber(ARGV[2]) -- a promoted replica may lack the newest grant
-local isHeld = election[2] == ARGV[1] and (isNewest or isOlder or election[3] == ARGV[2])
-local id, ends = session(election[4] or '')
-local isFree = id ~= election[2] or ends <= now
-if not (isHeld or isNewest and isFree) then return 0 end
-local token = text((election[1] or 0) + 1)
-put(KEYS[3], 'token', token, 'session', '')
-redis.call('PUBLISH', ARGV[3], token .. ' ' .. ARGV[1] .. ' ' .. ARGV[4])
-return isHeld and 1 or 0`,
-
-  /** ARGV: session, its token, the channel, the election, metadata. */
+  /** Name, token, session, metadata. */
   publish: `${common}
-local election = redis.call('HMGET', KEYS[3], 'token', 'session')
-if election[1] ~= ARGV[2] or election[2] ~= ARGV[1] then return 0 end
-put(KEYS[3], 'metadata', ARGV[5])
-redis.call('PUBLISH', ARGV[3], '- ' .. ARGV[1] .. ' ' .. ARGV[4])
+local row, name, token, id = read(KEYS[4]), arg(), arg(), arg()
+if row[1] ~= token or row[2] ~= id then return 0 end
+put(KEYS[4], 'metadata', arg())
+announce('-', id, name)
 return 1`,
 
-  readMemo: `return redis.call('HGET', KEYS[3], 'metadata')`,
+  /** For each row: the old text, the new one. */
+  swap: `${common}
+for i = 4, #KEYS do
+  local from, to = arg(), arg()
+  if (redis.call('HGET', KEYS[i], 'metadata') or '') == from then put(KEYS[i], 'metadata', to) end
+end`,
 
-  /** ARGV: the text that was read, the new one. */
-  writeMemo: `${common}
-if (redis.call('HGET', KEYS[3], 'metadata') or '') == ARGV[1] then put(KEYS[3], 'metadata', ARGV[2]) end`,
+  /** For each row: name, token, session, holder, metadata. */
+  put: `${common}
+for i = 4, #KEYS do
+  local name, token, session, holder, metadata = arg(), arg(), arg(), arg(), arg()
+  write(KEYS[i], name, token, session, holder, metadata)
+  if session == '' then announce('-', '-', name) end
+end`,
+
+  /** For each row: name, token. It deletes fields, because the documented user may only use commands for hashes. */
+  remove: `${common}
+for i = 4, #KEYS do
+  local name, token = arg(), arg()
+  if read(KEYS[i])[1] == token then
+    redis.call('HDEL', KEYS[i], 'token', 'session', 'holder', 'metadata', 'seen')
+    redis.call('HDEL', KEYS[3], name)
+  end
+end`,
+
+  /** The cursor. */
+  names: `return redis.call('HSCAN', KEYS[3], ARGV[4], 'COUNT', ${BATCH_MAX})`,
+
+  /** The time before which a session has to have ended. */
+  purge: `${common}
+local before, sessions, left = tonumber(arg()), redis.call('HGETALL', KEYS[2]), ${BATCH_MAX}
+for i = 2, #sessions, 2 do
+  local _, ends, lease = parse(sessions[i])
+  if left > 0 and ends + lease < before then left = left - redis.call('HDEL', KEYS[2], sessions[i - 1]) end
+end`,
 } as const
+
+export type Script = keyof typeof scripts
+
+/** The scripts that need the server's time. */
+export const isTimed = (script: Script): boolean => scripts[script].startsWith(timed)

@@ -1,146 +1,252 @@
-/** Elections in Redis: a hash for each election, one for all sessions, and one for the data that they share. */
+/** Elections in Redis. */
 import { createHash } from 'node:crypto'
 import { MandateError } from '../../errors.ts'
-import type { BackendEnv, MemoChange, Metadata } from '../../contract/backend.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import type { TableEnv } from '../database/define-database.ts'
 import type {
-  Bid,
   Call,
-  Claimed,
   ElectionTable,
   EndingSession,
-  LivingSession,
+  NamedRow,
   NewSession,
-  SeenElection,
+  Page,
+  PageRequest,
+  Release,
+  RowContent,
+  RowVersion,
+  SessionRow,
+  Swap,
+  SyncRequest,
+  View,
 } from '../database/election-table.ts'
-import type { Link } from '../database/link.ts'
-import type { Connection } from './clients.ts'
+import { Link } from '../database/link.ts'
+import { connect, type Connection, type RedisDatabase } from './clients.ts'
 import { failureOf } from './failures.ts'
-import { scripts } from './scripts.ts'
+import { featuresOf, identityIn, type Features } from './features.ts'
+import { isTimed, scripts, type Script } from './scripts.ts'
+import { sentinelCount } from './sentinels.ts'
 
-export interface RedisTableOptions {
-  readonly link: Link<Connection>
-  readonly env: BackendEnv
-  readonly prefix: string
-  readonly channel: string
-  readonly leaseMs: number
-}
+type Value = string | number | bigint | null
+type RowReply = readonly [token: string, session: string, holder: string, metadata: string, lease: string]
+type SyncReply = readonly [
+  scope: string,
+  now: string,
+  info: string,
+  longest: string,
+  own: string,
+  isRenewed: number,
+  rows: readonly RowReply[],
+]
+
+/** Each connection finds out anew what its server allows. */
+type Open = Connection & Features
+
+/** The standbys of further elections find out by themselves that a session has ended. */
+const ANNOUNCED_MAX = 10_000
+
+const namesOf = (rows: readonly { readonly name: string }[]): string[] => rows.map(({ name }) => name)
 
 export class RedisTable implements ElectionTable {
-  readonly #options: RedisTableOptions
-  #scope = ''
-  /**
-   * By election, while a candidate with a longer lease than the backend's waits. The leader before a restart of the server
-   * most likely had the same.
-   */
-  readonly #longerLeases = new Map<string, number>()
+  readonly #options: TableEnv
+  readonly #prefix: string
+  readonly #channel: string
+  readonly #link: Link<Open>
+  #hasWarned = false
 
-  constructor(options: RedisTableOptions) {
-    this.#options = options
+  constructor(database: RedisDatabase, prefix: string, o: TableEnv) {
+    this.#options = o
+    this.#prefix = prefix
+    this.#channel = `{${prefix}}:changes`
+    const hasSentinels = typeof database === 'object' && sentinelCount(database) > 0
+    const hint = hasSentinels ? 'the master and one of the listed sentinels must answer' : undefined
+    this.#link = new Link({
+      ...o,
+      clock: o.env.clock,
+      hint,
+      open: (attempt) => this.#open(database, attempt),
+    })
   }
 
-  async prepare(o: Call): Promise<string> {
-    const { env, channel, leaseMs, prefix } = this.#options
-    // Not random, because tokens come from the clock: they go on after a start without data.
-    const fresh = `redis:${createHash('sha256').update(prefix).digest('hex').slice(0, 16)}`
-    const values = [leaseMs, fresh, channel]
-    const [scope = '', policy = ''] = (await this.#run('prepare', '', values, o)) as string[]
-    if (policy.startsWith('allkeys'))
-      env.report({
-        during: 'starting with Redis',
-        error: new MandateError(
-          'INVALID_OPTIONS',
-          `its maxmemory-policy is ${policy}: where memory is full it drops elections, and two may lead. Set noeviction or volatile-lru`,
-          { option: 'database' },
-        ),
-      })
-    return (this.#scope = scope)
+  async prepare(o: Call): Promise<boolean> {
+    const [scope] = (await this.#run('find', [], [], o)) as readonly unknown[]
+    return typeof scope === 'string'
   }
 
-  async join(session: NewSession, o: Call): Promise<number> {
-    const { id, candidateId, forMs, leaseMs } = session
-    return Number(await this.#run('join', '', [candidateId, id, forMs, leaseMs], o))
+  async create(formerScope: string | undefined, o: Call): Promise<void> {
+    // Not random, because tokens come from the clock and so continue after a start without data.
+    const scope = `redis:${createHash('sha256').update(this.#prefix).digest('hex').slice(0, 16)}`
+    await this.#run('create', [], [formerScope ?? scope], o)
   }
 
-  async renew({ id, candidateId, forMs }: LivingSession, o: Call): Promise<string | undefined> {
-    const server = await this.#run('renew', '', [candidateId, id, forMs], o)
-    return typeof server === 'string' ? server : undefined
+  /** Only earlier versions leave such a record. A new store looks exactly like one after FLUSHALL. */
+  async safeFromUs(o: Call): Promise<number | undefined> {
+    const [, server, quiet] = (await this.#run('find', [], [], o)) as readonly unknown[]
+    if (typeof server !== 'string') return undefined
+    return server === (await this.sync({ names: [] }, o))?.identity ? Number(quiet) : undefined
   }
 
-  async leave({ id, candidateId, elections }: EndingSession, o: Call): Promise<void> {
-    await this.#run('leave', '', [candidateId, id, this.#options.channel, ...elections], o)
+  async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {
+    await this.#run('join', [], [candidateId, id, forMs, leaseMs], o)
   }
 
-  async read(
-    election: string,
-    o: Call & { readonly standby?: LivingSession | undefined },
-  ): Promise<SeenElection> {
-    const { id = '', candidateId = '', forMs = 0 } = o.standby ?? {}
-    const standby = [candidateId, id, forMs]
-    const answer = await this.#run('read', election, [this.#leaseOf(election), this.#scope, ...standby], o)
-    const [token, session, holder, metadata, isHeld, freeInMs, isRenewed, leasesLeft] = answer as Reading
-    const isLed = isHeld === 1 && holder !== null && metadata !== null
-    const newest = BigInt(token ?? 0)
+  async sync({ names, session, renewal }: SyncRequest, o: Call): Promise<View | undefined> {
+    const { fromUs = 0, forMs = 0, bids = [] } = renewal ?? {}
+    const ordered = [...new Set([...namesOf(bids), ...names])]
+    const values: Value[] = [session?.candidateId ?? null, session?.id ?? null, fromUs, forMs]
+    for (const { name, token, above, metadata } of bids) values.push(name, token, above, metadata)
+    const [reply, outerInfo] = await this.#use(o, async (open) => {
+      const answer = (await this.#send(open, 'sync', ordered, values)) as SyncReply | null
+      // After the script, so that no failover before it goes unnoticed. Observers do not depend on the identity.
+      const isNeeded = open.identity === 'command' && session !== undefined
+      return [answer, isNeeded ? await open.command('INFO', 'replication') : undefined] as const
+    })
+    if (reply === null) return undefined
+    const [scope, now, info, longest, own, isRenewed, rows] = reply
     return {
-      token: newest,
-      session,
-      freeInMs,
-      leasesLeft,
+      scope,
+      nowUs: Number(now),
+      identity: identityIn(outerInfo ?? info),
+      longestLeaseMs: Number(longest) / 1000,
+      own: sessionRowOf(own),
       isRenewed: isRenewed === 1,
-      leader: isLed ? { id: holder, token: newest, metadata: JSON.parse(metadata) as Metadata } : null,
+      rows: rows.map((row, index) => namedRowOf(ordered[index]!, row)),
     }
   }
 
-  async take(bid: Bid, o: Call): Promise<bigint | undefined> {
-    const { election, seen, session, candidateId, metadata, above } = bid
-    if (bid.leaseMs > this.#options.leaseMs) this.#longerLeases.set(election, bid.leaseMs)
-    const mine = [this.#leaseOf(election), this.#scope, candidateId, session]
-    const values = [...mine, seen, JSON.stringify(metadata), above, this.#options.channel, election]
-    const token = await this.#run('take', election, values, o)
-    if (token === null) return undefined
-    this.#longerLeases.delete(election)
-    return BigInt(token as string)
+  async leave(session: EndingSession, o: Call): Promise<void> {
+    await this.#run('leave', ...leaving(session), o)
   }
 
-  #leaseOf(election: string): number {
-    return this.#longerLeases.get(election) ?? this.#options.leaseMs
+  leaveNow(session: EndingSession): void {
+    const open = this.#link.current
+    const [names, values] = leaving(session)
+    open?.runNow?.(scripts.leave, this.#keys(names), this.#arguments(open, null, values))
   }
 
-  async free({ election, session, seen }: Claimed, o: Call): Promise<boolean> {
-    return (await this.#run('free', election, [session, seen, this.#options.channel, election], o)) === 1
+  async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
+    const values = releases.flatMap(({ name, token, successor }) => [name, token, successor])
+    return (await this.#run('free', namesOf(releases), [session, ...values], o)) as readonly string[]
   }
 
-  async publish({ election, session, seen }: Claimed, metadata: Metadata, o: Call): Promise<boolean> {
-    const values = [session, seen, this.#options.channel, election, JSON.stringify(metadata)]
-    return (await this.#run('publish', election, values, o)) === 1
+  async publish({ name, token, session, metadata }: RowContent, o: Call): Promise<boolean> {
+    return (await this.#run('publish', [name], [name, token, session, metadata], o)) === 1
   }
 
-  async readMemo(row: string, o: Call): Promise<string | null> {
-    return (await this.#run('readMemo', row, [], o)) as string | null
+  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
+    const values = swaps.flatMap(({ from, to }) => [from, to])
+    await this.#run('swap', namesOf(swaps), values, o)
   }
 
-  writeMemo(row: string, { from, to }: MemoChange, o: Call): Promise<unknown> {
-    return this.#run('writeMemo', row, [from ?? '', to], o)
+  async put(rows: readonly RowContent[], o: Call): Promise<void> {
+    const values = rows.flatMap((row) => [row.name, row.token, row.session, row.holder, row.metadata])
+    await this.#run('put', namesOf(rows), values, o)
+  }
+
+  async remove(rows: readonly RowVersion[], o: Call): Promise<void> {
+    const values = rows.flatMap(({ name, token }) => [name, token])
+    await this.#run('remove', namesOf(rows), values, o)
+  }
+
+  async list({ cursor = '0', namePrefix = '' }: PageRequest, o: Call): Promise<Page> {
+    const [next, fields] = (await this.#run('names', [], [cursor], o)) as [string, readonly string[]]
+    const names = fields.filter((name, index) => index % 2 === 0 && name.startsWith(namePrefix))
+    const view = names.length === 0 ? undefined : await this.sync({ names }, o)
+    return { rows: view?.rows ?? [], next: next === '0' ? undefined : next }
+  }
+
+  async purge(beforeUs: number, o: Call): Promise<void> {
+    await this.#run('purge', [], [beforeUs], o)
   }
 
   close(): Promise<void> {
-    return this.#options.link.close()
+    return this.#link.close()
+  }
+
+  async #open(database: RedisDatabase, o: Call & { readonly lost: () => void }): Promise<Open> {
+    const { env, notices } = this.#options
+    const heard = (notice: string): void => notices.received(notice)
+    const warn = (error: Error): void => env.report({ during: 'connecting to Redis', error })
+    const connection = await connect({ ...o, database, channel: this.#channel, heard, warn })
+    try {
+      const features = await settledOrAborted(featuresOf(connection, this.#keys([]), this.#channel), o.signal)
+      notices.arrive = connection.isSubscribed && features.canPublish
+      if (features.eviction?.startsWith('allkeys') === true && !this.#hasWarned) {
+        this.#hasWarned = true
+        const message = `its maxmemory-policy is ${features.eviction}, so it drops elections and job records when memory is full. Set noeviction or volatile-lru`
+        warn(new MandateError('INVALID_OPTIONS', message, { option: 'database' }))
+      }
+      return { ...connection, ...features }
+    } catch (error) {
+      await connection.close()
+      throw error
+    }
+  }
+
+  #run(script: Script, names: readonly string[], values: readonly Value[], o: Call): Promise<unknown> {
+    return this.#use(o, (open) => this.#send(open, script, names, values))
+  }
+
+  async #send(
+    open: Open,
+    script: Script,
+    names: readonly string[],
+    values: readonly Value[],
+  ): Promise<unknown> {
+    let nowUs: number | null = null
+    // This time is a little old when the script runs, but never older than the start of the leader's own count.
+    if (open.time === 'command' && isTimed(script)) {
+      const [seconds, micros] = (await open.command('TIME')) as readonly unknown[]
+      nowUs = Number(seconds) * 1_000_000 + Number(micros)
+    }
+    return open.run(scripts[script], this.#keys(names), this.#arguments(open, nowUs, values))
+  }
+
+  async #use<T>({ signal }: Call, send: (open: Open) => Promise<T>): Promise<T> {
+    try {
+      return await this.#link.run(signal, send)
+    } catch (error) {
+      throw failureOf(error, this.#prefix)
+    }
   }
 
   /** The braces make a cluster keep all keys on one node. */
-  async #run(
-    script: keyof typeof scripts,
-    election: string,
-    values: readonly (string | number | bigint)[],
-    { signal }: Call,
-  ): Promise<unknown> {
-    const { link, prefix } = this.#options
-    const keys = ['store', 'sessions', `election:${election}`].map((key) => `{${prefix}}:${key}`)
-    try {
-      return await link.run(signal, (open) => open.run(scripts[script], keys, values.map(String)))
-    } catch (error) {
-      throw failureOf(error, prefix)
-    }
+  #keys(names: readonly string[]): readonly string[] {
+    const keys = ['store', 'sessions', 'names', ...names.map((name) => `election:${name}`)]
+    return keys.map((key) => `{${this.#prefix}}:${key}`)
+  }
+
+  #arguments(
+    { canPublish, identity }: Open,
+    nowUs: number | null,
+    values: readonly Value[],
+  ): readonly string[] {
+    const all = [canPublish ? this.#channel : null, nowUs, identity === 'script' ? 1 : 0, ...values]
+    return all.map((value) => String(value ?? ''))
   }
 }
 
-type Reading = [string | null, string | null, string | null, string | null, number, number, number, number]
+function leaving({
+  id,
+  candidateId,
+  elections,
+  expiresAtUs = 0,
+}: EndingSession): [names: string[], values: Value[]] {
+  const names = elections.slice(0, ANNOUNCED_MAX)
+  return [names, [candidateId, id, expiresAtUs, ...names]]
+}
+
+function sessionRowOf(field: string): SessionRow | null {
+  const [id = '', expiresAtUs, leaseUs] = field.split(' ')
+  return id === '' ? null : { id, expiresAtUs: Number(expiresAtUs), leaseMs: Number(leaseUs) / 1000 }
+}
+
+function namedRowOf(name: string, [token, session, holder, metadata, lease]: RowReply): NamedRow {
+  return {
+    name,
+    token: BigInt(token),
+    session: session || null,
+    holder: holder || null,
+    metadata: metadata || null,
+    lease: sessionRowOf(lease),
+  }
+}

@@ -31,7 +31,6 @@ export const advice = {
   'read-only': 'give the address of the primary, and a login that may write there',
   'store-full': 'free some space',
   locked: 'end that transaction, or wait for it',
-  'tables-lost': undefined,
   'foreign-data': 'keep other data out of the keys of an election',
   'server-error': 'the server can be reached: look at its answer, and at its log',
   'handshake-closed': SAME_CREDENTIALS,

@@ -50,12 +50,6 @@ test('statements for a database can be copied', () => {
   expect(explain(error)).toContain('once:\n  CREATE TABLE a;\n  CREATE TABLE b;\n')
 })
 
-test('rights are not the fix for a dropped table', () => {
-  expect(
-    explain(new MandateError('FORBIDDEN', 'gone', { reason: '' }, { kind: 'tables-lost' })),
-  ).not.toContain('fix:')
-})
-
 test('a failure of the machine is not called a defect', () => {
   const slow = new MandateError('INTERNAL', 'The guard process did not start within 10 s.', {
     reason: 'guard',

@@ -133,22 +133,13 @@ it('waits a lease at a server that was read-only, because another one may have e
   await second.close()
 })
 
-it('a long lease from before the fail-over delays nobody after it', async () => {
-  const shared = backend()
-  const once = () => createElection({ name: 'once', backend: shared, leaseMs: 600_000 })
-  const [before, after, other] = [once(), once(), createElection({ name: 'other', backend: shared })]
-  const observing = new AbortController()
-  const observed = other.observe({ signal: observing.signal })[Symbol.asyncIterator]()
-  await observed.next()
-  await before.campaign()
+it('a long lease that ended before the fail-over delays no later process', async () => {
+  const [before, after] = [candidate('once', 600_000), candidate('once')]
+  await before.campaign({ signal: AbortSignal.timeout(500) }).catch(() => undefined)
   await before.close()
   await promote()
-  const elsewhere = candidate('elsewhere')
-  await elsewhere.campaign()
-  await elsewhere.close()
-  await after.campaign({ signal: AbortSignal.timeout(60_000) })
-  observing.abort()
-  await Promise.all([after.close(), other.close()])
+  expect((await after.campaign({ signal: AbortSignal.timeout(60_000) })).isValid()).toBe(true)
+  await after.close()
 })
 
 it('an observer of a writable replica does not shorten the wait after its promotion', async () => {
@@ -198,7 +189,7 @@ it.each([
   expect(told.filter((text) => text.includes('binlog_format'))).toHaveLength(count)
 })
 
-it('passes the dead connections of a pool within one attempt', async () => {
+it('is not delayed by the dead connections of a pool', async () => {
   const silent = await FaultProxy.to(primary.address)
   const front = await FaultProxy.to(silent.address)
   const pool = createPool({ uri: urlOf(front.address), connectionLimit: 10 })

@@ -54,32 +54,29 @@ describe('postgres()', () => {
     await until("'led'")
     await operator.query('ALTER ROLE misled SET search_path = elsewhere')
     await operator.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'misled'")
-    await until('FORBIDDEN')
+    await until('vacant')
     await operator.query('ALTER ROLE misled RESET search_path')
     expect((await states.next()).value).toMatchObject({ type: 'led' })
     await Promise.all([observer.close(), leader.close()])
   }, 25_000)
 
-  it('accepts a pool, and keeps one of its connections while it is in use', async () => {
-    const pool = new Pool({ connectionString: server.url, max: 2 })
+  it('takes the settings and hooks of a pool, and none of its connections', async () => {
+    await server.run('CREATE SCHEMA chosen; CREATE SCHEMA leftover')
+    const pool = new Pool({ connectionString: server.url, max: 1 })
+    pool.on('connect', (client) => void client.query('SET search_path = chosen'))
+    await pool.query('SET search_path = leftover')
     const election = candidate({ database: pool, prefix: 'by_pool' })
-    const leadership = await election.campaign()
-    const busy = await pool.connect()
-    // All connections are in use, and the leadership is renewed all the same.
-    const leftMs = leadership.remainingMs()
-    await eventually('a renewal', () => (leadership.remainingMs() > leftMs ? true : undefined))
-    busy.release()
-    await election.close()
-    expect(pool.idleCount).toBeLessThanOrEqual(1)
-    await handsOver({ database: pool, prefix: 'by_pool' })
+    await election.campaign()
+    expect((await pool.query('TABLE chosen.by_pool_session')).rowCount).toBe(1)
     await pool.end()
+    await election.close()
   })
 
-  it('reports a pool whose only connection it would keep', () => {
-    const told: unknown[] = []
-    const database = new Pool({ connectionString: server.url, max: 1 })
-    postgres({ database, onBackgroundFailure: ({ error }) => void told.push(String(error)) })
-    expect(told).toEqual([expect.stringContaining('other queries wait for ever')])
+  it('borrows from a pool that chooses its connections itself, and rolls back what was left open', async () => {
+    const pool = new Pool({ connectionString: server.url })
+    await pool.query('BEGIN')
+    await handsOver({ database: { totalCount: 0, connect: () => pool.connect() }, prefix: 'by_wrapper' })
+    await pool.end()
   })
 
   it('leaves a connection that can only read, and leads when new ones can write', async () => {
@@ -205,8 +202,7 @@ describe('postgres()', () => {
     await election.close()
   })
 
-  it('elects and guards in a schema that is named as a keyword is', async () => {
-    await server.run('CREATE SCHEMA "user"')
+  it('creates a schema that is named like a keyword, and elects and guards in it', async () => {
     const election = candidate({ database: server.url, prefix: 'user.m' })
     const fence = fenceOf(await election.campaign())
     const guards = [postgresGuard({ elections: 'user.m' }), postgresGuard({ table: 'user.fence' })]
@@ -253,7 +249,11 @@ describe('postgres()', () => {
     await server.run(`CREATE SCHEMA dumped; ${postgresSchema('dumped.m')} DELETE FROM dumped.m_store;
       CREATE ROLE restored LOGIN; GRANT USAGE ON SCHEMA dumped TO restored;
       GRANT ALL ON ALL TABLES IN SCHEMA dumped TO restored`)
-    const options = { database: server.url.replace('mandate@', 'restored@'), prefix: 'dumped.m' }
+    const options = {
+      database: server.url.replace('mandate@', 'restored@'),
+      prefix: 'dumped.m',
+      leaseMs: 2000,
+    }
     const election = candidate(options)
     expect((await election.campaign()).isValid()).toBe(true)
     await election.close()
@@ -261,24 +261,6 @@ describe('postgres()', () => {
     await expect(candidate(options).campaign()).rejects.toThrow(/row-level security.+turn it off/)
   })
 })
-
-it.each(['open', 'beginning'])(
-  'rolls back a transaction that the last user of a pool left %s',
-  async (how) => {
-    const pool = new Pool({ connectionString: server.url })
-    const leader = candidate({ database: pool, prefix: 'left_open' })
-    const observer = candidate({ database: server.url, prefix: 'left_open' })
-    await observer.current()
-    const lent = await pool.connect()
-    const begun = lent.query('BEGIN; SELECT pg_sleep(0.1)')
-    if (how === 'open') await begun
-    lent.release()
-    await leader.campaign()
-    expect(await observer.current()).toMatchObject({ type: 'led' })
-    await Promise.all([observer.close(), leader.close()])
-    await pool.end()
-  },
-)
 
 it('creates its tables beside other candidates under a strict isolation level', async () => {
   const options = '-c default_transaction_isolation=serializable'

@@ -31,8 +31,8 @@ const candidate = (options: Partial<PostgresOptions>) =>
 /** Simulates a restored dump: the same rows in another table. */
 const restored = (prefix: string) =>
   server.run(
-    `CREATE TABLE copy (LIKE ${prefix}_store INCLUDING ALL); INSERT INTO copy SELECT * FROM ${prefix}_store;
-     DROP TABLE ${prefix}_store; ALTER TABLE copy RENAME TO ${prefix}_store`,
+    `CREATE TABLE copy (LIKE ${prefix}_election INCLUDING ALL); INSERT INTO copy SELECT * FROM ${prefix}_election;
+     DROP TABLE ${prefix}_election; ALTER TABLE copy RENAME TO ${prefix}_election`,
   )
 
 describe('postgres()', () => {
@@ -49,20 +49,21 @@ describe('postgres()', () => {
     await standby.close()
   })
 
-  it('ends a campaign after its tables were emptied, and leads again after a restart', async () => {
-    const first = candidate({ prefix: 'emptied' })
-    await (await first.campaign()).resign()
-    await server.run('TRUNCATE emptied_store, emptied_session, emptied_election')
-    const second = candidate({ prefix: 'emptied' })
-    const leadership = await second.campaign()
-    expect(leadership.tokenScope).toMatch(/^postgres:/)
-    await server.run('TRUNCATE emptied_store')
-    await expect(first.campaign()).rejects.toMatchObject({
-      code: 'FORBIDDEN',
-      message: expect.stringMatching(/_store is empty.*Start this process again/),
-    })
-    expect(reports.join()).toContain('_store is empty')
-    await Promise.all([first.close(), second.close()])
+  it.each([
+    ['emptied', 'TRUNCATE emptied_store, emptied_session, emptied_election'],
+    ['dropped', 'DROP TABLE dropped_store, dropped_session, dropped_election'],
+    ['partial', 'DROP TABLE partial_election'],
+  ])('leads again in the same scope, a lease after its tables were %s', async (prefix, statement) => {
+    const election = candidate({ prefix })
+    const first = await election.campaign()
+    const since = performance.now()
+    await server.run(statement)
+    await first.lost
+    const second = await election.campaign()
+    expect(performance.now() - since).toBeGreaterThan(1000)
+    expect(second.token).toBeGreaterThan(first.token)
+    expect(second.tokenScope).toBe(first.tokenScope)
+    await election.close()
   })
 
   it('writes nothing into tables that a restore has not given their keys yet', async () => {
@@ -101,14 +102,6 @@ describe('postgres()', () => {
     await election.close()
   })
 
-  it('says what to do when its tables were dropped', async () => {
-    const election = candidate({ prefix: 'dropped' })
-    await (await election.campaign()).resign()
-    await server.run('DROP TABLE dropped_election, dropped_session, dropped_store')
-    await expect(election.campaign()).rejects.toThrow(/dropped.* Start this process again/)
-    await election.close()
-  })
-
   it.each(['a URL', 'a pool'])('closes an observer with %s while its server is silent', async (kind) => {
     const [proxy] = await FaultProxy.toAll([server.address])
     const url = server.url.replace(server.address, proxy!.address)
@@ -128,32 +121,16 @@ describe('postgres()', () => {
     await Promise.all([pool.end(), proxy!.close()])
   })
 
-  it('gives a pool back a connection that was silent from the start', async () => {
+  it('returns a borrowed connection that was silent from the start', async () => {
     const [proxy] = await FaultProxy.toAll([server.address])
     const pool = new Pool({ connectionString: server.url.replace(server.address, proxy!.address) })
     await pool.query('SELECT 1')
     proxy!.blackHole()
-    const election = candidate({ database: pool, prefix: 'mute' })
+    const election = candidate({ database: { totalCount: 0, connect: () => pool.connect() }, prefix: 'mute' })
     await expect(election.campaign()).rejects.toBeDefined()
     await election.close()
     expect(pool.totalCount).toBe(0)
     await Promise.all([pool.end(), proxy!.close()])
-  })
-
-  it('elects nobody without its table of elections, and names the way out', async () => {
-    const campaign = async (): Promise<void> => {
-      const election = candidate({ prefix: 'partial' })
-      try {
-        await election.campaign()
-      } finally {
-        await election.close()
-      }
-    }
-    await campaign()
-    await server.run('DROP TABLE partial_election')
-    await expect(campaign()).rejects.toThrow('run the statements of postgresSchema()')
-    await server.run(postgresSchema('partial'))
-    await campaign()
   })
 
   it('elects no leader for the longest lease of any candidate after the history changed', async () => {
@@ -161,7 +138,7 @@ describe('postgres()', () => {
     await patient.campaign()
     // Simulates a fail-over that lost the win.
     await restored('restored')
-    await server.run('UPDATE restored_election SET session = NULL, token = token + 1')
+    await server.run('UPDATE restored_election SET session = NULL, token = token + 1 WHERE token > 0')
     const since = performance.now()
     const hasty = candidate({ prefix: 'restored', leaseMs: 1000 })
     await hasty.campaign()

@@ -1,26 +1,23 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
-import { statementsFor } from '../../../src/backends/postgres/statements.ts'
 import { PostgresTable } from '../../../src/backends/postgres/table.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { PostgresServer } from '../postgres.ts'
 
-it('join answers with the renewal that it had to wait for', async () => {
+it('a locked row keeps no other election of its batch from being won or released', async () => {
   const server = await PostgresServer.start()
   onTestFinished(() => server.close())
-  const backend = postgres({ database: server.url })
-  await backend.share({ candidateId: 'creates the tables' }, {})
-  await backend.close()
-  const { join, renew } = statementsFor('mandate')
-  const [first, second] = [await server.client(), await server.client()]
-  await first.query(join, ['a', 'old', 100_000, 1000])
-  await first.query('BEGIN')
-  await first.query(renew, ['old', 900_000])
-  const joining = second.query(join, ['a', 'new', 1000, 1000])
-  const waiters = async () => (await first.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount
-  await expect.poll(waiters, { timeout: 30_000 }).toBe(1)
-  await first.query('COMMIT')
-  expect(Number((await joining).rows[0].answer)).toBeGreaterThan(100_000)
+  const backend = postgres({ database: server.url, onBackgroundFailure: () => undefined })
+  onTestFinished(() => backend.close())
+  const elections = ['free', 'locked'].map((name) => createElection({ name, backend }))
+  const first = await Promise.all(elections.map((election) => election.campaign()))
+  const rival = await server.client()
+  await rival.query("BEGIN; SELECT FROM mandate_election WHERE name = 'locked' FOR SHARE")
+  await Promise.all(first.map((leadership) => leadership.resign()))
+  const second = elections.map((election) => election.campaign())
+  expect((await Promise.race(second)).electionName).toBe('free')
+  await rival.query('COMMIT')
+  await Promise.all(second)
 })
 
 it('proclaim outlasts a short lock of the row, and gives up at a lasting one', async () => {

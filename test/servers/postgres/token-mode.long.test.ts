@@ -116,8 +116,24 @@ describe('postgres() in token mode', () => {
     expect(leadership.isValid()).toBe(true)
   })
 
+  it('gives a distant leader whose connection is reset the time to log in again', async () => {
+    proxy.delay(150)
+    const leadership = await candidate(proxy.address)('distant', 'token').campaign()
+    candidate(proxy.address)('distant', 'token')
+      .campaign()
+      .catch(() => undefined)
+    await watched('distant')
+    const [first] = await connections('distant', true)
+    await client.query('SELECT pg_terminate_backend($1)', [first])
+    await eventually('a new lock', async () =>
+      (await connections('distant', true)).find((pid) => pid !== first),
+    )
+    await watched('distant')
+    expect(leadership.isValid()).toBe(true)
+  })
+
   it('does not take a time-mode election of an earlier version', async () => {
-    await candidate(server.address)('any', 'time').current()
+    await candidate(server.address)('any', 'time').campaign()
     await client.query(
       `INSERT INTO mandate_session VALUES ('old', 'earlier', clock_timestamp() + interval '1 s', interval '1 s')`,
     )

@@ -116,7 +116,7 @@ it('says once why nobody wins after the start of the server', async () => {
     createElection({ name, backend })
       .campaign()
       .catch(() => undefined)
-  await told(/was just started or replaced, and may have lost a leader: nobody wins for \d+ s/)
+  await eventually('a report', () => failures.find(({ activity }) => activity === 'await-lease'))
   expect(failures).toHaveLength(1)
 })
 

@@ -1,0 +1,82 @@
+import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
+import { deferred, type Deferred } from '../../waiting/deferred.ts'
+import { BATCH_MAX, type Call } from './election-table.ts'
+import type { RequestQueue } from './request-queue.ts'
+
+interface Entry<Item, Answer> extends Deferred<Answer> {
+  readonly item: Item
+  readonly signal: AbortSignal | undefined
+}
+
+/**
+ * Collects the items that wait for the connection, and sends them as one request when its turn comes. An item never
+ * waits for company, so batching adds no latency.
+ */
+export class Batch<Item extends { readonly name: string }, Answer> {
+  readonly #queue: RequestQueue
+  readonly #send: (items: readonly Item[], call: Call) => Promise<Answer>
+  readonly #mayRepeatNames: boolean
+  readonly #waiting = new Set<Entry<Item, Answer>>()
+  #isDraining = false
+
+  /** Unless `mayRepeatNames` is set, a second item for the same row waits for the next request. */
+  constructor(
+    queue: RequestQueue,
+    send: (items: readonly Item[], call: Call) => Promise<Answer>,
+    { mayRepeatNames = false } = {},
+  ) {
+    this.#queue = queue
+    this.#send = send
+    this.#mayRepeatNames = mayRepeatNames
+  }
+
+  /** Resolves with the answer to the whole request. @throws CANCELLED, and what the request throws */
+  add(item: Item, signal?: AbortSignal): Promise<Answer> {
+    const entry = { item, signal, ...deferred<Answer>() }
+    this.#waiting.add(entry)
+    if (!this.#isDraining) void this.#drain()
+    return settledOrAborted(entry.promise, signal)
+  }
+
+  async #drain(): Promise<void> {
+    this.#isDraining = true
+    // Lets the caller finish the loop in which it adds items.
+    await Promise.resolve()
+    while (this.#waiting.size > 0) await this.#sendNext()
+    this.#isDraining = false
+  }
+
+  async #sendNext(): Promise<void> {
+    let sent: readonly Entry<Item, Answer>[] | undefined
+    try {
+      await this.#queue.run(async (call) => {
+        sent = this.#take()
+        if (sent.length === 0) return
+        const items = sent.map(({ item }) => item)
+        const answer = await this.#send(items, call)
+        for (const entry of sent) entry.resolve(answer)
+      })
+    } catch (error) {
+      // The queue rejects a request without sending it if the database is silent or the backend closed.
+      for (const entry of sent ?? this.#waiting) entry.reject(error)
+      if (sent === undefined) this.#waiting.clear()
+    }
+  }
+
+  #take(): readonly Entry<Item, Answer>[] {
+    const taken: Entry<Item, Answer>[] = []
+    const names = new Set<string>()
+    for (const entry of this.#waiting) {
+      if (names.size === BATCH_MAX) break
+      if (names.has(entry.item.name) && !this.#mayRepeatNames) continue
+      this.#waiting.delete(entry)
+      if (entry.signal?.aborted === true) {
+        entry.reject(cancelled(entry.signal))
+        continue
+      }
+      names.add(entry.item.name)
+      taken.push(entry)
+    }
+    return taken
+  }
+}

@@ -1,0 +1,238 @@
+/** One candidacy in a database, from its first read to its release. */
+import type { Cancellable, Metadata } from '../../contract/backend.ts'
+import { MandateError } from '../../errors.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import { backOffMs } from '../../waiting/back-off.ts'
+import { pause } from '../../waiting/pause.ts'
+import { otherExclusivity } from '../embedded/refusals.ts'
+import type { Bid, NamedRow, Release, SessionIdentity } from './election-table.ts'
+import type { DatabaseHost } from './host.ts'
+import { RowReader } from './row-reader.ts'
+import { StandbyRow } from './standbys.ts'
+
+/** The part of its session that a campaign needs. */
+export interface CampaignSession extends SessionIdentity {
+  readonly leaseMs: number
+  /** The campaigns that hold their election, or may hold it because an answer is missing. */
+  readonly holding: Set<Campaign>
+  /** Reads the row, after making the bid if there is one. */
+  exchange(name: string, bid: Bid | undefined, signal: AbortSignal): Promise<NamedRow>
+  free(release: Release): Promise<boolean>
+  /** A row may name the session although no campaign wants it. */
+  leftBehind(): void
+}
+
+/** The first and the longest pause before a write is repeated that met a locked row or a faster rival. */
+const RETRY_MS = [20, 200] as const
+const PUBLISH_ATTEMPTS = 6
+/** After a transfer, the other candidates leave the election to the successor for this many polls. */
+const RESERVED_POLLS = 3
+
+export class Campaign {
+  readonly claim: Claim
+  readonly #host: DatabaseHost
+  readonly #session: CampaignSession
+  /** The token of the win. */
+  #token: bigint | undefined
+  /** A bid that may have won, or may still win. */
+  #openBid: Bid | undefined
+  #lastLeader: { readonly token: bigint; readonly seenAtMs: number } | undefined
+  #vacancy: { readonly token: bigint; readonly sinceMs: number; bids: number; isReported?: true } | undefined
+  #standby: StandbyRow | undefined
+  #unlisten: (() => void) | undefined
+
+  constructor(host: DatabaseHost, session: CampaignSession, claim: Claim) {
+    this.#host = host
+    this.#session = session
+    this.claim = claim
+  }
+
+  get token(): bigint | undefined {
+    return this.#token
+  }
+
+  /** Wins first and waits afterwards, so that a process with constant doubts still comes to lead. */
+  async acquire(): Promise<bigint> {
+    const { env, history } = this.#host
+    const token = await this.#win()
+    const waitMs = history.workFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
+    if (waitMs > 0) {
+      this.claim.waiting()
+      this.#host.explainWait(waitMs)
+      await pause(env.clock, waitMs, this.claim.signal)
+    }
+    return token
+  }
+
+  /** Frees the election, and makes a bid fail that is still under way. False if another session has taken it. */
+  async release(successor: string | null): Promise<boolean> {
+    const name = this.claim.election
+    this.#stopWaiting()
+    this.#unlisten?.()
+    let token = this.#token ?? this.#openBid?.token
+    while (token !== undefined && !(await this.#session.free({ name, token, successor }))) {
+      const row = await this.#host.read(name)
+      const isMine = row.session === this.#session.id
+      if (row.token === token && isMine) throw lockedRow(name)
+      // If the row is locked, the open bid may be waiting for it.
+      if (row.token === token) this.#session.leftBehind()
+      token = isMine ? row.token : undefined
+    }
+    const wasTaken = this.#token !== undefined && token === undefined
+    this.#hold(undefined, undefined)
+    return !wasTaken
+  }
+
+  async publish(metadata: Metadata, o: Cancellable): Promise<boolean> {
+    const { env, queue, table } = this.#host
+    const { id: session, candidateId: holder } = this.#session
+    const name = this.claim.election
+    for (let attempt = 1; this.#token !== undefined; attempt++) {
+      if (attempt > PUBLISH_ATTEMPTS) throw lockedRow(name)
+      const row = { name, token: this.#token, session, holder, metadata: JSON.stringify(metadata) }
+      if (await queue.run((call) => table.publish(row, call), o)) return true
+      // The losers of an election lock its row for a moment, just when the winner publishes its address.
+      await pause(env.clock, backOffMs(env.random, attempt, ...RETRY_MS), this.claim.signal)
+      await this.check()
+    }
+    return false
+  }
+
+  /** Reports the loss of the election if its row no longer shows the win. `read` must send a new request. */
+  async check(read = (name: string) => this.#host.read(name)): Promise<void> {
+    const token = this.#token
+    if (token === undefined) return
+    const row = await read(this.claim.election)
+    const isIntact = row.token === token && row.session === this.#session.id
+    if (isIntact || token !== this.#token || this.claim.signal.aborted) return
+    if (row.token <= token) this.#host.history.lostWrites()
+    this.#unlisten?.()
+    this.#hold(undefined, undefined)
+    this.#session.leftBehind()
+    this.claim.lost(this.claim.exclusivity === 'token' ? 'superseded' : undefined)
+  }
+
+  async #win(): Promise<bigint> {
+    const { election: name, signal } = this.claim
+    const reader = new RowReader(this.#host, name, signal, () =>
+      this.#session.exchange(name, undefined, signal),
+    )
+    try {
+      // The token to bid on, from a notice or from a read.
+      let vacant: bigint | undefined
+      for (;;) {
+        const earlierBid = this.#openBid
+        const row = await (vacant === undefined ? reader.read() : this.#bid(vacant))
+        const isMine = row.session === this.#session.id
+        if (isMine && this.#openBid !== undefined && row.token > this.#openBid.above) return this.#won(row)
+        this.#hold(undefined, row.token === earlierBid?.token ? earlierBid : undefined)
+        this.#compareWithLast(row)
+        vacant = isMine ? await this.#freeStale(row) : await this.#awaitVacancy(row, reader)
+      }
+    } finally {
+      reader.close()
+    }
+  }
+
+  #bid(token: bigint): Promise<NamedRow> {
+    const { election: name, exclusivity, metadata, signal } = this.claim
+    const { highest } = this.#host.history
+    const above = highest > token ? highest : token
+    const bid = { name, token, above, exclusivity, metadata: JSON.stringify(metadata) }
+    this.#hold(undefined, this.#openBid?.token === token ? this.#openBid : bid)
+    return this.#session.exchange(name, bid, signal)
+  }
+
+  /** The store has lost the release of an earlier leadership. */
+  async #freeStale({ name, token }: NamedRow): Promise<undefined> {
+    if (!(await this.#session.free({ name, token, successor: null }))) throw lockedRow(name)
+  }
+
+  /** Tokens only grow, so a lower one means that the leader's row was deleted or restored. */
+  #compareWithLast({ token, lease }: NamedRow): void {
+    const last = this.#lastLeader
+    if (last !== undefined && token < last.token) this.#host.history.lostWrites(last.seenAtMs)
+    this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#host.env.clock.monotonicMs() }
+  }
+
+  /** Resolves with the token to bid on, or with undefined if the row has to be read again. */
+  async #awaitVacancy(row: NamedRow, reader: RowReader): Promise<bigint | undefined> {
+    const { env, leases } = this.#host
+    const { lease, token, exclusivity = 'time' } = row
+    const leftMs = lease === null ? 0 : leases.leftMs(lease)
+    if (leftMs > 0) {
+      if (exclusivity !== this.claim.exclusivity && this.#host.aliveForMs(row) > 0)
+        throw otherExclusivity(this.claim, exclusivity)
+      this.#vacancy = undefined
+      return this.#standBy(reader, row, leftMs)
+    }
+    if (this.#vacancy?.token !== token) this.#vacancy = { token, sinceMs: env.clock.monotonicMs(), bids: 0 }
+    const vacancy = this.#vacancy
+    const vacantMs = env.clock.monotonicMs() - vacancy.sinceMs
+    const reservedMs = this.#reservedMs(row, vacantMs)
+    if (reservedMs > 0) return this.#standBy(reader, row, reservedMs)
+    if (lease !== null) await this.#host.evict(row)
+    if (vacancy.bids++ === 0) return token
+    if (vacantMs > this.#session.leaseMs && vacancy.bids > 3 && !vacancy.isReported) {
+      vacancy.isReported = true
+      env.report({ during: 'waiting for a transaction to end', error: blockedTakeover(row.name) })
+    }
+    const notice = await reader.change(row, backOffMs(env.random, vacancy.bids - 1, ...RETRY_MS))
+    return notice === undefined ? token : notice.freed
+  }
+
+  /** For how long a transfer keeps the election for another candidate. The token is the time of the transfer. */
+  #reservedMs({ token, holder, metadata }: NamedRow, vacantMs: number): number {
+    if (metadata !== null || holder === null || holder === this.#session.candidateId) return 0
+    const ageMs = (this.#host.history.serverClock.earliestUs() - Number(token)) / 1000
+    return RESERVED_POLLS * this.#host.pollMs - Math.max(ageMs, vacantMs)
+  }
+
+  async #standBy(reader: RowReader, row: NamedRow, withinMs: number): Promise<bigint | undefined> {
+    this.#standby ??= new StandbyRow(this.#host, this.#session, row.name)
+    void this.#standby.write().then(() => this.claim.waiting())
+    return (await reader.change(row, withinMs))?.freed
+  }
+
+  #stopWaiting(): void {
+    this.#standby?.remove().catch(() => this.#session.leftBehind())
+    this.#standby = undefined
+  }
+
+  #won({ name, token }: NamedRow): bigint {
+    this.#hold(token, undefined)
+    this.#stopWaiting()
+    this.#unlisten = this.#host.notices.listen(name, ({ by, freed }) => {
+      // If the check gets no answer, the renewals fail as well.
+      if (by !== this.#session.id || freed !== undefined) this.check().catch(() => undefined)
+    })
+    return token
+  }
+
+  /** The session has ended, so there is nothing to release. */
+  close(): void {
+    this.#unlisten?.()
+  }
+
+  #hold(token: bigint | undefined, openBid: Bid | undefined): void {
+    this.#token = token
+    this.#openBid = openBid
+    if (token === undefined && openBid === undefined) this.#session.holding.delete(this)
+    else this.#session.holding.add(this)
+  }
+}
+
+function lockedRow(election: string): MandateError {
+  return new MandateError(
+    'BACKEND_UNAVAILABLE',
+    `an open transaction holds the row of the election '${election}'`,
+    {},
+    { kind: 'locked' },
+  )
+}
+
+function blockedTakeover(election: string): Error {
+  return new Error(
+    `nobody leads '${election}', but an open transaction holds its row, probably one of the last leader. If that process hangs, end it or its database connection. A full disk on the server can also block a commit`,
+  )
+}

@@ -1,0 +1,90 @@
+import type { Cancellable } from '../../contract/backend.ts'
+import { duplicateId } from '../../errors.ts'
+import { idInUse, sessionGone, twoLeases } from '../../runtime/session/failures.ts'
+import { pause } from '../../waiting/pause.ts'
+import type { Call, NewSession, View } from './election-table.ts'
+import type { DatabaseHost } from './host.ts'
+import { STANDBY_LEASES } from './leases.ts'
+import { HISTORY_NOTE } from './row-names.ts'
+
+export interface JoinedSession extends NewSession {
+  readonly view: View
+  readonly expiresAtUs: number
+  /** `clock.monotonicMs()` before the row was requested. */
+  readonly sentAtMs: number
+}
+
+/**
+ * Inserts the row of a session, after waiting for an earlier session of the same candidate id to end. `ownLeaseMs` is
+ * the lease of the last session that this process opened for that id.
+ * @throws DUPLICATE_ID if the other session keeps being renewed
+ */
+export async function join(
+  host: DatabaseHost,
+  session: NewSession,
+  { signal, ownLeaseMs }: Cancellable & { readonly ownLeaseMs: number | undefined },
+): Promise<JoinedSession> {
+  const { env, table, queue, leases } = host
+  const { candidateId, leaseMs } = session
+  const expiries = new Set<number>()
+  for (let misses = 0; misses < 3;) {
+    const sentAtMs = env.clock.monotonicMs()
+    await queue.run((call) => table.join(session, call), { signal })
+    const view = await firstView(host, session, { signal })
+    const { own } = view
+    if (own === null) {
+      misses++
+      continue
+    }
+    const isMine = own.id === session.id
+    if (isMine && own.expiresAtUs - view.nowUs > leaseMs * 1000) {
+      // The row may be from an earlier attempt whose answer was lost.
+      const ageMs = Math.max(0, session.forMs - (own.expiresAtUs - view.nowUs) / 1000)
+      const writtenAtMs = Math.min(sentAtMs, env.clock.monotonicMs() - ageMs)
+      return { ...session, view, sentAtMs: writtenAtMs, expiresAtUs: own.expiresAtUs }
+    }
+    leases.saw(own)
+    const leftMs = isMine ? 0 : leases.leftMs(own, STANDBY_LEASES)
+    if (leftMs <= 0) {
+      misses++
+      await host.evict({ lease: own, holder: candidateId })
+      continue
+    }
+    if (expiries.size === 0) reportWait(host, session, { leftMs, ownLeaseMs })
+    // One renewal proves nothing, because the last one of a dead process may arrive late.
+    if (expiries.add(own.expiresAtUs).size > 2) throw duplicateId(candidateId)
+    await pause(env.clock, Math.min(leftMs + 1, leaseMs / 2, own.leaseMs / 2), signal)
+  }
+  throw sessionGone()
+}
+
+/** Reads the session's row, and decides whether a newcomer can believe the store. */
+async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable): Promise<View> {
+  const { history, table, queue } = host
+  let isAdopted = false
+  const read = async (call: Call): Promise<View | undefined> => {
+    const { view } = await host.sync({ session, names: [HISTORY_NOTE] }, call)
+    if (view === undefined) throw sessionGone()
+    if (!isAdopted && (await history.adopt(view, table, call))) return undefined
+    history.saw(view)
+    if (view.identity === null && !isAdopted) history.doubt('unwatched')
+    await history.warnOthers(table, call)
+    return view
+  }
+  for (; ; isAdopted = true) {
+    const view = await queue.run(read, o)
+    if (view !== undefined) return view
+  }
+}
+
+function reportWait(
+  { env }: DatabaseHost,
+  { candidateId, leaseMs }: NewSession,
+  { leftMs, ownLeaseMs }: { readonly leftMs: number; readonly ownLeaseMs: number | undefined },
+): void {
+  if (ownLeaseMs !== undefined && ownLeaseMs !== leaseMs) {
+    // The other election may be closed soon, so this is no refusal yet.
+    const error = twoLeases(candidateId, leaseMs, ownLeaseMs)
+    env.report({ during: 'waiting for another election to be closed', error })
+  } else if (ownLeaseMs === undefined || leftMs > leaseMs) env.report(idInUse(candidateId, leftMs))
+}

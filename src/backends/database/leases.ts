@@ -1,0 +1,54 @@
+import type { Clock } from '../../seams/clock.ts'
+import type { SessionRow } from './election-table.ts'
+import type { ServerClock } from './server-clock.ts'
+
+/** A session without an election lives for this many leases, and is renewed once per lease. */
+export const STANDBY_LEASES = 3
+
+interface Sighting {
+  readonly row: SessionRow
+  /** When this expiry was first read, in `clock.monotonicMs()`. */
+  readonly sinceMs: number
+}
+
+/** Decides when the session of another process is over. */
+export class Leases {
+  readonly #clock: Clock
+  readonly #serverClock: ServerClock
+  readonly #sightings = new Map<string, Sighting>()
+
+  constructor(clock: Clock, serverClock: ServerClock) {
+    this.#clock = clock
+    this.#serverClock = serverClock
+  }
+
+  saw(row: SessionRow): void {
+    const known = this.#sightings.get(row.id)
+    if (known?.row.expiresAtUs === row.expiresAtUs) return
+    if (known === undefined) this.#forgetOld()
+    this.#sightings.set(row.id, { row, sinceMs: this.#clock.monotonicMs() })
+  }
+
+  /** The row of this session as it was last read. */
+  newest(session: string): SessionRow | undefined {
+    return this.#sightings.get(session)?.row
+  }
+
+  /**
+   * The time until the session expires, or until it has gone unrenewed for `leases` of its leases. The second limit
+   * replaces a dead leader even if the server's clock was set back.
+   */
+  leftMs(row: SessionRow, leases = 1): number {
+    const nowMs = this.#clock.monotonicMs()
+    const known = this.#sightings.get(row.id)
+    const sinceMs = known?.row.expiresAtUs === row.expiresAtUs ? known.sinceMs : nowMs
+    const expiresAtMs = this.#serverClock.latestMs(row.expiresAtUs, row.leaseMs)
+    return Math.min(expiresAtMs, sinceMs + leases * row.leaseMs) - nowMs
+  }
+
+  #forgetOld(): void {
+    const nowMs = this.#clock.monotonicMs()
+    for (const [id, { row, sinceMs }] of this.#sightings)
+      if (nowMs - sinceMs > 2 * STANDBY_LEASES * row.leaseMs) this.#sightings.delete(id)
+  }
+}

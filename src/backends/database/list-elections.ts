@@ -1,0 +1,45 @@
+import type { ElectionList, ElectionListing, ListOptions } from '../../contract/election-list.ts'
+import type { NamedRow } from './election-table.ts'
+import type { DatabaseHost } from './host.ts'
+import { HISTORY_NOTE, isElection, isStandby, standbyPrefix } from './row-names.ts'
+import { leaderIn } from './snapshot.ts'
+
+const ROWS_MAX = 50_000
+
+/** Reads the elections of a store with their standbys, page by page. */
+export async function listElections(
+  host: DatabaseHost,
+  { election, signal }: ListOptions,
+): Promise<ElectionList> {
+  // This read also tells the server's time.
+  const named = await host.read(election ?? HISTORY_NOTE, signal)
+  const listings = new Map(election === undefined ? [] : [[election, listingOf(host, named)]])
+  const standbys = new Map<string, NamedRow>()
+  let hasMore = false
+  for await (const rows of host.pages(
+    election === undefined ? {} : { namePrefix: standbyPrefix(election) },
+    signal,
+  )) {
+    hasMore = listings.size + standbys.size >= ROWS_MAX
+    if (hasMore) break
+    for (const row of rows) {
+      if (isStandby(row.name) && host.aliveForMs(row) > 0) standbys.set(row.name, row)
+      if (isElection(row.name) && election === undefined) listings.set(row.name, listingOf(host, row))
+    }
+  }
+  for (const { holder, metadata } of [...standbys.values()].sort((a, b) => Number(a.token - b.token))) {
+    const listing = listings.get(metadata ?? '')
+    if (holder !== null && holder !== listing?.leader?.id) listing?.waiting.push(holder)
+  }
+  return { elections: [...listings.values()].sort((a, b) => (a.name < b.name ? -1 : 1)), hasMore }
+}
+
+function listingOf(host: DatabaseHost, row: NamedRow): ElectionListing & { readonly waiting: string[] } {
+  const { name, token, exclusivity = 'time' } = row
+  const expiresInMs = Math.ceil(host.aliveForMs(row))
+  if (expiresInMs === 0)
+    return { name, exclusivity, leader: null, heldMs: null, expiresInMs: null, waiting: [] }
+  // The token is the time of the win.
+  const heldMs = Math.max(0, Math.round((host.history.serverClock.earliestUs() - Number(token)) / 1000))
+  return { name, exclusivity, leader: leaderIn(row), heldMs, expiresInMs, waiting: [] }
+}

@@ -1,0 +1,98 @@
+/**
+ * Carries an operator's request to a leader. The operator writes it into a row that the leader's session reads with
+ * each renewal, and the session writes its answer into the same row.
+ */
+import type { Cancellable, OperatorRequest } from '../../contract/backend.ts'
+import type { SessionEvents } from '../../runtime/session/store-driver.ts'
+import { isTransient } from '../../waiting/back-off.ts'
+import { pause } from '../../waiting/pause.ts'
+import type { NamedRow } from './election-table.ts'
+import { POLL_MAX_MS, type DatabaseHost } from './host.ts'
+import { mailboxName } from './row-names.ts'
+
+type Answer = 'told' | 'no-such-candidate'
+
+interface Letter {
+  readonly id: string
+  readonly election: string
+  readonly token: string
+  readonly to: string | null
+  readonly answer?: Answer
+}
+
+const POLL_MS = 100
+/** An operator who still waits writes the request again, so an older one has been given up. */
+const VALID_MS = 2 * POLL_MAX_MS
+
+/** Repeats the request until the leader answers. @throws CANCELLED, and refusals of the database */
+export async function askLeader(
+  host: DatabaseHost,
+  request: OperatorRequest,
+  { signal }: Cancellable,
+): Promise<Answer> {
+  const { election, token, to } = request
+  const letter: Letter = { id: host.env.random.id(), election, token: String(token), to }
+  let name: string | undefined
+  let stamp: bigint | undefined
+  let answeredId: string | undefined
+  const attempt = async (): Promise<Answer | undefined> => {
+    if (name === undefined) {
+      const row = await host.read(election, signal)
+      if (row.token !== token || row.session === null) return undefined
+      name = mailboxName(row.session)
+    }
+    const found = letterIn(host, await host.read(name, signal))
+    if (found?.id === letter.id) return found.answer
+    // Another operator was first. Once that request is answered, its sender gets one more poll to read the answer.
+    const isTaken = found !== undefined && found.id !== answeredId
+    answeredId = found?.answer === undefined ? undefined : found.id
+    if (isTaken) return undefined
+    stamp = host.stamp()
+    const row = { name, token: stamp, session: null, holder: null, metadata: JSON.stringify(letter) }
+    await host.puts.add(row, signal)
+    return undefined
+  }
+  try {
+    for (;;) {
+      const answer = await attempt().catch((error: unknown) => {
+        if (!isTransient(error)) throw error
+      })
+      if (answer !== undefined) return answer
+      await pause(host.env.clock, POLL_MS, signal)
+    }
+  } finally {
+    if (name !== undefined && stamp !== undefined)
+      await host.removals.add({ name, token: stamp }).catch(() => undefined)
+  }
+}
+
+/** The leader's end. */
+export class Mailbox {
+  readonly name: string
+  readonly #host: DatabaseHost
+  readonly #deliver: SessionEvents['handoverRequested']
+  #last: { readonly id: string; readonly answer: Promise<Answer | undefined> } | undefined
+
+  constructor(host: DatabaseHost, session: string, deliver: SessionEvents['handoverRequested']) {
+    this.name = mailboxName(session)
+    this.#host = host
+    this.#deliver = deliver
+  }
+
+  /** Delivers a request once, however often it is read. */
+  async open(row: NamedRow): Promise<void> {
+    const letter = letterIn(this.#host, row)
+    if (letter === undefined || letter.answer !== undefined) return
+    const { id, election, token, to } = letter
+    if (this.#last?.id !== id)
+      this.#last = { id, answer: this.#deliver({ election, to, token: BigInt(token) }) }
+    const answer = await this.#last.answer
+    if (answer === undefined) this.#last = undefined
+    else await this.#host.puts.add({ ...row, metadata: JSON.stringify({ ...letter, answer }) })
+  }
+}
+
+function letterIn({ history }: DatabaseHost, { token, metadata }: NamedRow): Letter | undefined {
+  const ageMs = Math.abs(history.serverClock.earliestUs() - Number(token)) / 1000
+  return metadata === null || ageMs > VALID_MS ? undefined : (JSON.parse(metadata) as Letter)
+}

@@ -1,0 +1,31 @@
+/**
+ * The rows that are not elections. Their names begin with a control character, which no election's name has, so they
+ * need no table of their own and earlier versions never read them. `\u0002` belongs to the guard of PostgreSQL.
+ */
+import { createHash } from 'node:crypto'
+
+export const memoName = (election: string): string => `\u0001${election}`
+
+/** When the store last may have lost writes, and which server has held it since. */
+export const HISTORY_NOTE = '\u0003history'
+
+/** The highest token of all deleted rows. */
+export const TOKEN_FLOOR = '\u0003floor'
+
+/** Names and ids are hashed, because together they may be longer than a key. */
+export const standbyName = (election: string, candidateId: string): string =>
+  standbyPrefix(election) + digest(candidateId)
+
+export const standbyPrefix = (election: string): string => `\u0004${digest(election)}`
+
+/** The row through which operators reach a session. */
+export const mailboxName = (session: string): string => `\u0005${session}`
+
+export const isElection = (name: string): boolean => name >= ' '
+
+export const isStandby = (name: string): boolean => name.startsWith('\u0004')
+
+/** True for rows that are never deleted. */
+export const isPermanent = (name: string): boolean => name.startsWith('\u0001') || name.startsWith('\u0003')
+
+const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 24)

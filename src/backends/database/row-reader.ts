@@ -1,0 +1,62 @@
+import type { NamedRow } from './election-table.ts'
+import type { DatabaseHost } from './host.ts'
+import type { Notice, Reader } from './notices.ts'
+
+/** After this many skipped reads an election is read although its leader lives, because its row may have been deleted. */
+const SKIPS_MAX = 10
+/** Two clocks run at different rates, so a reader waits a little longer than the lease. */
+const MARGIN_MS = 1
+
+/**
+ * Follows the row of one election. A process that follows many elections of one leader reads only one of them per
+ * lease: that answer says whether the leader lives, and notices tell the rest.
+ */
+export class RowReader {
+  readonly #host: DatabaseHost
+  readonly #notices: Reader
+  readonly #fetch: () => Promise<NamedRow>
+  /** The last row, if nothing has been announced since. */
+  #unchanged: NamedRow | undefined
+  #skips = 0
+
+  /** It closes when `signal` aborts. */
+  constructor(host: DatabaseHost, name: string, signal: AbortSignal, fetch: () => Promise<NamedRow>) {
+    this.#host = host
+    this.#notices = host.notices.reader(name, signal)
+    this.#fetch = fetch
+  }
+
+  async read(): Promise<NamedRow> {
+    const { probes, leases, notices } = this.#host
+    const last = this.#unchanged
+    this.#unchanged = undefined
+    if (!last?.lease || !notices.arrive || ++this.#skips > SKIPS_MAX) {
+      this.#skips = 0
+      return this.#fetch()
+    }
+    const { id, expiresAtUs } = last.lease
+    if (probes.has(id)) await probes.get(id)?.catch(() => undefined)
+    const lease = leases.newest(id)
+    if (lease !== undefined && lease.expiresAtUs > expiresAtUs && leases.leftMs(lease) > 0)
+      return { ...last, lease }
+    const probe = this.#fetch().finally(() => probes.delete(id))
+    probes.set(id, probe)
+    return probe
+  }
+
+  /** Waits for a notice, for `withinMs`, or until the row has to be polled. `row` is undefined after a failed read. */
+  async change(row: NamedRow | undefined, withinMs = Infinity): Promise<Notice | undefined> {
+    const { notices, timing, pollMs } = this.#host
+    if (row === undefined) await this.#notices.rest()
+    const watchedMs = row?.watchedForMs ?? (row !== undefined && notices.arrive ? Infinity : pollMs)
+    const notice = await this.#notices.next(
+      Math.min(withinMs + MARGIN_MS, watchedMs, timing.leaseMs + MARGIN_MS),
+    )
+    this.#unchanged = notice === undefined ? row : undefined
+    return notice
+  }
+
+  close(): void {
+    this.#notices.close()
+  }
+}

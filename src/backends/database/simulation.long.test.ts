@@ -1,0 +1,18 @@
+/** `LEADERSHIPS=100000` makes it the full proof, and `FIRST_SEED` chooses other runs. */
+import { expect, it } from 'vitest'
+import { simulate } from '../../../test/support/database/simulation.ts'
+
+const wanted = Number(process.env['LEADERSHIPS'] ?? 8000)
+const firstSeed = Number(process.env['FIRST_SEED'] ?? 100)
+
+it(`${wanted} leaderships never overlap outside the documented hole`, { timeout: 3_600_000 }, async () => {
+  const total = { seeds: 0, leaderships: 0, excused: 0 }
+  while (total.leaderships < wanted) {
+    const seed = firstSeed + total.seeds++
+    const { leaderships, excused, violations, faults } = await simulate(seed)
+    expect.soft(violations.slice(0, 3), `seed ${seed}, with ${faults.join(', ')}`).toEqual([])
+    total.leaderships += Math.max(1, leaderships)
+    total.excused += excused
+  }
+  if ('LEADERSHIPS' in process.env) process.stdout.write(`${JSON.stringify(total)}\n`)
+})

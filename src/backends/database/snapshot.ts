@@ -1,0 +1,26 @@
+import type { LeaderRecord, Metadata } from '../../contract/backend.ts'
+import type { NamedRow, View } from './election-table.ts'
+
+/** The rows of one answer, by name. */
+export class Snapshot {
+  /** Undefined: the store is missing. */
+  readonly view: View | undefined
+  readonly #rows: ReadonlyMap<string, NamedRow>
+
+  constructor(view: View | undefined) {
+    this.view = view
+    this.#rows = new Map(view?.rows.map((row) => [row.name, row]))
+  }
+
+  /** A row that does not exist is empty, and has the token 0n. */
+  row(name: string): NamedRow {
+    return (
+      this.#rows.get(name) ?? { name, token: 0n, session: null, holder: null, metadata: null, lease: null }
+    )
+  }
+}
+
+/** For the row of an election whose session is alive. */
+export function leaderIn({ holder, token, metadata }: NamedRow): LeaderRecord {
+  return { id: holder ?? '', token, metadata: JSON.parse(metadata ?? '{}') as Metadata }
+}

@@ -1,0 +1,104 @@
+import { isMandateError } from '../../errors.ts'
+import type { TableEnv } from './define-database.ts'
+import type { Call } from './election-table.ts'
+import type { Link } from './link.ts'
+import { codeOf, sqlFailure, type SqlServer } from './sql-failure.ts'
+import type { Row } from './sql-rows.ts'
+
+export interface SqlConnection {
+  /** `$1` in the text stands for the first value. */
+  query(text: string, values?: readonly unknown[]): Promise<readonly Row[]>
+  /** Writes a statement to the socket before it returns, even while another one is running. Only for the exit. */
+  queryNow?(text: string, values: readonly unknown[]): void
+  close(): Promise<void>
+}
+
+export interface SqlRequestsOptions extends TableEnv {
+  readonly link: Pick<Link<SqlConnection>, 'run'>
+  readonly server: SqlServer
+  /** The statements that create the tables, for error messages. */
+  readonly schema: readonly string[]
+}
+
+const CONFLICT_ATTEMPTS = 10
+
+/** The database's own code of a translated error. */
+export const sqlCodeOf = (error: unknown): string => codeOf((error as Error).cause)
+
+/** Sends statements, translates their errors, and replaces a connection that has become useless. */
+export class SqlRequests {
+  readonly #options: SqlRequestsOptions
+  /** By purpose, the time of the first failure since the last success, in `clock.monotonicMs()`. */
+  readonly #failingSinceMs = new Map<string, number>()
+
+  constructor(options: SqlRequestsOptions) {
+    this.#options = options
+  }
+
+  /** `vital` names a request without which the process cannot lead or observe at all. */
+  async ask(
+    text: string,
+    values: readonly unknown[],
+    { signal, vital }: Call & { readonly vital?: string },
+  ): Promise<readonly Row[]> {
+    const { link, server, schema, suspect } = this.#options
+    const send = async (open: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {
+      try {
+        const rows = await open.query(text, values)
+        if (vital !== undefined) this.#failingSinceMs.delete(vital)
+        return rows
+      } catch (error) {
+        // A new connection to the same address may reach the new primary.
+        const isReadOnly = server.codes.readOnly.test(codeOf(error))
+        if (isReadOnly) suspect()
+        if (this.#hasFailedForALease(vital) || isReadOnly || server.spoilt?.test(codeOf(error))) abandon()
+        throw error
+      }
+    }
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await link.run(signal, send)
+      } catch (error) {
+        if (attempt === CONFLICT_ATTEMPTS || !server.conflict?.test(codeOf(error)))
+          throw sqlFailure(error, server, schema)
+      }
+    }
+  }
+
+  /** Resolves with undefined if a table, or the database in `prefix`, does not exist. */
+  async unlessMissing<T>(request: Promise<T>): Promise<T | undefined> {
+    try {
+      return await request
+    } catch (error) {
+      if (this.#options.server.codes.missing.test(sqlCodeOf(error))) return undefined
+      if (isMandateError(error, 'INVALID_OPTIONS') && error.details.option === 'prefix') return undefined
+      throw error
+    }
+  }
+
+  /** For what only makes elections faster. Resolves with undefined if the server answers with an error. */
+  async unlessRefused(text: string, { signal }: Call): Promise<readonly Row[] | undefined> {
+    const { link, server, schema } = this.#options
+    const send = ({ query }: SqlConnection): Promise<readonly Row[] | undefined> =>
+      // The second statement fails, too, if the connection was the problem.
+      query(text).catch(() => query('SELECT 1').then(() => undefined))
+    return link.run(signal, send).catch((error: unknown) => {
+      throw sqlFailure(error, server, schema)
+    })
+  }
+
+  /**
+   * Counts a failure, and is true at most once per lease. A connection keeps the rights, limits and settings of its
+   * login, so only a new one shows that an operator has corrected them.
+   */
+  #hasFailedForALease(vital: string | undefined): boolean {
+    // Other statements may fail while the process leads. A new connection would then cost the leader its locks.
+    if (vital === undefined) return false
+    const nowMs = this.#options.env.clock.monotonicMs()
+    const sinceMs = this.#failingSinceMs.get(vital) ?? nowMs
+    this.#failingSinceMs.set(vital, sinceMs)
+    if (nowMs - sinceMs < this.#options.leaseMs) return false
+    this.#failingSinceMs.clear()
+    return true
+  }
+}

@@ -1,0 +1,40 @@
+/** A waiting candidate keeps a row under its session, so that operators can see it and leaders can hand over to it. */
+import type { Cancellable } from '../../contract/backend.ts'
+import type { RowContent, SessionIdentity } from './election-table.ts'
+import type { DatabaseHost } from './host.ts'
+import { standbyName } from './row-names.ts'
+
+export async function isWaiting(
+  host: DatabaseHost,
+  { election, candidateId }: { readonly election: string; readonly candidateId: string },
+  { signal }: Cancellable,
+): Promise<boolean> {
+  return host.aliveForMs(await host.read(standbyName(election, candidateId), signal)) > 0
+}
+
+export class StandbyRow {
+  readonly #host: DatabaseHost
+  readonly #row: RowContent
+  #writing = Promise.resolve()
+  /** The `History.version` at which the row was written. */
+  #version: number | undefined
+
+  constructor(host: DatabaseHost, { id, candidateId }: SessionIdentity, election: string) {
+    this.#host = host
+    const name = standbyName(election, candidateId)
+    this.#row = { name, token: host.stamp(), session: id, holder: candidateId, metadata: election }
+  }
+
+  /** Writes the row, unless the store is known to have it. Never rejects, because no election depends on it. */
+  write(): Promise<void> {
+    const { history, puts } = this.#host
+    if (this.#version === history.version) return this.#writing
+    this.#version = history.version
+    return (this.#writing = puts.add(this.#row).catch(() => (this.#version = undefined)))
+  }
+
+  async remove(): Promise<void> {
+    await this.#writing
+    await this.#host.removals.add(this.#row)
+  }
+}

@@ -1,0 +1,62 @@
+import type { NamedRow } from './election-table.ts'
+import type { DatabaseHost } from './host.ts'
+import { isPermanent, TOKEN_FLOOR } from './row-names.ts'
+
+/** A vacant row stays for this many leases, because it makes a bid fail that was delayed on its way. */
+export const KEPT_LEASES = 10
+/** The pause between sweeps in leases: while rows of this process are about to become due, and otherwise. */
+const BUSY_LEASES = 2
+const IDLE_LEASES = 60
+const PAGES_MAX = 40
+
+/** Deletes dead sessions, and elections that nobody has held for ten leases. All drivers of a backend share one. */
+export class Sweeper {
+  #sweptAtMs = -Infinity
+  #releasedAtMs = -Infinity
+  #cursor: string | undefined
+
+  released(nowMs: number): void {
+    this.#releasedAtMs = nowMs
+  }
+
+  /** Never rejects, because the next sweep does the rest. */
+  async sweepIfDue(host: DatabaseHost, pages = PAGES_MAX): Promise<void> {
+    const { leaseMs } = host.timing
+    const nowMs = host.env.clock.monotonicMs()
+    const isBusy =
+      this.#cursor !== undefined || this.#sweptAtMs < this.#releasedAtMs + (KEPT_LEASES + 1) * leaseMs
+    if (nowMs - this.#sweptAtMs < (isBusy ? BUSY_LEASES : IDLE_LEASES) * leaseMs) return
+    this.#sweptAtMs = nowMs
+    await this.#sweep(host, pages).catch(() => undefined)
+  }
+
+  async #sweep(host: DatabaseHost, pages: number): Promise<void> {
+    const { queue, table, history, timing } = host
+    const keptMs = KEPT_LEASES * timing.leaseMs
+    const beforeUs = (): number => history.serverClock.earliestUs(keptMs) - keptMs * 1000
+    await queue.run((call) => table.purge(beforeUs(), call))
+    for (let page = 0; page < pages; page++) {
+      // A token is the time of the last win or release.
+      const vacantBelow = BigInt(Math.floor(beforeUs()))
+      const { rows, next } = await queue.run((call) =>
+        table.list({ vacantBelow, cursor: this.#cursor }, call),
+      )
+      const idle = rows.filter(
+        ({ name, token, lease }) => lease === null && token < vacantBelow && !isPermanent(name),
+      )
+      if (idle.length > 0 && (await raiseFloor(host, idle)))
+        await Promise.all(idle.map((row) => host.removals.add(row)))
+      this.#cursor = next
+      if (next === undefined) return
+    }
+  }
+}
+
+/** Keeps later tokens above those of `rows`, even if the server's clock is set back. False if a rival interfered. */
+async function raiseFloor(host: DatabaseHost, rows: readonly NamedRow[]): Promise<boolean> {
+  const highest = rows.reduce((most, { token }) => (token > most ? token : most), 0n)
+  const { metadata: from } = await host.read(TOKEN_FLOOR)
+  if (BigInt(from ?? 0) >= highest) return true
+  await host.swaps.add({ name: TOKEN_FLOOR, from, to: String(highest) })
+  return BigInt((await host.read(TOKEN_FLOOR)).metadata ?? 0) >= highest
+}

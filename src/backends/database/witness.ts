@@ -1,0 +1,140 @@
+/**
+ * The row of this process's own session, which is its witness of the store's history. Each renewal replaces the expiry
+ * that the previous one wrote, so a store that has lost writes gives itself away by an older expiry or a missing row.
+ */
+import { sessionGone } from '../../runtime/session/failures.ts'
+import type { Bid, Call, SessionIdentity, View } from './election-table.ts'
+import type { DatabaseHost } from './host.ts'
+import type { JoinedSession } from './join.ts'
+import { HISTORY_NOTE, TOKEN_FLOOR } from './row-names.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/** On a server without an identity, the row is renewed this often. A failover takes longer than two such beats. */
+const BEAT_SHARE = 1 / 10
+const BEAT_MAX_MS = 1000
+/** A renewal is repeated if an earlier one has arrived late. */
+const ATTEMPTS_MAX = 3
+
+export interface WitnessedRequest {
+  readonly names: readonly string[]
+  readonly bids: readonly Bid[]
+  /** Renews the session for this time. Required with bids. */
+  readonly forMs: number | undefined
+}
+
+interface Written extends Sent {
+  readonly expiresAtUs: number
+}
+
+interface Sent {
+  readonly forMs: number
+  /** In `clock.monotonicMs()`. */
+  readonly sentAtMs: number
+}
+
+export class Witness {
+  readonly #host: DatabaseHost
+  readonly #session: SessionIdentity
+  readonly #leaseMs: number
+  readonly #ended: () => void
+  #view: View
+  #seenAtMs: number
+  #written: Written
+  /** The first renewal since then that got no answer, and may have taken effect. */
+  #unanswered: Sent | undefined
+  /** Earlier expiries that are late enough to be mistaken for that of an unanswered renewal. */
+  #replacedUs: readonly number[] = []
+  #isClosed = false
+
+  constructor(host: DatabaseHost, joined: JoinedSession, ended: () => void) {
+    this.#host = host
+    this.#session = { id: joined.id, candidateId: joined.candidateId }
+    this.#leaseMs = joined.leaseMs
+    this.#ended = ended
+    this.#view = joined.view
+    this.#seenAtMs = host.env.clock.monotonicMs()
+    this.#written = joined
+  }
+
+  /** The pause between renewals that only serve as evidence. Infinity if the server's identity shows failovers. */
+  get beatMs(): number {
+    return this.#view.identity === null ? Math.min(BEAT_MAX_MS, this.#leaseMs * BEAT_SHARE) : Infinity
+  }
+
+  /** The share of the session's life that has passed since its last renewal, or 1 if that got no answer. */
+  get usedShare(): number {
+    const { sentAtMs, forMs } = this.#written
+    return this.#unanswered === undefined ? (this.#host.env.clock.monotonicMs() - sentAtMs) / forMs : 1
+  }
+
+  /** Sends a request whose turn has come. @throws BACKEND_UNAVAILABLE if the session has ended */
+  async sync({ names, bids, forMs }: WitnessedRequest, call: Call): Promise<Snapshot> {
+    const { env, history, table } = this.#host
+    for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
+      const sentAtMs = env.clock.monotonicMs()
+      const earlier = this.#unanswered
+      const renewal = forMs === undefined ? undefined : { fromUs: this.#written.expiresAtUs, forMs, bids }
+      if (renewal !== undefined) this.#unanswered ??= { sentAtMs, forMs: this.#leaseMs }
+      const request = { session: this.#session, renewal, names: [HISTORY_NOTE, TOKEN_FLOOR, ...names] }
+      const snapshot = await this.#host.sync(request, call)
+      const { view } = snapshot
+      // A table may have repeated this renewal itself, after a conflict.
+      const open = this.#unanswered
+      this.#unanswered = earlier
+      if (view === undefined || !this.#examine(view, open)) {
+        if (view === undefined) history.lostWrites(Infinity, 'empty')
+        this.#ended()
+        break
+      }
+      if (view.isRenewed) this.#wrote({ expiresAtUs: view.own!.expiresAtUs, sentAtMs, forMs: forMs! })
+      await history.warnOthers(table, call)
+      if (renewal === undefined || view.isRenewed) return snapshot
+    }
+    throw sessionGone()
+  }
+
+  /** Call it before the row is deleted, which would look like a loss. */
+  close(): void {
+    this.#isClosed = true
+  }
+
+  /** Passes on any reason for a doubt. `open` may have taken effect. False if the session has ended. */
+  #examine(view: View, open: Sent | undefined): boolean {
+    const { env, history } = this.#host
+    const { own, nowUs, scope } = view
+    const nowMs = env.clock.monotonicMs()
+    const isSameScope = scope === this.#view.scope
+    const lastSeenAtMs = this.#seenAtMs
+    this.#view = view
+    this.#seenAtMs = nowMs
+    history.saw(view)
+    const hasGap = this.#unanswered !== undefined || nowMs - this.#written.sentAtMs > 2 * this.beatMs
+    if (view.identity === null && hasGap) history.doubt('unwatched')
+    if (own?.id !== this.#session.id) {
+      // Others delete a session only after it has expired.
+      if (this.usedShare < 1 && nowUs < this.#written.expiresAtUs) history.lostWrites(lastSeenAtMs)
+      else history.doubt('away')
+      return false
+    }
+    const { expiresAtUs } = own
+    if (!view.isRenewed && expiresAtUs !== this.#written.expiresAtUs) {
+      const isLateRenewal = expiresAtUs >= this.#leastNextUs && !this.#replacedUs.includes(expiresAtUs)
+      const late = isLateRenewal ? open : undefined
+      if (late === undefined) history.lostWrites(lastSeenAtMs)
+      this.#wrote({ expiresAtUs, sentAtMs: late?.sentAtMs ?? -Infinity, forMs: this.#leaseMs })
+    }
+    return isSameScope && expiresAtUs > nowUs
+  }
+
+  /** No renewal after the last one can have written an earlier expiry, unless the server's clock was set back. */
+  get #leastNextUs(): number {
+    return this.#written.expiresAtUs - (this.#written.forMs - this.#leaseMs) * 1000
+  }
+
+  #wrote(written: Written): void {
+    const replacedUs = [...this.#replacedUs, this.#written.expiresAtUs]
+    this.#written = written
+    this.#unanswered = undefined
+    this.#replacedUs = replacedUs.filter((us) => us >= this.#leastNextUs)
+  }
+}

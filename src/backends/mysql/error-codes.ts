@@ -1,0 +1,22 @@
+import type { SqlServer } from '../database/sql-failure.ts'
+
+export const MYSQL: SqlServer = {
+  name: 'MySQL',
+  codes: {
+    login: /^(ER_ACCESS_DENIED_ERROR|PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED)$/,
+    rights: /^ER_(DB|TABLE|COLUMN)ACCESS_DENIED/,
+    missing: /^ER_NO_SUCH_TABLE$/,
+    foreign: /^ER_(BAD_FIELD_ERROR|WRONG_VALUE_COUNT_ON_ROW)$/,
+    database: /^ER_(BAD|NO)_DB_ERROR$/,
+    locked: /^ER_LOCK_WAIT_TIMEOUT$/,
+    readOnly: /^ER_(OPTION_PREVENTS_STATEMENT|CANT_EXECUTE_IN_READ_ONLY|READ_ONLY_MODE)/,
+  },
+  // A node of Galera that has lost its cluster answers with the second one.
+  spoilt: /^ER_(MUST_CHANGE_PASSWORD|UNKNOWN_COM_ERROR)$/,
+  conflict: /^ER_(LOCK_DEADLOCK|CHECKREAD)$/,
+  hints: {
+    PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
+      "it takes this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
+      'If the server made its own certificate, also name its ca.pem in NODE_EXTRA_CA_CERTS',
+  },
+}

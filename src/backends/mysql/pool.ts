@@ -1,0 +1,32 @@
+import type { EventEmitter } from 'node:events'
+import { copyOf, forwardEvents, poolClassOf } from '../database/private-pool.ts'
+
+/** The pool with callbacks behind one with promises. */
+interface CorePool extends EventEmitter {
+  readonly config: { readonly connectionConfig: { readonly clientFlags: number } }
+}
+
+const MULTI_STATEMENTS = 1 << 16
+const lend = 'getConnection'
+
+/** Returns a function that makes a private copy of a pool of `mysql2/promise`, or undefined if it cannot be copied. */
+export function copierOf<Pool extends { readonly pool?: unknown }>(pool: Pool): (() => Pool) | undefined {
+  const core = pool.pool as CorePool
+  const Core = poolClassOf(core, { lend, internal: '_removeConnection' }) as
+    | (new (options: object) => CorePool)
+    | undefined
+  const WithPromises = poolClassOf(pool, { lend, internal: 'escapeId' }) as
+    | (new (core: CorePool) => Pool)
+    | undefined
+  if (Core === undefined || WithPromises === undefined) return undefined
+  return () => {
+    const settings = core.config.connectionConfig
+    const connectionConfig = copyOf(settings, { clientFlags: settings.clientFlags | MULTI_STATEMENTS })
+    // With equal limits the copy starts no timer for idle connections.
+    const copy = new Core({
+      config: copyOf(core.config, { connectionConfig, connectionLimit: 1, maxIdle: 1 }),
+    })
+    forwardEvents(copy, core, ['connection', 'acquire'])
+    return new WithPromises(copy)
+  }
+}

@@ -1,0 +1,78 @@
+/** Finds or creates the tables, and finds out what the server allows. */
+import type { BackendEnv } from '../../contract/backend.ts'
+import { MandateError } from '../../errors.ts'
+import { pause } from '../../waiting/pause.ts'
+import type { Call } from '../database/election-table.ts'
+import type { SqlRequests } from '../database/sql-requests.ts'
+import { schemaFor, type Features } from './statements.ts'
+
+/** Empty tables may belong to another process's first start, which is about to fill them. */
+const FIRST_START_MS = 500
+
+export class MysqlSetup {
+  /** Known once the store was found. */
+  features: Features = { identity: false, locks: false }
+  readonly #sql: SqlRequests
+  readonly #env: BackendEnv
+  readonly #schema: ReturnType<typeof schemaFor>
+  #hasTables = false
+  #isInspected = false
+
+  constructor(sql: SqlRequests, env: BackendEnv, prefix: string) {
+    this.#sql = sql
+    this.#env = env
+    this.#schema = schemaFor(prefix)
+  }
+
+  async find(o: Call): Promise<boolean> {
+    const rows = await this.#sql.unlessMissing(this.#sql.ask(this.#schema.find, [], { ...o, vital: 'find' }))
+    this.#hasTables = rows !== undefined
+    if (rows === undefined || rows.length === 0) return false
+    await this.inspect(o)
+    return true
+  }
+
+  async create(formerScope: string | undefined, o: Call): Promise<void> {
+    const { fill, refill } = this.#schema
+    const isNew = !this.#hasTables && formerScope === undefined
+    // A user who only has to refill the tables may lack the right to create any.
+    if (!this.#hasTables) await this.#define(o)
+    else if (formerScope === undefined) await pause(this.#env.clock, FIRST_START_MS, o.signal)
+    await this.#sql.ask(isNew ? fill : refill, [formerScope?.replace('mysql:', '') ?? null], o)
+    if (await this.find(o)) return
+    const message =
+      'the tables were created, but a read does not find them: if a proxy sends reads to replicas, connect to the primary'
+    throw new MandateError('BACKEND_UNAVAILABLE', message, {})
+  }
+
+  async safeFromUs(o: Call): Promise<number | undefined> {
+    const [store] = await this.#sql.ask(this.#schema.find, [], o)
+    if (store === undefined) return undefined
+    if (store['server'] === 'new') return 0
+    const [current] = (await this.#sql.unlessRefused(this.#schema.server, o)) ?? []
+    return store['server'] === current?.['answer'] ? Number(store['quiet_us']) : undefined
+  }
+
+  /** Needs the store. Only the first call does anything. */
+  async inspect(o: Call): Promise<void> {
+    if (this.#isInspected) return
+    const { hasIdentity, hasLocks, logsStatements } = this.#schema
+    const hasRow = async (text: string): Promise<boolean> =>
+      (await this.#sql.unlessRefused(text, o))?.[0] !== undefined
+    this.features = { identity: await hasRow(hasIdentity), locks: await hasRow(hasLocks) }
+    this.#isInspected = true
+    if (!(await hasRow(logsStatements))) return
+    const reason =
+      'binlog_format is STATEMENT, so a replica gets another token scope and misses writes: set it to ROW or MIXED'
+    const error = new MandateError('INVALID_OPTIONS', reason, { option: 'database' })
+    this.#env.report({ during: 'reading the settings of the server', error })
+  }
+
+  async #define(o: Call): Promise<void> {
+    for (const statement of this.#schema.tables) {
+      if ((await this.#sql.unlessMissing(this.#sql.ask(statement, [], o))) !== undefined) continue
+      await this.#sql.unlessRefused(this.#schema.database, o)
+      await this.#sql.ask(statement, [], o)
+    }
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * The tables of `postgres()`. `mandate_store` has one row with the token scope. Its other columns are how earlier
+ * versions noticed a failover, and are only read when the first history note is written.
+ *
+ * `mandate_election.seen` is the token that the leader had read before its win. In token mode its bits are inverted.
+ *
+ * Each INSERT names its key, so it fails on a table without one. A restore adds the keys last, and would fail on a
+ * second row.
+ */
+import { createHash } from 'node:crypto'
+
+export const microsOf = (time: string): string => `(extract(epoch FROM ${time}) * 1000000)::bigint`
+
+/** The channel for notices. PostgreSQL allows 63 bytes, and a prefix with a schema may have more. */
+export function channelOf(prefix: string): string {
+  return prefix.length <= 63 ? prefix : createHash('sha256').update(prefix).digest('hex').slice(0, 32)
+}
+
+export function tablesOf(prefix: string): Readonly<Record<'store' | 'session' | 'election', string>> {
+  // A schema may be named like a keyword, such as `user`.
+  const quoted = prefix.replace(/^(\w+)\./, '"$1".')
+  return { store: `${quoted}_store`, session: `${quoted}_session`, election: `${quoted}_election` }
+}
+
+export function schemaFor(prefix: string) {
+  const { store, session, election } = tablesOf(prefix)
+  const fill = (scope: string, timeline: string): string =>
+    `INSERT INTO ${store} (one, scope, timeline, quiet_until) VALUES (true, ${scope}, '${timeline}', 'epoch') ON CONFLICT (one) DO NOTHING`
+  return {
+    /** One request is one transaction. Without the lock, two processes could not create the tables at the same time. */
+    lock: 'SELECT pg_advisory_xact_lock(7218)',
+    namespace: `CREATE SCHEMA IF NOT EXISTS ${store.split('.')[0]}`,
+    tables: `CREATE TABLE IF NOT EXISTS ${store} (
+  one boolean PRIMARY KEY CHECK (one), scope text NOT NULL, timeline text NOT NULL, quiet_until timestamptz NOT NULL);
+CREATE TABLE IF NOT EXISTS ${session} (
+  candidate text PRIMARY KEY, id text NOT NULL UNIQUE, expires_at timestamptz NOT NULL, lease interval NOT NULL)
+  WITH (fillfactor = 50);
+CREATE TABLE IF NOT EXISTS ${election} (
+  name text PRIMARY KEY, token bigint NOT NULL, seen bigint, session text, holder text, metadata text)`,
+    fill: fill('gen_random_uuid()', 'new'),
+    /** $1: the former scope, or an empty text. */
+    refill: fill(`coalesce(nullif($1, ''), gen_random_uuid()::text)`, 'emptied'),
+    /** Fails unless all three tables exist. */
+    find: `SELECT scope, timeline, ${microsOf('quiet_until')}::text AS quiet_us FROM ${store}
+WHERE NOT EXISTS (SELECT 1 FROM ${session}, ${election} WHERE false)`,
+    /** What earlier versions write into `timeline`. */
+    timeline: `SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.' || '${store}'::regclass::oid AS answer`,
+    /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */
+    schemas: `SELECT nspname::text AS answer FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+WHERE relname = '${store}' ORDER BY c.oid <> '${store}'::regclass, 1`,
+    /** The tables that look empty to this login, because they have row-level security and no policy for it. */
+    hidden: `SELECT t::text AS answer FROM unnest(ARRAY['${store}', '${session}', '${election}']::regclass[]) t
+WHERE row_security_active(t) AND NOT EXISTS (SELECT FROM pg_policy, unnest(polroles) r
+  WHERE polrelid = t AND polpermissive AND polcmd IN ('r', '*') AND (r = 0 OR pg_has_role(r, 'USAGE')))`,
+  }
+}
+
+/** The statements for a migration. */
+export function migrationFor(prefix: string): readonly string[] {
+  const { lock, tables, fill } = schemaFor(prefix)
+  return [lock, tables, fill]
+}

@@ -1,0 +1,126 @@
+/** Finds or creates the tables, and finds out what the server allows. */
+import { MandateError } from '../../errors.ts'
+import type { BackendEnv } from '../../contract/backend.ts'
+import type { Call } from '../database/election-table.ts'
+import { ROW_SECURITY_FIX } from '../database/sql-failure.ts'
+import { sqlCodeOf, type SqlRequests } from '../database/sql-requests.ts'
+import { isTrue } from '../database/sql-rows.ts'
+import { schemaFor } from './schema.ts'
+import type { Features } from './statements.ts'
+
+const mayCall = (signature: string): string => `has_function_privilege('${signature}', 'EXECUTE')`
+
+/** Each is false or fails if the server lacks the feature. */
+const PROBES: Readonly<Record<keyof Features, string>> = {
+  identity: `pg_postmaster_start_time() IS NOT NULL AND 'pg_class'::regclass::oid IS NOT NULL`,
+  notices: mayCall('pg_notify(text, text)'),
+  locks: `pg_try_advisory_xact_lock_shared(hashtext('mandate')) IS NOT NULL AND has_table_privilege('pg_locks', 'SELECT')
+    AND ${mayCall('pg_advisory_lock(int, int)')} AND ${mayCall('pg_advisory_xact_lock(bigint)')}`,
+}
+
+const NO_SCHEMA = '3F000'
+/** Another process is creating the same object. */
+const DUPLICATE = /^(23505|42P06|42P07|42710)$/
+
+export class PostgresSetup {
+  readonly #sql: SqlRequests
+  readonly #env: BackendEnv
+  readonly #prefix: string
+  readonly #schema: ReturnType<typeof schemaFor>
+  #features: Features | undefined
+  #hasTables = false
+  #isInspected = false
+
+  constructor(sql: SqlRequests, env: BackendEnv, prefix: string) {
+    this.#sql = sql
+    this.#env = env
+    this.#prefix = prefix
+    this.#schema = schemaFor(prefix)
+  }
+
+  async features(o: Call): Promise<Features> {
+    if (this.#features !== undefined) return this.#features
+    const holds = async (condition: string): Promise<boolean> =>
+      isTrue((await this.#sql.unlessRefused(`SELECT ${condition} AS answer`, o))?.[0]?.['answer'])
+    const hasAll = await holds(Object.values(PROBES).join(' AND '))
+    return (this.#features = {
+      identity: hasAll || (await holds(PROBES.identity)),
+      notices: hasAll || (await holds(PROBES.notices)),
+      locks: hasAll || (await holds(PROBES.locks)),
+    })
+  }
+
+  async find(o: Call): Promise<boolean> {
+    const rows = await this.#sql.unlessMissing(this.#sql.ask(this.#schema.find, [], { ...o, vital: 'find' }))
+    this.#hasTables = rows !== undefined
+    if (rows === undefined) return false
+    if (!this.#isInspected) {
+      await this.#refuseHiddenRows(o)
+      await this.#reportOtherSchemas(o)
+      if (rows.length > 1) this.#reportSeveralRows()
+      this.#isInspected = true
+    }
+    return rows.length > 0
+  }
+
+  async create(formerScope: string | undefined, o: Call): Promise<void> {
+    const { tables, fill, refill } = this.#schema
+    const isNew = !this.#hasTables && formerScope === undefined
+    // A role that only has to refill the tables may lack the right to create any.
+    if (!this.#hasTables) await this.#define(isNew ? [tables, fill] : [tables], o)
+    if (!isNew) await this.#sql.ask(refill, [formerScope?.replace('postgres:', '') ?? ''], o)
+    await this.find(o)
+  }
+
+  async safeFromUs(o: Call): Promise<number | undefined> {
+    const [store] = await this.#sql.ask(this.#schema.find, [], o)
+    if (store === undefined) return undefined
+    if (store['timeline'] === 'new') return 0
+    const [current] = (await this.#sql.unlessRefused(this.#schema.timeline, o)) ?? []
+    return store['timeline'] === current?.['answer'] ? Number(store['quiet_us']) : undefined
+  }
+
+  async #define(statements: readonly string[], o: Call, attemptsLeft = 3): Promise<void> {
+    const { lock, namespace } = this.#schema
+    const { locks } = await this.features(o)
+    try {
+      await this.#sql.ask((locks ? [lock, ...statements] : statements).join(';\n'), [], o)
+    } catch (error) {
+      if (attemptsLeft === 0) throw error
+      if (DUPLICATE.test(sqlCodeOf(error))) return this.#define(statements, o, attemptsLeft - 1)
+      if (sqlCodeOf(error) !== NO_SCHEMA || !this.#prefix.includes('.')) throw error
+      // Only now, because CREATE SCHEMA IF NOT EXISTS needs its privilege even if the schema exists.
+      await this.#define([namespace, ...statements], o, attemptsLeft - 1).catch((refusal: unknown) => {
+        throw sqlCodeOf(refusal) === '42501' ? error : refusal
+      })
+    }
+  }
+
+  /** The server refuses only writes, so an observer would find every election vacant. @throws FORBIDDEN */
+  async #refuseHiddenRows(o: Call): Promise<void> {
+    const [table] = (await this.#sql.unlessRefused(this.#schema.hidden, o)) ?? []
+    if (table === undefined) return
+    const reason = `row-level security hides the rows of ${String(table['answer'])}`
+    throw new MandateError('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })
+  }
+
+  /** Logins with another `search_path` find other tables of the same name, and elect a leader of their own. */
+  async #reportOtherSchemas(o: Call): Promise<void> {
+    if (this.#prefix.includes('.')) return
+    const found = (await this.#sql.unlessRefused(this.#schema.schemas, o)) ?? []
+    const [own, ...others] = found.map((row) => String(row['answer']))
+    if (others.length === 0) return
+    const message =
+      `this login elects in the schema ${own}, by the search_path of its connection, and the tables in ${others.join(', ')} have other leaders: ` +
+      'if they belong together, stop all processes and name one schema in their prefix; ' +
+      `otherwise write prefix=${own}.${this.#prefix}`
+    const error = new MandateError('INVALID_OPTIONS', message, { option: 'prefix', value: this.#prefix })
+    this.#env.report({ during: 'looking for the tables', error })
+  }
+
+  #reportSeveralRows(): void {
+    const message =
+      'the table that ends in _store has several rows, so tokens may be refused: stop all processes, keep the row whose scope your tokens have, and add the primary key'
+    this.#env.report({ during: 'looking for the tables', error: new Error(message) })
+  }
+}

@@ -1,0 +1,40 @@
+/** Hosted services refuse some commands, or allow them only outside of scripts. */
+import type { Connection } from './clients.ts'
+import { unlessRefused } from './failures.ts'
+import { scripts } from './scripts.ts'
+
+export interface Features {
+  /** Where the replication id can be read, which changes with each restart and failover. */
+  readonly identity: 'script' | 'command' | 'none'
+  readonly time: 'script' | 'command'
+  readonly canPublish: boolean
+  /** The `maxmemory-policy`, if memory is limited and the server tells. */
+  readonly eviction: string | undefined
+}
+
+export function identityIn(info: unknown): string | null {
+  const id = /master_replid:(\w+)/.exec(String(info))?.[1]
+  return id === undefined || /^0+$/.test(id) ? null : id
+}
+
+export async function featuresOf(
+  open: Connection,
+  keys: readonly string[],
+  channel: string,
+): Promise<Features> {
+  const attempt = (script: string): Promise<unknown> => unlessRefused(open.run(script, keys, [channel]))
+  const [time, info, published, outerInfo, memory] = await Promise.all([
+    attempt(scripts.tryTime),
+    attempt(scripts.tryInfo),
+    attempt(scripts.tryPublish),
+    unlessRefused(open.command('INFO', 'replication')),
+    unlessRefused(open.command('INFO', 'memory')),
+  ])
+  const isLimited = /maxmemory:[1-9]/.test(String(memory))
+  return {
+    identity: identityIn(info) !== null ? 'script' : identityIn(outerInfo) !== null ? 'command' : 'none',
+    time: time === undefined ? 'command' : 'script',
+    canPublish: published !== undefined,
+    eviction: isLimited ? /maxmemory_policy:(\S+)/.exec(String(memory))?.[1] : undefined,
+  }
+}

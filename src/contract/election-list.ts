@@ -1,0 +1,28 @@
+/** What `Backend.listElections` answers. */
+import type { Exclusivity, Metadata } from './capabilities.ts'
+
+export interface ListOptions {
+  /** Lists only this election, even if it has never had a leader. */
+  readonly election?: string | undefined
+  readonly signal?: AbortSignal | undefined
+}
+
+/** One election as an operator sees it. It may be outdated when it arrives, so never base a write on it. */
+export interface ElectionListing {
+  readonly name: string
+  readonly leader: { readonly id: string; readonly token: bigint; readonly metadata: Metadata } | null
+  readonly exclusivity: Exclusivity
+  /** The time since the win, in ms. Null without a leader. */
+  readonly heldMs: number | null
+  /** The rest of the leader's lease, in ms. Null without a leader. */
+  readonly expiresInMs: number | null
+  /** The candidate ids of the standbys, the longest waiting first. */
+  readonly waiting: readonly string[]
+}
+
+export interface ElectionList {
+  /** Sorted by name. */
+  readonly elections: readonly ElectionListing[]
+  /** True if the store has more elections than fit one list. */
+  readonly hasMore: boolean
+}

@@ -1,0 +1,71 @@
+import type { View } from '../../../src/backends/database/election-table.ts'
+import type { ModelProcess } from './model-process.ts'
+
+/**
+ * The documented hole, as a rule for the simulation. For one lease after an in-place restore or a forward step of the
+ * server's clock, a process that has nothing to compare with may lead too early.
+ */
+export class Holes {
+  readonly #leaseMs: number
+  /** The true times at which the server last renewed each process's session, and last told it the time. */
+  readonly #renewedAtMs = new Map<ModelProcess, number>()
+  readonly #readAtMs = new Map<ModelProcess, number>()
+  readonly #events: {
+    readonly type: 'restore' | 'step'
+    readonly untilMs: number
+    readonly witnesses: ReadonlySet<ModelProcess>
+    isOpenToAll: boolean
+  }[] = []
+  #steppedAtMs = 0
+
+  constructor(longestLeaseMs: number) {
+    this.#leaseMs = longestLeaseMs
+  }
+
+  watch(process: ModelProcess): void {
+    const { fate, clock } = process
+    let sentAtMs = 0
+    process.fate = (operation) => {
+      sentAtMs = clock.trueMs()
+      // A process that deletes a living session makes its elections vacant for everybody.
+      if (operation === 'leave' || operation === 'purge')
+        for (const event of this.#events)
+          event.isOpenToAll ||= event.type === 'step' && !event.witnesses.has(process)
+      return fate(operation)
+    }
+    process.answered = (operation, answer, atMs) => {
+      // The driver drops an answer that it has stopped waiting for.
+      if (operation !== 'sync' || answer === undefined || clock.trueMs() - sentAtMs > this.#leaseMs / 4)
+        return
+      const { isRenewed, own, nowUs } = answer as View
+      this.#readAtMs.set(process, atMs)
+      if (isRenewed) this.#renewedAtMs.set(process, atMs)
+      else if (own !== null && own.expiresAtUs <= nowUs) this.#renewedAtMs.delete(process)
+    }
+  }
+
+  restored(nowMs: number, ageMs: number): void {
+    this.#add('restore', nowMs, this.#renewedAtMs, nowMs - ageMs)
+  }
+
+  stepped(nowMs: number, byMs: number): void {
+    if (byMs > 0) this.#add('step', nowMs, this.#readAtMs, this.#steppedAtMs)
+    this.#steppedAtMs = nowMs
+  }
+
+  excuses(winner: ModelProcess, nowMs: number): boolean {
+    return this.#events.some(
+      ({ untilMs, witnesses, isOpenToAll }) => nowMs < untilMs && (isOpenToAll || !witnesses.has(winner)),
+    )
+  }
+
+  #add(
+    type: 'restore' | 'step',
+    nowMs: number,
+    contacts: ReadonlyMap<ModelProcess, number>,
+    afterMs: number,
+  ): void {
+    const witnesses = new Set([...contacts].flatMap(([process, atMs]) => (atMs > afterMs ? [process] : [])))
+    this.#events.push({ type, witnesses, untilMs: nowMs + this.#leaseMs, isOpenToAll: false })
+  }
+}

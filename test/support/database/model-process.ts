@@ -1,0 +1,103 @@
+import { databaseCapabilities, defineDatabase } from '../../../src/backends/database/define-database.ts'
+import type { DatabaseOptions, TableEnv } from '../../../src/backends/database/define-database.ts'
+import type { ElectionTable } from '../../../src/backends/database/election-table.ts'
+import type { Notices } from '../../../src/backends/database/notices.ts'
+import type { Backend, BackendCapabilities, BackgroundFailure } from '../../../src/contract/backend.ts'
+import { createElection, type Election } from '../../../src/election/election.ts'
+import type { ElectionOptions } from '../../../src/election/options.ts'
+import { MandateError } from '../../../src/errors.ts'
+import type { ManualClock } from '../../../src/testing/manual-clock.ts'
+import type { ModelServer } from './model-server.ts'
+import { modelTable } from './model-table.ts'
+
+export const modelCapabilities: BackendCapabilities = {
+  ...databaseCapabilities,
+  exclusivity: ['time', 'token'],
+}
+
+/** What happens to one request. */
+export interface Fate {
+  readonly requestMs?: number
+  readonly replyMs?: number
+  readonly losesReply?: boolean
+}
+
+/** The real driver with its own clock, and a faulty connection to a model server. */
+export class ModelProcess {
+  readonly id: string
+  readonly clock: ManualClock
+  readonly backend: Backend
+  readonly reports: BackgroundFailure[] = []
+  readonly requests: (keyof ElectionTable)[] = []
+  fate: (operation: keyof ElectionTable) => Fate = () => ({})
+  /** Called with each answer that arrives, and the true time at which the server gave it. */
+  answered: (operation: keyof ElectionTable, answer: unknown, atMs: number) => void = () => undefined
+  readonly #server: ModelServer
+  #notices: Notices | undefined
+  #isCut = false
+
+  constructor(
+    server: ModelServer,
+    id: string,
+    options: DatabaseOptions & { readonly clock?: ManualClock } = {},
+  ) {
+    this.#server = server
+    this.id = id
+    // A step of the server's clock does not move that of another machine.
+    this.clock = options.clock ?? server.clock.sibling()
+    this.clock.stepWall(server.clock.trueMs())
+    const onBackgroundFailure = (failure: BackgroundFailure): void => void this.reports.push(failure)
+    const all = { leaseMs: 1000, candidateId: id, onBackgroundFailure, ...options, clock: this.clock }
+    this.backend = defineDatabase(all, (o) => this.#connect(o), modelCapabilities)
+  }
+
+  election(name: string, options: Pick<ElectionOptions, 'leaseMs' | 'exclusivity'> = {}): Election {
+    return createElection({
+      name,
+      backend: this.backend,
+      candidate: { id: this.id },
+      logger: false,
+      ...options,
+    })
+  }
+
+  cut(): void {
+    this.#isCut = true
+  }
+
+  heal(): void {
+    if (this.#isCut) this.#notices?.received()
+    this.#isCut = false
+  }
+
+  #connect({ notices }: TableEnv): ElectionTable {
+    const { listeners, hasNotices } = this.#server
+    const hear = (notice: string): void => this.#arrive(1, () => notices.received(notice))
+    this.#notices = notices
+    notices.arrive = hasNotices
+    if (hasNotices) listeners.add(hear)
+    const table = modelTable(this.#server, (operation, apply) => this.#send(operation, apply))
+    return { ...table, close: async () => void listeners.delete(hear) }
+  }
+
+  #send<T>(operation: keyof ElectionTable, apply: () => T): Promise<T> {
+    this.requests.push(operation)
+    return new Promise((resolve, reject) => {
+      if (this.#isCut) return
+      const { requestMs = 1, replyMs = 1, losesReply = false } = this.fate(operation)
+      this.#server.clock.setTimer(requestMs, () => {
+        const answer = apply()
+        const atMs = this.clock.trueMs()
+        this.#arrive(replyMs, () => {
+          if (losesReply) return reject(new MandateError('BACKEND_UNAVAILABLE', 'the connection broke', {}))
+          this.answered(operation, answer, atMs)
+          resolve(answer)
+        })
+      })
+    })
+  }
+
+  #arrive(delayMs: number, deliver: () => void): void {
+    if (!this.#isCut) this.clock.setTimer(delayMs, deliver)
+  }
+}

@@ -1,0 +1,84 @@
+import type { NamedRow, SessionRow } from '../../../src/backends/database/election-table.ts'
+import type { ManualClock } from '../../../src/testing/manual-clock.ts'
+
+export type StoredRow = Omit<NamedRow, 'lease'>
+
+export interface ServerKind {
+  /** @default true */
+  readonly hasIdentity?: boolean
+  /** @default true */
+  readonly hasNotices?: boolean
+}
+
+/** A database in memory that can lose its recent writes, be wiped or replaced, and step its clock. */
+export class ModelServer {
+  readonly clock: ManualClock
+  readonly hasIdentity: boolean
+  readonly hasNotices: boolean
+  readonly store = new Map<'scope' | 'isNew', string>()
+  /** By candidate id. */
+  readonly sessions = new Map<string, SessionRow>()
+  readonly rows = new Map<string, StoredRow>()
+  readonly listeners = new Set<(notice: string) => void>()
+  /** Like SQL tables, it knows when it is created for the first time. */
+  hasExisted = false
+  #generation = 1
+  readonly #undo: { readonly atMs: number; readonly run: () => void }[] = []
+
+  constructor(clock: ManualClock, { hasIdentity = true, hasNotices = true }: ServerKind = {}) {
+    this.clock = clock
+    this.hasIdentity = hasIdentity
+    this.hasNotices = hasNotices
+  }
+
+  get nowUs(): number {
+    return Math.floor(this.clock.wallMs() * 1000)
+  }
+
+  get identity(): string | null {
+    return this.hasIdentity ? `server-${this.#generation}` : null
+  }
+
+  /** Undefined deletes the entry. */
+  write<K, V>(map: Map<K, V>, key: K, value: V | undefined): void {
+    const set = (to: V | undefined): void => void (to === undefined ? map.delete(key) : map.set(key, to))
+    const before = map.get(key)
+    this.#undo.push({ atMs: this.clock.trueMs(), run: () => set(before) })
+    set(value)
+  }
+
+  read(name: string): NamedRow {
+    const row = this.rows.get(name) ?? { name, token: 0n, session: null, holder: null, metadata: null }
+    const session = this.sessions.get(row.holder ?? '')
+    return { lease: session?.id === row.session ? session : null, ...row }
+  }
+
+  announce(token: bigint | '-', by: string, name: string): void {
+    for (const listener of this.listeners) listener(`${token} ${by} ${name}`)
+  }
+
+  /** Restores a backup of this age in place, so the identity stays. */
+  restore(ageMs: number): void {
+    while ((this.#undo.at(-1)?.atMs ?? -Infinity) > this.clock.trueMs() - ageMs) this.#undo.pop()?.run()
+    this.store.delete('isNew')
+  }
+
+  /** Promotes a replica that lags by `lagMs`. */
+  promote(lagMs: number): void {
+    this.restore(lagMs)
+    this.#generation++
+  }
+
+  wipe(): void {
+    this.restore(Infinity)
+  }
+
+  /** Frees a candidate's elections in token mode, as PostgreSQL does when its connection ends. */
+  disconnect(candidateId: string): void {
+    for (const row of this.rows.values()) {
+      if (row.holder !== candidateId || row.session === null || row.exclusivity !== 'token') continue
+      this.write(this.rows, row.name, { ...row, session: null, token: row.token + 1n })
+      this.announce(row.token + 1n, row.session, row.name)
+    }
+  }
+}

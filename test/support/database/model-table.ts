@@ -1,0 +1,127 @@
+import {
+  BATCH_MAX,
+  type ElectionTable,
+  type SyncRequest,
+  type View,
+} from '../../../src/backends/database/election-table.ts'
+import type { ModelServer } from './model-server.ts'
+
+/** Carries a request to the server, where `apply` runs, and its answer back. */
+export type Transport = <T>(operation: keyof ElectionTable, apply: () => T) => Promise<T>
+
+/** `ElectionTable` in its plainest form. */
+export function modelTable(server: ModelServer, send: Transport): ElectionTable {
+  const { store, sessions, rows } = server
+  const tokenAbove = (token: bigint): bigint =>
+    BigInt(server.nowUs) > token ? BigInt(server.nowUs) : token + 1n
+
+  const sync = ({ names, session, renewal }: SyncRequest): View | undefined => {
+    const { nowUs, identity } = server
+    const scope = store.get('scope')
+    if (scope === undefined) return undefined
+    const { id = '', candidateId: holder = '' } = session ?? {}
+    const own = sessions.get(holder)
+    const isRenewed = own?.id === id && own.expiresAtUs === renewal?.fromUs && own.expiresAtUs > nowUs
+    if (isRenewed) server.write(sessions, holder, { ...own, expiresAtUs: nowUs + renewal.forMs * 1000 })
+    for (const { name, token, above, metadata, exclusivity } of renewal?.bids ?? []) {
+      const row = server.read(name)
+      if (row.token !== token || row.lease !== null) continue
+      server.write(rows, name, {
+        name,
+        token: tokenAbove(above),
+        session: id,
+        holder,
+        metadata,
+        exclusivity,
+      })
+      server.announce('-', id, name)
+    }
+    const recent = [...sessions.values()].filter((each) => each.expiresAtUs + each.leaseMs * 1000 > nowUs)
+    const longestLeaseMs = Math.max(0, ...recent.map(({ leaseMs }) => leaseMs))
+    const found = names.map((name) => server.read(name))
+    return {
+      scope,
+      nowUs,
+      identity,
+      longestLeaseMs,
+      isRenewed,
+      own: sessions.get(holder) ?? null,
+      rows: found,
+    }
+  }
+
+  return {
+    prepare: () => send('prepare', () => store.has('scope')),
+    create: (formerScope) =>
+      send('create', () => {
+        if (!store.has('scope')) server.write(store, 'scope', formerScope ?? 'model')
+        if (!server.hasExisted) store.set('isNew', '')
+        server.hasExisted = true
+      }),
+    safeFromUs: () => send('safeFromUs', () => (store.has('isNew') ? 0 : undefined)),
+    join: ({ id, candidateId, leaseMs, forMs }) =>
+      send('join', () => {
+        if (!sessions.has(candidateId))
+          server.write(sessions, candidateId, { id, leaseMs, expiresAtUs: server.nowUs + forMs * 1000 })
+      }),
+    sync: (request) => send('sync', () => sync(request)),
+    leave: ({ id, candidateId, expiresAtUs }) =>
+      send('leave', () => {
+        const known = sessions.get(candidateId)
+        if (known?.id !== id || known.expiresAtUs !== (expiresAtUs ?? known.expiresAtUs)) return
+        server.write(sessions, candidateId, undefined)
+        for (const row of rows.values()) if (row.session === id) server.announce(row.token, id, row.name)
+      }),
+    free: (session, releases) =>
+      send('free', () =>
+        releases.flatMap(({ name, token: seen, successor }) => {
+          const row = server.read(name)
+          if (row.token !== seen || (row.session !== session && row.lease !== null)) return []
+          const token = tokenAbove(seen)
+          server.write(rows, name, { name, token, session: null, holder: successor, metadata: null })
+          server.announce(successor === null ? token : '-', session, name)
+          return [name]
+        }),
+      ),
+    publish: ({ name, token, session, metadata }) =>
+      send('publish', () => {
+        const row = rows.get(name)
+        if (row?.token !== token || row.session !== session) return false
+        server.write(rows, name, { ...row, metadata })
+        server.announce('-', session ?? '-', name)
+        return true
+      }),
+    swap: (swaps) =>
+      send('swap', () => {
+        for (const { name, from, to } of swaps)
+          if (server.read(name).metadata === from)
+            server.write(rows, name, { name, token: 0n, session: null, holder: null, metadata: to })
+      }),
+    put: (given) =>
+      send('put', () => {
+        for (const { name, token, session, holder, metadata } of given) {
+          server.write(rows, name, { name, token, session, holder, metadata })
+          if (session === null) server.announce('-', '-', name)
+        }
+      }),
+    remove: (given) =>
+      send('remove', () => {
+        for (const { name, token } of given)
+          if (rows.get(name)?.token === token) server.write(rows, name, undefined)
+      }),
+    list: ({ cursor = '' }) =>
+      send('list', () => {
+        const names = [...rows.keys()].filter((name) => name > cursor).sort()
+        return {
+          rows: names.slice(0, BATCH_MAX).map((name) => server.read(name)),
+          next: names[BATCH_MAX - 1],
+        }
+      }),
+    purge: (beforeUs) =>
+      send('purge', () => {
+        for (const [candidateId, { expiresAtUs, leaseMs }] of sessions)
+          if (expiresAtUs + leaseMs * 1000 < beforeUs) server.write(sessions, candidateId, undefined)
+      }),
+    close: () => Promise.resolve(),
+  }
+}

@@ -1,0 +1,204 @@
+/** Runs the real database driver in virtual time, on a server that loses data. A run is a function of its seed. */
+import type { Election } from '../../../src/election/election.ts'
+import type { Leadership } from '../../../src/election/leadership.ts'
+import { between, type Random } from '../../../src/seams/random.ts'
+import { manualClock } from '../../../src/testing/manual-clock.ts'
+import { seededRandom } from '../../../src/testing/seeded-random.ts'
+import { pauseAtMost } from '../../../src/waiting/pause.ts'
+import { Holes } from './holes.ts'
+import { ModelProcess, type Fate } from './model-process.ts'
+import { ModelServer } from './model-server.ts'
+
+/** The lease of every backend. Elections may have shorter ones. */
+const LEASE_MS = 2000
+const FAULTS = 12
+/** A server without an identity is assumed to be unreachable for two beats during a failover. */
+const FAILOVER_MS = LEASE_MS / 5 + 10
+
+export interface Outcome {
+  leaderships: number
+  /** The overlaps within the documented hole. */
+  excused: number
+  readonly violations: string[]
+  readonly faults: string[]
+}
+
+export function simulate(seed: number): Promise<Outcome> {
+  return new Simulation(seed).run()
+}
+
+class Simulation {
+  readonly #random: Random
+  readonly #clock = manualClock()
+  readonly #server: ModelServer
+  readonly #holes = new Holes(LEASE_MS)
+  readonly #names: readonly string[]
+  readonly #stepsClock: boolean
+  readonly #running = new Set<ModelProcess>()
+  readonly #leaders = new Map<string, Map<Leadership, ModelProcess>>()
+  readonly #tokens = new Map<string, bigint>()
+  readonly #unled = new Set<string>()
+  readonly #outcome: Outcome = { leaderships: 0, excused: 0, violations: [], faults: [] }
+  #started = 0
+  #isHealed = false
+
+  constructor(seed: number) {
+    this.#random = seededRandom(seed)
+    this.#server = new ModelServer(this.#clock, { hasIdentity: seed % 2 === 0, hasNotices: seed % 3 !== 0 })
+    const count = this.#pick([1, 4, 4, 12, 12, 70])
+    this.#names = Array.from(
+      { length: count },
+      (_, index) => `${index % 4 === 3 ? 'token' : 'time'}-${index}`,
+    )
+    this.#stepsClock = this.#chance(0.5)
+  }
+
+  async run(): Promise<Outcome> {
+    for (let count = this.#pick([2, 3, 4]); count > 0; count--) this.#start()
+    for (let round = 0; round < FAULTS; round++) {
+      await this.#clock.advanceAsync(this.#upTo(2.5 * LEASE_MS))
+      await this.#inflict()
+    }
+    this.#isHealed = true
+    await this.#clock.advanceAsync(2 * LEASE_MS)
+    for (const name of this.#names) this.#unled.add(name)
+    for (let leases = 0; leases < 15 && this.#unled.size > 0; leases++)
+      await this.#clock.advanceAsync(LEASE_MS)
+    for (const name of this.#unled) this.#violated(`nobody wins ${name} after the faults have ended`)
+    return this.#outcome
+  }
+
+  async #inflict(): Promise<void> {
+    const victim = this.#pick([...this.#running])
+    const faults = {
+      cut: () => this.#cut(victim),
+      stall: () => victim.clock.stallAsync(this.#upTo(2 * LEASE_MS)),
+      restart: () => this.#restart(victim),
+      wipe: () => this.#server.wipe(),
+      restore: () => this.#restore(),
+      promote: () => this.#promote(),
+      step: () => this.#step(),
+    }
+    const [name, fault] = this.#pick(Object.entries(faults))
+    this.#outcome.faults.push(`${Math.round(this.#clock.trueMs())} ms: ${name}`)
+    await fault()
+    // Lost data is most dangerous when a leader cannot find out, and a newcomer knows nothing.
+    if (this.#chance(0.5)) this.#cut(victim)
+    if (this.#chance(0.3)) this.#restart(this.#pick([...this.#running]))
+  }
+
+  #cut(process: ModelProcess): void {
+    process.cut()
+    if (this.#chance(0.5)) this.#server.disconnect(process.id)
+    this.#clock.setTimer(this.#upTo(2 * LEASE_MS), () => this.#running.has(process) && process.heal())
+  }
+
+  #restart(process: ModelProcess): void {
+    this.#running.delete(process)
+    if (this.#chance(0.7)) process.cut()
+    this.#server.disconnect(process.id)
+    void process.backend.close()
+    this.#start()
+  }
+
+  #restore(): void {
+    const ageMs = FAILOVER_MS + this.#upTo(3 * LEASE_MS)
+    if (this.#server.hasIdentity) this.#holes.restored(this.#clock.trueMs(), ageMs)
+    this.#server.restore(ageMs)
+  }
+
+  async #promote(): Promise<void> {
+    // With an identity, even a failover that a proxy hides completely has to be noticed.
+    const downMs = this.#server.hasIdentity ? 0 : FAILOVER_MS
+    for (const process of downMs > 0 ? this.#running : []) process.cut()
+    await this.#clock.advanceAsync(downMs)
+    this.#server.promote(downMs + this.#upTo(this.#pick([50, LEASE_MS, 3 * LEASE_MS])))
+    if (this.#chance(0.3)) this.#step()
+    for (const process of downMs > 0 ? this.#running : []) process.heal()
+  }
+
+  #step(): void {
+    if (!this.#stepsClock) return
+    const byMs = this.#pick([-1, 1]) * this.#upTo(this.#pick([LEASE_MS, 100 * LEASE_MS]))
+    this.#holes.stepped(this.#clock.trueMs(), byMs)
+    this.#clock.stepWall(byMs)
+  }
+
+  #start(): void {
+    const clock = this.#clock.sibling({ rate: between(this.#random, 0.9991, 1.0009) })
+    const process = new ModelProcess(this.#server, `p${++this.#started}`, {
+      clock,
+      leaseMs: LEASE_MS,
+      random: this.#random,
+    })
+    process.fate = () => this.#fate()
+    this.#holes.watch(process)
+    this.#running.add(process)
+    const leaseMs = this.#pick([LEASE_MS, LEASE_MS, LEASE_MS / 2, LEASE_MS / 4])
+    for (const name of this.#names) {
+      const exclusivity = name.startsWith('token') ? 'token' : 'time'
+      void this.#campaign(process, process.election(name, { leaseMs, exclusivity }))
+    }
+  }
+
+  #fate(): Fate {
+    const isLate = !this.#isHealed && this.#chance(0.002)
+    const losesReply = isLate || (!this.#isHealed && this.#chance(0.005))
+    return { requestMs: this.#upTo(isLate ? 2 * LEASE_MS : 8), replyMs: this.#upTo(8), losesReply }
+  }
+
+  async #campaign(process: ModelProcess, election: Election): Promise<void> {
+    const { clock } = process
+    while (this.#running.has(process)) {
+      const patience = new AbortController()
+      if (this.#chance(0.2))
+        clock.setTimer(this.#upTo(this.#pick([30, LEASE_MS])), () => patience.abort('impatient'))
+      const leadership = await election.campaign({ signal: patience.signal }).catch(() => undefined)
+      if (leadership !== undefined) {
+        this.#judge(election.name, leadership, process)
+        await pauseAtMost(clock, this.#upTo(this.#pick([50, 300, 300, 2 * LEASE_MS])), leadership.signal)
+        await leadership.resign()
+      }
+      await new Promise<void>((resolve) => clock.setTimer(this.#upTo(300), resolve))
+    }
+  }
+
+  #judge(name: string, leadership: Leadership, winner: ModelProcess): void {
+    const leaders = this.#leaders.get(name) ?? new Map<Leadership, ModelProcess>()
+    const isByTime = name.startsWith('time')
+    const isExcused = this.#holes.excuses(winner, this.#clock.trueMs())
+    for (const [earlier, process] of leaders) {
+      if (!earlier.isValid()) leaders.delete(earlier)
+      else if (!isByTime) continue
+      // The one who won too early may also have been the first to start.
+      else if (isExcused || this.#holes.excuses(process, this.#clock.trueMs())) this.#outcome.excused++
+      else this.#violated(`${winner.id} leads ${name} beside ${process.id}`)
+    }
+    // In token mode a deposed winner may start after its successor, and guards then refuse it.
+    const last = this.#tokens.get(name) ?? 0n
+    const isStale = isByTime ? leadership.token <= last : leadership.token === last
+    // A clock that is set back together with lost data can lower a token.
+    if (isStale && !this.#stepsClock && this.#outcome.excused === 0 && !isExcused)
+      this.#violated(`the token of ${name} went from ${last} to ${leadership.token}`)
+    this.#leaders.set(name, leaders.set(leadership, winner))
+    this.#tokens.set(name, leadership.token)
+    this.#unled.delete(name)
+    this.#outcome.leaderships++
+  }
+
+  #violated(claim: string): void {
+    this.#outcome.violations.push(`${Math.round(this.#clock.trueMs())} ms: ${claim}`)
+  }
+
+  #upTo(ms: number): number {
+    return this.#random.next() * ms
+  }
+
+  #chance(probability: number): boolean {
+    return this.#random.next() < probability
+  }
+
+  #pick<T>(choices: readonly T[]): T {
+    return choices[Math.floor(this.#upTo(choices.length))]!
+  }
+}
