@@ -58,7 +58,7 @@ function applyCommand(change: Change, command: Command): void {
  * Does nothing for a session that is open. The epoch is the entry's index, so no key has an epoch twice, even if a late
  * duplicate opens it again after its end. An old `expire` in the log cannot end the new session.
  */
-function open(change: Change, { session: key, id, leaseMs, host }: Open): void {
+function open(change: Change, { session: key, id, leaseMs, heartbeatMs, host }: Open): void {
   const { registry, index, events } = change
   if (registry.sessions.has(key)) return
   if (registry.sessions.size >= registry.limits.sessions) {
@@ -71,6 +71,7 @@ function open(change: Change, { session: key, id, leaseMs, host }: Open): void {
     key,
     id,
     leaseMs,
+    ...(heartbeatMs !== undefined && { heartbeatMs }),
     host,
     epoch: index,
     number: 0,

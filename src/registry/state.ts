@@ -33,6 +33,7 @@ export interface Session {
   /** Candidate id. */
   readonly id: string
   readonly leaseMs: number
+  readonly heartbeatMs?: number
   readonly host: SessionHost | null
   epoch: number
   /** The last batch that was applied. A retry gets its results again. */

@@ -78,6 +78,8 @@ export type Command =
       /** Candidate id. */
       readonly id: string
       readonly leaseMs: number
+      /** How often it sends keepalives. Absent if an older release has opened or stored the session. */
+      readonly heartbeatMs?: number
       readonly host: SessionHost | null
     }
   /** Moves a session that single voters withdrew from to its next epoch, with its grants. */

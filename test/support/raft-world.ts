@@ -24,7 +24,12 @@ export type WorldSession = ManagedSession &
 
 export class RaftWorld extends PeerWorld<PeerMessage, HolderMessage, GatewayMessage> {
   /** A session in the process of the peer `via`. Undefined: of a client. */
-  session(candidateId: string, via: string | undefined, leaseMs = this.timing.leaseMs): WorldSession {
+  session(
+    candidateId: string,
+    via: string | undefined,
+    leaseMs = this.timing.leaseMs,
+    heartbeatMs = this.timing.heartbeatMs,
+  ): WorldSession {
     const { timing, random, report, addresses } = this
     const clock = this.clockOf(via ?? candidateId)
     const env = { clock, random, report }
@@ -39,6 +44,7 @@ export class RaftWorld extends PeerWorld<PeerMessage, HolderMessage, GatewayMess
       voters: Object.keys(addresses),
       candidateId,
       leaseMs,
+      heartbeatMs,
     }
     // As in the backend, observers outlive the session.
     let observing: RaftObserver | undefined

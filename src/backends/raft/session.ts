@@ -211,10 +211,10 @@ export class RaftSession implements EmbeddedSession {
   // ---- the gateway ----------------------------------------------------------------------------------------------
 
   #attach(): void {
-    const { candidateId: id, leaseMs } = this.#options
+    const { candidateId: id, leaseMs, heartbeatMs } = this.#options
     const { link } = this.life
     this.#liveness.gatewayUp()
-    const request = { session: this.#key, id, leaseMs, host: link.host }
+    const request = { session: this.#key, id, leaseMs, heartbeatMs, host: link.host }
     link.send({ type: 'open', request, reattach: this.#wasOpen })
     this.#liveness.beat()
   }

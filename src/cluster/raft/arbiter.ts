@@ -183,26 +183,25 @@ export class Arbiter {
   isQuiet(now: number): boolean {
     if (this.#parkedOpens.size > 0) return false
     for (const [key, { host }] of this.#ahead.sessions) {
-      if (this.#silenceMs(key, now) >= silentHeartbeats * this.#options.heartbeatMs) return false
+      if (this.#isSilent(key, now)) return false
       if (this.#host.isDead(host)) return false
     }
     return true
   }
 
   silentSessions(now: number): SilentSession[] {
-    return Array.from(this.#ahead.sessions, ([key, { leaseMs }]) => ({
-      silentMs: this.#silenceMs(key, now),
-      leaseMs,
-    })).filter(({ silentMs }) => silentMs >= silentHeartbeats * this.#options.heartbeatMs)
+    return [...this.#ahead.sessions].flatMap(([key, { leaseMs }]) =>
+      this.#isSilent(key, now) ? { silentMs: this.#silenceMs(key, now), leaseMs } : [],
+    )
   }
 
   /** Looks for silent sessions. Called once a heartbeat, after a poll phase, and at once after new evidence. */
   examine(now: number): void {
     this.#admit(now)
     for (const [key, session] of this.#ahead.sessions) {
-      const silence = this.#silenceMs(key, now)
+      const isSilent = this.#isSilent(key, now)
       const evidence = this.#host.isDead(session.host)
-      if (!evidence && silence < silentHeartbeats * this.#options.heartbeatMs) continue
+      if (!evidence && !isSilent) continue
       // A voter answers only when it may withdraw, so an early request costs nothing.
       this.#host.askForWithdrawal(key, session.epoch)
       if (holdsTokenGrant(this.#ahead, key)) {
@@ -251,7 +250,14 @@ export class Arbiter {
   #isAlive(key: SessionKey, now: number): boolean {
     const session = this.#ahead.sessions.get(key)
     if (session === undefined || this.#host.isDead(session.host)) return false
-    return this.#silenceMs(key, now) < silentHeartbeats * this.#options.heartbeatMs
+    return !this.#isSilent(key, now)
+  }
+
+  /** A session is judged by its own heartbeat. Peers may hold keepalives back for one of theirs, so that is the minimum. */
+  #isSilent(key: SessionKey, now: number): boolean {
+    const { heartbeatMs = 0, leaseMs = 0 } = this.#ahead.sessions.get(key) ?? {}
+    const ownMs = Math.min(silentHeartbeats * heartbeatMs, leaseMs)
+    return this.#silenceMs(key, now) >= Math.max(ownMs, silentHeartbeats * this.#options.heartbeatMs)
   }
 
   #silenceMs(key: SessionKey, now: number): number {

@@ -97,7 +97,7 @@ const results = list(
 
 const freedReason = oneOf<FreedReason>('released', 'transferred', 'expired', 'suspected', 'closed')
 
-const openFields = { session, id, leaseMs: duration, host }
+const openFields = { session, id, leaseMs: duration, heartbeatMs: optional(duration), host }
 const epochFields = { session, epoch: count }
 const batchFields = { session, number: count, requests }
 const configurationId = { term: count, index: count }
@@ -410,6 +410,7 @@ export const registrySnapshot = object<RegistrySnapshot>({
       key: session,
       id,
       leaseMs: duration,
+      heartbeatMs: optional(duration),
       host,
       epoch: count,
       number: count,
