@@ -4,6 +4,7 @@
  */
 import { defineBackend } from '../../src/runtime/define-backend.ts'
 import type { BackendDriver, BackendEnv, Guarantee } from '../../src/contract/backend.ts'
+import { clusterIdOf } from '../../src/backends/embedded/cluster-id.ts'
 import { peerEdges } from '../../src/backends/embedded/peer-io.ts'
 import { contenders, type Engine } from './contenders.ts'
 import { Meter } from './meter.ts'
@@ -45,7 +46,8 @@ function metered<ToPeer, FromHolder, ToHolder>(
   env: BackendEnv,
 ): BackendDriver<Guarantee> {
   const options = { self: id, peers, dataDir }
-  const where = { cluster: CLUSTER, heartbeatMs: timing.heartbeatMs, env }
+  const clusterId = clusterIdOf(CLUSTER, { engine: [engine.wire.engine], peers, tokenBase: 0n })
+  const where = { id: clusterId, heartbeatMs: timing.heartbeatMs, env }
   const { peer, connectClient } = peerEdges(options, engine.wire, where)
   if (peer === null) throw new TypeError('a compared process is a peer')
   const loses = (): boolean => losing > 0 && Math.random() < losing

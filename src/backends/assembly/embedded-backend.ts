@@ -56,14 +56,15 @@ export function embeddedBackend<
   const peers = { ...options.peers }
   const timing = resolveTiming(options.timing ?? 'default')
   const engine = wire.engine === 'raft' ? [] : [wire.engine]
-  const { name: cluster, ...id } = clusterIdOf(options.cluster, { engine, peers: options.peers, tokenBase })
+  const id = clusterIdOf(options.cluster, { engine, peers: options.peers, tokenBase })
+  const cluster = id.name
   const ids = Object.keys(peers)
   if (name !== 'raft' && id.firstAmong(ids)?.length !== ids.length) throw fixedPeers(name)
   const paths = absolutePaths(options)
   let driver!: EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
   const backend = defineBackend<G>(
     warningOnce(oddDataDir(options.dataDir), (env) => {
-      const edgeEnv = { cluster: id.whole, heartbeatMs: timing.heartbeatMs, env }
+      const edgeEnv = { id, heartbeatMs: timing.heartbeatMs, env }
       const edges = peerEdges({ ...options, ...paths, peers }, wire, edgeEnv)
       const { firstAmong } = id
       const common = { peers, listed: options.peers, firstAmong, cluster, timing, tokenBase }
@@ -77,7 +78,15 @@ export function embeddedBackend<
   )
   const status = publicStatus(backend, (request) => driver.status(request))
   const ready = publicReady(backend, status, self)
-  return Object.assign(backend, { engine: name, peers, cluster, clusterId: id.option, status, ready })
+  const embedded = Object.assign(backend, {
+    engine: name,
+    peers,
+    cluster,
+    clusterId: id.option,
+    status,
+    ready,
+  })
+  return Object.defineProperty(embedded, 'clusterId', { get: () => id.option })
 }
 
 function fixedPeers(engine: string): MandateError<'UNSUPPORTED'> {

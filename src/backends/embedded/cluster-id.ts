@@ -13,6 +13,13 @@ export interface ClusterId {
   readonly option: string
   /** Those of the peers with which the cluster began, sorted. Undefined: some of them are missing. */
   firstAmong(peers: readonly string[]): readonly string[] | undefined
+  /**
+   * Whether a cluster with this whole id may be ours: a named Raft cluster that began with at least half of our list. The
+   * added peers are then too few to bootstrap a cluster of their own.
+   */
+  mayBe(whole: string): boolean
+  /** Takes over the id of such a cluster. Returns false if `mayBe` does. */
+  adopt(whole: string): boolean
 }
 
 interface Agreed {
@@ -37,11 +44,27 @@ export function clusterIdOf(given: string | undefined, { engine, peers, tokenBas
       ? hash([...engine, sorted.map((id) => [id, peers[id]]), tokenBase.toString()], 16)
       : hash([...engine, sorted, tokenBase.toString()], 8)
   }
-  const first = givenHash ?? hashOf(Object.keys(peers))
+  const listed = Object.keys(peers)
+  let first = givenHash ?? hashOf(listed)
+  const mayGrow = givenName !== '' && givenHash === undefined && engine.length === 0
+  const mayBe = (whole: string): boolean =>
+    mayGrow &&
+    partOf(listed, (some) => 2 * some.length >= listed.length && whole === `${givenName}~${hashOf(some)}`) !==
+      undefined
   return {
     name: givenName === '' ? first : givenName,
-    whole: givenName === '' ? first : `${givenName}~${first}`,
-    option: `${givenName}~${first}`,
+    get whole() {
+      return givenName === '' ? first : `${givenName}~${first}`
+    },
+    get option() {
+      return `${givenName}~${first}`
+    },
+    mayBe,
+    adopt: (whole) => {
+      if (!mayBe(whole)) return false
+      first = whole.slice(givenName.length + 1)
+      return true
+    },
     firstAmong: (ids) =>
       hashOf(ids) === first ? ids.toSorted() : partOf(ids, (some) => hashOf(some) === first),
   }

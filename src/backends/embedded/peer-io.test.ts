@@ -5,6 +5,7 @@ import { systemRandom } from '../../system/random.ts'
 import { freePorts } from '../../cli/commands/demo/free-ports.ts'
 import { withBothNames } from '../../contract/clock-option.ts'
 import { raft } from '../raft.ts'
+import { clusterIdOf } from './cluster-id.ts'
 import { peerEdges } from './peer-io.ts'
 
 const env = { clock: withBothNames(systemClock()), random: systemRandom(), report: () => undefined }
@@ -16,7 +17,11 @@ function warnings(count: number, options: object = {}, wire = raftWire): readonl
   emitted.mockClear()
   const peers = Object.fromEntries(['a', 'b', 'c'].slice(0, count).map((id) => [id, `${id}:1`]))
   const given = { self: 'a', dataDir: '/nowhere', peers, ...options }
-  peerEdges(given, wire, { cluster: 'x', heartbeatMs: 100, env })
+  peerEdges(given, wire, {
+    id: clusterIdOf('x', { engine: [], peers, tokenBase: 0n }),
+    heartbeatMs: 100,
+    env,
+  })
   return emitted.mock.calls.map(([text]) => text)
 }
 

@@ -9,6 +9,9 @@ import { publish } from '../../observability/channels.ts'
 import type { Storage } from '../../seams/storage.ts'
 import type { ConnectClient, Transport } from '../../seams/transport.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
+import { isMandateError } from '../../errors.ts'
+import { runningClusterIn } from '../../cluster/wire/refusals.ts'
+import type { ClusterId } from './cluster-id.ts'
 import type { EmbeddedOptions } from './options.ts'
 import { warn } from '../../runtime/warn.ts'
 import { TWO_PEERS } from './missing-quorum.ts'
@@ -19,14 +22,15 @@ export interface PeerEdges<ToPeer, FromHolder, ToHolder> {
     readonly self: string
     readonly storage: Storage<LogRecord>
     readonly transport: (identity: PeerIdentity) => Transport<ToPeer, FromHolder, ToHolder>
+    readonly adoptCluster: (whole: string) => boolean
     readonly wrote: (ms: number) => void
   } | null
   readonly connectClient: ConnectClient<FromHolder, ToHolder>
 }
 
 interface EdgeEnv {
-  /** The name that folders and handshakes compare. */
-  readonly cluster: string
+  /** What folders and handshakes compare. */
+  readonly id: ClusterId
   readonly heartbeatMs: number
   readonly env: BackendEnv
 }
@@ -37,13 +41,15 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
     'self' | 'peers' | 'dataDir' | 'listen' | 'tls' | 'secretFile' | 'insecure' | 'onBackgroundFailure'
   >,
   wire: Wire<ToPeer, FromHolder, ToHolder>,
-  { cluster, heartbeatMs, env }: EdgeEnv,
+  { id, heartbeatMs, env }: EdgeEnv,
 ): PeerEdges<ToPeer, FromHolder, ToHolder> {
   const { self, peers, dataDir, insecure = false } = options
   const credentials = credentialsOf(options, self, (failure) => env.report(failure))
   const dial = tcpClient(wire, env.clock, credentials, Object.values(peers))
-  const connectClient: ConnectClient<FromHolder, ToHolder> = (request) => dial({ ...request, cluster })
-  if (self === undefined || dataDir === undefined) return { peer: null, connectClient }
+  const connectClient: ConnectClient<FromHolder, ToHolder> = (request) =>
+    dial({ ...request, cluster: id.whole })
+  if (self === undefined || dataDir === undefined)
+    return { peer: null, connectClient: adopting(id, connectClient) }
   // This is not a failure, so a program that listens for failures is not notified.
   if (
     options.onBackgroundFailure === undefined &&
@@ -54,14 +60,45 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
   const { clock, random } = env
   const report = env.report.bind(env)
   const listen = options.listen ?? peers[self] ?? ''
-  const common = { self, cluster, peers, listen, credentials, insecure, heartbeatMs, clock, random, report }
+  const common = { self, peers, listen, credentials, insecure, heartbeatMs, clock, random, report }
+  const adopted = new Set<string>()
   return {
     connectClient,
     peer: {
       self,
-      storage: logStorage({ dataDir, cluster, peer: self, random, clock, report }),
-      transport: (identity) => tcpTransport(wire, { ...identity, ...common }),
+      storage: logStorage({
+        dataDir,
+        get cluster() {
+          return id.whole
+        },
+        adopt: id.adopt,
+        peer: self,
+        random,
+        clock,
+        report,
+      }),
+      transport: (identity) =>
+        tcpTransport(wire, { ...identity, ...common, cluster: id.whole, mayBeOwn: id.mayBe }),
+      // Each id only once, or a peer between two clusters would change sides for ever.
+      adoptCluster: (whole) => {
+        const isNew = !adopted.has(whole)
+        adopted.add(whole)
+        return isNew && id.adopt(whole)
+      },
       wrote: (ms) => publish('mandate:disk-write', () => ({ peerId: self, durationMs: ms })),
     },
   }
+}
+
+/** A client whose list is longer than the cluster's first one learns the id from its first refusal. */
+function adopting<FromHolder, ToHolder>(
+  id: ClusterId,
+  connect: ConnectClient<FromHolder, ToHolder>,
+): ConnectClient<FromHolder, ToHolder> {
+  return (request) =>
+    connect(request).catch((error: unknown) => {
+      const running = isMandateError(error) ? runningClusterIn(error) : undefined
+      if (running === undefined || !id.adopt(running)) throw error
+      return connect(request)
+    })
 }

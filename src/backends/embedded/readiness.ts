@@ -1,5 +1,5 @@
 /** When a deploy may continue with the next process. `backend.ready()` and `/readyz` share this rule. */
-import { ownProblem, problemKindOf } from '../../cluster/wire/peer-problem.ts'
+import { isBlank, ownProblem, problemKindOf } from '../../cluster/wire/peer-problem.ts'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { signalIn } from '../../waiting/call-signal.ts'
 import { pause } from '../../waiting/pause.ts'
@@ -19,9 +19,21 @@ export function readinessProblem(view: ClusterView, self: string | undefined): s
     return ownProblem(own) ?? undefined
   if (view.notAdmitted !== undefined) return view.notAdmitted
   if (own?.quorum === true) return undefined
+  if (self !== undefined && view.isDiscovered !== true && awaitsList(view, self)) return undefined
   if (own === undefined && (self === undefined || view.isDiscovered === true)) return missingQuorum(view)
   const silent = view.silent.find(({ peer }) => peer === self)
   return silent?.reason ?? missingQuorum(view) ?? 'it has no contact with the quorum of the others'
+}
+
+/** A new peer is added when most voters have restarted with a list that names it, so it must not hold up their restarts. */
+function awaitsList({ answers, silent }: ClusterView, self: string): boolean {
+  const hasNoData =
+    answers.some(({ peer, term }) => peer === self && term === 0) ||
+    silent.some(({ peer, kind }) => peer === self && isBlank(kind))
+  return (
+    hasNoData &&
+    answers.some(({ quorum, members }) => quorum && members !== undefined && !(self in members.wanted))
+  )
 }
 
 /** `ready()` as users call it. */

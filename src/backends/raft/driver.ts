@@ -50,30 +50,45 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
   readonly capabilities: BackendCapabilities
   readonly #options: RaftDriverOptions
   readonly #isPeer: boolean
-  /** Null: the list of this process lacks some of them. */
-  readonly #firstVoters: readonly string[] | null
+  /** Undefined: the list of this process lacks some of them. They change if it adopts the id of a running cluster. */
+  readonly #firstVoters: () => readonly string[] | undefined
 
   constructor(options: RaftDriverOptions, { peer, connectClient }: RaftEdges, env: BackendEnv) {
     const { clock, random } = env
     const report = env.report.bind(env)
     const listed = Object.keys(options.listed ?? options.peers)
     const { firstAmong = (peers) => peers } = options
-    const firstPeers = firstAmong(listed)
+    const firstVoters = (): readonly string[] | undefined => firstAmong(listed)
     const founding =
       options.isFounded === true
         ? undefined
-        : { leaseMs: options.timing.leaseMs, bounds: options.timing, random, firstPeers: firstPeers ?? [] }
+        : {
+            leaseMs: options.timing.leaseMs,
+            bounds: options.timing,
+            random,
+            get firstPeers() {
+              return firstVoters() ?? []
+            },
+          }
     const start = peer && (() => startPeer({ ...options, ...peer, version, clock, random, report, founding }))
     super({ ...options, self: peer?.self, connectClient, startPeer: start }, env)
     this.capabilities = raftCapabilities(options.timing)
     this.#options = options
     this.#isPeer = peer !== null
-    this.#firstVoters = firstPeers ?? null
+    this.#firstVoters = firstVoters
   }
 
   protected createSession(options: EmbeddedSessionOptions<HolderMessage, GatewayMessage>): RaftSession {
     const { cluster, timing } = this.#options
-    return new RaftSession({ ...timing, ...options, cluster, voters: this.#firstVoters })
+    const firstVoters = this.#firstVoters
+    return new RaftSession({
+      ...timing,
+      ...options,
+      cluster,
+      get voters() {
+        return firstVoters() ?? null
+      },
+    })
   }
 
   protected createObserver(connect: ConnectGateway<HolderMessage, GatewayMessage>): ClusterObserver {

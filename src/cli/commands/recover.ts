@@ -1,6 +1,5 @@
 /** `mandate recover`: the voters that are left give up those that never return, and begin anew. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { clusterIdOf, type ClusterId } from '../../backends/embedded/cluster-id.ts'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { orderReplica } from '../../cluster/discovery/ask-replica.ts'
 import { credentialsOf } from '../../cluster/tcp/credentials.ts'
@@ -14,7 +13,7 @@ import type { CommandContext } from '../config/command.ts'
 import { requireBackend, resolveConfig, wantsJson, settingsOf } from '../config/config.ts'
 import { outages } from '../diagnosis/peers.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
-import { engineOf, statusOf } from '../diagnosis/peer-lists.ts'
+import { engineOf, idOf, statusOf, type Listed } from '../diagnosis/peer-lists.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { readerOf } from '../diagnosis/read-only-backend.ts'
 import { printJson, tell } from '../terminal/streams.ts'
@@ -124,11 +123,6 @@ function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemov
     `the list of peers still has ${absent.join(' and ')}: start ${absent.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
   )
 }
-
-type Listed = Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>
-
-const idOf = ({ type, cluster, peers, tokenBase = '0' }: Listed): ClusterId =>
-  clusterIdOf(cluster, { engine: type === 'raft' ? [] : [type], peers, tokenBase: BigInt(tokenBase) })
 
 /** A member waits for its voters, and a peer without data for its whole list. Undefined: this command lists them all. */
 function withAwaitedPeers(

@@ -8,6 +8,8 @@ import type { EngineName } from '../../cluster/wire/refusals.ts'
 import { tcpClient } from '../../cluster/tcp/tcp-transport.ts'
 import { raftWire } from '../../cluster/wire/wire.ts'
 import { systemClock } from '../../system/clock.ts'
+import { clusterIdOf, type ClusterId } from '../../backends/embedded/cluster-id.ts'
+import type { EmbeddedDescription } from '../../url/description.ts'
 
 type Peers = Readonly<Record<string, string>>
 
@@ -39,6 +41,11 @@ export async function statusOf(
   })
   return { ...view, silent: await Promise.all(told) }
 }
+
+export type Listed = Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>
+
+export const idOf = ({ type, cluster, peers, tokenBase = '0' }: Listed): ClusterId =>
+  clusterIdOf(cluster, { engine: type === 'raft' ? [] : [type], peers, tokenBase: BigInt(tokenBase) })
 
 /** The name of the engine in handshakes. */
 export function engineOf({ engine, capabilities }: EmbeddedBackend<Guarantee>): EngineName {

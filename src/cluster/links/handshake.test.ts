@@ -5,7 +5,7 @@ import { isMandateError } from '../../errors.ts'
 import { originalFounding } from '../wire/founding.ts'
 import { encodeFrame, FrameReader, maxHandshakeBytes, type Frame } from '../tcp/frame.ts'
 import { peerHelloFrame, readAnswer, readHello, rejectOf, type PeerHello } from './handshake.ts'
-import { isOtherCluster } from '../wire/refusals.ts'
+import { runningClusterIn } from '../wire/refusals.ts'
 
 const listener = { self: 'a', cluster: 'test', peers: ['a', 'b'] }
 const hello: Omit<PeerHello, 'protocol'> = {
@@ -113,9 +113,9 @@ describe('the hello of a peer', () => {
       })
       return greeting.is === 'refused' ? greeting.error : expect.fail('it was let in')
     }
-    expect(isOtherCluster(answerOf(true))).toBe(true)
+    expect(runningClusterIn(answerOf(true))).toBeTypeOf('string')
     expect(answerOf(true).message).toContain('or ?cluster=billing~1f0c93ab in its URL')
-    expect(isOtherCluster(answerOf(false))).toBe(false)
+    expect(runningClusterIn(answerOf(false))).toBeUndefined()
     expect(answerOf(false).message).not.toContain('?cluster=')
   })
 

@@ -10,7 +10,7 @@ import type { ClientId, Lane, Transport, TransportEvents } from '../../seams/tra
 import type { ErrorReply, GatewayMessage, HolderMessage, PeerMessage } from '../wire/messages.ts'
 import { maxBulkBytes, maxUrgentBytes } from '../tcp/frame.ts'
 import type { Wire } from '../wire/wire.ts'
-import { type Rival, isOtherCluster } from '../wire/refusals.ts'
+import { type Rival, runningClusterIn } from '../wire/refusals.ts'
 import { InboundClients } from './inbound-clients.ts'
 import { InboundPeers, type InboundPeersOptions } from './inbound-peers.ts'
 import { LinkFailures, type LinkCounts, type ReportedFailure } from './link-failures.ts'
@@ -26,6 +26,10 @@ const DEFAULT_MAX_CLIENTS = 10_000
 export interface PeerTransportOptions extends InboundPeersOptions {
   /** Answers replicas that look for each other. Not set if the list of peers is fixed. */
   readonly asked?: AnswerQuestion | undefined
+  /** Whether this other id may be that of our cluster, whose list of peers has grown. */
+  readonly mayBeOwn?: ((cluster: string) => boolean) | undefined
+  /** Called when this peer has no data, and such a cluster runs. */
+  readonly foundOwn?: ((cluster: string) => void) | undefined
   readonly listen: string
   /** @default 10000 */
   readonly maxClients?: number | undefined
@@ -117,7 +121,13 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         asked: options.asked,
         recover: () => options.membership?.recover(),
         rival: (rival) => this.#met(rival),
-        turnedAway: (remote, error) => failures.turnedAway(remote, error),
+        turnedAway: (remote, error) => {
+          // The other side learns our id from this refusal, and connects again.
+          const isLearning =
+            error.code === 'CLUSTER_MISMATCH' &&
+            options.mayBeOwn?.(String(error.details?.['expected'])) === true
+          if (!isLearning) failures.turnedAway(remote, error)
+        },
         failed: (error) => failures.report('accepting connections', error),
       },
     })
@@ -238,9 +248,13 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         rejected: ({ kind, reason, error }) => {
           if (error?.code === 'NOT_A_PEER' && error.details?.['id'] === self)
             this.#options.membership?.blank.refused()
-          if (error !== undefined && isOtherCluster(error)) this.#options.membership?.blank.metOtherCluster()
+          const running = error && runningClusterIn(error)
+          if (running !== undefined) this.#options.membership?.blank.metOtherCluster()
           if (error?.details?.['isUnlisted'] === true) this.#met({ id: peer, hasData: false })
           if (this.#isFounding(error)) return
+          const { membership, mayBeOwn, foundOwn } = this.#options
+          if (running !== undefined && membership?.founding === null && mayBeOwn?.(running) === true)
+            return foundOwn?.(running)
           this.#failures.report(
             `connection to ${peer}`,
             toError(error ?? { code: 'PROTOCOL_ERROR', kind, message: reason }),

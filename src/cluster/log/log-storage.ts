@@ -38,6 +38,8 @@ export interface LogStorageOptions {
   /** Created if it does not exist. Each peer needs its own folder. Never copy it. */
   readonly dataDir: string
   readonly cluster: string
+  /** Offered the id in a folder of another cluster. If it accepts, `cluster` is that id from then on. */
+  readonly adopt?: (cluster: string) => boolean
   readonly peer: string
   readonly random: Random
   readonly clock: Pick<Clock, 'wallMs'>
@@ -254,8 +256,9 @@ class LogStorage implements Storage<LogRecord> {
     const [first] = records
     if (first?.type !== 'identity')
       throw corrupt(path, end, 'it does not begin with the identity of its peer')
-    const { cluster, peer } = this.#options
-    if (first.cluster === cluster && first.peer === peer) return first.storageId
+    const { cluster, peer, adopt } = this.#options
+    if (first.peer === peer && (first.cluster === cluster || adopt?.(first.cluster) === true))
+      return first.storageId
     throw foreignFolder(this.#dataDir, first, { cluster, peer }, isBlank(records))
   }
 

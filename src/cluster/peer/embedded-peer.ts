@@ -91,6 +91,10 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
       enqueue: (task) => this.#turns.enqueue(task),
       join: (founding, replaces) => this.#join(recovered, founding, replaces),
       startOver: (reason) => this.#startOver(reason),
+      foundOwn: (cluster) => {
+        const isBlank = this.#engine === null && this.#closing === null
+        if (isBlank && this.#options.adoptCluster?.(cluster) === true) this.#renew(left)
+      },
       diskFailed: (error) => this.#fail('writing the log', error),
     })
     life.membership?.blank.expectLease(this.#expectedLeaseMs)
@@ -175,16 +179,22 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     if (this.#options.replaced !== undefined) return this.#options.replaced(reason)
     const led = this.#engine?.leaderships?.()
     if (led === undefined || this.#options.storage.renew === undefined || this.#closing !== null) return
-    const { report, storage } = this.#options
+    const { report } = this.#options
     const error = new MandateError('BACKEND_UNAVAILABLE', `this peer starts over: ${reason}`, {})
     report({ during: 'looking for the other peers', error })
     const left = { ...led, hasOtherMembers: this.#engine?.members?.mayHaveOtherVoters() === true }
+    this.#soon(() => this.#holders.gone(error, false))
+    this.#renew(left)
+  }
+
+  /** Begins another life with an empty folder. */
+  #renew(left: LeftCluster | null): void {
+    const { storage } = this.#options
     const { transport, timers } = this.#life
     this.#life.isOver = true
     timers.stop()
     this.#engine = null
     this.#turns.clear()
-    this.#soon(() => this.#holders.gone(error, false))
     const startOver = async (): Promise<void> => {
       await transport.close()
       const recovered = (await storage.renew?.()) as Recovered<LogRecord>

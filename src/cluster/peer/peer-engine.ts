@@ -178,6 +178,8 @@ export interface HostOptions<ToPeer, FromHolder, ToHolder> {
   readonly joins?: boolean | undefined
   /** Called, perhaps often, in place of starting over: the cluster no longer counts the log of this peer. */
   replaced?(reason: string): void
+  /** Returns true if new folders and links have this cluster id from now on. Only a peer without data asks. */
+  adoptCluster?(cluster: string): boolean
   readonly storage: Storage<LogRecord>
   /** Called when the storage is open, because the handshake needs the recovered identity. */
   readonly transport: (identity: PeerIdentity) => Transport<ToPeer, FromHolder, ToHolder>

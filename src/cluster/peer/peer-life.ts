@@ -40,6 +40,7 @@ export interface LifeEvents<ToPeer, FromHolder, ToHolder> {
   enqueue(task: () => void): void
   join(founding: Founding, replaces: boolean): void
   startOver(reason: string): void
+  foundOwn(cluster: string): void
   diskFailed(error: unknown): void
 }
 
@@ -115,6 +116,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
     transport: options.transport({
       ...recovered,
       membership,
+      foundOwn: (cluster) => enqueue(() => events.foundOwn(cluster)),
       remembered: [...peerRecords.values()],
       remember: (record) => {
         peerRecords.set(record.peer, record)

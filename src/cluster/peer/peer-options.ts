@@ -88,6 +88,8 @@ export interface PeerIdentity extends ProcessIdentity {
   /** A process of another peer was let in for the first time. The record must be written to the disk. */
   remember(record: PeerRecord): void
   readonly membership?: Membership | undefined
+  /** As in `PeerTransportOptions`. */
+  readonly foundOwn?: ((cluster: string) => void) | undefined
 }
 
 export type PeerTransport = Transport<PeerMessage, HolderMessage, GatewayMessage>

@@ -86,9 +86,12 @@ function differentNames(ours: string, theirs: string): string | undefined {
   return `every process needs the same \`cluster\`: it is ${named(there)} there, and ${named(here)} here`
 }
 
-/** A member of another cluster has answered, not a peer that waits for its first cluster. */
-export const isOtherCluster = ({ code, details }: ErrorReply): boolean =>
-  code === 'CLUSTER_MISMATCH' && details?.['runs'] === true
+/** The id of the other cluster, if one of its members has refused, and not a peer that waits for its first cluster. */
+export const runningClusterIn = ({
+  code,
+  details,
+}: Pick<ErrorReply, 'code' | 'details'>): string | undefined =>
+  code === 'CLUSTER_MISMATCH' && details?.['runs'] === true ? String(details['actual']) : undefined
 
 export const otherPeerAnswers = (asked: string, other: string): string =>
   `peer '${other}' answers there, not '${asked}'; check the address of '${asked}'`

@@ -1,4 +1,5 @@
 /** `mandate doctor [NAME]`: what is wrong with this machine and its backend, and what to do. */
+import { idOf } from '../../diagnosis/peer-lists.ts'
 import type { BackgroundFailure } from '../../../contract/backend.ts'
 import { timingPresets } from '../../../lease/timing.ts'
 import { printable } from '../../../input/control-characters.ts'
@@ -111,10 +112,15 @@ async function backendChecks(
         isEmbedded(description) && description.discover === undefined ? description.self : undefined
       // The id of an unnamed cluster begins with `~`. The log leaves that out.
       const cluster = String(Reflect.get(backend, 'clusterId')).replace(/^~/, '')
+      const mayBe = (other: string): boolean => isEmbedded(description) && idOf(description).mayBe(other)
       const disk = [
         await diskSpace(dataDir),
         await fsyncTime(dataDir, heartbeatMs),
-        await storedLog(dataDir, peer === undefined ? undefined : { cluster, peer }, ofCluster?.running),
+        await storedLog(
+          dataDir,
+          peer === undefined ? undefined : { cluster, peer, mayBe },
+          ofCluster?.running,
+        ),
       ]
       return [...checks, ...disk.filter((check) => check !== undefined)]
     } finally {

@@ -85,7 +85,7 @@ export async function diskSpace(dataDir: string): Promise<Check> {
  */
 export async function storedLog(
   dataDir: string,
-  owner?: FolderOwner,
+  owner?: FolderOwner & { mayBe?(cluster: string): boolean },
   running: readonly string[] = [],
 ): Promise<Check | undefined> {
   let hadLog = false
@@ -123,7 +123,8 @@ export async function storedLog(
     if (missing > 0) return bad('data', `${path} was cut back: its last ${missing} bytes are lost`, lostDisk)
     const [first] = contents.records
     if (first?.type !== 'identity') return bad('data', `${path} is not the log of a peer`, lostDisk)
-    if (owner !== undefined && (first.peer !== owner.peer || first.cluster !== owner.cluster))
+    const isOfCluster = first.cluster === owner?.cluster || owner?.mayBe?.(first.cluster) === true
+    if (owner !== undefined && (first.peer !== owner.peer || !isOfCluster))
       return failed('data', foreignFolder(dataDir, first, owner))
     return damagedMemos(join(dirname(path), 'memos')) ?? good('data', `${path} is intact`)
   } catch (error) {
