@@ -4,6 +4,7 @@
  *
  * @module
  */
+import { resolve } from 'node:path'
 import { raftWire } from '../cluster/wire/wire.ts'
 import type { Cancellable } from '../contract/backend.ts'
 import { embeddedBackend } from './assembly/embedded-backend.ts'
@@ -13,6 +14,7 @@ import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
 import { discoveringBackend, type DiscoveryOptions } from './assembly/discovering-backend.ts'
 import { checkChange, ignoredKey } from './raft/change-members.ts'
 import { RaftDriver } from './raft/driver.ts'
+import { LingeringDriver } from './raft/lingering-driver.ts'
 import type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
 
 export type { Discover } from '../cluster/tcp/look-up.ts'
@@ -28,13 +30,20 @@ export type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
 export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
   if (isDiscovery(options)) return discoveringBackend(options)
   checkEmbeddedOptions(options, RAFT_RULES)
-  const { tuning, logBytesMax = 256 * 1024 * 1024 } = options
+  const { tuning, logBytesMax = 256 * 1024 * 1024, self, dataDir, listen, peers } = options
+  // The timers of a custom clock cannot be unreferenced.
+  const lingers = self !== undefined && dataDir !== undefined && options.clock === undefined
+  const resources = lingers ? [resolve(dataDir), listen ?? peers[self] ?? ''] : []
+  let closing: Promise<void> | undefined
   let driver!: RaftDriver
   const backend = embeddedBackend(options, {
     name: 'raft',
     wire: raftWire,
-    createDriver: (common, edges, env) =>
-      (driver = new RaftDriver({ ...common, tuning, logBytesMax }, edges, env)),
+    isUnreferenced: lingers,
+    createDriver: (common, edges, env) => {
+      const all = { ...common, tuning, logBytesMax, resources, mayLinger: () => closing === undefined }
+      return (driver = lingers ? new LingeringDriver(all, edges, env) : new RaftDriver(all, edges, env))
+    },
   })
   // A change needs no started backend, so a process can remove its own peer after `close()`.
   const changes = new OpenCalls()
@@ -42,7 +51,7 @@ export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
   return Object.assign(backend, {
     close: () => {
       changes.end()
-      return close()
+      return (closing ??= close().then(() => (driver instanceof LingeringDriver ? driver.stop() : undefined)))
     },
     changeMembers: async (change: MembersChange, o: Cancellable = {}) => {
       checkChange(change)

@@ -43,6 +43,12 @@ export function systemClock(options: SystemClockOptions = {}): Clock {
   }
 }
 
+/** A system clock whose timers do not keep the process alive. */
+export function unreferencedClock(clock: Clock): Clock {
+  const time: SystemTime = { ...nodeTime, setTimeout: (fire, delayMs) => setTimeout(fire, delayMs).unref() }
+  return { ...clock, setTimer: (delayMs, fire) => setTimer(time, delayMs, fire) }
+}
+
 /** The globals are read at each call, so that the fake timers of a test runner replace all of them. */
 const nodeTime: SystemTime = {
   monotonicMs: () => performance.now(),

@@ -33,6 +33,8 @@ export interface EngineParts<
 > {
   readonly name: Name
   readonly wire: Wire<ToPeer, FromHolder, ToHolder>
+  /** The driver keeps the process alive, in place of its peer. @default false */
+  readonly isUnreferenced?: boolean
   createDriver(
     options: EngineOptions,
     edges: PeerEdges<ToPeer, FromHolder, ToHolder>,
@@ -49,7 +51,7 @@ export function embeddedBackend<
   G extends Guarantee,
 >(
   options: EmbeddedOptions,
-  { name, wire, createDriver }: EngineParts<Name, ToPeer, FromHolder, ToHolder, G>,
+  { name, wire, isUnreferenced, createDriver }: EngineParts<Name, ToPeer, FromHolder, ToHolder, G>,
 ): EmbeddedBackend<G> & { readonly engine: Name; readonly clusterId: string } {
   const { self, tokenBase = 0n } = options
   // The members of a Raft cluster may change, and are noted here.
@@ -64,7 +66,7 @@ export function embeddedBackend<
   let driver!: EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
   const backend = defineBackend<G>(
     warningOnce(oddDataDir(options.dataDir), (env) => {
-      const edgeEnv = { id, heartbeatMs: timing.heartbeatMs, env }
+      const edgeEnv = { id, heartbeatMs: timing.heartbeatMs, env, isUnreferenced }
       const edges = peerEdges({ ...options, ...paths, peers }, wire, edgeEnv)
       const { firstAmong } = id
       const common = { peers, listed: options.peers, firstAmong, cluster, timing, tokenBase }

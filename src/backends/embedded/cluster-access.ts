@@ -4,9 +4,8 @@
  */
 import { connectAsClient, type ClientOptions, type PeerRound } from '../../cluster/links/client.ts'
 import type { EmbeddedPeer } from '../../cluster/peer/embedded-peer.ts'
-import type { Leaderships } from '../../cluster/wire/founding.ts'
 import type { MemoField } from '../../cluster/wire/fields.ts'
-import type { AskStatus, Memos, TellStatus } from '../../cluster/wire/memos.ts'
+import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
 import { stoppedError } from '../../cluster/peer/stopped-error.ts'
@@ -78,12 +77,9 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (this.#peer !== null) this.#peer.onPeerUp = onPeerUp
   }
 
-  get leaderships(): Leaderships | undefined {
-    return this.#peer?.leaderships
-  }
-
-  get memos(): Memos['all'] {
-    return this.#peer?.memos ?? []
+  /** Null: this process is a client, or its peer does not run. */
+  get peer(): EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null {
+    return this.#peer
   }
 
   async close(): Promise<void> {

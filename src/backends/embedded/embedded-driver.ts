@@ -163,12 +163,23 @@ export abstract class EmbeddedDriver<
 
   /** The leaderships that the peer of this process knows. Undefined: there is no such peer. */
   get leaderships(): Leaderships | undefined {
-    return this.#access.leaderships
+    return this.#access.peer?.leaderships
   }
 
   /** Resolves with true once a majority of `voters` has the memos of this process's peer. Never rejects. */
   copyMemos(voters: readonly string[]): Promise<boolean> {
-    return this.memo.copyTo(voters, this.#access.memos)
+    return this.memo.copyTo(voters, this.#access.peer?.memos ?? [])
+  }
+
+  /** Candidates in other processes may need the vote of this process's peer. */
+  protected get servesOthers(): boolean {
+    return this.#access.peer?.engine?.servesOthers?.() === true
+  }
+
+  /** From now on the peer of this process only votes: it gives up the lead of its cluster, and passes on no memos. */
+  protected async stepBack(): Promise<void> {
+    this.memo.close()
+    await this.#access.peer?.engine?.handOver?.()
   }
 
   /** Asks `peer`, or any peer if it is not given. @throws CANCELLED, CLOSED */

@@ -6,6 +6,8 @@ import type { PeerIdentity } from '../../cluster/peer/peer-options.ts'
 import { tcpClient, tcpTransport } from '../../cluster/tcp/tcp-transport.ts'
 import type { Wire } from '../../cluster/wire/wire.ts'
 import { publish } from '../../observability/channels.ts'
+import { unreferencedClock } from '../../system/clock.ts'
+import type { Clock } from '../../seams/clock.ts'
 import type { Storage } from '../../seams/storage.ts'
 import type { ConnectClient, Transport } from '../../seams/transport.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
@@ -20,6 +22,7 @@ export interface PeerEdges<ToPeer, FromHolder, ToHolder> {
   /** The peer in this process; null for a client. */
   readonly peer: {
     readonly self: string
+    readonly clock: Clock
     readonly storage: Storage<LogRecord>
     readonly transport: (identity: PeerIdentity) => Transport<ToPeer, FromHolder, ToHolder>
     readonly adoptCluster: (whole: string) => boolean
@@ -33,6 +36,8 @@ interface EdgeEnv {
   readonly id: ClusterId
   readonly heartbeatMs: number
   readonly env: BackendEnv
+  /** The peer does not keep the process alive. @default false */
+  readonly isUnreferenced?: boolean | undefined
 }
 
 export function peerEdges<ToPeer, FromHolder, ToHolder>(
@@ -41,7 +46,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
     'self' | 'peers' | 'dataDir' | 'listen' | 'tls' | 'secretFile' | 'insecure' | 'onBackgroundFailure'
   >,
   wire: Wire<ToPeer, FromHolder, ToHolder>,
-  { id, heartbeatMs, env }: EdgeEnv,
+  { id, heartbeatMs, env, isUnreferenced = false }: EdgeEnv,
 ): PeerEdges<ToPeer, FromHolder, ToHolder> {
   const { self, peers, dataDir, insecure = false } = options
   const credentials = credentialsOf(options, self, (failure) => env.report(failure))
@@ -57,21 +62,35 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
     wire.engine !== 'bully-classic'
   )
     warn({ during: 'start', error: new Error(TWO_PEERS) })
-  const { clock, random } = env
+  const { random } = env
+  const clock = isUnreferenced ? unreferencedClock(env.clock) : env.clock
   const report = env.report.bind(env)
   const listen = options.listen ?? peers[self] ?? ''
-  const common = { self, peers, listen, credentials, insecure, heartbeatMs, clock, random, report }
+  const common = {
+    self,
+    peers,
+    listen,
+    credentials,
+    insecure,
+    heartbeatMs,
+    clock,
+    random,
+    report,
+    isUnreferenced,
+  }
   const adopted = new Set<string>()
   return {
     connectClient,
     peer: {
       self,
+      clock,
       storage: logStorage({
         dataDir,
         get cluster() {
           return id.whole
         },
         adopt: id.adopt,
+        isUnreferenced,
         peer: self,
         random,
         clock,

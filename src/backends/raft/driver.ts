@@ -18,10 +18,10 @@ import { RaftSession } from './session.ts'
 /** How this backend reaches the world. */
 export interface RaftEdges {
   /** The peer in this process; null for a client. */
-  readonly peer: Pick<
-    PeerOptions,
-    'self' | 'storage' | 'transport' | 'tap' | 'joins' | 'roster' | 'replaced'
-  > | null
+  readonly peer:
+    | (Pick<PeerOptions, 'self' | 'storage' | 'transport' | 'tap' | 'joins' | 'roster' | 'replaced'> &
+        Partial<Pick<PeerOptions, 'clock'>>)
+    | null
   readonly connectClient: ConnectClient<HolderMessage, GatewayMessage>
 }
 
@@ -70,7 +70,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
               return firstVoters() ?? []
             },
           }
-    const start = peer && (() => startPeer({ ...options, ...peer, version, clock, random, report, founding }))
+    const start = peer && (() => startPeer({ ...options, clock, ...peer, version, random, report, founding }))
     super({ ...options, self: peer?.self, connectClient, startPeer: start }, env)
     this.capabilities = raftCapabilities(options.timing)
     this.#options = options

@@ -41,6 +41,8 @@ export interface LogStorageOptions {
   /** Offered the id in a folder of another cluster. If it accepts, `cluster` is that id from then on. */
   readonly adopt?: (cluster: string) => boolean
   readonly peer: string
+  /** The open log does not keep the process alive. @default false */
+  readonly isUnreferenced?: boolean | undefined
   readonly random: Random
   readonly clock: Pick<Clock, 'wallMs'>
   /** Called when an incomplete end was removed, and for a log that was cut back. */
@@ -202,6 +204,7 @@ class LogStorage implements Storage<LogRecord> {
         dataDir: this.#dataDir,
         position,
         sequence,
+        isUnreferenced: this.#options.isUnreferenced,
         mark: { path: markPath(path), storageId },
       })
       await this.#appendNow({ type: 'incarnation', ...start })

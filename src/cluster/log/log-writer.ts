@@ -14,6 +14,8 @@ export interface LogWriterOptions {
   readonly path: string
   /** Used only in messages. */
   readonly dataDir: string
+  /** The thread does not keep the process alive. @default false */
+  readonly isUnreferenced?: boolean | undefined
   /** The position of the next group. */
   readonly position: number
   /** The number of the next group. */
@@ -44,12 +46,13 @@ export class LogWriter {
   /** The error that stopped the log for good. */
   #stopped: unknown
 
-  constructor({ dataDir, ...thread }: LogWriterOptions) {
+  constructor({ dataDir, isUnreferenced = false, ...thread }: LogWriterOptions) {
     this.#dataDir = dataDir
     this.#bytes = thread.position
     this.#worker = startThread(dataDir, thread)
     this.#worker.on('message', (written: Written) => this.#written(written))
     this.#worker.on('error', (error) => this.#died(error))
+    if (isUnreferenced) this.#worker.unref()
     this.#exited = new Promise((resolve) => {
       this.#worker.once('exit', () => {
         this.#died(new Error('the thread ended'))

@@ -254,6 +254,11 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     return this.#engine?.leaderships?.()
   }
 
+  /** Null while this peer has no data, and after it has stopped. */
+  get engine(): Pick<PeerEngine<never, never, never>, 'servesOthers' | 'handOver'> | null {
+    return this.#stopped ? null : this.#engine
+  }
+
   get memos(): Memos['all'] {
     return this.#memos.all
   }

@@ -238,6 +238,14 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     return this.#duties.handOver()
   }
 
+  servesOthers(): boolean {
+    const { self } = this.#options
+    const { voters } = this.members.configuration()
+    const hasCompany =
+      voters.length === 1 || voters.some((peer) => peer !== self && this.#host.contacts.isUp(peer))
+    return hasCompany && [...this.#machine.registry.sessions.values()].some(({ host }) => host?.peer !== self)
+  }
+
   failed(): void {
     this.#duties.failed()
   }

@@ -22,6 +22,8 @@ export interface TcpConnectorOptions {
   readonly insecure?: boolean
   /** Absent: connections are neither encrypted nor authenticated. */
   readonly credentials?: Credentials | undefined
+  /** Its sockets do not keep the process alive. @default false */
+  readonly isUnreferenced?: boolean | undefined
   /** Addresses whose names are resolved at once, so that no connection waits for that. */
   readonly known?: readonly string[]
   /** @default the system's resolver */
@@ -30,7 +32,7 @@ export interface TcpConnectorOptions {
 
 /** @throws INVALID_OPTIONS for a known address that is not valid */
 export function tcpConnector(options: TcpConnectorOptions): Connector {
-  const { clock, insecure = false, credentials, known = [] } = options
+  const { clock, insecure = false, credentials, known = [], isUnreferenced = false } = options
   const names = cachedNames(options.lookup)
   for (const address of known) names.refresh(parseAddress(address).host)
   return {
@@ -47,6 +49,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
         const socket = credentials
           ? connectTls({ host: ip, port, ...credentials.client() })
           : connect({ host: ip, port, noDelay: true })
+        if (isUnreferenced) socket.unref()
         cancel = () => {
           if (socket.connecting) names.passOver(host, ip)
           socket.destroy()
@@ -110,6 +113,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       const server = credentials
         ? secureServer({ credentials, clock, handshakes }, accept, refused)
         : createServer({ noDelay: true }, (socket) => accept(socket))
+      if (isUnreferenced) server.unref().on('connection', (socket) => socket.unref())
       function accept(socket: Socket, identity?: Identity | string): void {
         accepted(new TcpConnection(socket, clock, MAX_QUEUED_BYTES, identity))
       }

@@ -12,16 +12,24 @@ import { tcpConnector } from './tcp-connector.ts'
 export interface TcpTransportOptions extends Omit<PeerTransportOptions, 'connector'> {
   /** Listen off loopback without credentials. @default false */
   readonly insecure?: boolean | undefined
+  /** Its sockets do not keep the process alive. @default false */
+  readonly isUnreferenced?: boolean | undefined
   readonly credentials?: Credentials | undefined
 }
 
 /** @throws INVALID_OPTIONS for an address that is none, NOT_A_PEER if `self` is not among the peers */
 export function tcpTransport<ToPeer, FromHolder, ToHolder>(
   wire: Wire<ToPeer, FromHolder, ToHolder>,
-  { insecure = false, credentials, ...options }: TcpTransportOptions,
+  { insecure = false, credentials, isUnreferenced, ...options }: TcpTransportOptions,
 ): PeerTransport<ToPeer, FromHolder, ToHolder> {
   const { clock, peers } = options
-  const connector = tcpConnector({ clock, insecure, credentials, known: Object.values(peers) })
+  const connector = tcpConnector({
+    clock,
+    insecure,
+    credentials,
+    isUnreferenced,
+    known: Object.values(peers),
+  })
   return peerTransport(wire, { ...options, connector })
 }
 
