@@ -43,7 +43,7 @@ export function asDeployment(plan: Plan, given?: Operation): Plan {
     },
     timing: resolveTiming(),
     quality: { ...perfectRoute, minMs: 0.1, maxMs: chance.between(0.2, 10) },
-    simulatedMs: DEPLOYMENT_MS,
+    simulatedMs: Math.max(plan.simulatedMs, DEPLOYMENT_MS),
     healAtMs: DEPLOYMENT_MS - 10_000,
     core: pods.running,
     processes,

@@ -10,7 +10,7 @@ const OTHER_FAULTS = /^(disk|bit|clock-step|snapshot|restore)/
 export function withDiscovery(plan: Plan, share = SHARE_OF_PLANS): Plan {
   const chance = new Stream(`${plan.seed} discovery`)
   if (plan.protocol !== 'raft' || plan.mode !== 'safety' || !chance.chance(share)) return plan
-  if (plan.simulatedMs === DEPLOYMENT_MS && plan.core.length >= 3 && chance.chance(0.5))
+  if (plan.simulatedMs >= DEPLOYMENT_MS && plan.core.length >= 3 && chance.chance(0.5))
     return asDeployment(plan)
   return {
     ...plan,
