@@ -11,7 +11,7 @@ const events = []
 const flush = () => new Promise((resolve) => process.send(events.splice(0), resolve))
 
 function tell(type, facts) {
-  if (events.push({ type, at: now(), ...facts }) === 1) setImmediate(flush)
+  if (events.push({ type, at: now(), ...facts }) === 1) setImmediate(() => void flush())
 }
 
 // A write to the network is the one measure of a request that all three backends have in common.

@@ -23,14 +23,22 @@ export interface ReplicaContext {
 
 /** Creates one of the spread's elections. They all share one session, because they have the same candidate and lease. */
 export function electionOf(
-  { name, backend, exclusivity, leaseMs, candidateId }: SpreadSettings,
+  { name, backend, exclusivity, leaseMs, releaseOnExit, candidateId }: SpreadSettings,
   part: SpreadPart,
   metadata: Metadata = {},
   drain?: Drain,
 ): Election {
   const candidate = { id: candidateId, metadata }
   return createElection(
-    { name: spreadElectionName(name, part), backend, exclusivity, leaseMs, candidate, logger: false },
+    {
+      name: spreadElectionName(name, part),
+      backend,
+      exclusivity,
+      leaseMs,
+      releaseOnExit,
+      candidate,
+      logger: false,
+    },
     drain,
     overdueTurn,
   )

@@ -1,5 +1,6 @@
 import type { Leadership } from '../election/leadership.ts'
-import { isError, isMandateError, MandateError, messageOf } from '../errors.ts'
+import { isAbort } from '../election/run-work.ts'
+import { MandateError, messageOf } from '../errors.ts'
 import { orAborted } from '../waiting/abort.ts'
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
@@ -119,9 +120,4 @@ export class KeyRunner {
   #during(key: string): string {
     return `work of key ${JSON.stringify(key)} in spread '${this.#context.settings.name}'`
   }
-}
-
-function isAbort(error: unknown, signal: AbortSignal): boolean {
-  if (isMandateError(error, 'LEADERSHIP_LOST')) return true
-  return isError(error) && (error.name === 'AbortError' || error.cause === signal.reason)
 }

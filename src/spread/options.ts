@@ -11,7 +11,10 @@ import { SLOT_COUNT } from './slots.ts'
 const SETTLE_MS = 30_000
 const SETTLE_MAX_MS = 86_400_000
 
-export interface SpreadOptions extends Pick<ElectionOptions, 'backend' | 'exclusivity' | 'leaseMs'> {
+export interface SpreadOptions extends Pick<
+  ElectionOptions,
+  'backend' | 'exclusivity' | 'leaseMs' | 'releaseOnExit'
+> {
   /** The same on every replica. It follows the rules for election names, and has at most 237 bytes. */
   readonly name: string
   /** This replica's id, the metadata that `current()` shows, and a health check that runs once for all keys. */

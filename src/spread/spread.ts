@@ -135,6 +135,7 @@ export class ReplicaSpread implements Spread {
     await Promise.allSettled([this.#running])
     this.#joined.reject(this.#closedError())
     await Promise.all([...this.#readers.values()].map((reader) => reader.close()))
+    this.#settings.releaseId()
   }
 
   #closedError(): MandateError<'CLOSED'> {

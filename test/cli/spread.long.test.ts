@@ -48,7 +48,7 @@ test.each(['status', 'status tenants'])('%s shows one spread instead of its elec
   expect((await cluster.ask(...command.split(' '))).stdout).toMatch(/^tenants +web-2 +10 +50%/m)
 })
 
-test.each(['observer'] as const)('/ui and /metrics of the %s show the shares', async (server) => {
+test.each(['peer', 'observer'] as const)('/ui and /metrics of the %s show the shares', async (server) => {
   await until(() => servers[server].stdout.includes('\n'), 'its address')
   const { url } = JSON.parse(servers[server].stdout) as { readonly url: string }
   const page = async (path: string): Promise<string> => (await fetch(url + path)).text()

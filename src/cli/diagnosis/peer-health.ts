@@ -9,6 +9,7 @@ import { Counter, gauge, Histogram } from '../../observability/prometheus-text.t
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
 import { isEmbedded } from '../../url/description.ts'
 import type { BackendDescription } from '../../url/description.ts'
+import { foldSpreads, spreadMetrics } from './spread-reports.ts'
 
 /** In seconds. A fast SSD needs less than 1 ms, and a hard disk about 10 ms. */
 const WRITE_BOUNDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
@@ -109,7 +110,8 @@ export class PeerHealth {
 }
 
 function metricsOf(own: PeerStatus): readonly MetricFamily[] {
-  const { peers, term, role, logBytes, logBytesMax, elections } = own
+  const { peers, term, role, logBytes, logBytesMax } = own
+  const { elections, spreads } = foldSpreads(own.elections)
   // The connection to a frozen peer stays open.
   const reachable = peers.filter(
     (peer) => peer.reachable && (peer.id === own.peer || peer.problem === null),
@@ -132,5 +134,6 @@ function metricsOf(own: PeerStatus): readonly MetricFamily[] {
         value: elections.filter(({ leader }) => (leader !== null) === (state === 'led')).length,
       })),
     ),
+    ...spreadMetrics(spreads),
   ]
 }
