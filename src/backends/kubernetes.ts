@@ -2,7 +2,7 @@ import { hostname } from 'node:os'
 import type { Backend, BackendEnv } from '../contract/backend.ts'
 import { checkLease } from '../contract/backend.ts'
 import type { KubeConfigLike } from './kubernetes/access/client-node.ts'
-import { anything, checkOptions, oneOf } from '../contract/option-problems.ts'
+import { anything, checkKnownOptions, oneOf } from '../contract/option-problems.ts'
 import type { OptionRule, OptionRules } from '../contract/option-problems.ts'
 import { findAccess } from './kubernetes/access/find-access.ts'
 import type { AnnouncementOptions } from './kubernetes/announcing.ts'
@@ -16,6 +16,7 @@ import type { KubernetesLease } from './kubernetes/lease-object.ts'
 import { lockFormats, type LockKind } from './kubernetes/lock-format.ts'
 import { kubernetesPresets, resolvePace, type KubernetesPreset } from './kubernetes/pace-options.ts'
 import { ServerStart } from './kubernetes/server-start.ts'
+import { warningOnce } from '../runtime/option-warnings.ts'
 import { defineStore } from '../runtime/define-store.ts'
 import { withBothNames } from '../contract/clock-option.ts'
 import { STORE_RULES, type StoreOptions } from '../contract/common-options.ts'
@@ -113,7 +114,7 @@ const rules: OptionRules<KubernetesOptions> = {
  * @throws INVALID_OPTIONS
  */
 export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
-  checkOptions(options, rules)
+  const unknown = checkKnownOptions(options, rules)
   const pace = resolvePace(options)
   const { kubeconfig, context, namespace, lease, lock = 'lease', scope, tokenBase = 0n } = options
   const timing = storeTiming(options, pace.leaseMs)
@@ -134,7 +135,7 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
   const settings = { start, access, namespace, lease, lock, scope, timing, pace, tokenBase, announce }
   let driver: KubernetesDriver | undefined
   const create = (env: BackendEnv): KubernetesDriver => (driver = new KubernetesDriver(settings, env))
-  const backend = defineStore(create, common)
+  const backend = defineStore(warningOnce([unknown], create), common)
   return Object.assign(backend, { lease: (election: string) => driver?.lease(election) })
 }
 

@@ -1,6 +1,7 @@
 /** Checks the options of a backend, and lists every problem in one error. */
 import { inspect } from 'node:util'
 import { MandateError } from '../errors.ts'
+import { unknownOptions } from '../input/unknown-options.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 
 /**
@@ -61,4 +62,16 @@ export function checkOptions<Options extends object>(
   const [first] = problems
   if (first === undefined) return
   throw new MandateError('INVALID_OPTIONS', problems.map(({ message }) => message).join('; '), first.details)
+}
+
+/** As `checkOptions`, but returns a warning about unknown options, for a call that has always ignored them. */
+export function checkKnownOptions<Options extends object>(
+  options: Options,
+  rules: OptionRules<Options>,
+): MandateError<'INVALID_OPTIONS'> | undefined {
+  const tolerated = Object.keys(Object(options) === options ? options : {}).map(
+    (key) => [key, anything] as const,
+  )
+  checkOptions(options, { ...Object.fromEntries(tolerated), ...rules })
+  return unknownOptions(options, Object.keys(rules))
 }

@@ -1,6 +1,6 @@
 import { rootCertificates } from 'node:tls'
 import { describe, expect, it } from 'vitest'
-import type { Backend, BackgroundFailure } from '../contract/backend.ts'
+import type { Backend } from '../contract/backend.ts'
 import { consul } from '../backends/consul.ts'
 import { etcd } from '../backends/etcd.ts'
 import { local } from '../backends/local.ts'
@@ -27,7 +27,8 @@ describe.each(Object.entries(backends))('%s', (_, create) => {
   ])('warns of the path %j %d times', async (path, times) => {
     const reports: string[] = []
     await create(path, {
-      onBackgroundFailure: ({ error }: BackgroundFailure) => reports.push(String(error)),
+      logger: { warn: (line: string) => reports.push(line) },
+      onBackgroundFailure: () => reports.push('a failure'),
     }).close()
     expect(reports).toEqual(
       Array.from({ length: times }, () => expect.stringContaining(`${path}" has blanks`)),
@@ -39,8 +40,8 @@ it.each(['etcd', 'consul', 'zookeeper'])('%s warns once of a damaged authority',
   const [first = '', second = ''] = rootCertificates
   const reportsOf = async (ca: string): Promise<readonly string[]> => {
     const reports: string[] = []
-    const onBackgroundFailure = ({ error }: BackgroundFailure) => reports.push(String(error))
-    await backends[name]?.('app', { tls: { ca }, onBackgroundFailure }).close()
+    const logger = { warn: (line: string) => reports.push(line) }
+    await backends[name]?.('app', { tls: { ca }, logger }).close()
     return reports
   }
   expect(await reportsOf(`${first}\n${second}`)).toEqual([])

@@ -5,14 +5,15 @@ import type { BackendEnv } from '../contract/backend.ts'
 import type { Warning } from '../input/suspicious-names.ts'
 import { damageIn } from '../system/tls/inspect.ts'
 
-/** Wraps `create`, so that its first call also reports the warnings. */
+/** Wraps `create`, so that its first call also logs the warnings. */
 export function warningOnce<Driver>(
   warnings: readonly Warning[],
   create: (env: BackendEnv) => Driver,
 ): (env: BackendEnv) => Driver {
   const unreported = warnings.filter((warning) => warning !== undefined)
   return (env) => {
-    for (const error of unreported.splice(0)) env.report({ during: 'reading the options', error })
+    for (const error of unreported.splice(0))
+      env.report({ during: 'reading the options', error, isAdvice: true })
     return create(env)
   }
 }

@@ -1,5 +1,6 @@
 /** The names that `testCluster()` and its processes had in 0.1.0. */
 /* oxlint-disable typescript/no-deprecated -- they refer to each other */
+import { unknownOptions } from '../input/unknown-options.ts'
 import { testCluster } from './test-cluster.ts'
 import type { ForcedLoss, TestCluster, TestClusterOptions, TestProcess } from './test-cluster.ts'
 
@@ -33,7 +34,12 @@ export interface Rehearsal extends TestCluster {
 
 /** @deprecated Use `testCluster()`. */
 export function rehearsal(options: TestClusterOptions = {}): Rehearsal {
-  const cluster = testCluster(options)
+  const known = ['leaseMs', 'seed']
+  const unknown = unknownOptions(options, known)
+  if (unknown !== undefined) process.emitWarning(unknown.message, 'MandateWarning')
+  const cluster = testCluster(
+    Object.fromEntries(Object.entries(options).filter(([key]) => known.includes(key))),
+  )
   const start = cluster.process.bind(cluster)
   return Object.assign(cluster, {
     passes: (ms: number) => cluster.advance(ms),

@@ -59,13 +59,14 @@ export const consulKind: BackendKind<ConsulDescription> = {
       return httpFacts({ host, port, path: '/v1/agent/self', tls: texts, headers, signal }, 'Version')
     },
   },
-  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
+  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure, warn }) => {
     const { consul } = await import('../backends/consul.ts')
     return consul({
       ...options,
       tls: readTls(tls, onBackgroundFailure),
       tokenBase: bigIntOf(tokenBase),
       onBackgroundFailure,
+      logger: { warn },
     })
   },
 }

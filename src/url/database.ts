@@ -14,6 +14,7 @@ const LEASE_MS = 10_000
 const OUR_KEYS = ['lease', 'prefix']
 
 interface Options extends Pick<BackendContext, 'onBackgroundFailure'> {
+  readonly logger: Pick<BackendContext, 'warn'>
   readonly database: string
   readonly prefix?: string
   readonly leaseMs?: number
@@ -73,8 +74,13 @@ function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<
         return parsed === undefined ? {} : tlsOf(parsed)
       },
     },
-    create: ({ type: _type, url, ...options }, { onBackgroundFailure }) => {
-      return create({ database: withoutKeys(url, OUR_KEYS), ...options, onBackgroundFailure })
+    create: ({ type: _type, url, ...options }, { onBackgroundFailure, warn }) => {
+      return create({
+        database: withoutKeys(url, OUR_KEYS),
+        ...options,
+        onBackgroundFailure,
+        logger: { warn },
+      })
     },
   }
 }

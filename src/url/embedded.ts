@@ -41,7 +41,7 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
     times: (description, leaseMs) => ({
       leastRemainingMs: Math.min(0.9 * leaseMs, leaseMs - 1.2 * timingIn(description).heartbeatMs),
     }),
-    create: async (description, { onBackgroundFailure, leaseMs = 0, onlyVotes = false }) => {
+    create: async (description, { onBackgroundFailure, warn, leaseMs = 0, onlyVotes = false }) => {
       const { self, peers, dataDir, listen, tokenBase, tuning, ...given } = checked(description)
       const { tls, secretFile, insecure, cluster, discover, expect, bootstrap } = given
       const timing = { ...timingIn(description) }
@@ -54,6 +54,7 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
         insecure,
         cluster,
         onBackgroundFailure,
+        logger: { warn },
         timing,
         tokenBase: bigIntOf(tokenBase),
       }

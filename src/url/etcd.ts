@@ -60,7 +60,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       requirement: 'runs and is no learner',
     },
   },
-  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
+  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure, warn }) => {
     const password = process.env[passwordVariable]?.trim()
     if (options.user !== undefined && password === undefined) {
       const message = `the etcd user '${options.user}' needs a password: set ${passwordVariable}`
@@ -73,6 +73,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
       tokenBase: bigIntOf(tokenBase),
       tls: readTls(tls, onBackgroundFailure),
       onBackgroundFailure,
+      logger: { warn },
     })
   },
 }

@@ -12,21 +12,21 @@ it.each([
   'consul://127.0.0.1:1?ttl=15s&tls=true',
   'zk://127.0.0.1:1/shop?session=15s',
 ])('applies the keys of %j without a warning', async (url) => {
-  const onBackgroundFailure = vi.fn()
-  const backend = await backendFromUrl(url, { onBackgroundFailure })
+  const warn = vi.fn()
+  const backend = await backendFromUrl(url, { logger: { warn } })
   expect(backend.timing.leaseMs).toBe(15_000)
-  expect(onBackgroundFailure).not.toHaveBeenCalled()
+  expect(warn).not.toHaveBeenCalled()
 })
 
 it('returns a backend that elects, and passes on the warnings of the command line', async () => {
-  const onBackgroundFailure = vi.fn()
+  const warn = vi.fn()
   const election = createElection({
     name: 'billing',
-    backend: await backendFromUrl('memory://', { onBackgroundFailure }),
+    backend: await backendFromUrl('memory://', { logger: { warn } }),
   })
   onTestFinished(() => election.close())
   expect(await election.lead(({ token }) => token)).toBeGreaterThan(0n)
-  expect(onBackgroundFailure.mock.calls).toMatchObject([[{ error: refusalOf('url') }]])
+  expect(warn).toHaveBeenCalledOnce()
 })
 
 it.each(['raft', 'paxos', 'bully'])(

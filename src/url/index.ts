@@ -10,13 +10,13 @@ import { checkOptions, isText, type OptionRules } from '../contract/option-probl
 import { MandateError } from '../errors.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 import { hideSecrets } from '../input/secrets.ts'
-import { warnSparingly } from '../runtime/warn.ts'
+import { adviserOf, warnSparingly } from '../runtime/warn.ts'
 import { systemClock } from '../system/clock.ts'
 import { isEmbedded, type BackendDescription } from './description.ts'
 import { present } from './fields.ts'
 import { createBuiltIn, describeUrl } from './kinds.ts'
 
-export interface BackendUrlOptions extends Pick<EnvironmentOptions, 'onBackgroundFailure'> {
+export interface BackendUrlOptions extends Pick<EnvironmentOptions, 'onBackgroundFailure' | 'logger'> {
   /**
    * Which peer of an embedded cluster this process is, like `--self`. Other backends ignore it.
    * @default the variable MANDATE_SELF, or else `self` in the URL
@@ -33,6 +33,7 @@ const RULES: OptionRules<BackendUrlOptions> = {
   self: [isText, 'the id of a peer'],
   dataDir: [isText, 'the path of a folder'],
   onBackgroundFailure: ENVIRONMENT_RULES.onBackgroundFailure,
+  logger: ENVIRONMENT_RULES.logger,
 }
 
 /**
@@ -50,12 +51,11 @@ export async function backendFromUrl<G extends Guarantee = 'linearizable'>(
   options: BackendUrlOptions = {},
 ): Promise<Backend<NoInfer<G>>> {
   checkOptions(options, RULES)
-  const warnings: string[] = []
+  const advise = adviserOf(options.logger, systemClock())
   const backend = await createBuiltIn(withIdentity(described(url), options), {
     onBackgroundFailure: options.onBackgroundFailure ?? warnSparingly(systemClock()),
-    warn: (warning) => void warnings.push(warning),
+    warn: (warning) => advise({ during: 'backend URL', error: urlError(warning) }),
   })
-  for (const warning of warnings) backend.env.report({ during: 'reading the URL', error: urlError(warning) })
   return backend as Backend<G>
 }
 

@@ -73,7 +73,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
         `lease=${options.lease} names the Lease object, so replicas without that key have another leader; for a duration write --lease 15s`,
       )
     const { kubernetes } = await import('../backends/kubernetes.ts')
-    return kubernetes({ ...options, tokenBase: bigIntOf(tokenBase), onBackgroundFailure })
+    return kubernetes({ ...options, tokenBase: bigIntOf(tokenBase), onBackgroundFailure, logger: { warn } })
   },
 }
 

@@ -32,9 +32,9 @@ export const localKind: BackendKind<LocalDescription> = {
     electionToRead: ({ url }, test) =>
       process.geteuid?.() === 0 && !existsSync(folderOf(url)) ? test : undefined,
   },
-  create: async ({ url, leaseMs }, { onBackgroundFailure }) => {
+  create: async ({ url, leaseMs }, { onBackgroundFailure, warn }) => {
     const { local } = await import('../backends/local.ts')
-    return local({ folder: folderOf(url), leaseMs, onBackgroundFailure })
+    return local({ folder: folderOf(url), leaseMs, onBackgroundFailure, logger: { warn } })
   },
 }
 

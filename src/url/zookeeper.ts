@@ -52,7 +52,7 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
       setting: 'the lines server.N',
     },
   },
-  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure }) => {
+  create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure, warn }) => {
     const auth = process.env[authVariable] || undefined
     if (auth !== undefined && !/^[^:]+:./s.test(auth)) {
       const message = `${authVariable} is not of the form user:password`
@@ -65,6 +65,7 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
       tokenBase: bigIntOf(tokenBase),
       tls: readTls(tls, onBackgroundFailure),
       onBackgroundFailure,
+      logger: { warn },
     })
   },
 }

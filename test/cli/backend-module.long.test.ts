@@ -90,8 +90,19 @@ describe('a backend module', { concurrent: true }, () => {
       `${report}; return (await import('${memory}')).memory({ timing: { leaseMs: 15000 } })`,
     )
     const { code, stderr } = await stage.finish(['run', 'job', ...config, '--grace', '2s', '--', 'true'])
-    for (const text of ['testing: told', 'not the 15s of the module', 'a grace above 1600ms'])
-      expect(stderr).toContain(text)
+    for (const text of ['testing: told', 'not the 15s of the module']) expect(stderr).toContain(text)
+    const chosen = await stage.finish([
+      'run',
+      'job',
+      ...config,
+      '--lease',
+      '3s',
+      '--grace',
+      '2s',
+      '--',
+      'true',
+    ])
+    expect(chosen.stderr).toContain('a grace above 1600ms')
     expect(code).toBe(0)
   })
 })

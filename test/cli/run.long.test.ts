@@ -92,8 +92,11 @@ describe('run', { concurrent: true }, () => {
     [['run', '', '--', 'true'], 64, 'has 0 bytes'],
     [['run', 'job', '--', 'true'], 78, 'No backend is named'],
     [['run', 'job', ...memory, '--lease', '3', '--', 'true'], 78, "'3' has no unit"],
-    [['run', 'job', ...memory, '--grace', '3s', '--', 'true'], 78, 'do not fit into the lease'],
-    [['run', 'job', ...memory, '--wait', '0s', '--', 'true'], 78, 'would always give up'],
+    [
+      ['run', 'job', ...memory, '--lease', '3s', '--grace', '3s', '--', 'true'],
+      78,
+      'do not fit into the lease',
+    ],
     [['run', 'job', '--backend', 'bully://a@h:1?quorum=false', '--', 'true'], 78, 'only peers'],
     [
       [

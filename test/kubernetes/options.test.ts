@@ -153,14 +153,16 @@ describe('kubernetes()', () => {
     await expect(stand('two')).rejects.toThrow(/'shared'.*'one' and 'two'/)
   })
 
+  it('warns of an unknown option', ({ expect }) => {
+    const lines: string[] = []
+    kubernetes({ namespce: 'jobs', logger: { warn: (line) => void lines.push(line) } } as KubernetesOptions)
+    expect(lines).toEqual([expect.stringContaining('namespce')])
+  })
+
   it.for<[KubernetesOptions, RegExp]>([
     [{ preset: 'slow' as 'fast' }, /preset is 'slow': expected 'fast' or 'default' or 'calm'/],
     [{ lock: 'leases' as 'lease' }, /lock is 'leases': expected 'lease' or 'endpoints' or 'configmaps'/],
     [{ leaseMs: 500 }, /leaseMs/],
-    [
-      { namespce: 'jobs' } as KubernetesOptions,
-      /^namespce .*no such option; the options are namespace, lease/,
-    ],
     [{ tokenBase: 5 as never }, /tokenBase is 5: expected a bigint/],
     [{ renewDeadlineMs: 20_000 }, /renewDeadlineMs is 20000 with leaseMs 15000/],
     [{ retryMs: 9000 }, /retryMs 9000/],

@@ -79,6 +79,8 @@ export class ScriptedArbiter {
   readonly failures: unknown[] = []
   /** Renews the whole session, if it was created with `tellsTogether`. */
   renewAll: ((renewal: Renewal) => void) | undefined
+  /** The exit hook of the next sessions. */
+  releaseAtExit: (() => void) | undefined
   readonly #tellsTogether: boolean
 
   constructor(capabilities: Partial<BackendCapabilities> = {}, o: { readonly tellsTogether?: boolean } = {}) {
@@ -119,6 +121,7 @@ export class ScriptedArbiter {
     this.sessions.push('open')
     return {
       scope: 'scripted',
+      releaseAtExit: this.releaseAtExit,
       enter: (request, on) => {
         const candidacy = new ScriptedCandidacy(request, on, this.clock)
         this.candidacies.push(candidacy)

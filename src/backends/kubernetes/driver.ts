@@ -112,7 +112,8 @@ export class KubernetesDriver implements StoreDriver {
       o.signal,
     )
     const damage = damagedAuthority({ ca: access.authorities() }, 'kubeconfig')
-    if (damage !== undefined) this.#env.report({ during: 'getting credentials', error: damage })
+    if (damage !== undefined)
+      this.#env.report({ during: 'getting credentials', error: damage, isAdvice: true })
     const client = new ApiClient(access)
     const { server } = access
     const namespace = this.#options.namespace ?? access.namespace
@@ -225,7 +226,7 @@ export class KubernetesDriver implements StoreDriver {
 
   #warn(problem: string): void {
     const error = new MandateError('INVALID_OPTIONS', problem, { option: 'KUBECONFIG' })
-    this.#env.report({ during: 'getting credentials', error })
+    this.#env.report({ during: 'getting credentials', error, isAdvice: true })
   }
 
   #leaseOf(election: string): string {

@@ -38,6 +38,25 @@ export async function scopeOf(
   }
 }
 
+/** Calls `gone` if the scope's znode is removed or replaced. Returns a function that checks again after a reconnect. */
+export function watchScope(client: ZooKeeperClient, scope: string, gone: (cause: Error) => void): () => void {
+  const compare = (found: { readonly data: Buffer } | undefined): void => {
+    if (found?.data.toString('utf8') === scope) return
+    gone(
+      new MandateError(
+        'BACKEND_UNAVAILABLE',
+        `the znode ${client.chroot}${ownPath} was removed or replaced`,
+        {},
+      ),
+    )
+  }
+  // The session itself reports a lost connection or a refusal.
+  const check = (): void =>
+    void unlessRefused(client.getData(ownPath, check), 'NONODE').then(compare, () => undefined)
+  check()
+  return check
+}
+
 function checked(scope: string, path: string): string {
   if (/^[0-9a-f]{16}$/.test(scope)) return scope
   const reason = `its data is ${JSON.stringify(scope.slice(0, 40))}, not 16 hex digits`

@@ -91,7 +91,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   lease: {
     flag: '--lease <duration>',
-    help: 'how long a silent leader is waited for (run: 3s; databases, local, calm clients: 10s)',
+    help: 'how long a silent leader is waited for (run: 3s; databases, local, calm clients: 10s; longer if --grace needs it)',
     path: 'lease',
     ...duration,
   },
@@ -104,7 +104,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   wait: {
     flag: '--wait <duration>',
-    help: 'give up with exit code 75 when not elected by then',
+    help: 'give up with exit code 75 when not elected by then; 0s tries once',
     path: 'run.wait',
     ...duration,
   },

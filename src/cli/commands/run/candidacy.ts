@@ -4,7 +4,8 @@ import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { newFailures } from '../../../runtime/session/failures.ts'
 import type { HealthWatch } from '../../../election/health.ts'
 import { isTransient } from '../../../waiting/back-off.ts'
-import { messageOf } from '../../../errors.ts'
+import { isMandateError, messageOf } from '../../../errors.ts'
+import type { CampaignOptions, Election } from '../../../index.ts'
 import { systemClock } from '../../../system/clock.ts'
 import type { QuorumWatch } from '../../diagnosis/quorum-watch.ts'
 import type { HeldLeadership } from './command-run.ts'
@@ -52,6 +53,26 @@ export async function untilElected(
     unwatch()
     quorum.stop()
   }
+}
+
+/** `--wait 0s`. `skipped` gets the id of the leader. @throws the error of a store that cannot say who leads */
+export async function tryOnce(
+  { election, health }: { readonly election: Election<Guarantee>; readonly health: HealthWatch | null },
+  options: CampaignOptions & { readonly signal: AbortSignal },
+  skipped: (leader: string) => void,
+): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
+  const { signal } = options
+  await health?.untilChecked(signal)
+  if (health?.isHealthy === false && !signal.aborted) return 'not-elected'
+  try {
+    const attempt = await election.tryCampaign(options)
+    if (attempt.won) return attempt.leadership
+    skipped(attempt.leader.id)
+  } catch (error) {
+    if (signal.aborted) return 'stopped'
+    if (!isMandateError(error, 'NOT_LEADER')) throw error
+  }
+  return 'not-elected'
 }
 
 async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<HeldLeadership> {

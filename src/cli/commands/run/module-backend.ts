@@ -8,7 +8,10 @@ import type { RunPlan } from './run-plan.ts'
 import type { SignalInbox } from '../../terminal/signals.ts'
 
 /** Most stores renew after a third of the lease, and a renewal takes time. */
-const LEFT_IN_A_STORE = 0.6
+export const LEFT_IN_A_STORE = 0.6
+
+/** How long `--wait 0s` waits for `createBackend`. */
+const SINGLE_ATTEMPT_MS = 10_000
 
 /** Resolves if `run` has to end before `createBackend` has returned, which may wait for a server. */
 export function endBeforeBackend(inbox: SignalInbox, waitMs: number | undefined): Promise<Ending> {
@@ -18,6 +21,10 @@ export function endBeforeBackend(inbox: SignalInbox, waitMs: number | undefined)
     ending(exitCodeOfSignal(signal), `stopped by ${signal}`),
   )
   if (waitMs === undefined) return stopped
+  if (waitMs === 0) {
+    const unanswered = ending(exitCode.unreachable, `no answer within ${formatDuration(SINGLE_ATTEMPT_MS)}`)
+    return Promise.race([stopped, pause(SINGLE_ATTEMPT_MS, unanswered, { ref: false })])
+  }
   const tooLate = ending(exitCode.notElected, `not elected within ${formatDuration(waitMs)}`)
   return Promise.race([stopped, pause(waitMs, tooLate, { ref: false })])
 }

@@ -37,7 +37,7 @@ const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
 const shortWaitWarning =
-  'wait is not longer than the lease, so this process cannot replace a dead leader: it must see nothing renewed for that long'
+  'wait is not longer than the lease, so this process cannot replace a dead leader: it must see nothing renewed for that long. To run or skip, use --wait 0s'
 const leavingVoterWarning =
   'with wait this peer ends if it is not elected, and the leader stops its command when too few peers are left: ' +
   'for a job of cron, let `mandate peer` vote, and run this as a client'
@@ -104,7 +104,7 @@ async function start(
       else peerFailure.abort(refusal)
     },
     warn: (text) => log.warn('backend', text),
-    leaseMs: resolved.lease.value,
+    leaseMs: times.isLeaseDerived ? times.leaseMs : resolved.lease.value,
   })
   const created = await Promise.race([
     creating,
@@ -123,6 +123,8 @@ async function start(
     id,
     exclusivity: isAdvisory ? 'none' : resolved.exclusivity.value,
     ...times,
+    // A single attempt does not run its command a second time.
+    ...(resolved.wait.value === 0 && resolved.onLoss.source === 'default' && { onLoss: 'exit' }),
     command,
     backend: description,
     waitedMs: isModule ? performance.now() - startMs : 0,
@@ -133,7 +135,8 @@ async function start(
       log.warn('settings', text)
   for (const text of pitfallsOf(description, plan.leaseMs)) log.warn('settings', text)
   const startsWatchAnew = description.type === 'kubernetes' || isOnlyPeer(description)
-  if (startsWatchAnew && (plan.wait ?? Infinity) <= times.leaseMs) log.warn('settings', shortWaitWarning)
+  if (startsWatchAnew && plan.wait !== 0 && (plan.wait ?? Infinity) <= times.leaseMs)
+    log.warn('settings', shortWaitWarning)
   if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))
     log.warn('settings', leavingVoterWarning)
   const { healthInterval, healthTimeout, healthFailures, healthSuccesses } = resolved
@@ -154,6 +157,8 @@ async function start(
       backend,
       leaseMs: times.leaseMs,
       logger: false,
+      // The command may outlive this process, so the guard releases, once the command is dead.
+      releaseOnExit: false,
       ...(plan.exclusivity === 'none' ? {} : { exclusivity: plan.exclusivity }),
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
     })

@@ -10,7 +10,7 @@ import { machineDrain } from '../../../system/drain-folder.ts'
 import { formatDuration } from '../../../input/duration.ts'
 import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
 import type { QuorumWatch } from '../../diagnosis/quorum-watch.ts'
-import { pauseUnless, untilElected } from './candidacy.ts'
+import { pauseUnless, tryOnce, untilElected } from './candidacy.ts'
 import { withLeadership } from './command-environment.ts'
 import { CommandRun } from './command-run.ts'
 import type { CommandEnd, HeldLeadership } from './command-run.ts'
@@ -151,8 +151,10 @@ export class Supervisor {
     if (leadership === 'not-elected') {
       const reason =
         this.#whyNotCampaigning() ??
+        (waitMs === 0 ? delay.reason : undefined) ??
         (await whyNotElected({ backend, election }, this.#stop.signal, delay.reason))
-      const why = `not elected within ${formatDuration(waitMs)}${reason === '' ? '' : `: ${reason}`}`
+      const limit = waitMs === 0 ? '' : ` within ${formatDuration(waitMs)}`
+      const why = `not elected${limit}${reason === '' ? '' : `: ${reason}`}`
       return { code: exitCode.notElected, whose: 'mandate', why }
     }
     const { token, rank } = leadership
@@ -191,6 +193,11 @@ export class Supervisor {
     failed: (message: string) => void,
   ): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
     const { wait, election, id, backend: description } = this.#plan
+    const onHandoverRequest = (request: HandoverRequest): void => this.#requested(request)
+    if (wait === 0)
+      return tryOnce(this.#parts, { signal: this.#stopOrFailure, onHandoverRequest }, (leader) =>
+        failed(`'${leader}' leads`),
+      )
     const waitMs = wait === undefined ? undefined : Math.max(0, wait - waitedMs)
     return untilElected({
       ...this.#parts,
@@ -201,8 +208,7 @@ export class Supervisor {
       stop: this.#stopOrFailure,
       // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
       waitsForStore: description.type !== 'module' || this.#parts.backend.reconnects === true,
-      campaign: (signal) =>
-        this.#parts.election.campaign({ signal, onHandoverRequest: (request) => this.#requested(request) }),
+      campaign: (signal) => this.#parts.election.campaign({ signal, onHandoverRequest }),
     })
   }
 

@@ -7,33 +7,62 @@ import { defaultLeaseMs, leaseTimes } from '../../../url/kinds.ts'
 import type { Resolved } from '../../config/config.ts'
 import { formatDuration } from '../../../input/duration.ts'
 import { CLIENT_LEASE_HEARTBEATS } from '../../config/pitfalls.ts'
+import { LEFT_IN_A_STORE } from './module-backend.ts'
 import type { RunPlan } from './run-plan.ts'
 
 type Times = Pick<RunPlan, 'leaseMs' | 'graceMs' | 'marginMs'>
 
 const LEASE_MS = 3000
 
+/** The keys with which a backend's URL or description chooses a lease. */
+const LEASE_KEYS = ['leaseMs', 'ttlMs', 'checkMs', 'sessionMs', 'preset']
+
 /** The grace must fit into the lease. Otherwise the command could outlive the leadership. */
-export function checkTimes({ lease, grace, wait }: Resolved, description: BackendDescription): Times {
-  const leaseMs = lease.value ?? defaultLeaseMs(description) ?? Math.max(LEASE_MS, clientLeaseMs(description))
+export function checkTimes(
+  { lease, grace }: Pick<Resolved, 'lease' | 'grace'>,
+  description: BackendDescription,
+): Times & { readonly isLeaseDerived: boolean } {
+  const usualMs = defaultLeaseMs(description) ?? Math.max(LEASE_MS, clientLeaseMs(description))
   const graceMs = grace.value
+  const isChosen =
+    lease.value !== undefined || LEASE_KEYS.some((key) => Reflect.get(description, key) !== undefined)
+  const isLeaseDerived = !isChosen && graceMs > graceRoomMs(description, usualMs)
+  const leaseMs = isLeaseDerived ? leaseFor(graceMs, description, usualMs) : (lease.value ?? usualMs)
   const marginMs = killMarginMs(leaseMs)
-  if (wait.value === 0)
-    throw invalid(
-      'wait',
-      `wait is 0: it would always give up. Wait for more than a lease, such as ${formatDuration(2 * leaseMs)}.`,
-    )
   // Right before a renewal: without room there, one lost message would stop the command.
   const leftMs = leaseTimes(description, leaseMs).leastRemainingMs
-  if (graceMs + marginMs <= leftMs) return { leaseMs, graceMs, marginMs }
+  if (graceMs + marginMs <= leftMs) return { leaseMs, graceMs, marginMs, isLeaseDerived }
   const graceMaxMs = Math.floor(leftMs - marginMs)
   const shorter = graceMaxMs < 0 ? '' : `a grace of at most ${formatDuration(graceMaxMs)}, or `
   throw invalid(
     'grace',
     `The grace of ${formatDuration(graceMs)} (${grace.source}) and the margin of ${formatDuration(marginMs)} ` +
       `for killing do not fit into the lease of ${formatDuration(leaseMs)} (${lease.source}): the command could outlive ` +
-      `the leadership. Choose ${shorter}a longer lease.`,
+      `the leadership. Choose ${shorter}a longer lease, or set no lease to have it derived.`,
   )
+}
+
+/** The longest grace that fits into a lease. A module is assumed to renew like most stores. */
+function graceRoomMs(description: BackendDescription, leaseMs: number): number {
+  const leftMs =
+    description.type === 'module'
+      ? LEFT_IN_A_STORE * leaseMs
+      : leaseTimes(description, leaseMs).leastRemainingMs
+  return leftMs - killMarginMs(leaseMs)
+}
+
+/**
+ * A lease in whole seconds that fits the grace on top of the room in the usual lease. With an exact fit, one late renewal
+ * would stop the command.
+ */
+function leaseFor(graceMs: number, description: BackendDescription, usualMs: number): number {
+  const neededMs = graceMs + Math.max(0, graceRoomMs(description, usualMs))
+  let leaseMs = usualMs
+  for (;;) {
+    const missingMs = neededMs - graceRoomMs(description, leaseMs)
+    if (missingMs <= 0) return leaseMs
+    leaseMs = Math.ceil((leaseMs + missingMs) / 1000) * 1000
+  }
 }
 
 /** 0 unless this is a client of listed peers. Replicas that find each other may refuse a longer lease. */

@@ -114,6 +114,8 @@ export class Service {
       leaseMs,
       candidate: { id, priority, metadata },
       logger: false,
+      // Programs may still act on a permit after this process has exited.
+      releaseOnExit: false,
     })
     try {
       this.#announce(await this.#answers.listen())
