@@ -26,7 +26,7 @@ function sectionsOf(page: string): Map<string, string> {
 
 /** The members of each code's details as the type has them: `option`, `value?`. */
 function detailsOf(source: string): Map<string, readonly string[]> {
-  const lines = source.matchAll(/^ {2}([A-Z_]+): \{(.*)\}$/gm)
+  const lines = source.matchAll(/^ {2}([A-Z_]+): \{(.*|[^]*?\n {2})\}$/gm)
   return new Map(
     [...lines].map(([, code = '', body = '']) => [
       code,
