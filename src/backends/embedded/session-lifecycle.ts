@@ -3,7 +3,7 @@ import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-lin
 import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/wire/handover-router.ts'
 import type { TellStatus } from '../../cluster/wire/memos.ts'
 import type { ErrorReply } from '../../cluster/wire/messages.ts'
-import { MandateError } from '../../errors.ts'
+import type { MandateError } from '../../errors.ts'
 import type { BackendEnv, Cancellable, LossReason } from '../../contract/backend.ts'
 import type { SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
