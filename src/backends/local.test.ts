@@ -230,8 +230,9 @@ describe('local', () => {
 
   it('names both leases if one candidate asks for two', async () => {
     const backend = local({ folder })
-    await createElection({ name: 'billing', backend, leaseMs: 60_000 }).campaign()
-    const second = createElection({ name: 'reports', backend, leaseMs: 5000 }).campaign()
+    const candidate = { id: 'a' }
+    await createElection({ name: 'billing', backend, candidate, leaseMs: 60_000 }).campaign()
+    const second = createElection({ name: 'reports', backend, candidate, leaseMs: 5000 }).campaign()
     await expect(second).rejects.toThrow(/leaseMs is 5000, but .* a lease of 60000 ms/)
     await backend.close()
   })

@@ -180,17 +180,19 @@ test('a candidate that asks for another exclusivity than the election has is ref
   expect(first.isValid()).toBe(true)
 })
 
-test('one candidate id cannot have two leases in one process', async () => {
+test('a second lease works, but not under the same explicit candidate id', async () => {
   const peers = await peerTable('a')
   const backend = await stage.peer(peers, 'a')
   const first = await createElection({ name: 'billing', backend, leaseMs: 500 }).campaign()
-  const error = await refusal(() => createElection({ name: 'mail', backend, leaseMs: 700 }).campaign())
+  const error = await refusal(() =>
+    createElection({ name: 'mail', backend, leaseMs: 700, candidate: { id: 'a' } }).campaign(),
+  )
   expect(error).toMatchObject({
     code: 'INVALID_OPTIONS',
     details: { option: 'leaseMs', value: 700, expected: '500' },
   })
   expect(error.message).toContain('use the same lease, or another candidate id')
-  const other = createElection({ name: 'mail', backend, leaseMs: 700, candidate: { id: 'a2' } })
+  const other = createElection({ name: 'mail', backend, leaseMs: 700 })
   expect((await other.campaign()).isValid()).toBe(true)
   expect(first.isValid()).toBe(true)
 })

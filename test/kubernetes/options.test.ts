@@ -25,7 +25,7 @@ describe('kubernetes()', () => {
     const told: unknown[] = []
     const backend = kubernetes({
       kubeconfig: { ...configFor(api), applyToHTTPSOptions },
-      onBackgroundFailure: ({ error }) => told.push(String(error)),
+      logger: { warn: (line) => told.push(line) },
     })
     onTestFinished(() => backend.close())
     await createElection({ name: 'billing', backend }).current()
@@ -45,7 +45,7 @@ describe('kubernetes()', () => {
         applyToHTTPSOptions: (options: object) =>
           Promise.resolve(void Object.assign(options, { cert: 'DATA+OMITTED' })),
       },
-      onBackgroundFailure: ({ error }) => told.push(String(error)),
+      logger: { warn: (line) => told.push(line) },
     })
     onTestFinished(() => backend.close())
     await expect(backend.start()).rejects.toMatchObject({ kind: 'client-certificate' })

@@ -115,6 +115,10 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     }
   }
 
+  finishTurn(): void {
+    this.#peer?.finishTurn()
+  }
+
   expectLease(leaseMs: number): void {
     this.#peer?.expectLease(leaseMs)
   }

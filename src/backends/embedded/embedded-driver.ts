@@ -20,7 +20,7 @@ import type {
 import { ManagedSession } from '../../runtime/session/managed-session.ts'
 import { plainObserver, type Observation } from '../../runtime/session/observations.ts'
 import type { SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
-import type { Role } from '../../seams/connector.ts'
+import type { Connector, Role } from '../../seams/connector.ts'
 import { askOverLink, type Question } from './ask-over-link.ts'
 import { CandidateSessions } from './candidate-sessions.ts'
 import { ClusterAccess, type AccessOptions } from './cluster-access.ts'
@@ -49,6 +49,7 @@ export interface EmbeddedOptions<ToPeer, FromHolder, ToHolder> extends AccessOpt
   Told<ToHolder>
 > {
   readonly timing: Timing
+  readonly flush?: Connector['flush']
 }
 
 /** Longest id of a candidate. No peer takes a request with a longer one. */
@@ -124,11 +125,19 @@ export abstract class EmbeddedDriver<
     try {
       const session = await this.#sessions.open(own, create, o)
       void session.life.ended.then(watch.stop)
+      session.releaseAtExit = this.#options.flush && (() => this.#closeAtExit(session))
       return session
     } catch (error) {
       watch.stop()
       throw error
     }
+  }
+
+  /** Sends the ordinary request to close, and pushes it through the local peer and onto the sockets. */
+  #closeAtExit(session: EmbeddedSession): void {
+    void session.close({ signal: AbortSignal.abort() })
+    this.#access.finishTurn()
+    this.#options.flush?.()
   }
 
   /** @throws CLOSED when the peer of this process stopped */

@@ -3,6 +3,7 @@ import { credentialsOf } from '../../cluster/tcp/credentials.ts'
 import { logStorage } from '../../cluster/log/log-storage.ts'
 import type { LogRecord } from '../../cluster/wire/messages.ts'
 import type { PeerIdentity } from '../../cluster/peer/peer-options.ts'
+import { TcpConnection } from '../../cluster/tcp/tcp-connection.ts'
 import { tcpClient, tcpTransport } from '../../cluster/tcp/tcp-transport.ts'
 import type { Wire } from '../../cluster/wire/wire.ts'
 import { publish } from '../../observability/channels.ts'
@@ -29,6 +30,7 @@ export interface PeerEdges<ToPeer, FromHolder, ToHolder> {
     readonly wrote: (ms: number) => void
   } | null
   readonly connectClient: ConnectClient<FromHolder, ToHolder>
+  readonly flush: () => void
 }
 
 interface EdgeEnv {
@@ -54,7 +56,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
   const connectClient: ConnectClient<FromHolder, ToHolder> = (request) =>
     dial({ ...request, cluster: id.whole })
   if (self === undefined || dataDir === undefined)
-    return { peer: null, connectClient: adopting(id, connectClient) }
+    return { peer: null, connectClient: adopting(id, connectClient), flush: TcpConnection.flushAll }
   // This is not a failure, so a program that listens for failures is not notified.
   if (
     options.onBackgroundFailure === undefined &&
@@ -81,6 +83,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
   const adopted = new Set<string>()
   return {
     connectClient,
+    flush: TcpConnection.flushAll,
     peer: {
       self,
       clock,

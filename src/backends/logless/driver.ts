@@ -8,6 +8,7 @@ import { startEnginePeer } from '../../cluster/logless/logless-engine.ts'
 import type { EnginePeerOptions } from '../../cluster/logless/peer-options.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { Connector } from '../../seams/connector.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
 import { version } from '../../version.ts'
 import type {
@@ -31,6 +32,7 @@ export interface EngineEdges<Request, Reply, Written extends object> {
     'self' | 'storage' | 'transport' | 'tap'
   > | null
   readonly connectClient: ConnectClient<AskMessage<Request>, AnswerMessage<Reply>>
+  readonly flush?: Connector['flush']
 }
 
 export class EngineDriver<
@@ -48,7 +50,7 @@ export class EngineDriver<
     options: EngineOptions,
     { edges, env }: { readonly edges: EngineEdges<Request, Reply, Written>; readonly env: BackendEnv },
   ) {
-    const { peer, connectClient } = edges
+    const { peer, connectClient, flush } = edges
     const { clock, random } = env
     const { messages } = engine
     const { timing: bounds } = options
@@ -61,7 +63,7 @@ export class EngineDriver<
       peer &&
       (() =>
         startEnginePeer({ ...messages, ...options, ...peer, createCore, version, clock, report, founding }))
-    super({ ...options, self: peer?.self, connectClient, startPeer: start }, env)
+    super({ ...options, self: peer?.self, connectClient, flush, startPeer: start }, env)
     this.capabilities = engine.capabilities(options.timing)
     this.#engine = engine
     this.#options = { ...options, self: peer?.self, voters: Object.keys(options.peers) }

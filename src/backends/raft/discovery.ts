@@ -70,7 +70,11 @@ export function discoveringDriver(
         replica && ((othersChanged) => startReplica({ ...known, ...replica, othersChanged }, env)),
       createClient: (plan, peers) => {
         const connectClient = connectTo(plan, connector, env, () => driver.lookSoon())
-        return new RaftDriver(optionsFor(plan, peers, settings), { peer: null, connectClient }, inCluster)
+        return new RaftDriver(
+          optionsFor(plan, peers, settings),
+          { peer: null, connectClient, flush: connector.flush },
+          inCluster,
+        )
       },
       createMember: (first, process, changed) =>
         localMember({ first, process, changed }, settings, edges, inCluster),
@@ -174,6 +178,10 @@ function localMember(
       }),
   }
   const options = { ...optionsFor(plan, peers, settings), gateways: book.gateways }
-  const driver = new RaftDriver(options, { peer, connectClient: connectTo(plan, connector, env) }, env)
+  const driver = new RaftDriver(
+    options,
+    { peer, connectClient: connectTo(plan, connector, env), flush: connector.flush },
+    env,
+  )
   return { driver, book }
 }

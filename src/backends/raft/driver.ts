@@ -4,6 +4,7 @@ import type { ErrorReply, HolderMessage, PeerMessage, GatewayMessage } from '../
 import type { PeerOptions, TuningMode } from '../../cluster/peer/peer-options.ts'
 import { startPeer } from '../../cluster/raft/raft-engine.ts'
 import type { Timing } from '../../lease/timing.ts'
+import type { Connector } from '../../seams/connector.ts'
 import type { ConnectClient } from '../../seams/transport.ts'
 import { version } from '../../version.ts'
 import type { BackendEnv, BackendCapabilities, Cancellable, SessionTicket } from '../../contract/backend.ts'
@@ -23,6 +24,7 @@ export interface RaftEdges {
         Partial<Pick<PeerOptions, 'clock'>>)
     | null
   readonly connectClient: ConnectClient<HolderMessage, GatewayMessage>
+  readonly flush?: Connector['flush']
 }
 
 export interface RaftDriverOptions {
@@ -53,7 +55,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
   /** Undefined: the list of this process lacks some of them. They change if it adopts the id of a running cluster. */
   readonly #firstVoters: () => readonly string[] | undefined
 
-  constructor(options: RaftDriverOptions, { peer, connectClient }: RaftEdges, env: BackendEnv) {
+  constructor(options: RaftDriverOptions, { peer, connectClient, flush }: RaftEdges, env: BackendEnv) {
     const { clock, random } = env
     const report = env.report.bind(env)
     const listed = Object.keys(options.listed ?? options.peers)
@@ -71,7 +73,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
             },
           }
     const start = peer && (() => startPeer({ ...options, clock, ...peer, version, random, report, founding }))
-    super({ ...options, self: peer?.self, connectClient, startPeer: start }, env)
+    super({ ...options, self: peer?.self, connectClient, flush, startPeer: start }, env)
     this.capabilities = raftCapabilities(options.timing)
     this.#options = options
     this.#isPeer = peer !== null

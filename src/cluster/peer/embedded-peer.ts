@@ -276,6 +276,11 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     return this.#closing
   }
 
+  /** Handles what local sessions have sent without waiting for a microtask, for a process that exits. */
+  finishTurn(): void {
+    this.#turns.finishNow()
+  }
+
   /** Stops everything at once and sends nothing, as `kill -9` does. */
   halt(): void {
     this.#stopped = true

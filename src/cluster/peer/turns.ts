@@ -13,6 +13,8 @@ export interface Turns {
   enqueue(task: Task): void
   /** Runs `delivery` between turns. */
   deliver(delivery: Task): void
+  /** Runs the waiting tasks now, for a process that exits. It delivers nothing, so no callback of the user runs. */
+  finishNow(): void
   /** Removes all waiting tasks. */
   clear(): void
   /** Nothing runs after this. */
@@ -29,6 +31,7 @@ export function createTurns(steps: TurnSteps, soon: (task: Task) => void): Turns
   let deliveries: Task[] = []
   let isScheduled = false
   let isStopped = false
+  let isInCore = false
 
   const deliverAll = (): boolean => {
     const all = deliveries
@@ -42,14 +45,20 @@ export function createTurns(steps: TurnSteps, soon: (task: Task) => void): Turns
     }
     return all.length > 0
   }
-  const run = (): void => {
+  const runTasks = (): void => {
+    isInCore = true
     while (!isStopped) {
       const task = tasks.shift()
       if (task !== undefined) {
         task()
         steps.afterTask()
-      } else if (!steps.settle() && !deliverAll() && tasks.length === 0) return
+      } else if (!steps.settle()) break
     }
+    isInCore = false
+  }
+  const run = (): void => {
+    do runTasks()
+    while (deliverAll() || tasks.length > 0)
   }
   const turn = (): void => {
     try {
@@ -74,6 +83,9 @@ export function createTurns(steps: TurnSteps, soon: (task: Task) => void): Turns
     },
     deliver: (delivery) => {
       if (!isStopped) deliveries.push(delivery)
+    },
+    finishNow: () => {
+      if (!isInCore) runTasks()
     },
     clear,
     stop: () => {

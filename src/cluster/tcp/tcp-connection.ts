@@ -29,6 +29,8 @@ interface Queued {
 }
 
 export class TcpConnection implements Connection {
+  /** The connections with frames that wait for the end of the turn. */
+  static readonly #unflushed = new Set<TcpConnection>()
   readonly remote: string
   readonly identity: Identity | string | undefined
   readonly #socket: Socket
@@ -42,7 +44,6 @@ export class TcpConnection implements Connection {
   /** Ends the connection if an incomplete frame is not completed. */
   #unfinished: Timer | undefined
   #queuedBytes = 0
-  #flushing = false
   #state: 'open' | 'ending' | 'closed' = 'open'
 
   /** `socket` is connected. */
@@ -71,6 +72,11 @@ export class TcpConnection implements Connection {
     )
   }
 
+  /** Writes all waiting frames now, because a process that exits runs no more microtasks. */
+  static flushAll(this: void): void {
+    for (const connection of TcpConnection.#unflushed) connection.#flush()
+  }
+
   get open(): boolean {
     return this.#state === 'open'
   }
@@ -96,8 +102,8 @@ export class TcpConnection implements Connection {
       )
       return false
     }
-    if (!this.#flushing) {
-      this.#flushing = true
+    if (!TcpConnection.#unflushed.has(this)) {
+      TcpConnection.#unflushed.add(this)
       queueMicrotask(() => this.#flush())
     }
     return true
@@ -155,7 +161,7 @@ export class TcpConnection implements Connection {
   }
 
   #flush(): void {
-    this.#flushing = false
+    TcpConnection.#unflushed.delete(this)
     if (this.#state !== 'open' || this.#socket.writableNeedDrain || this.#queue.size === 0) return
     const frames = Array.from(this.#queue, ({ frame }) => frame)
     const [first] = frames

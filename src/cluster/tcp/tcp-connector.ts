@@ -36,6 +36,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
   const names = cachedNames(options.lookup)
   for (const address of known) names.refresh(parseAddress(address).host)
   return {
+    flush: TcpConnection.flushAll,
     dial(address, maxQueuedBytes, { connecting, accepted, connected, failed }) {
       const parsed = addressIn(address)
       if (parsed === undefined)

@@ -21,7 +21,15 @@ it('logs each cause once for which the store is unusable', async () => {
     stop: stop.signal,
     log: { warn },
     quorum: { start: nothing, stop: nothing },
-    campaign: () => Promise.reject(new MandateError('BACKEND_UNAVAILABLE', causes.shift() ?? '', {})),
+    campaign: () =>
+      Promise.reject(
+        new MandateError(
+          'BACKEND_UNAVAILABLE',
+          causes.shift() ?? '',
+          {},
+          { kind: causes.length === 0 ? 'tls' : 'unreachable' },
+        ),
+      ),
   } as unknown as Candidacy)
   expect(told).toEqual([
     'it does not answer: reset; waiting for it',
