@@ -3,6 +3,7 @@ import { createElection, type AdvisoryLeadership, type Leadership } from '../ind
 import { playConformance } from '../../test/conformance/play.ts'
 import { bullyConformance } from '../../test/support/embedded-conformance.ts'
 import { bully } from './bully.ts'
+import { refusalOf } from '../../test/support/refusal.ts'
 
 playConformance(bullyConformance(), [
   'no delayReplies here: the gateway of a candidate is in its own process, so no reply is late',
@@ -38,7 +39,7 @@ test('quorum: false makes an advisory backend, in its type as well', async () =>
 test('refuses a quorum that is not a boolean, and tokenBase with quorum: false', () => {
   const peers = { a: '127.0.0.1:1' }
   const given = { peers, quorum: 'no' } as unknown as Parameters<typeof bully>[0]
-  expect(() => bully(given)).toThrow(/quorum is 'no'; expected true or false/)
+  expect(() => bully(given)).toThrow(refusalOf('quorum'))
   const based = { peers, quorum: false, tokenBase: 7n } as unknown as Parameters<typeof bully>[0]
   expect(() => bully(based)).toThrow(/tokenBase/)
 })

@@ -11,6 +11,7 @@ import { createElection } from './election.ts'
 import type { ElectionLogger } from './logger.ts'
 import { memory } from '../backends/memory.ts'
 import { testCluster } from '../testing/test-cluster.ts'
+import { refusalOf } from '../../test/support/refusal.ts'
 
 /** The lines that `logger` writes to `stream` while 'a' resigns from one leadership and loses the next. */
 async function linesOf(logger: ElectionLogger, stream: PassThrough): Promise<string[]> {
@@ -71,7 +72,7 @@ it.each(['throws', 'rejects'])('reports a logger that %s, and leads all the same
 
 it.each([null, true, 'info', { info: () => undefined }])('refuses %j as a logger', (logger) => {
   expect(() => createElection({ name: 'billing', backend: memory(), logger: logger as never })).toThrow(
-    /option logger .* false, or an object with info\(\) and warn\(\)/,
+    refusalOf('logger'),
   )
 })
 

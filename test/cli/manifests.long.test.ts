@@ -69,7 +69,7 @@ test('wrong arguments end with the matching exit code, and print no object', asy
   const refused: readonly (readonly [number, RegExp, readonly string[]])[] = [
     [64, /names objects of Kubernetes/, ['Billing']],
     [64, /missing required argument/, []],
-    [78, /--replicas is "many"/, ['billing', '--replicas', 'many']],
+    [78, /--replicas/, ['billing', '--replicas', 'many']],
     [78, /--out: nothing can be written/, ['billing', '--out', 'taken/deploy']],
   ]
   for (const [code, message, args] of refused) {

@@ -88,7 +88,7 @@ describe('with certificates', () => {
     writeFileSync(keyFile, '')
     expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow('is empty')
     writeFileSync(keyFile, generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }))
-    expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow('is not the key of')
+    expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow(`${keyFile}: the key does not belong`)
   })
 
   it('reports that a peer has the certificate of a client', async () => {

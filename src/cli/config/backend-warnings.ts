@@ -1,5 +1,5 @@
 import { databaseObject } from '../../url/database.ts'
-import { type BackendDescription } from '../../url/description.ts'
+import type { BackendDescription } from '../../url/description.ts'
 import { describeUrl, backendKind } from '../../url/kinds.ts'
 import { isRecord } from '../../input/values.ts'
 

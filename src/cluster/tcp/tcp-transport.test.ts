@@ -12,6 +12,7 @@ import { clientHelloFrame, peerHelloFrame } from '../links/handshake.ts'
 import { tcpClient, tcpTransport, type TcpTransportOptions } from './tcp-transport.ts'
 import { raftWire } from '../wire/wire.ts'
 import type { PeerTransport } from '../links/transport.ts'
+import { refusalOf } from '../../../test/support/refusal.ts'
 
 const connectClient = tcpClient(raftWire, systemClock())
 
@@ -347,8 +348,8 @@ describe('tcpTransport start', () => {
         ...options,
         ...change,
       })
-    expect(() => make({ peers: { a: 'localhost' } })).toThrow("'localhost' is no address; write host:port")
-    expect(() => make({ peers: { a: '127.0.0.1:99999' } })).toThrow('is no address')
+    expect(() => make({ peers: { a: 'localhost' } })).toThrow(refusalOf('address'))
+    expect(() => make({ peers: { a: '127.0.0.1:99999' } })).toThrow(refusalOf('address'))
     expect(() => make({ self: 'z' })).toThrow("'z' is none of the peers a")
   })
 
