@@ -39,7 +39,6 @@ test.each([
     /store is 'string'.*fileFenceStore/,
   ],
   ['no options', () => httpGuard(undefined as never), /options is 'undefined': expected an object/],
-  ['a misspelt table', () => postgresGuard({ tabel: 'fences' } as never), /no option tabel/],
   ['a table without its key', () => postgresGuard('fences' as never), /options is 'string'/],
 ])('refuses %s', (_, make, message) => expect(make).toThrow(message))
 

@@ -1,20 +1,23 @@
-/**
- * Keeps the newest token in a row of PostgreSQL, and checks it in the transaction that writes. So only writes of the
- * newest leader are committed. No clock is involved.
- */
-import { fieldsOf } from '../clients/foreign-data.ts'
-import { MandateError, shown } from '../errors.ts'
-import { checkFence, checkOptionNames, foreignScope, staleToken, warnOnce } from './guard.ts'
+/** Checks the token inside the PostgreSQL transaction that writes, so that only the newest leader commits. */
+import { MandateError } from '../errors.ts'
+import { invalidOption } from '../input/invalid-option.ts'
+import { unknownOptions } from '../input/unknown-options.ts'
+import { checkFence, foreignScope, staleToken, warnOnce } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
-import { isRecord } from '../input/values.ts'
-import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
+import {
+  electionCheck,
+  FOREIGN_SCOPE,
+  LOCK_CLASS,
+  SILENCE_MS,
+  STALE_TOKEN,
+  tokenCheck,
+  WAS_ACCEPTED,
+} from './postgres/checks.ts'
+import type { CheckOptions } from './postgres/checks.ts'
+import { assertInside, driverError, rowsOf, surviveTermination, warnOfClient } from './postgres/client.ts'
+import type { PostgresClient } from './postgres/client.ts'
 
-/** The members of a `pg` client that are used. It must be one connection, not a pool. */
-export interface PostgresClient {
-  query(text: string, values: unknown[]): Promise<{ readonly rows: readonly unknown[] }>
-  /** `I`: outside of a transaction, as far as the client knows. Older versions have no such method. */
-  getTransactionStatus?(): unknown
-}
+export type { PostgresClient }
 
 export interface PostgresGuardOptions {
   /** The name of the table, perhaps with its schema. @default 'mandate_fence' */
@@ -25,9 +28,9 @@ export interface PostgresGuardOptions {
    */
   readonly elections?: string | undefined
   /**
-   * How long a checked transaction may be idle, in ms, unless the server has a limit already. Then PostgreSQL ends the
-   * connection, because a frozen leader would otherwise block its successor. 0: no limit.
-   * @default 5000
+   * A fixed limit in ms on how long a checked transaction may be idle, unless the server has a limit already. PostgreSQL
+   * then closes the connection, even that of a valid leader. With 0, the transaction is never ended.
+   * @default no limit while the leadership is valid; afterwards the successor ends a transaction that has gone silent
    */
   readonly idleMs?: number | undefined
 }
@@ -42,90 +45,131 @@ export interface PostgresGuard {
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH; INVALID_OPTIONS outside of a transaction, or for an unfit client; errors of the client
    */
   check(client: PostgresClient, fence: Fence | FenceJson): Promise<void>
+  /**
+   * The same check as one statement without parameters, for the transaction of an ORM. The statement aborts the
+   * transaction with the SQLSTATE `MD001` for a stale token, and `MD002` for a token of another scope.
+   * @example await tx.execute(guard.sql(fence))
+   * @throws INVALID_OPTIONS for an invalid fence
+   */
+  sql(fence: Fence | FenceJson): string
+  /**
+   * Translates an error of the statement from `sql()`, however the ORM has wrapped it, into the error that `check()`
+   * would throw. Returns undefined for any other error.
+   */
+  refusalOf(
+    error: unknown,
+    fence: Fence | FenceJson,
+  ): MandateError<'LEADERSHIP_LOST' | 'CLUSTER_MISMATCH'> | undefined
 }
 
-/** @throws INVALID_OPTIONS */
+/** A wait that outlasts the limit of the blocking transaction by this much is reported. */
+const LONG_WAIT_MS = 2000
+const INT_MAX = 2 ** 31 - 1
+
+/** Creates a guard for writes to PostgreSQL. It opens no connection of its own. @throws INVALID_OPTIONS */
 export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard {
-  checkOptionNames(options, ['table', 'elections', 'idleMs'])
-  const { table: named = 'mandate_fence', elections, idleMs = 5000 } = options
-  for (const [option, name] of Object.entries({ table: named, elections: elections ?? 'mandate' }))
-    if (typeof name !== 'string' || !/^[a-z_][a-z0-9_]{0,62}(\.[a-z_][a-z0-9_]{0,62})?$/.test(name))
-      throw new MandateError(
-        'INVALID_OPTIONS',
-        `${option} is '${name}': expected a lower-case name, with its schema or without`,
-        { option, value: name },
-      )
-  if (!Number.isInteger(idleMs) || idleMs < 0 || idleMs >= 2 ** 31)
-    throw new MandateError(
-      'INVALID_OPTIONS',
-      `idleMs is ${shown(idleMs)}: expected a whole number of ms, or 0`,
-      {
-        option: 'idleMs',
-        value: idleMs,
-      },
-    )
-  // Set until the end of the transaction, in the statement that locks the row, so that it costs no round trip.
-  const limitIdle =
-    idleMs === 0
-      ? '1'
-      : `CASE current_setting('${IDLE_SETTING}') WHEN '0' THEN set_config('${IDLE_SETTING}', '${idleMs}', true) END`
-  if (elections !== undefined) return { schema: '', check: electionCheck(quoteSchema(elections), limitIdle) }
-  const table = quoteSchema(named)
-  return {
-    schema: `CREATE TABLE IF NOT EXISTS ${table} (election text PRIMARY KEY, scope text NOT NULL, token bigint NOT NULL)`,
-    check: tokenCheck(table, limitIdle, Math.min(idleMs + LONG_WAIT_MS, 2 ** 31 - 1)),
-  }
+  if (typeof options !== 'object' || options === null)
+    throw invalidOption('options', typeof options, 'an object')
+  const unknown = unknownOptions(options, ['table', 'elections', 'idleMs'])
+  if (unknown !== undefined) warnOnce(`postgresGuard: ${unknown.message}`)
+  const { table = 'mandate_fence', elections, idleMs } = options
+  if (idleMs !== undefined && (!Number.isInteger(idleMs) || idleMs < 0 || idleMs > INT_MAX))
+    throw invalidOption('idleMs', idleMs, 'a whole number of ms, or 0')
+  return elections === undefined
+    ? tableGuard({ name: sqlName('table', table), idleMs })
+    : electionGuard({ name: sqlName('elections', elections), idleMs })
 }
 
-/** Each statement takes the election, the scope and the token. */
-function tokenStatements(table: string, limitIdle: string) {
-  // New shared locks of a row pass a transaction that waits for it, so a busy old leader would keep the new one out. An
-  // advisory lock has a queue. Its result is cast, because Prisma cannot read `void`.
-  const queue = `(${LOCK_CLASS}, hashtext(tableoid::text || election))::text`
-  const row = 'election = $1 AND scope = $2'
-  return {
-    /** Keeps newer tokens out, and allows other writes of this leader. */
-    share: `SELECT ${limitIdle}, pg_advisory_xact_lock_shared${queue} FROM ${table} WHERE ${row} AND token = $3 FOR SHARE`,
-    findNewer: `SELECT 1 FROM ${table} WHERE election = $1 AND (scope <> $2 OR token > $3)`,
-    /** DO UPDATE would wait for the row outside of the queue, also if the row has this token already. */
-    insert: `INSERT INTO ${table} (election, scope, token) VALUES ($1, $2, $3) ON CONFLICT (election) DO NOTHING RETURNING ${limitIdle}`,
-    lockOlder: `SELECT ${limitIdle}, pg_advisory_xact_lock${queue} FROM ${table} WHERE ${row} AND token < $3`,
-    /** A SELECT, because TypeORM answers an UPDATE with `[rows, count]`. */
-    raise: `WITH raised AS (UPDATE ${table} SET token = $3 WHERE ${row} AND token < $3 RETURNING 1) SELECT 1 FROM raised`,
-  }
+/** Quotes the schema, which may be a keyword such as `user`. @throws INVALID_OPTIONS */
+function sqlName(option: string, name: unknown): string {
+  if (typeof name !== 'string' || !/^[a-z_][a-z0-9_]{0,62}(\.[a-z_][a-z0-9_]{0,62})?$/.test(name))
+    throw invalidOption(option, name, 'a lower-case name, with its schema or without')
+  return name.replace(/^(\w+)\./, '"$1".')
 }
 
-/** Locks the row of the newest token until the end of the transaction. Stores a token that is newer still. */
-function tokenCheck(table: string, limitIdle: string, warnMs: number): PostgresGuard['check'] {
-  const sql = tokenStatements(table, limitIdle)
+function tableGuard(options: CheckOptions): PostgresGuard {
+  const { name: table, idleMs = SILENCE_MS } = options
+  const enter = transactionEntry(table, 'run guard.schema in a migration')
+  const warnMs = Math.min(idleMs + LONG_WAIT_MS, INT_MAX)
   let warnedToken: bigint | undefined
   const warnOfToken = (fence: Fence): void => {
     if (fence.token !== warnedToken) warnOfWait(fence)
     warnedToken = fence.token
   }
-  return async (client, given) => {
-    const fence = checkFence(given)
-    const values = [fence.election, fence.scope, fence.token.toString()]
-    const hasRow = async (text: string): Promise<boolean> =>
-      rowsOf(await client.query(text, values)).length > 0
-    await assertInside(client, table, 'run guard.schema in a migration')
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      if (await hasRow(sql.share)) return
-      // Old transactions that waited in the queue hold a shared lock by now. At the row they would wait for each other.
-      if (await hasRow(sql.findNewer)) break
+  return {
+    schema: `CREATE TABLE IF NOT EXISTS ${table} (election text PRIMARY KEY, scope text NOT NULL, token bigint NOT NULL)`,
+    sql: (fence) => tokenCheck(checkFence(fence), options),
+    refusalOf,
+    async check(client, given) {
+      const fence = checkFence(given)
+      await enter(client)
       const warning = setTimeout(() => warnOfToken(fence), warnMs).unref()
       try {
-        if (await hasRow(sql.insert)) return
-        if ((await hasRow(sql.lockOlder)) && (await hasRow(sql.raise))) return
+        await client.query(tokenCheck(fence, { ...options, isQuiet: true }), [])
       } finally {
         clearTimeout(warning)
       }
-    }
-    throw await refusal(client, table, fence)
+      if (rowsOf(await client.query(WAS_ACCEPTED, [])).length === 0)
+        throw await readRefusal(client, table, fence)
+    },
   }
 }
 
-/** `idleMs` does not end a leader that is frozen while a statement waits for it, as a cursor does. */
+function electionGuard(options: CheckOptions): PostgresGuard {
+  const enter = transactionEntry(`${options.name}_election`, 'use the database and the prefix of the backend')
+  return {
+    schema: '',
+    sql: (fence) => electionCheck(checkFence(fence), options),
+    refusalOf,
+    async check(client, given) {
+      const fence = checkFence(given)
+      await enter(client)
+      try {
+        const answer: unknown = await client.query(electionCheck(fence, options), [])
+        if (answer === undefined)
+          warnOfClient(
+            'query() resolved with nothing, so its errors may be lost: return the result of the statement',
+          )
+      } catch (error) {
+        throw refusalOf(error, fence) ?? error
+      }
+    },
+  }
+}
+
+/** Returns the first step of each check, which makes sure that the client is inside a transaction. */
+function transactionEntry(table: string, fixIfMissing: string): (client: PostgresClient) => Promise<void> {
+  const known = new WeakSet<PostgresClient>()
+  return async (client) => {
+    // Asking the server costs a round trip, which a known client saves if it reports its transactions.
+    const mayBeOutside = !known.has(client) || (client.getTransactionStatus?.() ?? 'I') === 'I'
+    if (mayBeOutside) await assertInside(client, table, fixIfMissing)
+    known.add(client)
+    surviveTermination(client)
+  }
+}
+
+function refusalOf(error: unknown, given: Fence | FenceJson): ReturnType<PostgresGuard['refusalOf']> {
+  const fence = checkFence(given)
+  if (driverError(error, STALE_TOKEN) !== undefined) return staleToken(fence)
+  const foreign = driverError(error, FOREIGN_SCOPE)
+  if (foreign === undefined) return undefined
+  const expected = typeof foreign.detail === 'string' ? foreign.detail : 'unknown'
+  return expected === 'postgres:' ? otherBackend(fence.scope) : foreignScope(fence, expected)
+}
+
+async function readRefusal(client: PostgresClient, table: string, fence: Fence): Promise<MandateError> {
+  const rows = rowsOf(
+    await client.query(`SELECT scope, token::text AS token FROM ${table} WHERE election = $1`, [
+      fence.election,
+    ]),
+  )
+  const { scope, token } = (rows[0] ?? {}) as { readonly scope?: unknown; readonly token?: unknown }
+  if (typeof scope === 'string' && scope !== fence.scope) return foreignScope(fence, scope)
+  return staleToken(fence, typeof token === 'string' ? BigInt(token) : undefined)
+}
+
+/** The blocking transaction is still busy, has its own `idleMs`, or belongs to a role that this one may not signal. */
 function warnOfWait({ election }: Fence): void {
   const holders = `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCK_CLASS} AND granted`
   const text =
@@ -137,118 +181,4 @@ function warnOfWait({ election }: Fence): void {
 function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
   const message = `the token is of '${scope}', and \`elections\` is only for those of postgres(): leave that option out`
   return new MandateError('CLUSTER_MISMATCH', message, { expected: 'postgres:', actual: scope })
-}
-
-/** TypeORM returns the rows themselves. Sequelize's `[rows, metadata]` must not count as two rows. */
-function rowsOf(result: { readonly rows: readonly unknown[] }): readonly unknown[] {
-  if (Array.isArray(result?.rows)) return result.rows
-  if (Array.isArray(result) && result.every(isRecord)) return result
-  throw invalidOption('client', NOT_SHOWN, 'one whose query() returns { rows }, or the rows themselves')
-}
-
-/** A schema may be named as a keyword is, such as `user`. */
-const quoteSchema = (name: string): string => name.replace(/^(\w+)\./, '"$1".')
-
-/** Locks the row of the election until the end of the transaction, so that no other candidate can win it meanwhile. */
-function electionCheck(prefix: string, limitIdle: string): PostgresGuard['check'] {
-  // Without the row the division fails. That also ends the transaction of a caller who ignores the error.
-  // Without the session and the mark of a resignation, overlapping transactions of a former leader could keep the row locked for ever.
-  const text = `SELECT 1 / count(*), ${limitIdle} FROM (
-  SELECT FROM ${prefix}_election WHERE name = $1 AND token = $2
-    AND EXISTS (SELECT FROM ${prefix}_session s WHERE s.id = session AND s.expires_at > now())
-    AND NOT EXISTS (SELECT FROM ${prefix}_election r WHERE r.name = chr(2) || $1 AND r.token = $2)
-    AND $3 = (SELECT 'postgres:' || scope FROM ${prefix}_store) FOR SHARE) held`
-  const known = new WeakSet<PostgresClient>()
-  return async (client, given) => {
-    const { election, token, scope } = checkFence(given)
-    // Asking the server costs a round trip. It is needed once for each client, and unless the client knows of a transaction.
-    const mayBeOutside = !known.has(client) || (client.getTransactionStatus?.() ?? 'I') === 'I'
-    if (mayBeOutside)
-      await assertInside(client, `${prefix}_election`, 'use the database and the prefix of the backend')
-    known.add(client)
-    try {
-      const answer: unknown = await client.query(text, [election, token.toString(), scope])
-      if (answer === undefined)
-        warnOfClient(
-          'query() resolved with nothing, so its errors may be lost: return the result of the statement',
-        )
-    } catch (error) {
-      if (!hasState(error, DIVISION_BY_ZERO)) throw error
-      const fence = { election, token, scope }
-      throw scope.startsWith('postgres:') ? staleToken(fence) : otherBackend(scope)
-    }
-  }
-}
-
-/**
- * Uses LOCK TABLE, because the server refuses it outside of a transaction. The lock is the same as that of a SELECT.
- * @throws INVALID_OPTIONS
- */
-async function assertInside(client: PostgresClient, table: string, fixIfMissing: string): Promise<void> {
-  if (typeof client?.query !== 'function')
-    throw invalidOption(
-      'client',
-      NOT_SHOWN,
-      'a connection with query(text, values), as a client of pg has it',
-    )
-  // An idle pool lends the same connection each time, so the server sees a transaction.
-  if ('totalCount' in client)
-    warnOfClient(
-      'the client is a pool, so a write may miss the checked transaction: use a client of pool.connect()',
-    )
-  try {
-    const locked = client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, []) as
-      | PromiseLike<unknown>
-      | undefined
-    if (locked === undefined)
-      throw invalidOption('client', NOT_SHOWN, 'one whose query() returns the promise of its result')
-    await locked
-  } catch (error) {
-    // Programs may rely on the code in the error of the driver, so the advice is a warning.
-    if (hasState(error, UNDEFINED_TABLE)) warnOfClient(`the client finds no table ${table}: ${fixIfMissing}`)
-    throw hasState(error, NO_ACTIVE_TRANSACTION) ? outsideOfTransaction() : error
-  }
-}
-
-/** These clients are not refused, because programs that use them may seem to work. */
-function warnOfClient(text: string): void {
-  warnOnce(`postgresGuard: ${text}`)
-}
-
-/** Sequelize has the error of the driver in `parent`, Prisma in `meta`, and other libraries in `cause`. */
-function hasState(error: unknown, sqlState: string): boolean {
-  const { parent, cause, meta } = fieldsOf(error)
-  const ofAdapter = fieldsOf(fieldsOf(meta)['driverAdapterError'])['cause']
-  return [error, parent, cause, meta, ofAdapter].some((each) => fieldsOf(each)['code'] === sqlState)
-}
-
-/** A check starts over if another transaction has stored a token, or deleted the row. */
-const ATTEMPTS_MAX = 3
-/** The first key of the advisory locks. */
-const LOCK_CLASS = 7218
-/** A wait that is so much longer than `idleMs` is reported. */
-const LONG_WAIT_MS = 2000
-const NO_ACTIVE_TRANSACTION = '25P01'
-const UNDEFINED_TABLE = '42P01'
-const DIVISION_BY_ZERO = '22012'
-const IDLE_SETTING = 'idle_in_transaction_session_timeout'
-
-async function refusal(client: PostgresClient, table: string, fence: Fence): Promise<MandateError> {
-  const rows = rowsOf(
-    await client.query(`SELECT scope, token::text AS token FROM ${table} WHERE election = $1`, [
-      fence.election,
-    ]),
-  )
-  const { scope, token } = (rows[0] ?? {}) as { readonly scope?: unknown; readonly token?: unknown }
-  if (typeof scope === 'string' && scope !== fence.scope) return foreignScope(fence, scope)
-  return staleToken(fence, typeof token === 'string' ? BigInt(token) : undefined)
-}
-
-function outsideOfTransaction(): MandateError<'INVALID_OPTIONS'> {
-  return new MandateError(
-    'INVALID_OPTIONS',
-    'the token is checked outside of a transaction, where it protects nothing: send BEGIN before, on the same client ' +
-      '(not a pool), and COMMIT after the writes',
-    { option: 'client', expected: 'a client with an open transaction' },
-  )
 }

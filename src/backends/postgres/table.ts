@@ -20,6 +20,7 @@ import { SqlRequests, type SqlConnection } from '../database/sql-requests.ts'
 import { isTrue, pageOf, viewOf, type Row } from '../database/sql-rows.ts'
 import type { ConnectionSource } from './clients.ts'
 import { POSTGRES } from './error-codes.ts'
+import { FrozenTransactions } from './frozen-transactions.ts'
 import { PostgresLink } from './link.ts'
 import { graceMsFor, LOCK, succession, UNLOCK } from './locks.ts'
 import { channelOf, migrationFor } from './schema.ts'
@@ -34,6 +35,7 @@ export class PostgresTable implements ElectionTable {
   readonly #link: PostgresLink
   readonly #sql: SqlRequests
   readonly #setup: PostgresSetup
+  readonly #frozen: FrozenTransactions
   /** Absent if there is only one connection. */
   readonly #lockWait: LockWait<SqlConnection> | undefined
   #statements: Statements
@@ -43,6 +45,7 @@ export class PostgresTable implements ElectionTable {
     this.#link = new PostgresLink({ ...o, source, channel: channelOf(prefix), lockStatement: LOCK })
     this.#sql = new SqlRequests({ ...o, link: this.#link, server: POSTGRES, schema: migrationFor(prefix) })
     this.#setup = new PostgresSetup(this.#sql, o.env, prefix)
+    this.#frozen = new FrozenTransactions(this.#sql, o.env, prefix)
     this.#statements = statementsFor(prefix, { identity: false, notices: false, locks: false })
     const wait = async (
       { query }: SqlConnection,
@@ -84,7 +87,14 @@ export class PostgresTable implements ElectionTable {
     const statement = renewal === undefined ? 'read' : renewal.bids.length === 0 ? 'renew' : 'bid'
     if (renewal !== undefined) values.push(session?.id, renewal.fromUs, renewal.forMs)
     if (statement === 'bid') values.push(json(renewal?.bids))
-    return viewOf(await this.#ask(statement, values, o), (named, row) => this.#watch(named, row))
+    const view = viewOf(await this.#ask(statement, values, o), (named, row) => this.#watch(named, row))
+    if (statement === 'bid' && session !== undefined) {
+      // A bid that neither won nor lost has found its row locked.
+      const tokens = new Map(view?.rows.map(({ name, token }) => [name, token]))
+      const locked = renewal?.bids.filter(({ name, token }) => tokens.get(name) === token) ?? []
+      await this.#frozen.end(locked, session.id, o)
+    }
+    return view
   }
 
   async leave({ id, expiresAtUs = 0 }: EndingSession, o: Call): Promise<void> {
@@ -102,7 +112,10 @@ export class PostgresTable implements ElectionTable {
     const values = [session, json(releases)]
     const freed = await this.#ask('free', values, o)
     // New transactions of the guard pass a waiting release, so they could keep its row locked forever.
-    if (freed.length < releases.length) await this.#ask('resigned', values, o)
+    if (freed.length < releases.length) {
+      await this.#ask('resigned', values, o)
+      await this.#frozen.end(releases, session, o)
+    }
     return freed.map((row) => row['name'] as string)
   }
 

@@ -9,6 +9,7 @@ import { eventually } from '../../integration/loopback.ts'
 import { PostgresServer } from '../postgres.ts'
 
 const guard = postgresGuard({ table: 'public.fence' })
+const patient = postgresGuard({ table: 'public.fence', idleMs: 0 })
 let server: PostgresServer
 let a: Client
 let b: Client
@@ -72,7 +73,7 @@ describe('the guard of PostgreSQL', () => {
   it('serialises a checked transaction with the win of a newer leader', async () => {
     await write(a, fence(1n), 'a')
     await a.query('BEGIN')
-    await guard.check(a, fence(1n))
+    await patient.check(a, fence(1n))
     let passed = false
     const newer = write(b, fence(2n), 'b').then(() => (passed = true))
     await eventually('the newer one to wait', async () => {
@@ -105,10 +106,57 @@ describe('the guard of PostgreSQL', () => {
     expect((await ended).message).toContain('idle-in-transaction timeout')
   })
 
+  it.each([
+    ['inserted', undefined],
+    ['raised', 1n],
+  ])('ends a frozen leader that has %s its token without committing', async (_, stored) => {
+    if (stored !== undefined) await write(a, fence(stored), 'a')
+    const frozen = await server.client()
+    // Without the guard's own listener, the termination would be an uncaught error.
+    frozen.removeAllListeners('error')
+    await frozen.query('BEGIN')
+    await guard.check(frozen, fence(2n ** 32n - 1n))
+    await write(b, fence(2n ** 32n), 'b')
+    await expect(frozen.query('COMMIT')).rejects.toThrow()
+  })
+
+  it('ends neither a newer leader, nor another election, nor a former leader that is still busy', async () => {
+    const [other, busy] = [await server.client(), await server.client()]
+    for (const client of [a, other, busy]) await client.query('BEGIN')
+    await guard.check(other, { ...fence(1n), election: 'reports' })
+    await guard.check(busy, fence(1n))
+    await Promise.all([busy.query('SELECT pg_sleep(2.5); COMMIT'), guard.check(a, fence(3n))])
+    await expect(write(b, fence(2n), 'b')).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+    for (const client of [a, other]) expect((await client.query('COMMIT')).command).toBe('COMMIT')
+  })
+
+  it('honours the lock_timeout of its caller, and leaves settings and listeners as they were', async () => {
+    const client = await server.client()
+    const listeners = client.listeners('error')
+    await client.query("SET lock_timeout = '100ms'")
+    await a.query('BEGIN')
+    await patient.check(a, fence(1n))
+    await expect(write(client, fence(2n), 'b')).rejects.toMatchObject({ code: '55P03' })
+    await a.query('COMMIT')
+    expect(client.listeners('error')).toEqual(listeners)
+    await inTransaction(a, async () => {
+      await guard.check(a, fence(2n))
+      for (const setting of ['lock_timeout', 'idle_in_transaction_session_timeout'])
+        expect((await a.query(`SHOW ${setting}`)).rows).toEqual([{ [setting]: '0' }])
+    })
+  })
+
+  it('leaves the transaction usable after a refusal by check()', async () => {
+    await write(a, fence(2n), 'a')
+    await a.query('BEGIN')
+    await guard.check(a, fence(2n))
+    await expect(guard.check(a, fence(1n))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+    expect((await a.query('COMMIT')).command).toBe('COMMIT')
+  })
+
   it('warns if a transaction of an earlier leader does not end, and names a query that finds it', async () => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
     onTestFinished(() => warn.mockRestore())
-    const patient = postgresGuard({ table: 'public.fence', idleMs: 0 })
     await write(a, fence(1n), 'a')
     const frozen = await server.client()
     await frozen.query('BEGIN')
@@ -129,7 +177,7 @@ describe('the guard of PostgreSQL', () => {
     }
     const seen: string[] = []
     const look = async (): Promise<void> => {
-      await guard.check(a, fence(1n))
+      await postgresGuard({ table: 'public.fence', idleMs: 5000 }).check(a, fence(1n))
       seen.push(await limit())
     }
     await inTransaction(a, look)
@@ -190,7 +238,7 @@ describe('the guard of PostgreSQL', () => {
   it('lets no later transaction of the old leader pass a new leader that waits', async () => {
     await write(a, fence(1n), 'first')
     await a.query('BEGIN')
-    await guard.check(a, fence(1n))
+    await patient.check(a, fence(1n))
     const [next, ...late] = await Promise.all([
       server.client(),
       server.client(),
@@ -204,10 +252,9 @@ describe('the guard of PostgreSQL', () => {
     const raised = write(next, fence(2n), 'new')
     await waiting(1)
     const refused = late.map((client) => write(client, fence(1n), 'late').catch((error: unknown) => error))
-    await waiting(4)
+    for (const each of refused) expect(await each).toMatchObject({ code: 'LEADERSHIP_LOST' })
     await a.query('COMMIT')
     await raised
-    for (const each of refused) expect(await each).toMatchObject({ code: 'LEADERSHIP_LOST' })
     expect(await authors()).toEqual(['first', 'new'])
   })
 

@@ -1,6 +1,6 @@
 /** The election and the data are in one database, so the guard reads the election itself. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Client } from 'pg'
+import { Client } from 'pg'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { fenceOf } from '../../../src/fencing/guard.ts'
@@ -150,4 +150,49 @@ it('elects with the longest schema and prefix, and reports no problem', async ()
   await election.close()
   await backend.close()
   expect(failures).toEqual([])
+})
+
+it('keeps campaigning if its role may not end a frozen transaction, and ends it once it may', async () => {
+  // With so long a lease, the former leader does not end the transaction itself.
+  const first = createElection({
+    name: 'roles',
+    backend: postgres({ database: server.url, leaseMs: 600_000 }),
+  })
+  const fence = fenceOf(await first.campaign())
+  await client.query(`CREATE ROLE elector LOGIN; CREATE ROLE writer LOGIN;
+    GRANT ALL ON ALL TABLES IN SCHEMA public TO elector, writer`)
+  const urlOf = (username: string): string => Object.assign(new URL(server.url), { username }).href
+  const frozen = new Client(urlOf('writer'))
+  await frozen.connect()
+  await frozen.query('BEGIN')
+  await postgresGuard({ elections: 'mandate' }).check(frozen, fence)
+  await client.query(
+    "DELETE FROM mandate_session WHERE id = (SELECT session FROM mandate_election WHERE name = 'roles')",
+  )
+  const errors: unknown[] = []
+  const backend = postgres({
+    database: urlOf('elector'),
+    leaseMs: 1000,
+    onBackgroundFailure: ({ error }) => void errors.push(error),
+  })
+  const next = createElection({ name: 'roles', backend }).campaign()
+  await expect.poll(() => errors).toContainEqual(expect.objectContaining({ code: 'FORBIDDEN' }))
+  await client.query('GRANT writer TO elector')
+  await next
+  await expect(frozen.query('COMMIT')).rejects.toThrow()
+  await Promise.all([backend.close(), first.close()])
+})
+
+it('checks tokens for a role that may not take advisory locks', async () => {
+  const election = candidate('no-locks')
+  const fence = fenceOf(await election.campaign())
+  await client.query(`BEGIN; CREATE ROLE guest; GRANT ALL ON ALL TABLES IN SCHEMA public TO guest;
+    REVOKE EXECUTE ON FUNCTION pg_try_advisory_xact_lock_shared(int, int) FROM PUBLIC; SET LOCAL ROLE guest`)
+  const plain = postgresGuard({ elections: 'mandate' })
+  await plain.check(client, fence)
+  await expect(plain.check(client, { ...fence, token: 1n })).rejects.toMatchObject({
+    code: 'LEADERSHIP_LOST',
+  })
+  await client.query('ROLLBACK')
+  await election.close()
 })

@@ -1,0 +1,148 @@
+/**
+ * The guard's checks, each as one anonymous PL/pgSQL block. They take no parameters and contain no `$`, `?` or backslash,
+ * because every ORM has its own syntax for placeholders and would rewrite those.
+ */
+import type { Fence } from '../guard.ts'
+import { frozenTransactions, mark, markedTransactions } from './marks.ts'
+
+/** SQLSTATE codes. PostgreSQL leaves the class MD to applications. */
+export const STALE_TOKEN = 'MD001'
+export const FOREIGN_SCOPE = 'MD002'
+export const NO_ACTIVE_TRANSACTION = '25P01'
+
+/** The first key of the advisory lock at which transactions queue. */
+export const LOCK_CLASS = 7218
+/** How long a stale transaction may be silent while a newer leader waits for it. */
+export const SILENCE_MS = 2000
+
+/** Returns a row if the last quiet check of this transaction accepted its token. */
+export const WAS_ACCEPTED = "SELECT 1 WHERE current_setting('mandate.fence', true) = 'accepted'"
+
+export interface CheckOptions {
+  /** The guard's own table, or the prefix of the backend's tables. */
+  readonly name: string
+  readonly idleMs: number | undefined
+  /** A refusal raises no error, so the transaction stays usable. `WAS_ACCEPTED` has the result. */
+  readonly isQuiet?: boolean
+}
+
+/** Locks the row of the election until the transaction ends, so that no other candidate can win meanwhile. */
+export function electionCheck(fence: Fence, { name, idleMs }: CheckOptions): string {
+  // The session and the record of a resignation are read too, or overlapping transactions of a former leader could keep
+  // the row locked forever.
+  return block(`DECLARE ${variablesOf(fence)}
+  marked_as text := '${name}_election'::regclass::oid || ' ' || own_election;
+BEGIN
+  ${prelude(fence, idleMs)}
+  IF own_scope NOT LIKE 'postgres:%' THEN ${raiseForeign("'postgres:'")}; END IF;
+  PERFORM FROM ${name}_election e WHERE e.name = own_election AND e.token = own_token
+    AND EXISTS (SELECT FROM ${name}_session s WHERE s.id = e.session AND s.expires_at > clock_timestamp())
+    AND NOT EXISTS (SELECT FROM ${name}_election r WHERE r.name = chr(2) || own_election AND r.token = own_token)
+    AND own_scope = (SELECT 'postgres:' || scope FROM ${name}_store) FOR SHARE;
+  IF NOT FOUND THEN ${RAISE_STALE}; END IF;
+END`)
+}
+
+/**
+ * Locks the row of the newest token until the transaction ends, after storing the token if it is newer still.
+ *
+ * Shared row locks overtake a waiting update, so a busy former leader could keep its successor out. Transactions
+ * therefore queue at an advisory lock first. Whoever waits there wakes up regularly to end frozen transactions, but only
+ * after `deadlock_timeout`, so that PostgreSQL still detects deadlocks.
+ */
+export function tokenCheck(fence: Fence, { name: table, idleMs, isQuiet = false }: CheckOptions): string {
+  const row = 'election = own_election AND scope = own_scope'
+  const share = `PERFORM FROM ${table} WHERE ${row} AND token = own_token FOR SHARE`
+  const finish = (result: string): string => `PERFORM set_config('mandate.fence', '${result}', true); RETURN`
+  const refuse = (raise: string): string => (isQuiet ? finish('refused') : raise)
+  const silence = `interval '${SILENCE_MS} ms'`
+  const frozen = frozenTransactions({ election: 'marked_as', upTo: 'own_token - 1', silence })
+  return block(`DECLARE ${variablesOf(fence)}
+  marked_as text := concat_ws(' ', '${table}'::regclass::oid, md5(own_scope), own_election);
+  queue int := hashtext('${table}'::regclass::oid::text || own_election);
+  own_timeout text := current_setting('lock_timeout');
+  newest record;
+BEGIN
+  ${prelude(fence, idleMs)}
+  PERFORM FROM ${table} WHERE ${row} AND token = own_token;
+  IF FOUND AND pg_try_advisory_xact_lock_shared(${LOCK_CLASS}, queue) THEN
+    ${share};
+    IF FOUND THEN ${finish('accepted')}; END IF;
+  END IF;
+  FOR attempt IN 1..${ATTEMPTS_MAX} LOOP LOOP
+    SELECT scope, token INTO newest FROM ${table} WHERE election = own_election;
+    IF newest.scope <> own_scope THEN ${refuse(raiseForeign('newest.scope'))}; END IF;
+    IF newest.token > own_token OR EXISTS (SELECT FROM ${markedTransactions('marked_as')} m WHERE m.token > own_token)
+    THEN ${refuse(RAISE_STALE)}; END IF;
+    BEGIN
+      PERFORM pg_stat_clear_snapshot();
+      PERFORM pg_terminate_backend(pid) FROM ${frozen} frozen;
+    EXCEPTION WHEN insufficient_privilege THEN
+      RAISE WARNING 'mandate: cannot end a transaction of the former leader of %: %', own_election, SQLERRM;
+    END;
+    BEGIN
+      PERFORM set_config('lock_timeout', (extract(epoch FROM least(nullif(own_timeout, '0')::interval,
+        current_setting('deadlock_timeout')::interval + '100 ms')) * 1000)::int::text, true);
+      IF newest.token IS NULL THEN
+        INSERT INTO ${table} (election, scope, token) VALUES (own_election, own_scope, own_token)
+        ON CONFLICT (election) DO NOTHING;
+      ELSIF newest.token < own_token THEN
+        PERFORM pg_advisory_xact_lock(${LOCK_CLASS}, queue);
+        UPDATE ${table} SET token = own_token WHERE ${row} AND token < own_token;
+      ELSE
+        PERFORM pg_advisory_xact_lock_shared(${LOCK_CLASS}, queue);
+        ${share};
+      END IF;
+      IF NOT FOUND THEN RAISE no_data_found; END IF;
+      PERFORM set_config('lock_timeout', own_timeout, true);
+      ${finish('accepted')};
+    EXCEPTION
+      WHEN no_data_found THEN EXIT;
+      WHEN lock_not_available THEN
+        IF clock_timestamp() >= statement_timestamp() + nullif(own_timeout, '0')::interval THEN RAISE; END IF;
+    END;
+  END LOOP; END LOOP;
+  ${refuse(RAISE_STALE)};
+END`)
+}
+
+/** A check releases its lock and starts over if another transaction has stored a token or deleted the row meanwhile. */
+const ATTEMPTS_MAX = 5
+
+const IDLE_SETTING = "'idle_in_transaction_session_timeout'"
+
+/** A statement that begins at the same instant as its transaction is the only one in it. */
+const REQUIRE_TRANSACTION = `IF statement_timestamp() = transaction_timestamp() AND current_query() LIKE 'DO %' THEN
+    RAISE 'mandate: the token is checked outside of a transaction, where it protects nothing'
+    USING ERRCODE = '${NO_ACTIVE_TRANSACTION}';
+  END IF;`
+
+/** Safety does not depend on the marks, so a server may refuse their advisory locks. */
+function prelude({ token }: Fence, idleMs: number | undefined): string {
+  const marks = mark('marked_as', token, { isExempt: idleMs !== undefined })
+  const limitIdle = `PERFORM set_config(${IDLE_SETTING}, '${idleMs}', true) WHERE current_setting(${IDLE_SETTING}) = '0';`
+  return `${REQUIRE_TRANSACTION}
+  BEGIN
+    PERFORM ${marks};
+  EXCEPTION WHEN insufficient_privilege OR feature_not_supported OR undefined_function THEN NULL;
+  END;
+  ${idleMs === undefined ? '' : limitIdle}`
+}
+
+const RAISE_STALE = `RAISE 'mandate: token % no longer leads the election %', own_token, own_election
+    USING ERRCODE = '${STALE_TOKEN}'`
+
+const raiseForeign = (expected: string): string =>
+  `RAISE 'mandate: the election % is not guarded by tokens of the scope %', own_election, own_scope
+    USING ERRCODE = '${FOREIGN_SCOPE}', DETAIL = ${expected}`
+
+const variablesOf = ({ election, scope, token }: Fence): string => `
+  own_election text := ${literal(election)};
+  own_scope text := ${literal(scope)};
+  own_token bigint := ${token};`
+
+/** In hexadecimal, no text can be mistaken for SQL or for a placeholder. */
+const literal = (text: string): string =>
+  `convert_from(decode('${Buffer.from(text).toString('hex')}', 'hex'), 'UTF8')`
+
+const block = (code: string): string => `DO '${code.replaceAll("'", "''")}'`

@@ -1,0 +1,97 @@
+/** What the guard needs from the application's connection, and how the drivers and ORMs differ in that. */
+import type { EventEmitter } from 'node:events'
+import { fieldsOf } from '../../clients/foreign-data.ts'
+import { MandateError } from '../../errors.ts'
+import { NOT_SHOWN, invalidOption } from '../../input/invalid-option.ts'
+import { isRecord } from '../../input/values.ts'
+import { warnOnce } from '../guard.ts'
+import { NO_ACTIVE_TRANSACTION } from './checks.ts'
+
+const UNDEFINED_TABLE = '42P01'
+
+/** The members of a `pg` client that are used. It must be one connection, not a pool. */
+export interface PostgresClient {
+  query(text: string, values: unknown[]): Promise<{ readonly rows: readonly unknown[] }>
+  /** `I`: outside of a transaction, as far as the client knows. Older versions have no such method. */
+  getTransactionStatus?(): unknown
+}
+
+/** TypeORM returns the rows themselves. Sequelize's `[rows, metadata]` must not count as two rows. */
+export function rowsOf(result: { readonly rows: readonly unknown[] }): readonly unknown[] {
+  if (Array.isArray(result?.rows)) return result.rows
+  if (Array.isArray(result) && result.every(isRecord)) return result
+  throw invalidOption('client', NOT_SHOWN, 'one whose query() returns { rows }, or the rows themselves')
+}
+
+/**
+ * Uses LOCK TABLE, because the server refuses it outside of a transaction. The lock is the same as that of a SELECT.
+ * @throws INVALID_OPTIONS
+ */
+export async function assertInside(
+  client: PostgresClient,
+  table: string,
+  fixIfMissing: string,
+): Promise<void> {
+  if (typeof client?.query !== 'function')
+    throw invalidOption(
+      'client',
+      NOT_SHOWN,
+      'a connection with query(text, values), as a client of pg has it. With an ORM, execute guard.sql(fence)',
+    )
+  // An idle pool lends the same connection each time, so the server sees a transaction.
+  if ('totalCount' in client)
+    warnOfClient(
+      'the client is a pool, so a write may miss the checked transaction: use a client of pool.connect()',
+    )
+  try {
+    const locked = client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, []) as
+      | PromiseLike<unknown>
+      | undefined
+    if (locked === undefined)
+      throw invalidOption('client', NOT_SHOWN, 'one whose query() returns the promise of its result')
+    await locked
+  } catch (error) {
+    // Programs may rely on the code in the error of the driver, so the advice is a warning.
+    if (driverError(error, UNDEFINED_TABLE))
+      warnOfClient(`the client finds no table ${table}: ${fixIfMissing}`)
+    throw driverError(error, NO_ACTIVE_TRANSACTION) ? outsideOfTransaction() : error
+  }
+}
+
+/** These clients are not refused, because programs that use them may seem to work. */
+export function warnOfClient(text: string): void {
+  warnOnce(`postgresGuard: ${text}`)
+}
+
+/**
+ * The driver's error, if it has this SQLSTATE. Sequelize wraps it in `parent`, Prisma in `meta`, and other libraries in
+ * `cause`.
+ */
+export function driverError(error: unknown, sqlState: string): { readonly detail?: unknown } | undefined {
+  const { parent, cause, meta } = fieldsOf(error)
+  const ofAdapter = fieldsOf(fieldsOf(meta)['driverAdapterError'])['cause']
+  return [error, parent, cause, meta, ofAdapter].map(fieldsOf).find((each) => each['code'] === sqlState)
+}
+
+const ignore = (): void => undefined
+
+/**
+ * When a successor ends this transaction, `pg` emits an `error` event, which crashes a process that has no listener.
+ * The next query rejects as well, so the event can be ignored until the transaction is over.
+ */
+export function surviveTermination(client: PostgresClient & Partial<EventEmitter>): void {
+  if (client.listeners?.('error').includes(ignore) !== false) return
+  const onDrain = (): void => {
+    if (client.getTransactionStatus?.() === 'I') client.off?.('error', ignore).off('drain', onDrain)
+  }
+  client.on?.('error', ignore).on('drain', onDrain)
+}
+
+function outsideOfTransaction(): MandateError<'INVALID_OPTIONS'> {
+  return new MandateError(
+    'INVALID_OPTIONS',
+    'the token is checked outside of a transaction, where it protects nothing: send BEGIN before, on the same client ' +
+      '(not a pool), and COMMIT after the writes',
+    { option: 'client', expected: 'a client with an open transaction' },
+  )
+}

@@ -1,0 +1,134 @@
+/** The guard's statement in the transactions of real ORMs, written as docs/fencing.md shows it. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { drizzle } from 'drizzle-orm/node-postgres'
+import knex from 'knex'
+import { Kysely, PostgresDialect, sql } from 'kysely'
+import { Pool } from 'pg'
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { postgres } from '../../../src/backends/postgres.ts'
+import { fenceOf, postgresGuard, type Fence } from '../../../src/fencing/index.ts'
+import { createElection } from '../../../src/index.ts'
+import { PostgresServer } from '../postgres.ts'
+import { FaultProxy } from '../proxy.ts'
+
+type Execute = (statement: string) => PromiseLike<unknown>
+
+interface Orm {
+  readonly execute: Execute
+  transaction(work: (execute: Execute) => Promise<void>): Promise<void>
+}
+
+let server: PostgresServer
+const cleanUps: (() => Promise<unknown>)[] = []
+
+function pool(): Pool {
+  const opened = new Pool({ connectionString: server.url })
+  opened.on('connect', (client) => client.on('error', () => undefined))
+  opened.on('error', () => undefined)
+  cleanUps.push(() => opened.end())
+  return opened
+}
+
+const orms = {
+  Drizzle(): Orm {
+    const db = drizzle(pool())
+    return {
+      execute: (statement) => db.execute(statement),
+      transaction: (work) => db.transaction((tx) => work((statement) => tx.execute(statement))),
+    }
+  },
+  Kysely(): Orm {
+    const db = new Kysely({ dialect: new PostgresDialect({ pool: pool() }) })
+    return {
+      execute: (statement) => sql.raw(statement).execute(db),
+      transaction: (work) =>
+        db.transaction().execute((tx) => work((statement) => sql.raw(statement).execute(tx))),
+    }
+  },
+  Knex(): Orm {
+    const db = knex({ client: 'pg', connection: server.url, log: { warn: () => undefined } })
+    cleanUps.push(() => db.destroy())
+    return {
+      execute: (statement) => db.raw(statement),
+      transaction: (work) => db.transaction((tx) => work((statement) => tx.raw(statement))),
+    }
+  },
+}
+const guards = { table: postgresGuard(), elections: postgresGuard({ elections: 'mandate' }) }
+
+beforeAll(async () => {
+  server = await PostgresServer.start()
+  await server.run(`${guards.table.schema}; CREATE TABLE accounts (id int PRIMARY KEY, authors text)`)
+})
+afterAll(async () => {
+  for (const cleanUp of cleanUps.toReversed()) await cleanUp()
+  await server.close()
+})
+
+let accounts = 0
+
+/** An election and a row that belong to one test. */
+function scene(orm: keyof typeof orms, kind: keyof typeof guards) {
+  const [db, guard, id] = [orms[orm](), guards[kind], ++accounts]
+  return {
+    db,
+    guard,
+    campaign: (database = server.url) => {
+      const backend = postgres({ database, leaseMs: 4000, onBackgroundFailure: () => undefined })
+      cleanUps.push(() => backend.close())
+      return createElection({ name: `it's-$1?-:é-${id}`, backend }).campaign()
+    },
+    write: (fence: Fence, author: string, beforeCommit?: () => Promise<unknown>) =>
+      db.transaction(async (execute) => {
+        await execute(guard.sql(fence))
+        await execute(`INSERT INTO accounts VALUES (${id}, '${author}')
+          ON CONFLICT (id) DO UPDATE SET authors = accounts.authors || ' ${author}'`)
+        await beforeCommit?.()
+      }),
+    rows: async () => (await server.run(`SELECT authors FROM accounts WHERE id = ${id}`)).rows,
+  }
+}
+
+const combinations = (['Drizzle', 'Kysely', 'Knex'] as const).flatMap((orm) =>
+  (['table', 'elections'] as const).map((kind) => ({ orm, kind })),
+)
+
+describe.concurrent.each(combinations)('$orm and the guard with $kind', ({ orm, kind }) => {
+  it('commits a slow transaction of a valid leader, and refuses that leader once it is replaced', async ({
+    expect,
+  }) => {
+    const { db, guard, campaign, write, rows } = scene(orm, kind)
+    const first = await campaign()
+    const next = campaign()
+    await write(fenceOf(first), 'slow', () => sleep(6000))
+    await first.resign()
+    const fence = fenceOf(await next)
+    await write(fence, 'next')
+    const refusalOf = (other: Fence) =>
+      write(other, 'refused').catch((error: unknown) => guard.refusalOf(error, other))
+    expect(await refusalOf(fenceOf(first))).toMatchObject({ code: 'LEADERSHIP_LOST' })
+    expect(await refusalOf({ ...fence, scope: 'other' })).toMatchObject({ code: 'CLUSTER_MISMATCH' })
+    expect(await rows()).toEqual([{ authors: 'slow next' }])
+
+    const outside = (await db.execute(guard.sql(fence)).then(undefined, (error: unknown) => error)) as Error
+    expect(outside.cause ?? outside).toMatchObject({ code: '25P01' })
+    expect(guard.refusalOf(outside, fence)).toBeUndefined()
+  })
+
+  it.for(['is cut off', 'resigns'])(
+    'frees the rows of a stuck transaction whose leader %s',
+    async (how, { expect }) => {
+      const { campaign, write, rows } = scene(orm, kind)
+      const proxy = await FaultProxy.to(new URL(server.url).host)
+      cleanUps.push(() => proxy.close())
+      const first = await campaign(server.url.replace(new URL(server.url).port, String(proxy.port)))
+      await write(fenceOf(first), 'first')
+      const stuck = write(fenceOf(first), 'stuck', async () => {
+        await (how === 'resigns' ? first.resign() : proxy.refuse())
+        await write(fenceOf(await campaign()), 'next')
+      })
+      await expect(stuck).rejects.toThrow()
+      expect(await rows()).toEqual([{ authors: 'first next' }])
+    },
+  )
+})
