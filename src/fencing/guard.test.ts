@@ -32,7 +32,6 @@ test.each(['', '0', '-1', '1.5', '0x1f', '1e3', ' 7', 7, null, '9223372036854775
 
 const store = { raise: () => Promise.resolve() }
 test.each([
-  ['a misspelt election', () => httpGuard({ store, elecion: 'billing' } as never), /no option elecion/],
   [
     'a path as the store',
     () => httpGuard({ store: './t.json' as never }),
@@ -41,6 +40,13 @@ test.each([
   ['no options', () => httpGuard(undefined as never), /options is 'undefined': expected an object/],
   ['a table without its key', () => postgresGuard('fences' as never), /options is 'string'/],
 ])('refuses %s', (_, make, message) => expect(make).toThrow(message))
+
+test('warns of an unknown option of the HTTP guard', () => {
+  const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  httpGuard({ store, elecion: 'billing' } as never)
+  expect(emitted.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining('elecion')])
+  emitted.mockRestore()
+})
 
 test('reports an option that the guard of a store ignores, and refuses a tokenBase that is text', () => {
   const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)

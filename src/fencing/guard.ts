@@ -4,6 +4,7 @@
  * describes the remaining risk.
  */
 import { MandateError } from '../errors.ts'
+import { unknownOptions } from '../input/unknown-options.ts'
 import { hasStrayLineEnd } from '../input/stray-line-end.ts'
 import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
@@ -101,17 +102,12 @@ function fenceWith(token: bigint, scope: string, election: string): Fence {
   return Object.defineProperty({ token, scope, election }, 'toJSON', { value: toJSON })
 }
 
-/** Refuses a misspelt option, which would otherwise mean its default. @throws INVALID_OPTIONS */
-export function checkOptionNames(options: unknown, names: readonly string[]): void {
+/** Warns of a misspelt option, which would otherwise silently mean its default. @throws INVALID_OPTIONS */
+export function checkOptionNames(guard: string, options: unknown, names: readonly string[]): void {
   if (typeof options !== 'object' || options === null)
     throw invalidOption('options', typeof options, 'an object')
-  const option = Object.keys(options).find((name) => !names.includes(name))
-  if (option === undefined) return
-  const expected = `one of ${names.join(', ')}`
-  throw new MandateError('INVALID_OPTIONS', `there is no option ${option}: expected ${expected}`, {
-    option,
-    expected,
-  })
+  const unknown = unknownOptions(options, names)
+  if (unknown !== undefined) warnOnce(`${guard}: ${unknown.message}`)
 }
 
 /**

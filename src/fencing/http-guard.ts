@@ -74,7 +74,7 @@ interface Refusal {
 
 /** @throws INVALID_OPTIONS */
 export function httpGuard(options: HttpGuardOptions): HttpGuard {
-  checkOptionNames(options, ['store', 'election', 'drainMs'])
+  checkOptionNames('httpGuard', options, ['store', 'election', 'drainMs'])
   const { store, election, drainMs = 10_000 } = options
   if (typeof (store as FenceStore | undefined)?.raise !== 'function')
     throw invalidOption('store', typeof store, "a FenceStore, such as fileFenceStore('./data/tokens.json')")

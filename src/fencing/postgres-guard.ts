@@ -1,8 +1,7 @@
 /** Checks the token inside the PostgreSQL transaction that writes, so that only the newest leader commits. */
 import { MandateError } from '../errors.ts'
 import { invalidOption } from '../input/invalid-option.ts'
-import { unknownOptions } from '../input/unknown-options.ts'
-import { checkFence, foreignScope, staleToken, warnOnce } from './guard.ts'
+import { checkFence, checkOptionNames, foreignScope, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 import {
   electionCheck,
@@ -68,10 +67,7 @@ const INT_MAX = 2 ** 31 - 1
 
 /** Creates a guard for writes to PostgreSQL. It opens no connection of its own. @throws INVALID_OPTIONS */
 export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard {
-  if (typeof options !== 'object' || options === null)
-    throw invalidOption('options', typeof options, 'an object')
-  const unknown = unknownOptions(options, ['table', 'elections', 'idleMs'])
-  if (unknown !== undefined) warnOnce(`postgresGuard: ${unknown.message}`)
+  checkOptionNames('postgresGuard', options, ['table', 'elections', 'idleMs'])
   const { table = 'mandate_fence', elections, idleMs } = options
   if (idleMs !== undefined && (!Number.isInteger(idleMs) || idleMs < 0 || idleMs > INT_MAX))
     throw invalidOption('idleMs', idleMs, 'a whole number of ms, or 0')
