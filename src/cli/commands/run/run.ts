@@ -129,7 +129,7 @@ async function start(
     backend: description,
     waitedMs: isModule ? performance.now() - startMs : 0,
   })
-  announce(plan, log, !isModule || backend.releaseSession !== undefined)
+  announce(plan, log, backend.releaseSession !== undefined)
   if (isModule)
     for (const text of moduleWarnings(plan, backend, resolved.lease.value !== undefined))
       log.warn('settings', text)
