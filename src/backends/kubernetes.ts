@@ -5,6 +5,7 @@ import type { KubeConfigLike } from './kubernetes/access/client-node.ts'
 import { anything, checkKnownOptions, oneOf } from '../contract/option-problems.ts'
 import type { OptionRule, OptionRules } from '../contract/option-problems.ts'
 import { findAccess } from './kubernetes/access/find-access.ts'
+import { warningOfPlainHttp } from './kubernetes/access/plain-http.ts'
 import type { AnnouncementOptions } from './kubernetes/announcing.ts'
 import {
   KubernetesDriver,
@@ -132,9 +133,13 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
     })
   const announce = announcing(options)
   const start = new ServerStart(clock)
-  const settings = { start, access, namespace, lease, lock, scope, timing, pace, tokenBase, announce }
+  const settings = { start, namespace, lease, lock, scope, timing, pace, tokenBase, announce }
   let driver: KubernetesDriver | undefined
-  const create = (env: BackendEnv): KubernetesDriver => (driver = new KubernetesDriver(settings, env))
+  const create = (env: BackendEnv): KubernetesDriver =>
+    (driver = new KubernetesDriver(
+      { ...settings, access: async (o) => warningOfPlainHttp(await access(o), env) },
+      env,
+    ))
   const backend = defineStore(warningOnce([unknown], create), common)
   return Object.assign(backend, { lease: (election: string) => driver?.lease(election) })
 }

@@ -1,0 +1,21 @@
+import type { BackendEnv } from '../../../contract/backend.ts'
+import { MandateError } from '../../../errors.ts'
+import type { ClusterAccess } from './access.ts'
+
+/** Warns once, before the first token is sent to an `http://` server. Without a token, as for `kubectl proxy`, it is silent. */
+export function warningOfPlainHttp(access: ClusterAccess, env: Pick<BackendEnv, 'report'>): ClusterAccess {
+  if (!/^http:/i.test(access.server)) return access
+  let hasWarned = false
+  return {
+    ...access,
+    async credentials(request) {
+      const credentials = await access.credentials(request)
+      if (credentials.authorization === undefined || hasWarned) return credentials
+      hasWarned = true
+      const message = `the Kubernetes token is sent unencrypted to ${new URL(access.server).origin}: use https:// in the kubeconfig`
+      const error = new MandateError('INVALID_OPTIONS', message, { option: 'kubeconfig' })
+      env.report({ during: 'getting credentials', error, isAdvice: true })
+      return credentials
+    },
+  }
+}
