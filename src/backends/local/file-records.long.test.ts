@@ -10,7 +10,7 @@ import { fileRecords } from './file-records.ts'
 import { placeOf } from './folder.ts'
 
 vi.mock('node:fs/promises', async (load) => {
-  const real = await load<typeof import('node:fs/promises')>()
+  const real = await load<{ link: typeof link }>()
   return { ...real, link: vi.fn<typeof link>(real.link) }
 })
 
