@@ -6,6 +6,7 @@
  * sessions, and starting and closing once.
  */
 import type { DeprecatedClock } from './clock-option.ts'
+import type { ElectionList, ListOptions } from './election-list.ts'
 import type { Clock, Instant } from '../seams/clock.ts'
 import type { Random } from '../seams/random.ts'
 
@@ -287,6 +288,8 @@ export interface BackendDriver<G extends Guarantee = 'linearizable'> extends Has
   requestHandover?(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
   /** @deprecated Use `requestHandover`. */
   ask?(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
+  /** Present where the store knows its elections and their standbys. */
+  listElections?(o: ListOptions): Promise<ElectionList>
   /** Called once, after every session is closed. */
   close?(): Promise<void>
 }
@@ -332,6 +335,11 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   settled?(): Promise<void>
   shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }>
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
+  /**
+   * Lists the elections of a database with their leaders and standbys, and writes nothing. Undefined on other backends.
+   * @throws CANCELLED, BACKEND_UNAVAILABLE, FORBIDDEN, INVALID_NAME, CLOSED
+   */
+  listElections?(o?: ListOptions): Promise<ElectionList>
   /** Absent where the arbiter cannot keep one. @throws BACKEND_UNAVAILABLE, FORBIDDEN, CLOSED, … */
   readonly memo?: Memo
   /**

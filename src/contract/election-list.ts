@@ -23,6 +23,8 @@ export interface ElectionListing {
 export interface ElectionList {
   /** Sorted by name. */
   readonly elections: readonly ElectionListing[]
+  /** The scope of all tokens in the list. */
+  readonly tokenScope: string
   /** True if the store has more elections than fit one list. */
   readonly hasMore: boolean
 }

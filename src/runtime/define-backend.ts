@@ -23,6 +23,7 @@ import type {
   SessionTicket,
   ShareOptions,
 } from '../contract/backend.ts'
+import type { ElectionList, ListOptions } from '../contract/election-list.ts'
 import { capabilitiesOf } from '../contract/capabilities.ts'
 import { GuardedSession } from './session/guarded-session.ts'
 import { ManagedSession } from './session/managed-session.ts'
@@ -87,6 +88,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   readonly releaseSession?: (ticket: SessionTicket, o: Cancellable) => Promise<'released' | 'gone'>
   readonly requestHandover?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
   readonly ask?: (request: OperatorRequest, o: Cancellable) => Promise<OperatorAnswer>
+  readonly listElections?: (o?: ListOptions) => Promise<ElectionList>
   readonly memo?: Memo
   readonly #mayHavePeer: boolean
   readonly #driver: SharedResource<BackendDriver<G>>
@@ -112,6 +114,9 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     if (this.capabilities.operatorRequests === true && handoverOf(next) !== undefined)
       this.ask = this.requestHandover = (request, options) =>
         this.#calls.run(options, (o) => this.#requestHandover(request, o))
+    if (next.listElections !== undefined)
+      this.listElections = (options = {}) =>
+        this.#calls.run(options, (o) => this.#listElections(options.election, o))
     this.#mayHavePeer = next.expectSession !== undefined
     if (next.memo !== undefined)
       this.memo = {
@@ -271,6 +276,16 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     const driver = await this.#whileOpen(() => this.#driver.acquire(o))
     try {
       return (await driver.value.releaseSession?.(ticket, o)) ?? 'gone'
+    } finally {
+      await driver.release()
+    }
+  }
+
+  async #listElections(election: string | undefined, o: Cancellable): Promise<ElectionList> {
+    if (election !== undefined) checkElectionName(election, this.capabilities)
+    const driver = await this.#whileOpen(() => this.#driver.acquire(o))
+    try {
+      return await driver.value.listElections!({ election, signal: o.signal })
     } finally {
       await driver.release()
     }

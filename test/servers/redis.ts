@@ -70,6 +70,12 @@ export class RedisServer extends LoneServer {
     return replica
   }
 
+  /** Makes a store look as if an earlier version had used it for long, so that its first leader need not wait a lease. */
+  async age(prefix: string): Promise<void> {
+    const [, server = ''] = /master_replid:(\w+)/.exec(await this.operator.info('replication')) ?? []
+    await this.operator.hset(`{${prefix}}:store`, { scope: `redis:${prefix}`, server, quiet: 0, since: 0 })
+  }
+
   /** Redis refuses this while it reads its file. */
   protected override ask(): Promise<unknown> {
     return this.operator.ping()

@@ -31,7 +31,8 @@ export async function listElections(
     const listing = listings.get(metadata ?? '')
     if (holder !== null && holder !== listing?.leader?.id) listing?.waiting.push(holder)
   }
-  return { elections: [...listings.values()].sort((a, b) => (a.name < b.name ? -1 : 1)), hasMore }
+  const elections = [...listings.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+  return { elections, hasMore, tokenScope: host.history.scope ?? '' }
 }
 
 function listingOf(host: DatabaseHost, row: NamedRow): ElectionListing & { readonly waiting: string[] } {

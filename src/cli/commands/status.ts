@@ -15,6 +15,7 @@ import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import { TEST_ELECTION } from './doctor/test-election.ts'
 import { checkElectionName, holdsPassword } from '../config/election-name.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
+import { listedElections } from '../diagnosis/listed-elections.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
 import { statusOf } from '../diagnosis/peer-lists.ts'
@@ -50,7 +51,7 @@ export async function status(given: CommandContext): Promise<number> {
     const { noQuorum } = found
     const report = await withSpreads(found.report, backend, name)
     if (wantsJson(context)) printJson('status', version, report)
-    else printReport(report)
+    else printReport(report, backend.listElections !== undefined)
     // The table shows the reasons of single peers in its column PROBLEM.
     const isShown =
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
@@ -109,11 +110,7 @@ async function lookAt(
   backend: Backend<Guarantee>,
   name: string | undefined,
 ): Promise<Found> {
-  if (!hasStatus(backend)) {
-    const report = await plainReport(context, backend, name)
-    const { reachable, problem } = report.backend
-    return { report, missing: reachable ? [] : [`the backend ${troubleOf(report.backend)} (${problem})`] }
-  }
+  if (!hasStatus(backend)) return lookAtStore(context, backend, name)
   const view = await statusOf(backend, { election: name })
   const report = reportOf(backend, view, name, Date.now())
   const noQuorum = missingQuorum(view, backend.engine === 'raft')
@@ -140,23 +137,25 @@ function exitCodeFor({ backend, cluster }: StatusReport): number {
 }
 
 interface Answer {
-  readonly election?: ElectionReport
+  readonly elections?: readonly ElectionReport[]
+  readonly hasMore?: boolean
   readonly problem?: unknown
 }
 
-/** A store cannot list its elections. */
-async function plainReport(
+async function lookAtStore(
   context: CommandContext,
   backend: Backend<Guarantee>,
   name: string | undefined,
-): Promise<StatusReport> {
+): Promise<Found> {
   const { guarantee, tokenSource } = backend.capabilities
   const type = await backendType(context)
   const servers = await askedServers(context)
-  const asked: Answer =
-    name === undefined ? await answers(backend, type, servers) : await plainElection(backend, name, servers)
+  let asked: Answer
+  if (backend.listElections !== undefined) asked = await listed(backend, name, servers)
+  else if (name === undefined) asked = await answers(backend, type, servers)
+  else asked = await plainElection(backend, name, servers)
   const problem = asked.problem === undefined ? null : reasonOf(asked.problem)
-  return {
+  const report: StatusReport = {
     at: Date.now(),
     backend: {
       type,
@@ -167,7 +166,22 @@ async function plainReport(
       problemKind: kindOf(asked.problem),
     },
     cluster: null,
-    elections: asked.election === undefined ? [] : [asked.election],
+    elections: asked.elections ?? [],
+  }
+  const missing = problem === null ? [] : [`the backend ${troubleOf(report.backend)} (${problem})`]
+  return { report, missing, isCut: asked.hasMore === true }
+}
+
+async function listed(
+  backend: Backend<Guarantee>,
+  name: string | undefined,
+  servers: string,
+): Promise<Answer> {
+  try {
+    return await listedElections(backend, name)
+  } catch (error) {
+    const problem = silence(error, answerLimitOf(backend), servers)
+    return { problem, elections: name === undefined ? [] : [bareReport(backend, name, 'unknown')] }
   }
 }
 
@@ -197,18 +211,28 @@ async function plainElection(backend: Backend<Guarantee>, name: string, servers:
         ({ type: 'unknown', cause: silence(error, answerLimitOf(backend), servers) }) as const,
     )
   await election.close()
+  const leader = state.type === 'led' ? leaderJson(state.leader) : null
   return {
-    election: {
-      name,
-      state: state.type,
-      leader: state.type === 'led' ? leaderJson(state.leader) : null,
-      exclusivity: backend.capabilities.guarantee === 'advisory' ? 'none' : 'time',
-      heldMs: null,
-      expiresInMs: null,
-      waiting: [],
-      lastReason: null,
-    },
+    elections: [{ ...bareReport(backend, name, state.type), leader }],
     ...(state.type === 'unknown' && { problem: state.cause }),
+  }
+}
+
+function bareReport(
+  backend: Backend<Guarantee>,
+  name: string,
+  state: ElectionReport['state'],
+): ElectionReport {
+  const exclusivity = backend.capabilities.guarantee === 'advisory' ? 'none' : 'time'
+  return {
+    name,
+    state,
+    leader: null,
+    exclusivity,
+    heldMs: null,
+    expiresInMs: null,
+    waiting: [],
+    lastReason: null,
   }
 }
 
@@ -223,7 +247,7 @@ function reasonOf(problem: unknown): string {
   return readable(error)
 }
 
-function printReport({ cluster, elections, spreads, backend }: StatusWithSpreads): void {
+function printReport({ cluster, elections, spreads, backend }: StatusWithSpreads, canList: boolean): void {
   const palette = paletteFor(1, process.env)
   if (cluster === null)
     print(
@@ -249,9 +273,9 @@ function printReport({ cluster, elections, spreads, backend }: StatusWithSpreads
     print('')
   }
   if (elections.length === 0 && cluster === null) {
-    if (backend.reachable) print('it lists no elections: name one, as in `mandate status billing`')
-  } else if (elections.length > 0)
-    print(electionTable(elections, cluster === null && backend.type === 'postgres'))
+    if (backend.reachable)
+      print(canList ? 'no elections' : 'it lists no elections: name one, as in `mandate status billing`')
+  } else if (elections.length > 0) print(electionTable(elections))
   else
     print(
       cluster?.quorum.ok === true
@@ -278,8 +302,7 @@ function peerTable(peers: readonly PeerReport[], isRaft: boolean): string {
   )
 }
 
-/** `isModeUnknown`: the store has both modes, and does not tell an observer which one is used. */
-function electionTable(elections: readonly ElectionReport[], isModeUnknown: boolean): string {
+function electionTable(elections: readonly ElectionReport[]): string {
   return table(
     ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
     elections.map((election) => [
@@ -287,7 +310,7 @@ function electionTable(elections: readonly ElectionReport[], isModeUnknown: bool
       election.leader?.id ?? '-',
       election.leader === null ? '-' : markOf(election.leader),
       election.state,
-      isModeUnknown ? '-' : election.exclusivity,
+      election.exclusivity,
       span(election.heldMs),
       span(election.expiresInMs),
       election.waiting.map(({ id }) => id).join(', ') || '-',

@@ -134,7 +134,10 @@ async function candidatesOf(
   election: string,
   signal: AbortSignal,
 ): Promise<readonly string[] | null> {
-  if (!hasStatus(backend)) return null
+  if (!hasStatus(backend)) {
+    const list = await backend.listElections?.({ election, signal }).catch(() => undefined)
+    return list?.elections[0]?.waiting ?? null
+  }
   // A peer that is slow or down must not delay the request.
   const request = { election, signal, isEnough: ({ quorum }: PeerStatus) => quorum }
   const view = await backend.status(request).catch(() => undefined)

@@ -1,6 +1,9 @@
 /** The commands with a real PostgreSQL, as a user types them. */
 import { chmodSync, chownSync, statSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { postgres, postgresSchema } from '../../../src/backends/postgres.ts'
+import { createElection } from '../../../src/election/election.ts'
+import { freePorts } from '../../../src/cli/commands/demo/free-ports.ts'
 import { Stage, job, until } from '../../cli/processes.ts'
 import { selfSigned } from '../certificates.ts'
 import { PostgresServer } from '../postgres.ts'
@@ -25,8 +28,7 @@ it('the guard of a killed supervisor frees the election before its lease is over
   const a = run('a')
   await a.commandPid()
   expect(await stage.finish(['leader', 'billing'], env)).toMatchObject({ code: 0, stdout: 'a\n' })
-  // The table does not know the mode of a leadership.
-  expect((await stage.finish(['status', 'billing'], env)).stdout).toMatch(/^billing +a +\d+ +led +- /m)
+  expect((await stage.finish(['status', 'billing'], env)).stdout).toMatch(/^billing +a +\d+ +led +time /m)
   const b = run('b')
   await until(
     () => b.events('campaigning').length > 0,
@@ -38,9 +40,35 @@ it('the guard of a killed supervisor frees the election before its lease is over
   expect(await stage.finish(['leader', 'billing'], env)).toMatchObject({ code: 0, stdout: 'b\n' })
 })
 
+it('status and the dashboard list all elections with their standbys, and transfer picks one', async () => {
+  const env = { MANDATE_BACKEND: `${server.url}?lease=1m&prefix=operated` }
+  const backend = postgres({ database: server.url, prefix: 'operated', leaseMs: 60_000 })
+  onTestFinished(() => backend.close())
+  const campaign = (id: string) => createElection({ name: 'billing', backend, candidate: { id } }).campaign()
+  await campaign('a')
+  const next = campaign('<b>')
+  const [port] = await freePorts(1)
+  stage.start(['run', 'mail', '--http', `127.0.0.1:${port}`, '--', process.execPath, job], env)
+  const page = async (): Promise<string> => (await fetch(`http://127.0.0.1:${port}/ui`)).text()
+  await expect
+    .poll(page, { timeout: 60_000, interval: 500 })
+    .toMatch(/billing.*"Mode">time<.*"Standbys"><bdi>&\S+;b&/)
+  const { elections } = JSON.parse((await stage.finish(['status', '--json'], env)).stdout) as {
+    elections: unknown[]
+  }
+  expect(elections[0]).toMatchObject({
+    name: 'billing',
+    leader: { id: 'a' },
+    expiresInMs: expect.any(Number),
+    waiting: [{ id: '<b>' }],
+  })
+  expect(await stage.finish(['transfer', 'billing', '--to', '<b>'], env)).toMatchObject({ code: 0 })
+  expect((await next).isValid()).toBe(true)
+})
+
 it('run waits for a database whose statements hang', async () => {
   const env = { MANDATE_BACKEND: `${server.url}?lease=3s&prefix=slow` }
-  await stage.finish(['leader', 'billing'], env)
+  await server.run(postgresSchema('slow'))
   const locker = await server.client()
   await locker.query('BEGIN; LOCK TABLE slow_session')
   const run = stage.start(['run', 'billing', '--log-format', 'json', '--', process.execPath, job], env)

@@ -7,11 +7,7 @@ playOnDatabase({
   capabilities: redisCapabilities,
   start: () => RedisServer.start(),
   backend: (address, options) => redis({ database: `redis://${address}`, ...options }),
-  // As on a server that has run for long. On a new one, cases with long leases would wait for them.
-  prepare: async ({ operator }, prefix) => {
-    const [, server = ''] = /master_replid:(\w+)/.exec(await operator.info('replication')) ?? []
-    await operator.hset(`{${prefix}}:store`, { scope: `redis:${prefix}`, server, quiet: 0, since: 0 })
-  },
+  prepare: (server, prefix) => server.age(prefix),
   edits: ({ operator }, prefix) => ({
     reassign: async () => {
       const { session, holder } = await operator.hgetall(`{${prefix}}:election:reports`)

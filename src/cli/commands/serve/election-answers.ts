@@ -9,6 +9,8 @@ import type { MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { SettingValues } from '../../config/settings.ts'
 import type { JobRecord } from '../../../jobs/record.ts'
+import type { ElectionReport } from '../../diagnosis/election-reports.ts'
+import { listedElections } from '../../diagnosis/listed-elections.ts'
 import { jobsOf } from '../../diagnosis/job-reports.ts'
 import { spreadMetrics, spreadsNamed } from '../../diagnosis/spread-reports.ts'
 import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
@@ -67,6 +69,7 @@ export class ElectionAnswers {
   readonly #counts: ElectionMetrics
   readonly #failures = new Counter()
   readonly #history = new LeaderHistory()
+  readonly #listed: StoreWatch<ElectionReport>
   readonly #jobs: StoreWatch<JobRecord>
   /** A spread has no candidates under its own name, so only an observer looks for one. */
   readonly #spreads: StoreWatch<SpreadReport> | undefined
@@ -78,6 +81,7 @@ export class ElectionAnswers {
     const { election, leaseMs, livezTolerance: toleranceMs, candidate } = options
     this.#options = options
     this.#view = new ElectionView(options)
+    this.#listed = new StoreWatch(async () => (await listedElections(options.backend)).elections)
     this.#jobs = new StoreWatch(() => jobsOf(options.backend, election))
     if (options.candidate === null)
       this.#spreads = new StoreWatch(() => spreadsNamed(options.backend, election))
@@ -174,11 +178,17 @@ export class ElectionAnswers {
   #overview(): Overview {
     const { at, election: name, state, leader, reason } = this.#view.news()
     const { cluster = null, elections = [] } = this.#options.report?.() ?? {}
-    const waiting = elections.find((each) => each.name === name)?.waiting.map(({ id }) => id) ?? []
+    const listed = this.#listed.look()
+    const own = [...elections, ...listed].find((each) => each.name === name)
+    const waitingIn = (report?: ElectionReport): readonly string[] =>
+      report?.waiting.map(({ id }) => id) ?? []
+    const others = listed
+      .filter((each) => each !== own)
+      .map((each) => ({ ...each, reason: null, waiting: waitingIn(each), lease: each, isForeign: true }))
     return {
       at,
       cluster,
-      elections: [{ name, state, leader, reason, waiting }],
+      elections: [{ name, state, leader, reason, waiting: waitingIn(own), lease: own }, ...others],
       jobs: this.#jobs.look(),
       spreads: this.#spreads?.look() ?? [],
       leaderships: this.#history.leaderships(at),

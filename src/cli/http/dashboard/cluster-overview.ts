@@ -28,7 +28,8 @@ export class ClusterOverview {
     return {
       at,
       cluster,
-      elections: elections.map(({ name, state, leader, lastReason, waiting }) => ({
+      elections: elections.map(({ name, state, leader, lastReason, waiting, ...lease }) => ({
+        lease,
         name,
         state,
         waiting: waiting.map(({ id }) => id),

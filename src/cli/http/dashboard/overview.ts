@@ -13,6 +13,10 @@ export interface Overview {
     readonly reason: string | null
     /** The ids of the other candidates, as far as they are known. */
     readonly waiting: readonly string[]
+    /** Undefined if the backend does not tell. */
+    readonly lease?: Pick<ElectionReport, 'exclusivity' | 'heldMs' | 'expiresInMs'> | undefined
+    /** It is only listed: this process takes no requests of operators for it. */
+    readonly isForeign?: boolean
   })[]
   /** Null: the backend has no peers, or they have not answered yet. */
   readonly cluster: StatusReport['cluster']

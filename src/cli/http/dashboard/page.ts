@@ -105,8 +105,10 @@ function pictureOf(
     term,
     appliedIndex,
   }))
-  const leaders = elections.flatMap(({ name, leader, waiting }) =>
-    leader === null ? [] : [{ election: name, leader: leader.id, token: leader.token, waiting }],
+  const leaders = elections.flatMap(({ name, leader, waiting, isForeign }) =>
+    leader === null || isForeign === true
+      ? []
+      : [{ election: name, leader: leader.id, token: leader.token, waiting }],
   )
   return {
     at,
@@ -118,7 +120,7 @@ function pictureOf(
 }
 
 function titleOf({ elections }: Overview): string {
-  const [first, ...others] = elections
+  const [first, ...others] = elections.filter(({ isForeign }) => isForeign !== true)
   if (first === undefined || others.length > 0) return `${elections.length} elections`
   return printable(`${first.name}: ${first.leader?.id ?? first.state}`)
 }
@@ -132,16 +134,20 @@ function healthOf({ live, ready }: Health): Markup {
 }
 
 function electionTable({ elections, leaderships, at }: Overview): Markup {
-  const rows = elections.map(({ name, state, leader, reason }) => {
-    if (leader === null) return [user(name), badge(state), '', '', reason === null ? '' : user(reason)]
+  const hasLeases = elections.some(({ lease }) => lease !== undefined)
+  const span = (ms: number | null | undefined): string => (typeof ms === 'number' ? duration(ms) : '')
+  const rows = elections.map(({ name, state, leader, reason, waiting, lease }) => {
+    const more = hasLeases
+      ? [lease?.exclusivity ?? '', span(lease?.expiresInMs), user(waiting.join(', '))]
+      : []
+    if (leader === null) return [user(name), badge(state), '', '', ...more, user(reason ?? '')]
     const current = leaderships.find(({ election, toMs }) => election === name && toMs === null)
+    const held = current === undefined ? span(lease?.heldMs) : since(current, at)
     const metadata = Object.entries(leader.metadata).map(([key, value]) => `${key}: ${value}`)
-    return [
-      ...[user(name), user(leader.id), markOf(leader)],
-      ...[current === undefined ? '' : since(current, at), user(metadata.join(', '))],
-    ]
+    return [user(name), user(leader.id), markOf(leader), held, ...more, user(metadata.join(', '))]
   })
-  return table('Elections', ['Election', 'Leader', 'Token', 'Since', 'Details'], rows)
+  const more = hasLeases ? ['Mode', 'Lease left', 'Standbys'] : []
+  return table('Elections', ['Election', 'Leader', 'Token', 'Since', ...more, 'Details'], rows)
 }
 
 function jobTable({ jobs = [], at }: Overview): Markup {

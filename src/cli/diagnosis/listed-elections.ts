@@ -1,0 +1,33 @@
+/** The elections of a store that can list them, in the form that a cluster reports. */
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { Leader } from '../../election/leader.ts'
+import { timeLimit } from '../../waiting/within.ts'
+import type { ElectionReport } from './election-reports.ts'
+import { answerLimitOf, leaderJson } from './read-only-backend.ts'
+
+export interface ListedElections {
+  readonly elections: readonly ElectionReport[]
+  readonly hasMore: boolean
+}
+
+/** Empty if the backend cannot list its elections. @throws CANCELLED after its time limit, and errors of the store */
+export async function listedElections(
+  backend: Backend<Guarantee>,
+  election?: string,
+): Promise<ListedElections> {
+  const list = await backend.listElections?.({ election, signal: timeLimit(answerLimitOf(backend)) })
+  if (list === undefined) return { elections: [], hasMore: false }
+  const elections = list.elections.map(
+    ({ name, leader, exclusivity, heldMs, expiresInMs, waiting }): ElectionReport => ({
+      name,
+      state: leader === null ? 'vacant' : 'led',
+      leader: leader && leaderJson(new Leader(leader, list.tokenScope)),
+      exclusivity,
+      heldMs,
+      expiresInMs,
+      waiting: waiting.map((id) => ({ id, priority: 0 })),
+      lastReason: null,
+    }),
+  )
+  return { elections, hasMore: list.hasMore }
+}
