@@ -1,4 +1,4 @@
-// Messages per failover of the bully with a quorum, against the number of peers: npm run bench:bully-messages
+// Messages per failover of the bully with a quorum, against the number of peers: npm run bench bully-messages
 import { SmallWorld } from '../../dist/test/support/bully/small-world.js'
 
 const trials = 3

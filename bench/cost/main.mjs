@@ -1,96 +1,98 @@
-// What the library costs: a call, an import, an idle peer, a grant (`npm run bench:cost`).
+// What the library costs on embedded Raft: an import, a call, an idle voter and a grant.
 import { execFileSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
-import { measureGrants, measureIdle } from './idle.mjs'
-import { measureImport } from './import.mjs'
-import { markdown, text } from './tables.mjs'
-import { heading, load, machine, now, readOptions, repeatable } from '../harness/figures.mjs'
-import { measureEtcdGrants } from '../comparison/etcd.mjs'
+import { median, round, sleep } from '../harness/figures.mjs'
+import { duration, integer, table } from '../harness/page.mjs'
+import { busiestPercent, raftVoters, startWorker } from '../harness/processes.mjs'
+import { isBuilt } from '../harness/releases.mjs'
+import { attempt, openSection, progress } from '../harness/section.mjs'
+import { withServer } from '../servers/stores.mjs'
+import { etcdGrants } from './grants.mjs'
 
-const usage = `npm run --silent bench:cost -- [options]
-  --quick      shorter samples: shows that it works, not what it costs
-  --json       one object on stdout; --markdown: tables for docs/performance.md
-  --check      exit 1 if a goal was missed`
+const section = openSection('cost', ['raft', 'etcd'])
+const size = section.quick
+  ? { rounds: 1, grantMs: 100, held: 100, settleMs: 100, idleMs: 500 }
+  : { rounds: 5, grantMs: 400, held: 10_000, settleMs: 5000, idleMs: 10_000 }
+const CONCURRENCIES = [1, 16, 256]
 
-const off = { type: 'boolean', default: false }
+/** The cells of the table, by row and column. */
+const cells = new Map()
+const note = (row, column, text) => cells.set(row, { ...cells.get(row), [column]: text })
 
-const values = readOptions({ quick: off, json: off, markdown: off, check: off, help: off }, usage)
-const size = values.quick
-  ? { rounds: 400_000, runs: 1, idleMs: 500, warmMs: 1000, held: 100, grantMs: 100, settleMs: 200 }
-  : {
-      rounds: 2_000_000,
-      runs: 31,
-      idleMs: 20_000,
-      warmMs: 180_000,
-      held: 10_000,
-      grantMs: 5000,
-      settleMs: 2000,
-    }
-const concurrencies = values.quick ? [1, 256] : [1, 16, 256]
-const say = (line) => process.stderr.write(`${line}\n`)
-
-function measureValidity(rounds) {
-  const script = fileURLToPath(new URL('is-valid.mjs', import.meta.url))
-  const memory = ['--expose-gc', '--min-semi-space-size=64', '--max-semi-space-size=64']
-  return JSON.parse(execFileSync(process.execPath, [...memory, script, String(rounds)], { encoding: 'utf8' }))
+async function startCluster(release) {
+  const script = new URL('process.mjs', import.meta.url)
+  const options = await raftVoters()
+  const voters = await Promise.all(options.map((voter) => startWorker(script, { voter, release })))
+  const leaderId = await voters[0].ask('raftLeader')
+  const { ask } = voters[options.findIndex(({ self }) => self === leaderId)]
+  const label = release === undefined ? 'Mandate' : `Mandate ${release}`
+  return { label, release, voters, ask, grants: (load) => ask('grants', load) }
 }
 
-const at = Date.now()
-const begun = now()
-const loads = [load()]
-async function step(what, measure) {
-  say(`${what} (load average ${load().toFixed(2)})`)
-  const result = await measure()
-  loads.push(load())
-  return result
+/** Takes the median of several rounds in which the contenders take turns, because the speed of a disk drifts. */
+async function inTurns(row, contenders, measure, describe) {
+  progress(row)
+  const samples = new Map(contenders.map((contender) => [contender, []]))
+  for (let turn = 0; turn < size.rounds; turn++)
+    for (const [contender, own] of samples) own.push(await measure(contender))
+  for (const [{ label }, own] of samples) note(row, label, describe(median(own)))
 }
 
-say(`about ${values.quick ? '8 s' : '5 min'}, longer on a busy machine`)
-const result = {
-  ...heading('bench:cost'),
-  machine: machine(),
-  at,
-  ...(await step('isValid()', () => measureValidity(size.rounds))),
-  ...(await step("import 'mandate'", () => measureImport({ runs: size.runs }))),
-  ...(await step('idle peers', () => measureIdle({ ...size, ms: size.idleMs }))),
-  grants: await step('grants', () => measureGrants({ ...size, ms: size.grantMs, concurrencies })),
-  etcdGrants: await step('grants of etcd', () => measureEtcdGrants({ ms: size.grantMs, concurrencies, say })),
-}
-Object.assign(result, { loadAverage: loads, wallMs: now() - begun }, judge(result))
-
-/** Goals: see docs/performance.md. Null: not measured here. */
-function judge({
-  isValidNs,
-  isValidBytesPerCall,
-  importOverEmptyMs,
-  idleCpuPercent,
-  idleCpuPercentHeld,
-  grants,
-  etcdGrants,
-}) {
-  const most = (list, concurrency) =>
-    Math.max(...list.filter((each) => each.concurrency === concurrency).map((each) => each.perSecond))
-  const busiest = (cpu) => Math.max(...Object.values(cpu).filter((percent) => percent !== null))
-  const goals = [
-    ['isValid() <= 200 ns', isValidNs <= 200],
-    ['isValid() 0 bytes', isValidBytesPerCall < 0.01],
-    ["import 'mandate' <= 30 ms over an empty script", importOverEmptyMs <= 30],
-    ['idle peer < 1 % of a core', busiest(idleCpuPercent) < 1],
-    // "Unchanged" within what two samples of the same thing differ by.
-    [
-      'idle peer unchanged by held elections',
-      busiest(idleCpuPercentHeld) < Math.max(1, busiest(idleCpuPercent) + 0.3),
-    ],
-    [
-      'grants at 256 concurrent >= etcd',
-      etcdGrants === null ? null : most(grants, 256) >= most(etcdGrants, 256),
-    ],
-  ].map(([goal, met]) => ({ goal, met }))
-  return { goals, met: goals.every(({ met }) => met !== false) }
+function importMs({ release }) {
+  const script = `
+    import { importMandate } from '../harness/releases.mjs'
+    const since = performance.now()
+    await importMandate('.', ${JSON.stringify(release)})
+    console.log(String(performance.now() - since))`
+  const cwd = new URL('.', import.meta.url)
+  return Number(execFileSync(process.execPath, ['--input-type=module', '-e', script], { cwd }))
 }
 
-if (values.json) process.stdout.write(`${JSON.stringify(result)}\n`)
-else if (values.markdown) {
-  process.stdout.write(`${markdown(result, repeatable('bench:cost'))}\n`)
-} else process.stdout.write(`${text(result)}\n`)
-if (values.check && !result.met) process.exitCode = 1
+async function measureGrants(contenders) {
+  for (const concurrency of CONCURRENCIES) {
+    const load = { concurrency, ms: size.grantMs }
+    await inTurns(
+      `grants per second, ${concurrency} at a time`,
+      contenders,
+      ({ grants }) => grants(load),
+      integer,
+    )
+  }
+}
+
+async function measureIdle(clusters, count) {
+  const row = `CPU of the busiest idle voter, ${integer(count)} held`
+  progress(row)
+  for (const { ask, voters } of clusters) {
+    await ask('hold', { count })
+    // Otherwise V8 collects the garbage of the campaigns at some point during the sample.
+    for (const voter of voters) await voter.ask('heap')
+  }
+  await sleep(size.settleMs)
+  const sample = async ({ label, voters, ask }) => {
+    const percent = await busiestPercent(voters, size.idleMs)
+    const lost = await ask('lost')
+    note(row, label, `${round(percent)} %${lost > 0 ? `, ${integer(lost)} lost` : ''}`)
+  }
+  await Promise.all(clusters.map(sample))
+}
+
+const releases = section.stores.includes('raft') ? [undefined, ...['0.1.0'].filter(isBuilt)] : []
+const clusters = await Promise.all(releases.map(startCluster))
+const besideEtcd = async (server) =>
+  measureGrants([...clusters, { label: 'etcd', grants: await etcdGrants(server) }])
+
+await inTurns("`import 'mandate'`", clusters, importMs, duration)
+await inTurns(
+  '`isValid()`',
+  clusters,
+  ({ ask }) => ask('isValidNs'),
+  (ns) => `${integer(ns)} ns`,
+)
+await attempt('grants', () =>
+  section.stores.includes('etcd') ? withServer('etcd', besideEtcd, { members: 3 }) : measureGrants(clusters),
+)
+for (const count of [1, size.held]) await attempt('idle CPU', () => measureIdle(clusters, count))
+await Promise.all(clusters.flatMap(({ voters }) => voters.map(({ kill }) => kill())))
+
+const blank = Object.fromEntries([...cells.values()].flatMap(Object.keys).map((column) => [column, '-']))
+section.publish(table([...cells].map(([what, row]) => ({ what, ...blank, ...row }))))

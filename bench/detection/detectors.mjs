@@ -1,5 +1,5 @@
 // The three detectors on the same signs of life, one each 100 ms, in five kinds of weather: what a silence must last to be
-// suspicious, and how often a live peer is suspected (Chen's detection time and mistake rate). Part of bench:detection.
+// suspicious, and how often a live peer is suspected (Chen's detection time and mistake rate). Part of bench detection.
 import { ewmaDetector } from '../../dist/src/protocols/detector/ewma.js'
 import { fixedDetector } from '../../dist/test/support/fixed-detector.js'
 import { phiDetector } from '../../dist/src/protocols/detector/phi.js'

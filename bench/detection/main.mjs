@@ -1,5 +1,5 @@
 // How soon the silent death of the Raft leader is noticed, and how often one is imagined: fixed against adaptive tuning, in
-// the simulator, so that a seed repeats every figure (`npm run bench:detection`).
+// the simulator, so that a seed repeats every figure (`npm run bench detection`).
 import { parseArgs } from 'node:util'
 import { resolveTiming } from '../../dist/src/lease/timing.js'
 import { runPlan } from '../../dist/simulator/run.js'
@@ -7,7 +7,7 @@ import { detectionPlan } from './plan.mjs'
 import { compareDetectors } from './detectors.mjs'
 import { distribution, fail, heading, markdownTable, now, repeatable, round } from '../harness/figures.mjs'
 
-const usage = `npm run --silent bench:detection -- [options]
+const usage = `npm run --silent bench -- detection [options]
   --seed N       (default: 1)
   --trials N     silent deaths of the leader for each tuning (default: 300)
   --hours N      simulated hours with stalls of the followers for each tuning (default: 24)
@@ -238,6 +238,6 @@ function tables() {
     `Extra false elections in ${String(hours)} simulated hours: ${extraElections} (goal: ${goal.extraElections}).`,
     `Stalls of the leader that cost an election:\n\n${leader}`,
     `Mean silence that is suspicious, and mistakes an hour, with a beat each 100 ms:\n\n${compared}`,
-    `\`${repeatable('bench:detection')}\`, in ${round(result.wallMs / 1000, 0)} s.`,
+    `\`${repeatable('detection')}\`, in ${round(result.wallMs / 1000, 0)} s.`,
   ].join('\n\n')
 }

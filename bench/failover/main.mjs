@@ -1,20 +1,18 @@
-// How long nobody leads: real processes, the leader ended at random moments (`npm run bench:failover`).
+// How long nobody leads: real processes, the leader ended at random moments (`npm run bench failover`).
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { expectedMs, rows } from './rows.mjs'
 import { markdown, textLine } from './tables.mjs'
 import { runRow } from './trials.mjs'
 import { fail, heading, load, machine, now, readOptions, repeatable } from '../harness/figures.mjs'
-import { peerRows } from '../comparison/contenders.mjs'
 
-const usage = `npm run --silent bench:failover -- [options]
+const usage = `npm run --silent bench -- failover [options]
   --only TEXT     the row of that label, or else those whose label contains TEXT (repeatable)
   --trials N      trials in every row (default: 300 where a p99 is claimed, else 100)
   --quick         20 trials in every row, and 20 quiet seconds
   --quiet SECONDS how long false elections are counted in the rows that do so (default: 600 and 120)
-  --json          one object on stdout; --markdown: tables for docs/performance.md
+  --json          one object on stdout; --markdown: Markdown tables
   --raw FILE      every event of every process there, one JSON object a line
   --check         exit 1 if a goal was missed
-  --peers-too     also etcdctl elect, etcd's servers, consul lock and Curator, where they are installed
   --list          the rows, and how long each takes`
 
 const options = {
@@ -27,7 +25,6 @@ const options = {
   quick: flag(),
   check: flag(),
   list: flag(),
-  'peers-too': flag(),
   help: flag(),
 }
 
@@ -44,24 +41,23 @@ const quietMs = values.quiet === undefined ? (values.quick ? 20_000 : null) : Nu
 if (quietMs !== null && !(quietMs >= 0))
   fail(`--quiet is ${JSON.stringify(values.quiet)}: give seconds, 0 for none`)
 
-const available = [...rows, ...(values['peers-too'] ? peerRows() : [])]
 /** A label in full means that row, even if others contain it. */
 function isMeant(label) {
   if (values.only === undefined) return true
   return values.only.some((text) =>
-    available.some((row) => row.label === text) ? label === text : label.includes(text),
+    rows.some((row) => row.label === text) ? label === text : label.includes(text),
   )
 }
 
-const chosen = available
+const chosen = rows
   .filter(({ label }) => isMeant(label))
   .map((row) => ({
     ...row,
-    trials: trials === null ? row.trials : Math.min(trials, row.trialsMax ?? trials),
+    trials: trials ?? row.trials,
     quietMs: row.quietMs === null ? null : (quietMs ?? row.quietMs),
   }))
 if (chosen.length === 0) {
-  fail(`--only ${values.only} matches none of:\n  ${available.map(({ label }) => label).join('\n  ')}`)
+  fail(`--only ${values.only} matches none of:\n  ${rows.map(({ label }) => label).join('\n  ')}`)
 }
 
 const minutes = (ms) => (ms < 90_000 ? `${Math.round(ms / 1000)} s` : `${Math.round(ms / 60_000)} min`)
@@ -89,7 +85,7 @@ async function run(row, index) {
     const leftMs = ((now() - begun) / done) * (row.trials - done)
     say(`\r${done} of ${row.trials}, ${minutes(leftMs)} left   ${done === row.trials ? '\n' : ''}`)
   }
-  const result = await (row.run ?? runRow)(row, { record, progress })
+  const result = await runRow(row, { record, progress })
   const text = textLine(result)
   if (values.json || values.markdown) say(text)
   else process.stdout.write(text)
@@ -106,7 +102,7 @@ for (const [index, row] of chosen.entries()) results.push(await run(row, index))
 const result = { ...heading('bench:failover'), machine: machine(), at, wallMs: now() - begun, rows: results }
 if (values.json) process.stdout.write(`${JSON.stringify(result)}\n`)
 if (values.markdown) {
-  process.stdout.write(`${markdown(result, repeatable('bench:failover'))}\n`)
+  process.stdout.write(`${markdown(result, repeatable('failover'))}\n`)
 }
 for (const { label, missed } of results)
   if (missed.length > 0) say(`missed: ${label}: ${missed.join('; ')}\n`)

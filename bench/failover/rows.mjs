@@ -1,4 +1,4 @@
-// The rows of `bench:failover`: what is killed how, and what is expected of it. A goal is null where none was set.
+// The rows of `bench failover`: what is killed how, and what is expected of it. A goal is null where none was set.
 const clocks = { maxClockDrift: 1e-3, tickMs: 1 }
 const fast = { heartbeatMs: 50, electionTimeoutMs: [150, 300], leaseMs: 150, ...clocks }
 const standard = { heartbeatMs: 100, electionTimeoutMs: [500, 1000], leaseMs: 1000, ...clocks }
@@ -100,8 +100,8 @@ export const settleMs = ({ timing }) => Math.max(300, 3 * timing.heartbeatMs)
 export const momentMs = ({ timing }) => Math.max(timing.leaseMs, 2 * timing.heartbeatMs)
 
 /** How long a row should take, in ms. */
-export function expectedMs({ trials, quietMs, perTrialMs, clusters = 1, ...row }) {
-  return 2000 + (quietMs ?? 0) + (trials / clusters) * (perTrialMs ?? trialMs(row))
+export function expectedMs({ trials, quietMs, clusters = 1, ...row }) {
+  return 2000 + (quietMs ?? 0) + (trials / clusters) * trialMs(row)
 }
 
 function trialMs({ timing, exclusivity, signal, kind, victim }) {

@@ -1,4 +1,4 @@
-// The rows of `bench:failover` as text for a terminal and as Markdown for docs/performance.md.
+// The rows of `bench failover` as text for a terminal and as Markdown.
 import { trialsForP99 } from './rows.mjs'
 import { markdownTable, provenance, round } from '../harness/figures.mjs'
 

@@ -1,9 +1,9 @@
-// One row of `bench:failover`: ends the leader again and again, and computes the row from what all processes wrote.
+// One row of `bench failover`: ends the leader again and again, and computes the row from what all processes wrote.
 import { randomInt } from 'node:crypto'
-import { startCluster } from '../harness/cluster.mjs'
+import { startCluster } from './cluster.mjs'
 import { distribution, load, now, rssMiB, sleep } from '../harness/figures.mjs'
 import { momentMs, settleMs, trialsForP99 } from './rows.mjs'
-import { overlapMs, spansOf, tokenRegressions } from '../harness/history.mjs'
+import { overlapMs, spansOf, tokenRegressions } from './history.mjs'
 
 const isElected = ({ event }) => event === 'elected'
 /** In microseconds, so that no trial is in step with a heartbeat. */

@@ -1,4 +1,4 @@
-// What a frame of the playground costs with seven peers, in headless chromium (`npm run bench:frames`).
+// What a frame of the playground costs with seven peers, in headless chromium (`npm run bench frames`).
 // Processor time of the page is compared, because the frames in a second depend on what else the machine does.
 import { spawn } from 'node:child_process'
 import { existsSync, writeFileSync } from 'node:fs'
@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
 import { fail, load, markdownTable, readOptions, round, sleep } from '../harness/figures.mjs'
 
-const usage = `npm run --silent bench:frames -- [options]
+const usage = `npm run --silent bench -- frames [options]
   --seconds N    for each row (default: 8)
   --profile FILE writes a processor profile of the second row, which the developer tools open`
 const text = { type: 'string' }

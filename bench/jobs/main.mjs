@@ -1,30 +1,16 @@
-// How soon scheduled jobs start on PostgreSQL with three replicas, and what they cost while idle (`npm run bench:jobs`).
+// How soon scheduled jobs start on PostgreSQL with three replicas, and what they cost while idle.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { connect, createServer } from 'node:net'
 import pg from 'pg'
-import { startServer } from '../comparison/servers.mjs'
-import {
-  distribution,
-  heading,
-  load,
-  machine,
-  markdownTable,
-  provenance,
-  readOptions,
-  repeatable,
-  round,
-  sleep,
-} from '../harness/figures.mjs'
+import { distribution, sleep } from '../harness/figures.mjs'
+import { duration, integer, table } from '../harness/page.mjs'
+import { until } from '../harness/processes.mjs'
+import { startProxy } from '../harness/proxy.mjs'
+import { attempt, openSection, progress } from '../harness/section.mjs'
+import { withServer } from '../servers/stores.mjs'
 
-const usage = `npm run --silent bench:jobs -- [options]
-  --quick      a tenth of the jobs and fewer ticks: shows that it works, not what it costs
-  --only NAME  createJobs or 'one INSERT'
-  --json       one object on stdout instead of the table`
-
-const off = { type: 'boolean', default: false }
-const values = readOptions({ quick: off, json: off, help: off, only: { type: 'string' } }, usage)
-const size = values.quick
+const section = openSection('jobs', ['postgres'])
+const size = section.quick
   ? { ticks: 3, jobs: 100, settleMs: 3000, idleMs: 2000 }
   : { ticks: 12, jobs: 1000, settleMs: 8000, idleMs: 10_000 }
 const WARM_UP_TICKS = 2
@@ -41,9 +27,7 @@ async function withReplicas(settings, use) {
     for (const replica of replicas) replica.send({ jobs, expression })
   }
   const delaysOf = async (count) => {
-    const endMs = Date.now() + RUNS_WITHIN_MS
-    while (runs.length < count && Date.now() < endMs) await sleep(100)
-    if (runs.length < count) throw new Error(`only ${runs.length} of ${count} runs started`)
+    await until(() => runs.length >= count, `${count} runs`, RUNS_WITHIN_MS)
     if (new Set(runs.map(({ job, tick }) => `${job} ${tick}`)).size < runs.length)
       throw new Error('a tick ran twice')
     return runs.map(({ lateMs }) => lateMs)
@@ -63,6 +47,7 @@ function dailyIn(ms) {
 }
 
 async function measureStarts(contender, url) {
+  progress(contender)
   const single = await withReplicas({ contender, url, name: 'single' }, async ({ register, delaysOf }) => {
     register(1, '* * * * * *')
     return distribution((await delaysOf(WARM_UP_TICKS + size.ticks)).slice(WARM_UP_TICKS))
@@ -71,55 +56,37 @@ async function measureStarts(contender, url) {
     register(size.jobs, dailyIn(size.settleMs))
     return distribution(await delaysOf(size.jobs))
   })
-  return { contender, single, burst }
+  return {
+    'delay after the tick': contender,
+    'one job, median': duration(single.p50),
+    'one job, slowest': duration(single.max),
+    [`${integer(size.jobs)} jobs, median`]: duration(burst.p50),
+    [`${integer(size.jobs)} jobs, last`]: duration(burst.max),
+  }
 }
 
 /** Counts the packets that three replicas send through a proxy while none of their jobs is due. */
 async function measureIdle(server, jobs) {
-  let packets = 0
-  const proxy = createServer({ noDelay: true }, (client) => {
-    const upstream = connect({ port: server.port, host: '127.0.0.1', noDelay: true })
-    client.on('data', () => packets++).on('error', () => upstream.destroy())
-    upstream.on('error', () => client.destroy())
-    client.pipe(upstream).pipe(client)
-  })
-  await once(proxy.listen(0, '127.0.0.1').unref(), 'listening')
-  const url = server.url.replace(String(server.port), String(proxy.address().port))
+  const proxy = await startProxy(server)
+  const { url } = proxy
   return withReplicas({ contender: 'createJobs', url, name: `idle-${jobs}` }, async ({ register }) => {
     register(jobs, dailyIn(12 * 3_600_000))
     await sleep(size.settleMs)
-    packets = 0
+    proxy.packets = 0
     await sleep(size.idleMs)
-    return { jobs, packets }
+    return { 'idle jobs': integer(jobs), [`packets sent in ${size.idleMs / 1000} s`]: proxy.packets }
   })
 }
 
-function print({ starts, idle, loads }) {
-  const head = ['delay after the tick, in ms', 'one job, p50', 'max', `${size.jobs} jobs, p50`, 'last start']
-  const rows = starts.map(({ contender, single, burst }) => [
-    contender,
-    ...[single.p50, single.max, burst.p50, burst.max].map((ms) => round(ms, 0)),
-  ])
-  console.log(`${markdownTable(head, rows)}\n`)
-  for (const { jobs, packets } of idle)
-    console.log(`With ${jobs} idle jobs, three replicas sent ${packets} packets in ${size.idleMs / 1000} s.`)
-  console.log(`\n${provenance(repeatable('bench:jobs'), machine(), loads, new Date().toISOString())}`)
-}
-
-const server = await startServer.postgres()
-try {
-  const loadBefore = load()
+await withServer('postgres', async (server) => {
   const client = new pg.Client(server.url)
   await client.connect()
   await client.query('CREATE TABLE ticks (job text, tick bigint, PRIMARY KEY (job, tick))')
   await client.end()
   const starts = []
-  for (const contender of values.only === undefined ? ['createJobs', 'one INSERT'] : [values.only])
-    starts.push(await measureStarts(contender, server.url))
+  for (const contender of ['createJobs', 'one INSERT'])
+    starts.push(await attempt(contender, () => measureStarts(contender, server.url)))
+  progress('idle traffic')
   const idle = await Promise.all([0, size.jobs].map((jobs) => measureIdle(server, jobs)))
-  const result = { ...heading('bench:jobs'), size, starts, idle, loads: [loadBefore, load()] }
-  if (values.json) console.log(JSON.stringify(result))
-  else print(result)
-} finally {
-  await server.close()
-}
+  section.publish(table(starts), table(idle))
+})

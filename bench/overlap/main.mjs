@@ -1,5 +1,5 @@
 // Do two ever lead at once? Three peers as processes, thousands of elections, and what happens to a crowded machine: stalls,
-// kills, busy neighbours. Nothing here is a measurement: npm run bench:overlap -- --engine bully --timing calm --elections 10000
+// kills, busy neighbours. Nothing here is a measurement: npm run bench -- overlap --engine bully --timing calm --elections 10000
 import { fork, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { resolveTiming } from '../../dist/src/lease/timing.js'
-import { freePorts } from '../harness/cluster.mjs'
+import { freePorts } from '../harness/processes.mjs'
 import { eachLine, now, sleep } from '../harness/figures.mjs'
 
 const { values } = parseArgs({

@@ -1,10 +1,5 @@
-// What many elections and many candidates cost a Raft cluster of three voters (`npm run bench:scale`).
-import { fork } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { freePorts } from '../harness/cluster.mjs'
+// What many elections and many candidates cost a Raft cluster of three voters (`npm run bench scale`).
+import { busiestPercent, raftVoters, startWorker } from '../harness/processes.mjs'
 import {
   heading,
   load,
@@ -18,9 +13,9 @@ import {
   sleep,
 } from '../harness/figures.mjs'
 
-const usage = `npm run --silent bench:scale -- [options]
+const usage = `npm run --silent bench -- scale [options]
   --quick      a hundredth of the elections and candidates: shows that it works, not what it costs
-  --json       one object on stdout; --markdown: tables for docs/performance.md`
+  --json       one object on stdout; --markdown: Markdown tables`
 
 const off = { type: 'boolean', default: false }
 
@@ -36,41 +31,15 @@ const LEASE_MS = 1000
 /** Tests use `--quick`. Its lease is longer, so that it survives the stalls of a busy machine. */
 const holderLeaseMs = values.quick ? 10_000 : LEASE_MS
 
-const folder = mkdtempSync(join(tmpdir(), 'mandate-scale-'))
-const script = fileURLToPath(new URL('process.mjs', import.meta.url))
-const children = []
+const workers = []
 
-/** Starts a process that does one task after the other. */
 async function start() {
-  const child = fork(script, { execArgv: ['--expose-gc'] })
-  children.push(child)
-  const answer = () =>
-    new Promise((resolve, reject) => {
-      const ended = (code) => reject(new Error(`a process ended with ${code}`))
-      child.once('exit', ended)
-      child.once('message', ({ result, error }) => {
-        child.off('exit', ended)
-        if (error === undefined) resolve(result)
-        else reject(new Error(error))
-      })
-    })
-  await answer()
-  const ask = (task, options = {}) => {
-    const answered = answer()
-    child.send({ task, ...options })
-    return answered
-  }
-  return { ask, kill: () => child.kill('SIGKILL') }
+  const worker = await startWorker(new URL('process.mjs', import.meta.url))
+  workers.push(worker)
+  return worker
 }
 
-/** In percent of a core, of the busiest voter. */
-async function busiest(voters) {
-  const usages = () => Promise.all(voters.map(({ ask }) => ask('usage')))
-  const before = await usages()
-  await sleep(size.sampleMs)
-  const after = await usages()
-  return Math.max(...after.map(({ at, cpuMs }, i) => (100 * (cpuMs - before[i].cpuMs)) / (at - before[i].at)))
-}
+const busiest = (voters) => busiestPercent(voters, size.sampleMs)
 
 /** Of the largest voter. They collect garbage in turn, because leases end while a majority stands still. */
 async function heapOf(voters) {
@@ -82,22 +51,18 @@ async function heapOf(voters) {
   return most
 }
 
-async function startCluster(name) {
-  const ids = ['a', 'b', 'c']
-  const ports = await freePorts(ids.length)
-  const peers = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[index]}`]))
-  const voters = await Promise.all(ids.map(start))
-  await Promise.all(
-    voters.map(({ ask }, i) => ask('vote', { self: ids[i], peers, dataDir: join(folder, name, ids[i]) })),
-  )
-  return { peers, voters }
+async function startCluster() {
+  const options = await raftVoters()
+  const voters = await Promise.all(options.map(start))
+  await Promise.all(voters.map(({ ask }, index) => ask('vote', options[index])))
+  return { peers: options[0].peers, voters }
 }
 
 const lostBy = async (holders) =>
   (await Promise.all(holders.map(({ ask }) => ask('lost')))).reduce((sum, { count }) => sum + count, 0)
 
 async function manyElections() {
-  const { peers, voters } = await startCluster('elections')
+  const { peers, voters } = await startCluster()
   const holders = await Promise.all(Array.from({ length: holderCount }, start))
   const hold = async (from, count) => {
     for (const [index, { ask }] of holders.entries())
@@ -119,14 +84,14 @@ async function manyElections() {
   await successor.ask('standBy', { peers, from: 0, count: size.lost })
   await sleep(LEASE_MS)
   const killedAt = now()
-  holders[0].kill()
+  await holders[0].kill()
   const takeoverMs = (await successor.ask('takenOver')).at - killedAt
   const lostBeside = await lostBy(holders.slice(1))
   return { idlePercent, heldPercent, holdingMs, bytesPerElection, takeoverMs, lostBeside }
 }
 
 async function manyCandidates() {
-  const { peers, voters } = await startCluster('candidates')
+  const { peers, voters } = await startCluster()
   const first = await start()
   await first.ask('hold', { peers, from: 0, count: 1 })
   const crowd = await Promise.all(Array.from({ length: size.crowd / size.clientsOfOne }, start))
@@ -137,9 +102,7 @@ async function manyCandidates() {
   return { crowdPercent, standing: (await first.ask('standing')).count, lostInCrowd: await lostBy([first]) }
 }
 
-function endAll() {
-  for (const child of children.splice(0)) child.kill('SIGKILL')
-}
+const endAll = () => Promise.all(workers.splice(0).map(({ kill }) => kill()))
 
 const at = Date.now()
 const begun = now()
@@ -147,11 +110,10 @@ const loads = [load()]
 let measured
 try {
   measured = await manyElections()
-  endAll()
+  await endAll()
   Object.assign(measured, await manyCandidates())
 } finally {
-  endAll()
-  rmSync(folder, { recursive: true, force: true })
+  await endAll()
 }
 loads.push(load())
 const result = {
@@ -163,7 +125,6 @@ const result = {
   wallMs: now() - begun,
 }
 
-/** Goals: see docs/performance.md. */
 const rows = [
   ['memory of a voter for each held election', `${round(result.bytesPerElection, 0)} bytes`, '<= 1000 bytes'],
   [
@@ -185,5 +146,5 @@ const rows = [
 const table = markdownTable(['what', 'measured', 'goal'], rows)
 if (values.json) process.stdout.write(`${JSON.stringify(result)}\n`)
 else if (values.markdown) {
-  process.stdout.write(`${provenance(repeatable('bench:scale'), result.machine, loads, at)}\n\n${table}\n`)
+  process.stdout.write(`${provenance(repeatable('scale'), result.machine, loads, at)}\n\n${table}\n`)
 } else process.stdout.write(`${rows.map((row) => row.join(': ')).join('\n')}\n`)

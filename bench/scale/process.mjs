@@ -1,6 +1,7 @@
-// One process of `bench:scale`: a voter of a Raft cluster, or clients of it. It is told by messages what to do, and
+// One process of `bench scale`: a voter of a Raft cluster, or clients of it. It is told by messages what to do, and
 // answers each with what it has measured.
 import { now, sleep } from '../harness/figures.mjs'
+import { serveTasks } from '../harness/processes.mjs'
 
 const { createElection } = await import('../../dist/src/index.js')
 const { raft } = await import('../../dist/src/backends/raft.js')
@@ -65,14 +66,6 @@ const tasks = {
   },
   /** Counts the candidates of `stand` that wait. */
   standing: async () => ({ count: await waitingFor('held-0') }),
-  async usage() {
-    const { user, system } = process.cpuUsage()
-    return { at: now(), cpuMs: (user + system) / 1000 }
-  },
-  async heap() {
-    globalThis.gc()
-    return { bytes: process.memoryUsage().heapUsed }
-  },
 }
 
 async function waitingFor(election) {
@@ -80,11 +73,4 @@ async function waitingFor(election) {
   return Math.max(0, ...answers.map(({ elections }) => elections[0]?.waiting.length ?? 0))
 }
 
-process.on('disconnect', () => process.exit())
-process.on('message', ({ task, ...options }) => {
-  tasks[task](options).then(
-    (result = {}) => process.send({ result }),
-    (error) => process.send({ error: String(error) }),
-  )
-})
-process.send({ result: {} })
+serveTasks(tasks)

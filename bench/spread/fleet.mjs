@@ -1,17 +1,11 @@
 // The processes of one run, and the record of which one led which key when.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { now, sleep } from '../harness/figures.mjs'
-
-const PATIENCE_MS = 30_000
+import { now } from '../harness/figures.mjs'
+import { until } from '../harness/processes.mjs'
 
 /** Ids are never reused, because the store still knows those of killed processes. */
 let processCount = 0
-
-export async function until(condition, what) {
-  for (const endMs = now() + PATIENCE_MS; !condition(); await sleep(20))
-    if (now() > endMs) throw new Error(`waited ${PATIENCE_MS} ms for ${what}`)
-}
 
 export class Fleet {
   live = []

@@ -1,64 +1,32 @@
 // Balance, moves, gaps and idle traffic of a spread, with real processes and servers on loopback.
 import { createHash } from 'node:crypto'
-import { join } from 'node:path'
-import { startServer } from '../comparison/servers.mjs'
-import { freePorts } from '../harness/cluster.mjs'
-import {
-  distribution,
-  fail,
-  load,
-  machine,
-  markdownTable,
-  now,
-  provenance,
-  readOptions,
-  repeatable,
-  sleep,
-} from '../harness/figures.mjs'
-import { Fleet, until } from './fleet.mjs'
+import { distribution, now, sleep } from '../harness/figures.mjs'
+import { duration, integer, table } from '../harness/page.mjs'
+import { raftVoters, until } from '../harness/processes.mjs'
+import { attempt, openSection, progress } from '../harness/section.mjs'
+import { stores } from '../servers/stores.mjs'
+import { Fleet } from './fleet.mjs'
 
-const usage = `npm run bench:spread -- [--backends postgres,redis,raft] [--keys 60,1000,10000] [--lease-ms 2000]
-For comparison, the last row has an election for each of 60 keys instead of a spread.`
-const options = readOptions(
-  {
-    backends: { type: 'string', default: 'postgres,redis,raft' },
-    keys: { type: 'string', default: '60,1000,10000' },
-    'lease-ms': { type: 'string', default: '2000' },
-    help: { type: 'boolean' },
-  },
-  usage,
-)
-const leaseMs = Number(options['lease-ms'])
+const section = openSection('spread', ['postgres', 'redis', 'raft'])
+const leaseMs = 2000
 const SETTLE_MS = 900
 /** A step is over when all keys have been led, in unchanged shares, for this long. */
 const QUIET_MS = 200
 
-const stores = {
-  async postgres() {
-    const { url, close } = await startServer.postgres()
-    return { options: { database: url, leaseMs }, close }
-  },
-  async redis() {
-    const { port, close } = await startServer.redis()
-    return { options: { database: `redis://127.0.0.1:${port}`, leaseMs }, close }
-  },
-  // The replicas are clients of three separate voters.
-  async raft() {
-    const folder = await startServer.folder()
-    const ports = await freePorts(3)
-    const peers = Object.fromEntries(ports.map((port, n) => [`v${n}`, `127.0.0.1:${port}`]))
-    const cluster = {
-      peers,
-      timing: { heartbeatMs: leaseMs / 20, electionTimeoutMs: [leaseMs / 4, leaseMs / 2], leaseMs },
-    }
-    const voters = new Fleet([], { role: 'voter' })
-    const storeOf = (self) => ({
-      kind: 'raft',
-      options: { ...cluster, self, dataDir: join(folder.path, self) },
-    })
-    await Promise.all(Object.keys(peers).map((self) => voters.add({ store: storeOf(self) })))
-    return { options: cluster, close: () => voters.close().then(folder.close) }
-  },
+async function startDatabase(kind) {
+  const { url, close } = await stores[kind].start()
+  return { kind, options: { database: url, leaseMs }, close }
+}
+
+/** The replicas are clients of three separate voters. */
+async function startRaft() {
+  const timing = { heartbeatMs: leaseMs / 20, electionTimeoutMs: [leaseMs / 4, leaseMs / 2], leaseMs }
+  const voters = await raftVoters()
+  const fleet = new Fleet([], { role: 'voter' })
+  await Promise.all(
+    voters.map((voter) => fleet.add({ store: { kind: 'raft', options: { ...voter, timing } } })),
+  )
+  return { kind: 'raft', options: { peers: voters[0].peers, timing }, close: () => fleet.close() }
 }
 
 /** Runs `action`, waits until the fleet is at rest, and returns what that took. */
@@ -74,7 +42,7 @@ async function step(fleet, role, action) {
   const { max, mean } = distribution(fleet.loads())
   return {
     moves: gaps.n,
-    unled: gaps.n === 0 ? '-' : `${(gaps.max / 1000).toFixed(2)} s`,
+    unled: duration(gaps.max),
     excess: max / mean - 1,
   }
 }
@@ -107,8 +75,8 @@ async function measure(store, count, role) {
     const unsafe = fleet.handovers().filter(({ gapMs, tokenGrew }) => gapMs < 0 || !tokenGrew).length
     if (unsafe > 0) process.exitCode = 1
     return {
-      backend: role === 'spread' ? store.kind : `${store.kind}, an election per key`,
-      keys: count,
+      store: `${stores[store.kind].title}${role === 'spread' ? '' : ', an election per key'}`,
+      keys: integer(count),
       'busiest of 3 to 5': `+${(100 * Math.max(three.excess, four.excess, five.excess)).toFixed(1)} %`,
       'moved for a 4th, 5th': `${four.moves}, ${five.moves}`,
       'deploy: moves per key': (deploy.moves / count).toFixed(2),
@@ -124,23 +92,17 @@ async function measure(store, count, role) {
   }
 }
 
-const kinds = options.backends.split(',')
-const counts = options.keys.split(',').map(Number)
-if (!kinds.every((kind) => Object.hasOwn(stores, kind)) || !counts.every((count) => count >= 10)) fail(usage)
-
 const rows = []
-const loads = [load()]
-let baseline
-for (const kind of kinds) {
-  const server = await stores[kind]()
-  const store = { kind, options: server.options }
-  try {
-    for (const count of counts) rows.push(await measure(store, count, 'spread'))
-    baseline ??= await measure(store, 60, 'elections')
-  } finally {
-    await server.close()
+for (const kind of section.stores) {
+  const store = await attempt(kind, () => (kind === 'raft' ? startRaft() : startDatabase(kind)))
+  if (store === undefined) continue
+  const addRow = async (count, role) => {
+    const what = `${role} of ${count} keys on ${kind}`
+    progress(what)
+    rows.push(await attempt(what, () => measure(store, count, role)))
   }
-  loads.push(load())
+  if (kind === section.stores[0]) for (const role of ['elections', 'spread']) await addRow(60, role)
+  for (const count of section.quick ? [100] : [1000, 10_000]) await addRow(count, 'spread')
+  await store.close()
 }
-console.log(markdownTable(Object.keys(baseline), [...rows, baseline].map(Object.values)))
-console.log(`\nLease ${leaseMs} ms. ${provenance(repeatable('bench:spread'), machine(), loads, Date.now())}`)
+section.publish(table(rows))

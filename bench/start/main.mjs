@@ -1,11 +1,7 @@
-// What the start of a Raft peer costs after a million leader changes (`npm run bench:start`).
-import { fork } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+// What the start of a Raft peer costs after a million leader changes (`npm run bench start`).
+import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { freePorts } from '../harness/cluster.mjs'
+import { freePorts, startWorker, temporaryFolder } from '../harness/processes.mjs'
 import {
   heading,
   load,
@@ -18,31 +14,23 @@ import {
   round,
 } from '../harness/figures.mjs'
 
-const usage = `npm run --silent bench:start -- [options]
+const usage = `npm run --silent bench -- start [options]
   --quick      a hundredth of the leader changes: shows that it works, not what it costs
-  --json       one object on stdout; --markdown: tables for docs/performance.md`
+  --json       one object on stdout; --markdown: Markdown tables`
 
 const off = { type: 'boolean', default: false }
 
 const values = readOptions({ quick: off, json: off, markdown: off, help: off }, usage)
 const size = { changes: values.quick ? 10_000 : 1_000_000, elections: 250 }
 
-const script = fileURLToPath(new URL('process.mjs', import.meta.url))
 const [port] = await freePorts(1)
-const dataDir = mkdtempSync(join(tmpdir(), 'mandate-start-'))
+const dataDir = temporaryFolder()
 const peer = { self: 'a', peers: { a: `127.0.0.1:${port}` }, dataDir }
 
 /** Runs the task in a new process, and kills that when it has answered. */
 async function run(task) {
-  const child = fork(script, [JSON.stringify({ task, peer, ...size })])
-  let result
-  child.once('message', (message) => {
-    result = message
-    child.kill('SIGKILL')
-  })
-  const [code, signal] = await once(child, 'exit')
-  if (result === undefined) throw new Error(`the process for '${task}' ended with ${code ?? signal}`)
-  return result
+  const { ask, kill } = await startWorker(new URL('process.mjs', import.meta.url), peer)
+  return ask(task, size).finally(kill)
 }
 
 async function measure() {
@@ -59,7 +47,7 @@ async function measure() {
 const at = Date.now()
 const begun = now()
 const loads = [load()]
-const measured = await measure().finally(() => rmSync(dataDir, { recursive: true, force: true }))
+const measured = await measure()
 loads.push(load())
 const result = {
   ...heading('bench:start'),
@@ -83,5 +71,5 @@ const rows = [
 const table = markdownTable(['what', 'measured', 'goal'], rows)
 if (values.json) process.stdout.write(`${JSON.stringify(result)}\n`)
 else if (values.markdown) {
-  process.stdout.write(`${provenance(repeatable('bench:start'), result.machine, loads, at)}\n\n${table}\n`)
+  process.stdout.write(`${provenance(repeatable('start'), result.machine, loads, at)}\n\n${table}\n`)
 } else process.stdout.write(`${rows.map((row) => row.join(': ')).join('\n')}\n`)

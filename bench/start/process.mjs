@@ -1,13 +1,13 @@
-// One process of `bench:start`: the only voter of a Raft cluster, and its candidates. It does the task in its argument,
-// and sends what it has measured.
+// The only voter of a Raft cluster, and its candidates.
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { now } from '../harness/figures.mjs'
+import { serveTasks } from '../harness/processes.mjs'
 
 const { createElection } = await import('../../dist/src/index.js')
 const { raft } = await import('../../dist/src/backends/raft.js')
 
-const { task, peer, ...size } = JSON.parse(process.argv[2])
+const peer = JSON.parse(process.argv[2])
 const backend = raft({ ...peer, onBackgroundFailure: () => undefined })
 const electionOf = (index, id) =>
   createElection({ name: `job-${index}`, backend, candidate: { id }, logger: false })
@@ -64,5 +64,4 @@ const tasks = {
   },
 }
 
-process.on('disconnect', () => process.exit())
-process.send(await tasks[task](size))
+serveTasks(tasks)

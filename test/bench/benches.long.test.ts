@@ -1,4 +1,4 @@
-/** Runs each bench in its smallest form, and checks the shape of its output and its results. */
+/** Runs the benchmarks that need no server in their smallest form, and checks their output. */
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,8 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
-const bench = (name: string): string =>
-  fileURLToPath(new URL(`../../bench/${name}/main.mjs`, import.meta.url))
+const bench = fileURLToPath(new URL('../../bench/main.mjs', import.meta.url))
 let folder = ''
 
 interface Finished {
@@ -17,7 +16,9 @@ interface Finished {
 }
 
 function run(name: string, ...args: string[]): Promise<Finished> {
-  const child = spawn(process.execPath, [bench(name), ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const child = spawn(process.execPath, [bench, name, ...args, '--no-prepare'], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   let stdout = ''
   let stderr = ''
   child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text))
@@ -58,7 +59,7 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-describe('bench:failover', () => {
+describe('bench failover', () => {
   it(
     'prints a row with every promised field, and the records from which it was calculated',
     async () => {
@@ -119,7 +120,7 @@ describe('bench:failover', () => {
   })
 })
 
-describe('bench:detection', () => {
+describe('bench detection', () => {
   it(
     'checks a simulated run, and gives the same figures for the same seed',
     async () => {
@@ -155,32 +156,28 @@ describe('bench:detection', () => {
   )
 })
 
-describe('bench:cost', () => {
+describe('npm run bench', () => {
+  it('refuses an unknown name', async () => {
+    expect(await run('no-such-benchmark')).toMatchObject({ code: 64, stdout: '' })
+  })
+
   it(
-    'prints every promised field',
+    'goes on after a benchmark has failed, and writes nothing in a trial run',
     async () => {
-      const { code, stdout, stderr } = await run('cost', '--json', '--quick')
-      expect(code, stderr).toBe(0)
-      expect(JSON.parse(stdout)).toMatchObject({
-        schemaVersion: 1,
-        command: 'bench:cost',
-        version: expect.any(String),
-        machine,
-        isValidNs: anyNumber,
-        isValidBytesPerCall: anyNumber,
-        emptyMs: anyNumber,
-        importMs: anyNumber,
-        thirdPartyModules: [],
-        idleCpuPercent: { leader: anyNumber, follower: anyNumber },
-        idleSeconds: anyNumber,
-        rssMiB: anyNumber,
-      })
+      const page = new URL('../../docs/performance.md', import.meta.url)
+      const before = readFileSync(page, 'utf8')
+      // The first one fails, because jobs are not measured on Raft.
+      const { code, stdout, stderr } = await run('jobs', 'handover', 'cost', '--quick', '--only', 'raft')
+      expect(code, stderr).toBe(64)
+      expect(stdout).toMatch(/^\| Raft \| Mandate( \| \*\*[\d.]+ m?s\*\* [^|]+){3} \|$/m)
+      expect(stdout).toMatch(/^\| grants per second, 256 at a time \| [1-9]/m)
+      expect(readFileSync(page, 'utf8')).toBe(before)
     },
-    patienceMs,
+    2 * patienceMs,
   )
 })
 
-describe('bench:scale', () => {
+describe('bench scale', () => {
   it(
     'prints every promised field',
     async () => {
@@ -205,7 +202,7 @@ describe('bench:scale', () => {
   )
 })
 
-describe('bench:start', () => {
+describe('bench start', () => {
   it(
     'prints every promised field',
     async () => {

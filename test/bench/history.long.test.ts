@@ -1,6 +1,6 @@
 /** The figures that the benches calculate from the records of all processes. They must show every broken promise. */
 import { describe, expect, it } from 'vitest'
-import { overlapMs, spansOf, tokenRegressions } from '../../bench/harness/history.mjs'
+import { overlapMs, spansOf, tokenRegressions } from '../../bench/failover/history.mjs'
 
 const record = (at: number, pid: number, event: string, token = '', untilMs?: number) => ({
   at,

@@ -1,30 +1,18 @@
 // Three or five candidates as processes, and everything they say. A candidate is `candidate.mjs` (kind library) or
 // `mandate run` with `command.mjs` (kind run).
-import { engines } from './engines.mjs'
+import { engines } from '../harness/engines.mjs'
 import { fork, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
-import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { eachLine, now } from './figures.mjs'
+import { eachLine, now } from '../harness/figures.mjs'
+import { freePorts } from '../harness/processes.mjs'
 
 const file = (name) => fileURLToPath(new URL(name, import.meta.url))
 const addresses = (ports) => mapValues(ports, (port) => `127.0.0.1:${port}`)
 const mapValues = (object, change) =>
   Object.fromEntries(Object.entries(object).map(([key, value]) => [key, change(value)]))
-
-export async function freePorts(count) {
-  const servers = []
-  for (let i = 0; i < count; i++) {
-    const server = createServer()
-    await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
-    servers.push(server)
-  }
-  const ports = servers.map((server) => server.address().port)
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))))
-  return ports
-}
 
 /** What was heard, and who waits to hear something. */
 class Ear {
@@ -76,7 +64,7 @@ async function hideDeaths(ports) {
 
 const forkCandidate = () => fork(file('candidate.mjs'), [], { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] })
 
-function startLibrary({ id, peers, ports, folder, row, reports, child = forkCandidate() }) {
+function startLibrary({ id, peers, ports, folder, row, child = forkCandidate() }) {
   child.send({
     engine: row.backend ?? 'raft',
     id,
@@ -85,7 +73,6 @@ function startLibrary({ id, peers, ports, folder, row, reports, child = forkCand
     dataDir: join(folder, id),
     timing: row.timing,
     exclusivity: row.exclusivity,
-    reports,
   })
   return child
 }
@@ -116,7 +103,7 @@ function startRun({ id, peers, folder, row }) {
   return child
 }
 
-export async function startCluster({ row, record, reports = true, number = 0 }) {
+export async function startCluster({ row, record, number = 0 }) {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-bench-'))
   const ids = ['a', 'b', 'c', 'd', 'e'].slice(0, row.peers)
   const free = await freePorts(row.peers)
@@ -136,7 +123,7 @@ export async function startCluster({ row, record, reports = true, number = 0 }) 
 
   function start(id) {
     const launch = row.kind === 'run' ? startRun : startLibrary
-    const child = launch({ id, peers, ports, folder, row, reports, child: spare })
+    const child = launch({ id, peers, ports, folder, row, child: spare })
     spare = undefined
     const hear = (event) =>
       ear.hear({ ...event, id, pid: event.pid ?? child.pid, cluster: number, seen: now() })

@@ -1,9 +1,9 @@
-// Where the time of a failover goes, from the records of `bench:failover --raw FILE`: node bench/harness/steps.mjs FILE
+// Where the time of a failover goes, from the records of `bench failover --raw FILE`: node bench/failover/steps.mjs FILE
 // The log's fsyncs are the milestones: what a peer decides is on its disk before it tells anybody.
 import { readFileSync } from 'node:fs'
-import { distribution, fail, markdownTable, round } from './figures.mjs'
+import { distribution, fail, markdownTable, round } from '../harness/figures.mjs'
 
-const [file = fail('usage: node bench/harness/steps.mjs FILE')] = process.argv.slice(2)
+const [file = fail('usage: node bench/failover/steps.mjs FILE')] = process.argv.slice(2)
 const records = readFileSync(file, 'utf8')
   .trimEnd()
   .split('\n')

@@ -3,12 +3,12 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.retry.RetryOneTime;
 
-/** Stands by LeaderLatch and prints `leads` when it is the leader; gives up orderly on SIGTERM. */
+/** Stands by LeaderLatch and prints `leading` when it is the leader; gives up orderly on SIGTERM. */
 public class CuratorLatch {
     public static void main(String[] args) throws Exception {
         CuratorFramework client = CuratorFrameworkFactory.newClient(args[0], 4000, 2000, new RetryOneTime(100));
         client.start();
-        LeaderLatch latch = new LeaderLatch(client, "/bench", args[1]);
+        LeaderLatch latch = new LeaderLatch(client, "/" + args[1]);
         latch.start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             try {
@@ -19,7 +19,7 @@ public class CuratorLatch {
             }
         }));
         latch.await();
-        System.out.println("leads");
+        System.out.println("leading");
         Thread.sleep(Long.MAX_VALUE);
     }
 }

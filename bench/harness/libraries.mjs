@@ -1,0 +1,110 @@
+// One candidate that uses Mandate or another library, with default settings. SIGTERM stops it and SIGUSR2 crashes it.
+import { once } from 'node:events'
+import { writeSync } from 'node:fs'
+import { now, sleep } from './figures.mjs'
+import { importMandate, requireAlternative } from './releases.mjs'
+
+const settings = JSON.parse(process.argv[2])
+const say = (line) => writeSync(1, `${line}\n`)
+
+/** Clients load and connect in the background, which must not take CPU time from the next trial. */
+async function sayReadyWhenIdle() {
+  let before
+  do {
+    before = performance.eventLoopUtilization()
+    await sleep(50)
+  } while (performance.eventLoopUtilization(before).utilization > 0.1)
+  say('ready')
+}
+
+function beginWork(isLeading) {
+  say('leading')
+  if (settings.claimEveryMs === undefined) return
+  setInterval(() => {
+    // The clock is read first, so that a pause between the two lines cannot postdate a claim.
+    const at = now()
+    if (isLeading()) say(`claim ${at}`)
+  }, settings.claimEveryMs)
+}
+
+function onStop(release) {
+  process.on('SIGTERM', () => void release().then(() => process.exit()))
+}
+
+function connectRedis(url) {
+  const { Redis } = requireAlternative('ioredis')
+  return new Redis(url).on('error', () => undefined)
+}
+
+const libraries = {
+  async mandate({ name, store, options, exclusivity, release }) {
+    const { createElection, shutdownSignal } = await importMandate('.', release)
+    const { [store]: open } = await importMandate(`./${store}`, release)
+    const backend = open(options)
+    const election = createElection({ name, backend, exclusivity, logger: false })
+    const work = async (leadership) => {
+      beginWork(() => leadership.isValid())
+      await once(leadership.signal, 'abort')
+    }
+    await backend.start()
+    void sayReadyWhenIdle()
+    await election.lead(work, { signal: shutdownSignal() })
+    await election.close()
+    await backend.close()
+  },
+
+  async pg_advisory_lock({ name, url }) {
+    const { default: pg } = await import('pg')
+    let isConnected = true
+    const client = new pg.Client(url).on('error', () => (isConnected = false))
+    await client.connect()
+    onStop(() => client.end())
+    void sayReadyWhenIdle()
+    await client.query('SELECT pg_advisory_lock(hashtext($1))', [name])
+    beginWork(() => isConnected)
+  },
+
+  async GET_LOCK({ name, url }) {
+    const { createConnection } = await import('mysql2/promise')
+    const connection = await createConnection(url)
+    onStop(() => connection.end())
+    void sayReadyWhenIdle()
+    await connection.query('SELECT GET_LOCK(?, 3600)', [name])
+    beginWork(() => true)
+  },
+
+  async 'redis-semaphore'({ name, url }) {
+    const { Mutex } = requireAlternative('redis-semaphore')
+    const mutex = new Mutex(connectRedis(url), name, { acquireTimeout: Infinity })
+    onStop(() => mutex.release())
+    void sayReadyWhenIdle()
+    await mutex.acquire()
+    beginWork(() => mutex.isAcquired)
+  },
+
+  // It has no default lease, so it gets that of the others on Redis.
+  async redlock({ name, url }) {
+    const { Redlock } = requireAlternative('@sesamecare-oss/redlock')
+    const redlock = new Redlock([connectRedis(url)], { retryCount: -1 }).on('error', () => undefined)
+    void sayReadyWhenIdle()
+    await redlock.using([name], 10_000, async (signal) => {
+      beginWork(() => !signal.aborted)
+      await once(signal, 'abort')
+    })
+  },
+
+  // It gets Mandate's lease of 5 s instead of its own 60 s.
+  async etcd3({ name, url }) {
+    const { Etcd3 } = requireAlternative('etcd3')
+    const campaign = new Etcd3({ hosts: url }).election(name, 5).campaign(String(process.pid))
+    let hasFailed = false
+    campaign.on('error', () => (hasFailed = true))
+    campaign.on('elected', () => beginWork(() => !hasFailed))
+    void sayReadyWhenIdle()
+  },
+}
+
+process.on('SIGUSR2', () => {
+  throw new Error('a crash on request')
+})
+await libraries[settings.library](settings)

@@ -1,0 +1,107 @@
+// `npm run bench [NAME...]` runs each benchmark in a process group of its own, so that one failure cannot stop the rest.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, rmSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { fail, now } from './harness/figures.mjs'
+import { temporaryFolder } from './harness/processes.mjs'
+import { buildRelease, installAlternatives } from './harness/releases.mjs'
+import { attempt, progress } from './harness/section.mjs'
+
+/** Those with an expected duration are published. The others are studies, which run only by name. */
+const benchmarks = {
+  handover: { about: 'the gap after a stop, a crash and kill -9', seconds: 230, release: '0.1.0' },
+  databases: { about: 'winning and releasing many elections', seconds: 90, release: '0.2.0' },
+  jobs: { about: 'how soon scheduled jobs start', seconds: 70 },
+  cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80, release: '0.1.0' },
+  faults: { about: 'how long two processes claim to lead', seconds: 40 },
+  spread: { about: 'balance and gaps of a spread', seconds: 140 },
+  failover: { about: 'the embedded engines in every mode and timing' },
+  scale: { about: '100,000 elections and 1,000 candidates on Raft' },
+  start: { about: 'the start of a Raft peer after a million leader changes' },
+  overlap: { about: 'a search for two leaders on a crowded machine' },
+  detection: { about: 'fixed and adaptive failure detection, simulated' },
+  'bully-messages': { about: 'messages per failover of the bully, simulated' },
+  frames: { about: 'CPU time per frame of the playground' },
+}
+/** A benchmark that takes this many times longer than expected is taken to hang. */
+const PATIENCE = 3
+
+const all = Object.keys(benchmarks)
+const published = all.filter((name) => 'seconds' in benchmarks[name])
+const list = (names) => names.map((name) => `  ${name.padEnd(16)}${benchmarks[name].about}`).join('\n')
+const usage = `npm run bench -- [NAME...] [options]
+
+By default these run, and each writes its section of docs/performance.md:
+${list(published)}
+
+These studies run only by name, and have options of their own:
+${list(all.filter((name) => !published.includes(name)))}
+
+  --quick         a small trial run that writes nothing
+  --only STORE    measures one store and writes nothing
+  --prepare       installs the alternatives and builds the earlier releases, without measuring
+  --no-prepare    skips that step`
+
+async function prepare(names) {
+  if (names.some((name) => published.includes(name))) await attempt('npm install', installAlternatives)
+  for (const release of new Set(names.flatMap((name) => benchmarks[name].release ?? [])))
+    await attempt(`building Mandate ${release}`, () => buildRelease(release))
+}
+
+function endGroup({ pid }) {
+  try {
+    process.kill(-pid, 'SIGKILL')
+  } catch (error) {
+    if (error.code !== 'ESRCH') throw error
+  }
+}
+
+/** Resolves with the exit code, and leaves no process or file behind. */
+async function run(name, options) {
+  const folder = temporaryFolder()
+  // Databases may run as another user.
+  chmodSync(folder, 0o755)
+  const { seconds = 0 } = benchmarks[name]
+  const script = fileURLToPath(new URL(`${name}/main.mjs`, import.meta.url))
+  const child = spawn(process.execPath, [script, ...options], {
+    stdio: 'inherit',
+    detached: true,
+    env: { ...process.env, TMPDIR: folder },
+    timeout: PATIENCE * seconds * 1000,
+  })
+  const cleanUp = () => {
+    endGroup(child)
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+  }
+  process.once('exit', cleanUp)
+  const [code] = await once(child, 'exit')
+  process.off('exit', cleanUp)
+  cleanUp()
+  return code ?? 1
+}
+
+const args = process.argv.slice(2)
+const firstOption = args.findIndex((arg) => arg.startsWith('-'))
+const named = firstOption === -1 ? args : args.slice(0, firstOption)
+const options = args.slice(named.length).filter((option) => option !== '--no-prepare')
+const names = named.length > 0 ? named : published
+for (const name of names) if (!all.includes(name)) fail(`There is no benchmark '${name}'.\n\n${usage}`)
+if (options.includes('--help') && names.every((name) => published.includes(name))) {
+  console.log(usage)
+  process.exit()
+}
+
+if (!args.includes('--no-prepare')) await prepare(names)
+if (options.includes('--prepare')) process.exit()
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1))
+
+const summary = []
+for (const [index, name] of names.entries()) {
+  progress(`${index + 1} of ${names.length}, ${name}: ${benchmarks[name].about}`)
+  const since = now()
+  const code = await run(name, options)
+  if (code !== 0) process.exitCode = code
+  summary.push(`${name} ${code === 0 ? 'finished' : 'FAILED'} after ${Math.round((now() - since) / 1000)} s`)
+}
+for (const line of summary) progress(line)

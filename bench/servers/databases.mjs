@@ -1,0 +1,66 @@
+// Databases on loopback. PostgreSQL and MariaDB flush to disk as they do by default, and Redis keeps nothing.
+import { execFileSync } from 'node:child_process'
+import { chownSync } from 'node:fs'
+import { newMariadb } from '../../scripts/servers/mariadb.mjs'
+import { freePorts, temporaryFolder } from '../harness/processes.mjs'
+import { answerTo, flags, installed, serve } from './serve.mjs'
+
+/** Databases refuse to run as root, so they run as `nobody`. */
+const user = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {}
+
+function folderOfUser() {
+  const folder = temporaryFolder()
+  if (user.uid !== undefined) chownSync(folder, user.uid, user.gid)
+  return folder
+}
+
+export async function postgres() {
+  const { programs } = installed('postgres')
+  const cwd = folderOfUser()
+  execFileSync(programs.initdb, ['-D', cwd, '-U', 'mandate', '-A', 'trust'], { ...user, cwd })
+  const [port] = await freePorts(1)
+  const url = `postgres://mandate@127.0.0.1:${port}/postgres`
+  const { default: pg } = await import('pg')
+  const isReady = async () => {
+    const client = new pg.Client(url)
+    await client.connect()
+    await client.end()
+    return true
+  }
+  const args = ['-D', cwd, '-k', '', '-p', String(port)]
+  // After SIGKILL its shared memory would stay allocated.
+  const close = await serve(programs.postgres, args, { ...user, cwd, isReady, stopWith: 'SIGQUIT' })
+  return { port, url, close }
+}
+
+export async function mysql() {
+  const cwd = folderOfUser()
+  const options = ['--no-defaults', ...flags({ datadir: folderOfUser(), tmpdir: cwd })]
+  const { program, args, env } = await newMariadb(installed('mariadb'), { options, cwd, ...user })
+  const [port] = await freePorts(1)
+  const url = `mysql://mandate@127.0.0.1:${port}/app`
+  const { createConnection } = await import('mysql2/promise')
+  const isReady = async () => {
+    await (await createConnection(url)).end()
+    return true
+  }
+  const network = flags({
+    port,
+    'bind-address': '127.0.0.1',
+    socket: `${cwd}/socket`,
+    'skip-name-resolve': 1,
+  })
+  return { port, url, close: await serve(program, [...args, ...network], { ...user, cwd, env, isReady }) }
+}
+
+export async function redis() {
+  const { programs } = installed('redis')
+  const [port] = await freePorts(1)
+  const args = ['--port', String(port), '--dir', temporaryFolder(), '--save', '', '--bind', '127.0.0.1']
+  const close = await serve(programs.redis, args, {
+    argv0: 'redis-server',
+    env: { LD_LIBRARY_PATH: programs.libraries },
+    isReady: async () => (await answerTo('PING\r\n', port)).startsWith('+PONG'),
+  })
+  return { port, url: `redis://127.0.0.1:${port}`, close }
+}

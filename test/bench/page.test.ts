@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { chart } from '../../bench/handover/chart.mjs'
+import { table, withBlock } from '../../bench/harness/page.mjs'
+
+const block = (name: string, text: string): string =>
+  `<!-- bench ${name} -->\n\n${text}\n\n<!-- /bench ${name} -->`
+
+describe('a published benchmark', () => {
+  it('replaces its own block and nothing else', () => {
+    const page = (text: string): string => `intro\n${block('a', text)}\nprose\n${block('b', 'kept')}\n`
+    expect(withBlock(page('old'), 'a', 'new $&')).toBe(page('new $&'))
+  })
+
+  it('refuses a block that is not closed', () => {
+    expect(() => withBlock('<!-- bench a -->\nprose', 'a', 'new')).toThrow('<!-- /bench a -->')
+  })
+
+  it.each([
+    ['README.md', ['handover']],
+    ['docs/performance.md', ['handover', 'faults', 'databases', 'jobs', 'spread', 'cost']],
+  ])('finds its block in %s', (path, names) => {
+    const page = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
+    for (const name of names) expect(withBlock(page, name, 'new')).toContain(block(name, 'new'))
+  })
+
+  it('leaves out the row of a failed measurement', () => {
+    expect(table([undefined, { store: 'Redis' }])).toBe('| store |\n| --- |\n| Redis |')
+  })
+
+  it('draws bars on a logarithmic scale, and none for a missing value', () => {
+    const svg = chart([{ label: 'Mandate', isOurs: true, values: { stop: 10, crash: null, kill: 1000 } }])
+    const widths = [...svg.matchAll(/<rect x=[^>]* width="(\d+)"/g)].map(([, width]) => Number(width))
+    expect(widths).toEqual([32, 96])
+  })
+})
