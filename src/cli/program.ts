@@ -71,7 +71,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     }
     const found = [
       ...misspeltVariables(process.env, variables),
-      ...(takesElection ? misleadingName(operands[0], campaigns) : []),
+      ...(takesElection ? misleadingName(operands[0]) : []),
       ...swallowedFlags(own, spec),
       ...repeatedFlags(own),
       ...markedVariables(process.env),

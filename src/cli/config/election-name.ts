@@ -13,16 +13,13 @@ export function checkElectionName(name: string): void {
   throw new MandateError('INVALID_NAME', message, { name, reason })
 }
 
-/**
- * Warns of a name that looks like a mistake. The name is not refused, because running replicas may use it.
- * If the command `campaigns`, its election reports odd characters.
- */
-export function misleadingName(name = '', campaigns = false): readonly string[] {
+/** Warns of a name that looks like a mistake. The name is not refused, because running replicas may use it. */
+export function misleadingName(name = ''): readonly string[] {
   if (holdsPassword(name))
     return [
       'the election name is a URL with a password, and names are stored and shown: if it is the backend, put it into MANDATE_BACKEND',
     ]
-  const warning = campaigns || holdsControl(name) ? undefined : oddName(name)
+  const warning = holdsControl(name) ? undefined : oddName(name)
   return warning === undefined ? [] : [warning.message]
 }
 

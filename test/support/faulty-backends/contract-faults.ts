@@ -52,6 +52,7 @@ export const contractFaults: Readonly<Record<string, FaultyBackend>> = {
       'five candidates that resign in turn have each led once, and never two of them together',
       'candidates of one priority lead in the order in which they came',
       'leaving while leading answers left; leaving again settles',
+      'tryLead() runs in a vacant election, also right after another one',
       'leaving what was transferred does not touch the next candidacy of the same session',
       'resign(): invalid and aborted at once, lost next, released when it resolves',
       'campaign() with an aborted signal is refused with CANCELLED, and blocks nobody',
@@ -101,6 +102,10 @@ export const contractFaults: Readonly<Record<string, FaultyBackend>> = {
     closeBackend: ({ backend, called }) => (called.has('disconnect') ? never() : backend.close()),
   },
   // @codedependant/kubernetes-leader-election 1.0.1: no acquisition in 134 s after the expiry.
+  'a lease that never expires': {
+    caughtBy: 'tryLead() replaces a leader whose lease has expired',
+    share: ({ backend }, request, o) => backend.share({ ...request, leaseMs: 86_400_000 }, o),
+  },
   'no takeover after a crash': {
     caughtBy: [
       'after a crash the election goes to a candidate that waits',

@@ -52,6 +52,14 @@ export const observerFaults: Readonly<Record<string, FaultyBackend>> = {
       }
     },
   },
+  'a candidate that is never told that it waits': {
+    caughtBy: [
+      'tryLead() names the leader that it skips for, and leaves no candidacy behind',
+      'of three simultaneous calls of tryLead(), exactly one runs',
+      'the state of a standby is failing only while it is disconnected',
+    ],
+    events: () => ({ waiting: () => undefined }),
+  },
   'an observer that goes on after its close': {
     caughtBy: 'a closed observer gets no more events, and others of its session do',
     observe: ({ session }, election, on) => {

@@ -54,7 +54,10 @@ async function obey(command: PeerCommand, backend: RaftBackend): Promise<void> {
     case 'campaign': {
       const { election: name, exclusivity, ledger } = command
       election = createElection({ name, backend, exclusivity, logger: false })
-      await election.lead((won) => lead(won, ledger), { onError: () => 'stop' })
+      // The demo pauses leaders past their lease, and they campaign again when they wake.
+      await election.lead((won) => lead(won, ledger), {
+        onError: (error) => (isMandateError(error, 'LEADERSHIP_LOST') ? 'retry' : 'stop'),
+      })
       break
     }
     case 'resign':

@@ -1,5 +1,4 @@
 /** `mandate serve NAME`: a candidate that answers over HTTP whether it leads, for programs in any language. */
-import { oddName } from '../../../input/suspicious-names.ts'
 import { MandateError } from '../../../errors.ts'
 import { closingMs, isEmbedded } from '../../../url/description.ts'
 import type { CommandContext } from '../../config/command.ts'
@@ -35,9 +34,6 @@ export async function serve(given: CommandContext): Promise<number> {
   try {
     const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
     for (const text of context.warnings ?? []) log.warn('settings', text)
-    // An election reports its name only when it campaigns.
-    const odd = resolved.observe.value ? oddName(election) : undefined
-    if (odd !== undefined) log.warn('settings', odd.message)
     const starting = startService(context, resolved, access, log)
     // The `createBackend` of a module may wait for its server for ever.
     const isModule = resolved.backend.value?.type === 'module'
