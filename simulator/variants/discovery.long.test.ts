@@ -32,6 +32,18 @@ test.each<[Operation, number]>([
   expect(elections).toBeGreaterThan(0)
 })
 
+test('replicas that found the roster full take over when all its members stop', async () => {
+  const plan = asDeployment(drawPlan('1', { faults: ['none'], peers: [21, 21] }), 'blue-green')
+  const processes = plan.processes.slice(0, 24)
+  const { violations } = await runPlan({
+    ...plan,
+    processes,
+    places: plan.places.slice(21, 24),
+    simulatedMs: 18_000,
+  })
+  expect(violations).toEqual([])
+})
+
 test('replicas bootstrap no second cluster beside voters that are cut off and have lost their names', async () => {
   const plan = asDeployment(drawPlan('1', { faults: ['none'], peers: [3, 3] }), 'partition')
   const actions: Action[] = [

@@ -134,4 +134,5 @@ it('`serve` hands over its vote before it exits, so the last replica has a quoru
   second?.kill('SIGTERM')
   await second?.ended
   expect((await ask('members')).answer).toMatchObject({ quorum: true, wanted: 1 })
+  expect((await ask('status', '--wait', '1s')).code).toBe(75)
 })

@@ -55,7 +55,7 @@ describe('the members of a cluster', { concurrent: true }, () => {
   test('are replaced by an operator, and are remembered', async ({ stage }) => {
     const { addresses, short, long, peers, start, stop, ask, voters, job } = await runningCluster(stage)
     const withNewList = await stage.finish(['members'], { MANDATE_BACKEND: long.replace(/~.*/, '') })
-    expect(withNewList.stdout).not.toContain('?cluster=')
+    expect(withNewList.stdout).toContain(`?cluster=${/cluster=([^&]+)/.exec(long)?.[1]}`)
     expect(JSON.parse((await ask('members', '--json')).stdout)).toMatchObject({
       clusterId: /cluster=([^&]+)/.exec(long)?.[1],
     })

@@ -14,7 +14,7 @@ export interface ClusterId {
   /** Those of the peers with which the cluster began, sorted. Undefined: some of them are missing. */
   firstAmong(peers: readonly string[]): readonly string[] | undefined
   /**
-   * Whether a cluster with this whole id may be ours: a named Raft cluster that began with at least half of our list. The
+   * Whether a cluster with this whole id may be ours: a named Raft cluster that began with a majority of our list. The
    * added peers are then too few to bootstrap a cluster of their own.
    */
   mayBe(whole: string): boolean
@@ -49,7 +49,7 @@ export function clusterIdOf(given: string | undefined, { engine, peers, tokenBas
   const mayGrow = givenName !== '' && givenHash === undefined && engine.length === 0
   const mayBe = (whole: string): boolean =>
     mayGrow &&
-    partOf(listed, (some) => 2 * some.length >= listed.length && whole === `${givenName}~${hashOf(some)}`) !==
+    partOf(listed, (some) => 2 * some.length > listed.length && whole === `${givenName}~${hashOf(some)}`) !==
       undefined
   return {
     name: givenName === '' ? first : givenName,

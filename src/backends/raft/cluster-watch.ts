@@ -54,6 +54,8 @@ export class ClusterWatch {
       if (memory.standing?.hasLeader === true) {
         this.#ledAt = this.#now
         memory.settle()
+        // A learner that gets a vote should not start a look in the middle of the deploy.
+        if (!this.#isVoter) this.#lookedAt = this.#now
       }
       if (this.#isDue) {
         const failure = await this.look().then(
@@ -107,13 +109,17 @@ export class ClusterWatch {
     return this.#parts.env.clock.monotonicMs()
   }
 
+  get #isVoter(): boolean {
+    const { shown } = this.#parts.process()?.replica ?? {}
+    return shown?.known?.voters.includes(peerIdOf(shown)) === true
+  }
+
   get #isDue(): boolean {
     const replica = this.#parts.process()?.replica
     const { fate, standing } = this.#parts.memory()
     const idleMs = this.#now - this.#lookedAt
     if (replica?.isLeaving === true) return true
-    if (replica !== undefined && standing?.hasLeader === true)
-      return idleMs >= IDLE_LOOK_MS && standing.members?.voters.includes(peerIdOf(replica.shown)) === true
+    if (standing?.hasLeader === true) return idleMs >= IDLE_LOOK_MS
     if (replica?.isMember === true || fate.is === 'uncertain')
       return Math.min(idleMs, this.#now - this.#ledAt) >= OUTAGE_LOOK_MS
     if (replica !== undefined) return fate.is !== 'led' || idleMs >= SPARE_LOOK_MS
@@ -122,7 +128,10 @@ export class ClusterWatch {
 
   get #scope(): Look['scope'] {
     if (this.#parts.memory().standing?.hasLeader === true) return 'all'
-    return this.#parts.process()?.replica.shown.plan == null ? 'voters' : 'leader'
+    // Each question costs a handshake. A replica that joins needs all answers only to learn its own address.
+    const isStuck = this.#now - (this.#troubledSince ?? this.#now) >= SILENT_MS
+    const isBootstrapping = this.#parts.memory().fate.is === 'lost'
+    return isStuck || isBootstrapping ? 'leader' : 'voters'
   }
 
   async #lookOnce(scope: Look['scope']): Promise<void> {

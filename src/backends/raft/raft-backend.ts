@@ -5,7 +5,7 @@ export interface RaftBackend extends EmbeddedBackend {
   readonly engine: 'raft'
   /**
    * The cluster by its whole id. A process whose `peers` are not those with which the cluster began has to be started with
-   * `cluster: clusterId`, unless the cluster has a name and the list has only grown, to at most twice its first size.
+   * `cluster: clusterId`, unless the cluster has a name and the list has only grown, to less than twice its first size.
    */
   readonly clusterId: string
   /**

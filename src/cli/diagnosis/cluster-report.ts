@@ -179,6 +179,9 @@ function unfinishedChange(best: PeerStatus | undefined): readonly string[] {
   const members = membersOf(best)
   if (members === undefined || best?.quorum !== true) return []
   if (!members.isCommitted) return ['the change of the members is not committed yet']
+  // A replica that restarts has given up its vote, so it is not among the silent voters.
+  if (members.voters.length < (members.expect ?? 0))
+    return [`only ${members.voters.length} of ${members.expect} replicas vote`]
   return members.voters
     .filter((id) => !Object.hasOwn(members.wanted, id))
     .map((id) => `${id} is being removed, and still votes`)

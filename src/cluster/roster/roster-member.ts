@@ -16,11 +16,14 @@ import type { RaftRunner } from '../raft/raft-runner.ts'
 import type { KnownMembers } from '../wire/discovery-messages.ts'
 import type { Announcement, ClusterMembers, PeerMessage } from '../wire/messages.ts'
 import { replaceAll } from './address-book.ts'
+import { hasRoom } from './next-step.ts'
 import { agrees, RosterLeader } from './roster-leader.ts'
 import type { RosterOptions, Standing } from './roster-options.ts'
 
 /** A replica that stops waits for so many of the longest election timeouts for a leader. */
 const LEADERLESS_TIMEOUTS = 3
+/** Replicas that wait for room on the roster have joined within this time. */
+const ROOM_NOTICED_MS = 5000
 
 interface RosterMemberParts {
   readonly host: EngineHost<PeerMessage, never>
@@ -43,6 +46,8 @@ export class RosterMember implements Standing {
   #isDue = false
   #copy: { readonly handover: string; isDone: boolean } | undefined
   #ledAt: number
+  /** When the roster last had no room. */
+  #fullAt = -Infinity
 
   constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>, parts: RosterMemberParts) {
     this.#options = options
@@ -117,7 +122,9 @@ export class RosterMember implements Standing {
     if (this.#now - this.#ledAt > LEADERLESS_TIMEOUTS * timing.electionTimeoutMs[1]) return true
     if (this.#logged.roster === undefined)
       return others.some((peer) => host.contacts.isUp(peer) && !roster.book.knowsRosters(peer))
-    const nobodyStays = this.#replicas.every(({ id, isStopping }) => isStopping || this.#ended.has(id))
+    const othersMayJoin = this.#now - this.#fullAt < ROOM_NOTICED_MS
+    const nobodyStays =
+      !othersMayJoin && this.#replicas.every(({ id, isStopping }) => isStopping || this.#ended.has(id))
     return this.isReleased || (nobodyStays && this.shown.isCommitted)
   }
 
@@ -127,7 +134,8 @@ export class RosterMember implements Standing {
       (id) => [id, this.#options.peers[id] ?? ''] as const,
     )
     const isCommitted = outgoing === undefined && since.index <= this.#parts.raft.raft.commitIndex
-    return { voters, learners, wanted: Object.fromEntries(wanted), isCommitted }
+    const expect = Math.max(0, ...this.#replicas.map((each) => each.expect))
+    return { voters, learners, wanted: Object.fromEntries(wanted), expect, isCommitted }
   }
 
   /** As `MemoField.quorums`. */
@@ -181,6 +189,7 @@ export class RosterMember implements Standing {
     if (isRemoved(this.#parts.raft.raft))
       return this.#parts.host.startOver?.('it was removed from the cluster')
     if (this.hasLeader) this.#ledAt = now
+    if (!hasRoom(this.#replicas)) this.#fullAt = now
     this.#isDue = true
     this.#link()
     this.#copyMemos()

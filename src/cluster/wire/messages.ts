@@ -313,6 +313,8 @@ export interface ClusterMembers {
   readonly learners: readonly PeerId[]
   /** Those that are to vote, with their addresses. The leader brings the voters there step by step. */
   readonly wanted: Readonly<Record<PeerId, string>>
+  /** In a discovered cluster, the number of voters that it has when enough replicas run. */
+  readonly expect?: number
   /** False: a step is under way. */
   readonly isCommitted: boolean
 }
@@ -367,7 +369,13 @@ export const peerStatus = object<PeerStatus>({
   elections: list(electionStatus, MANY),
   hasMoreElections: optional(flag),
   members: optional(
-    object<ClusterMembers>({ voters: peers, learners: peers, wanted: addresses, isCommitted: flag }),
+    object<ClusterMembers>({
+      voters: peers,
+      learners: peers,
+      wanted: addresses,
+      expect: optional(count),
+      isCommitted: flag,
+    }),
   ),
 })
 
