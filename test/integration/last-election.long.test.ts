@@ -36,6 +36,12 @@ it('peers whose elections are closed vote for the last candidate, and stop after
   await eventually('all peers to stop', async () => (await running()) === '' || undefined, { everyMs: 100 })
 })
 
+it('they also vote for a peer that starts after their elections have closed', async () => {
+  for (const { election } of await leadAt('a', 'b')) await election.close()
+  expect(await running()).toBe('ab')
+  expect((await leadAt('c'))[0]!.leadership.isValid()).toBe(true)
+})
+
 it('such a peer makes way for another one in its process, and stops with its backend', async () => {
   const [first] = await leadAt('a', 'b', 'c')
   await first!.election.close()

@@ -181,8 +181,8 @@ export abstract class EmbeddedDriver<
   }
 
   /** Candidates in other processes may need the vote of this process's peer. */
-  protected get servesOthers(): boolean {
-    return this.#access.peer?.engine?.servesOthers?.() === true
+  protected servesOthers(mayComeLater: boolean): boolean {
+    return this.#access.peer?.engine?.servesOthers?.(mayComeLater) === true
   }
 
   /** From now on the peer of this process only votes: it gives up the lead of its cluster, and passes on no memos. */

@@ -104,12 +104,12 @@ export class DiscoveringDriver implements BackendDriver {
 
   async close(): Promise<void> {
     const replica = this.#process?.replica
-    const toTell = replica === undefined ? [] : await this.#handOver(replica)
+    const toTell = replica && (await this.#handOver(replica))
     this.#closed.abort()
     await this.#watching
     try {
       await this.#lives.close()
-      if (replica !== undefined) await this.#search.sayGoodbye(toTell, replica.shown.storageId)
+      if (replica && toTell) await this.#search.sayGoodbye(toTell, replica.shown.storageId)
     } finally {
       await this.#process?.close()
     }
@@ -119,7 +119,7 @@ export class DiscoveringDriver implements BackendDriver {
    * Announces the stop, and waits until the vote of this replica has moved. If the vote ends with this process instead,
    * it returns the addresses to tell, because silence would keep the others waiting.
    */
-  async #handOver(replica: Replica): Promise<readonly string[]> {
+  async #handOver(replica: Replica): Promise<readonly string[] | undefined> {
     const { clock } = this.#env
     const { memory } = replica
     replica.isStopping = true
@@ -129,7 +129,7 @@ export class DiscoveringDriver implements BackendDriver {
       await pause(clock, HANDOVER_POLL_MS)
     const { shown } = replica
     if (memory.standing?.isReleased === true) replica.wasRemoved()
-    if (!replica.isMember || shown.hasDisk) return []
+    if (!replica.isMember || shown.hasDisk) return undefined
     const { [peerIdOf(shown)]: _, ...others } =
       this.#lives.member?.book.addresses(memory.known?.members ?? []) ?? {}
     return Object.values(others)

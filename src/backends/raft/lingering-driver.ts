@@ -1,15 +1,16 @@
 /**
- * Keeps a listed peer voting after its last election has closed, for as long as other processes have candidates.
+ * Keeps a listed peer voting after its last election has closed, for as long as other processes may need it.
  * Otherwise the first two of three servers that run a start-up step would leave the third without a quorum.
  *
  * The timers, sockets and thread of such a peer are unreferenced. One timer here keeps the process alive while the peer
  * is in use, so a program that has nothing else to do still exits.
  */
 import type { BackendEnv } from '../../contract/backend.ts'
+import type { Timer } from '../../seams/clock.ts'
+import { unreferencedClock } from '../../system/clock.ts'
 import { RaftDriver, type RaftDriverOptions, type RaftEdges } from './driver.ts'
 
 const CHECK_MS = 100
-const KEEP_ALIVE_MS = 3_600_000
 
 export interface LingeringOptions extends RaftDriverOptions {
   /** The data directory and the address of the peer. A peer that starts in this process may need them. */
@@ -19,10 +20,12 @@ export interface LingeringOptions extends RaftDriverOptions {
 }
 
 const lingering = new Set<LingeringDriver>()
+/** The resources of all peers that this process has started. */
+const local = new Set<string>()
 
 export class LingeringDriver extends RaftDriver {
   readonly #options: LingeringOptions
-  #timer: NodeJS.Timeout | undefined
+  #timer: Timer | undefined
   #stopping: Promise<void> | undefined
 
   constructor(options: LingeringOptions, edges: RaftEdges, env: BackendEnv) {
@@ -32,23 +35,24 @@ export class LingeringDriver extends RaftDriver {
 
   override async start(): Promise<void> {
     const { resources } = this.#options
+    for (const each of resources) local.add(each)
     for (const other of lingering)
       if (other.#options.resources.some((each) => resources.includes(each))) await other.stop()
     this.#keepAlive()
     try {
       await super.start()
     } catch (error) {
-      clearInterval(this.#timer)
+      this.#timer?.cancel()
       throw error
     }
   }
 
   override async close(): Promise<void> {
-    if (!this.#options.mayLinger() || !this.servesOthers) return this.stop()
+    if (!this.#options.mayLinger() || !this.#isNeeded) return this.stop()
     // The program may call `process.exit()` next.
     await this.stepBack()
-    clearInterval(this.#timer)
-    this.#timer = setInterval(() => this.servesOthers || this.#stopInBackground(), CHECK_MS).unref()
+    this.#timer?.cancel()
+    this.#checkLater()
     process.once('beforeExit', this.#stopInBackground)
     lingering.add(this)
   }
@@ -59,7 +63,7 @@ export class LingeringDriver extends RaftDriver {
     process.off('beforeExit', this.#stopInBackground)
     this.#keepAlive()
     return (this.#stopping = super.close().finally(() => {
-      clearInterval(this.#timer)
+      this.#timer?.cancel()
       lingering.delete(this)
     }))
   }
@@ -67,8 +71,19 @@ export class LingeringDriver extends RaftDriver {
   readonly #stopInBackground = (): void =>
     void this.stop().catch((error: unknown) => this.env.report({ during: 'close of the backend', error }))
 
+  /** A peer in another process may start late, or restart, and then needs a quorum. */
+  get #isNeeded(): boolean {
+    const addresses = Object.values(this.#options.peers)
+    return this.servesOthers(addresses.length > 1 && addresses.some((address) => !local.has(address)))
+  }
+
+  #checkLater(): void {
+    const check = (): void => (this.#isNeeded ? this.#checkLater() : this.#stopInBackground())
+    this.#timer = unreferencedClock(this.env.clock).setTimer(CHECK_MS, check)
+  }
+
   #keepAlive(): void {
-    clearInterval(this.#timer)
-    this.#timer = setInterval(() => undefined, KEEP_ALIVE_MS)
+    this.#timer?.cancel()
+    this.#timer = this.env.clock.setTimer(Infinity, () => undefined)
   }
 }

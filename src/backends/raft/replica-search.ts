@@ -12,6 +12,7 @@ import { answerWithin } from '../../waiting/within.ts'
 const LOOK_UP_MS = 30_000
 /** After this time, a look continues with the old addresses. A later look uses the answer. */
 const SLOW_LOOK_UP_MS = 1000
+const GOODBYE_LOOK_UP_MS = 250
 /** A look waits only so long for an answer that it does not expect or does not need. */
 const STRAGGLER_MS = 50
 
@@ -78,11 +79,12 @@ export class ReplicaSearch {
     )
   }
 
-  /** Tells these replicas that the member with `storageId` is gone for good. */
+  /** Tells these replicas, and any new ones that `discover` names, that the member with `storageId` is gone for good. */
   async sayGoodbye(addresses: readonly string[], storageId: string): Promise<void> {
-    const { connector, clock } = this.#options
+    const { connector, clock, lookUp } = this.#options
+    const named = await answerWithin(lookUp(), [], { clock, ms: GOODBYE_LOOK_UP_MS }).catch(() => [])
     const question = { proposal: null, bootstrap: false, news: { storageId, isStopping: true } }
-    await askReplicas(addresses, { connector, clock, question })
+    await askReplicas([...addresses, ...named], { connector, clock, question })
   }
 
   /** An old address may belong to another cluster by now. That is a mistake only if `discover` names it. */

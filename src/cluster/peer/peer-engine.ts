@@ -111,8 +111,8 @@ export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
   lagged?(lateMs: number): void
   /** Called when this peer closes. Leadership moves to another peer first. */
   handOver?(): Promise<void>
-  /** Other processes have sessions, which the vote of this peer may help. */
-  servesOthers?(): boolean
+  /** The vote of this peer can help other processes: they have sessions, or these `mayComeLater`. */
+  servesOthers?(mayComeLater: boolean): boolean
   /** For the peers that found the next cluster. */
   leaderships?(): Leaderships
   /** The last record to write when a peer closes in order. */

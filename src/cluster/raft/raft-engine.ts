@@ -238,12 +238,13 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     return this.#duties.handOver()
   }
 
-  servesOthers(): boolean {
+  servesOthers(mayComeLater: boolean): boolean {
     const { self } = this.#options
     const { voters } = this.members.configuration()
     const hasCompany =
       voters.length === 1 || voters.some((peer) => peer !== self && this.#host.contacts.isUp(peer))
-    return hasCompany && [...this.#machine.registry.sessions.values()].some(({ host }) => host?.peer !== self)
+    const sessions = [...this.#machine.registry.sessions.values()]
+    return hasCompany && (mayComeLater || sessions.some(({ host }) => host?.peer !== self))
   }
 
   failed(): void {
