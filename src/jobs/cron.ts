@@ -28,7 +28,7 @@ async function keepTime({ parts, closing }: Job, timetable: Timetable, ask: Ask)
   let nowMs = clock.wallMs()
   while (!closing.aborted) {
     const tick = timetable.next(nowMs)
-    await pauseAtMost(clock, Math.min(tick - clock.wallMs(), SLEEP_MAX_MS), closing)
+    await pauseAtMost(clock, Math.min(Math.ceil(tick - clock.wallMs()), SLEEP_MAX_MS), closing)
     nowMs = clock.wallMs()
     if (tick <= nowMs) ask(timetable.latest(tick, nowMs))
   }

@@ -4,9 +4,9 @@
  */
 import type { Election } from '../election/election.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
-import { isMandateError } from '../errors.ts'
+import { RetryRule } from '../election/retry-rule.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
-import { backOffMs, isTransient } from '../waiting/back-off.ts'
+import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { Attempt } from './attempt.ts'
 import type { JobList } from './job-list.ts'
@@ -38,6 +38,7 @@ export class Job {
   /** Set by `jobs.cron()`. */
   timetable: Timetable | undefined
   readonly #waiting: WaitingTick
+  readonly #retryRule: RetryRule
   /** Ticks that this replica has reported as missed, and has yet to count in the record. */
   readonly #missed = new Set<number>()
   readonly #closing = new AbortController()
@@ -48,10 +49,10 @@ export class Job {
   #attempt: Attempt | undefined
   #turns: Promise<void> | undefined
   #wantsTurn = false
-  #hasWorked = false
 
   constructor(parts: JobParts) {
     this.parts = parts
+    this.#retryRule = new RetryRule(parts.backend, 'campaign')
     allowManyListeners(this.closing)
     this.#waiting = new WaitingTick({
       clock: parts.backend.env.clock,
@@ -126,10 +127,10 @@ export class Job {
     this.#turns = undefined
   }
 
-  /** A refusal before the job has ever worked is a configuration error, so a caller gets it without retries. */
+  /** A caller of `run()` gets a configuration error right away. `cron()` has no caller, so it reports and retries. */
   #turnFailed(error: unknown): void {
     const hasCaller = this.timetable === undefined && this.#waiting.request !== undefined
-    const failsFast = hasCaller && !this.#hasWorked && isMandateError(error) && !isTransient(error)
+    const failsFast = hasCaller && !this.#retryRule.retries(error)
     this.#wantsTurn = !failsFast
     if (failsFast) this.#waiting.take()?.fail(error)
     else this.storeFailed(error)
@@ -222,7 +223,7 @@ export class Job {
 
   async #write(record: JobRecord, { token }: HeldLeadership): Promise<void> {
     await this.parts.record.write(this.timetable?.withNextTick(record) ?? record, token, this.#writes.signal)
-    this.#hasWorked = true
+    this.#retryRule.succeeded()
     this.parts.reports.seen(record)
   }
 

@@ -50,7 +50,7 @@ export interface Jobs {
    * Asks for one tick on behalf of another scheduler. `tick` is the planned time, as a date or in ms since 1970, and must
    * be the same on all replicas. Resolves with the value of `work`, or with undefined if the tick did not run here.
    * A job keeps the options of its first call.
-   * @throws the error of `work`; the store's error if it refuses the job's first tick, or is still unreachable after
+   * @throws the error of `work`; the store's error if it has refused access from the start, or still fails after
    * `catchUpMs`; INVALID_OPTIONS, INVALID_NAME, CLOSED
    */
   readonly run: <T>(
@@ -236,6 +236,7 @@ class ReplicaJobs implements Jobs {
     await Promise.all([this.#list.close(), this.#oldSchedule.close()])
     this.#closed.abort(this.#closedError())
     await this.#connected
+    this.#settings.releaseId()
   }
 
   #closedError(): MandateError {

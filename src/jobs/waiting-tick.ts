@@ -68,7 +68,7 @@ export class WaitingTick {
   async #watch(request: TickRequest): Promise<void> {
     const { clock } = this.#host
     for (let look = 1; !request.settled.aborted; look++) {
-      const leftMs = request.plan.deadline - clock.wallMs()
+      const leftMs = Math.ceil(request.plan.deadline - clock.wallMs())
       const pauseMs = exponentialMs(look, LOOK_FIRST_MS, LOOK_MAX_MS)
       await pauseAtMost(clock, leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs, request.settled)
       if (this.#request === request) this.review(await this.#tryRead())

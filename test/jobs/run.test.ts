@@ -120,10 +120,11 @@ describe('a failing store', () => {
     const world = testWorld()
     const a = world.start('a')
     const refusal = new MandateError('FORBIDDEN', 'no', { reason: 'test' })
-    const read = vi.spyOn(a.backend.memo!, 'read').mockRejectedValueOnce(refusal)
+    const share = vi.spyOn(a.backend, 'share').mockRejectedValue(refusal)
     await expect(world.settle(a.jobs.run('report', 1, a.work()))).rejects.toBe(refusal)
+    share.mockRestore()
     expect(await world.settle(a.jobs.run('report', 2, a.work()), 1000)).toBe('a')
-    read.mockRejectedValueOnce(refusal)
+    vi.spyOn(a.backend.memo!, 'read').mockRejectedValueOnce(refusal)
     expect(await world.settle(a.jobs.run('report', 3, a.work()), 1000)).toBe('a')
   })
 

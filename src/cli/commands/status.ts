@@ -29,6 +29,7 @@ import {
   openReader,
   silence,
 } from '../diagnosis/read-only-backend.ts'
+import { jobsInStatus, jobTable } from '../diagnosis/job-reports.ts'
 import { spreadTable, withSpreads, type StatusWithSpreads } from '../diagnosis/spread-status.ts'
 import { hideSecrets } from '../../input/secrets.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
@@ -50,8 +51,12 @@ export async function status(given: CommandContext): Promise<number> {
     const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)
     const { noQuorum } = found
     const report = await withSpreads(found.report, backend, name)
-    if (wantsJson(context)) printJson('status', version, report)
-    else printReport(report, backend.listElections !== undefined)
+    const jobs = await jobsInStatus(report, backend, name)
+    if (wantsJson(context)) printJson('status', version, { ...report, jobs })
+    else {
+      printReport(report, backend.listElections !== undefined)
+      if (jobs !== undefined) print(`\n${jobTable(jobs, report.at)}`)
+    }
     // The table shows the reasons of single peers in its column PROBLEM.
     const isShown =
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true

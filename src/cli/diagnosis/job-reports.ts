@@ -5,6 +5,10 @@ import { hasMemo } from '../../jobs/memos.ts'
 import { readJob, readJobs } from '../../jobs/read-jobs.ts'
 import { durationOf, type JobRecord } from '../../jobs/record.ts'
 import { timeLimit } from '../../waiting/within.ts'
+import { readable } from '../terminal/error-text.ts'
+import { tell } from '../terminal/streams.ts'
+import { table } from '../terminal/table.ts'
+import type { StatusReport } from './cluster-report.ts'
 import { answerLimitOf } from './read-only-backend.ts'
 
 export const JOB_COLUMNS = [
@@ -20,13 +24,35 @@ export const JOB_COLUMNS = [
 
 /** The record of `run --once-per`, and those of `createJobs`. @throws if the store does not answer */
 export async function jobsOf(backend: Backend<Guarantee>, name: string): Promise<readonly JobRecord[]> {
-  if (!hasMemo(backend)) return []
+  if (!hasMemo(backend) || backend.capabilities.guarantee === 'advisory') return []
   const signal = timeLimit(answerLimitOf(backend))
   const [command, listed = []] = await Promise.all([
     readJob(backend, name, signal).catch(ignoreRefusal),
     readJobs(backend, name, signal).catch(ignoreRefusal),
   ])
   return command === undefined ? listed : [command, ...listed]
+}
+
+/** Undefined if there are none. A failure only draws a warning, because the rest of the status is still valid. */
+export async function jobsInStatus(
+  report: StatusReport,
+  backend: Backend<Guarantee>,
+  name: string | undefined,
+): Promise<readonly JobRecord[] | undefined> {
+  if (name === undefined || !report.backend.reachable || report.cluster?.quorum.ok === false) return undefined
+  try {
+    const jobs = await jobsOf(backend, name)
+    return jobs.length === 0 ? undefined : jobs
+  } catch (error) {
+    tell(`the records of jobs could not be read: ${readable(error)}`)
+    return undefined
+  }
+}
+
+export function jobTable(jobs: readonly JobRecord[], nowMs: number): string {
+  const head = JOB_COLUMNS.map((column) => column.toUpperCase())
+  const rows = jobs.map((record) => jobCells(record, nowMs).map((cell) => cell || '-'))
+  return table(head, rows)
 }
 
 /** The cells under `JOB_COLUMNS`. They hold users' text, and are empty where nothing is known. */

@@ -120,7 +120,7 @@ describe('the Role that we print', () => {
     onTestFinished(jobs.close)
     for (const job of ['mail', 'Daily Report']) expect(await jobs.run(job, 1, () => job)).toBe(job)
     await expect.poll(jobs.metrics).toContain('job_name="Daily Report",outcome="succeeded"} 1')
-    await expect(jobs.run('unnamed', 1, () => 1)).rejects.toMatchObject({ code: 'FORBIDDEN' })
+    await expect(jobs.last('unnamed')).rejects.toMatchObject({ code: 'FORBIDDEN' })
   })
 
   it('is printed in the error for missing rights, with the right names', async () => {

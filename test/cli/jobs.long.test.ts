@@ -1,0 +1,71 @@
+/** `run --once-per`, and what `status` shows of jobs, with real processes on the `local` backend. */
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { local } from '../../src/backends/local.ts'
+import { createJobs } from '../../src/jobs/index.ts'
+import { peerTable } from '../integration/loopback.ts'
+import { Stage, until } from './processes.ts'
+
+let stage: Stage
+let folder: string
+let env: NodeJS.ProcessEnv
+
+beforeEach(() => {
+  stage = new Stage()
+  folder = join(stage.folder, 'elections')
+  env = { MANDATE_BACKEND: `local://${folder}` }
+})
+afterEach(() => stage.close())
+
+const backup = (period: string, script: string): string[] => [
+  'run',
+  'backup',
+  '--once-per',
+  period,
+  '--shell',
+  '--',
+  script,
+]
+
+async function jobsOf(name: string): Promise<unknown> {
+  const { stdout } = await stage.finish(['status', name, '--json'], env)
+  return (JSON.parse(stdout) as { readonly jobs?: unknown }).jobs
+}
+
+it('three hosts run a failing command once per period, and the others exit with 0', async () => {
+  const hosts = await Promise.all([1, 2, 3].map(() => stage.finish(backup('24h', 'echo ran; exit 3'), env)))
+  expect(hosts.map(({ code, stdout }) => `${code} ${stdout}`).toSorted()).toEqual(['0 ', '0 ', '3 ran\n'])
+  expect(await jobsOf('backup')).toMatchObject([{ job: 'backup', outcome: 'failed' }])
+  expect(await stage.finish(backup('1ms', 'echo ran'), env)).toMatchObject({ code: 0, stdout: 'ran\n' })
+  expect(await jobsOf('backup')).toMatchObject([{ counts: { failed: 1, succeeded: 1 } }])
+})
+
+it('a host does not wait for the running command, nor repeat it after a crash', async () => {
+  const first = stage.start(backup('24h', 'echo ran; sleep 600'), env)
+  await until(
+    () => first.stdout !== '',
+    'the command',
+    () => first.stderr,
+  )
+  expect(await stage.finish(backup('24h', 'echo ran'), env)).toMatchObject({ code: 0, stdout: '' })
+  first.kill('SIGKILL')
+  await expect.poll(() => jobsOf('backup')).toMatchObject([{ outcome: 'interrupted' }])
+  expect(await stage.finish(backup('24h', 'echo ran'), env)).toMatchObject({ code: 0, stdout: '' })
+})
+
+it('an unreachable store gives 69', async () => {
+  const { unused } = await peerTable('unused')
+  const down = { MANDATE_BACKEND: `postgres://app@${unused}/shop` }
+  expect(await stage.finish(backup('24h', 'echo ran'), down)).toMatchObject({ code: 69, stdout: '' })
+})
+
+it("status shows a program's jobs, and an error cannot forge a line", async () => {
+  const jobs = createJobs({ name: 'shop', backend: local({ folder }) })
+  const error = new Error('no paper\n\u001b[2Jforged')
+  await expect(jobs.run('report', 0, () => Promise.reject(error))).rejects.toBe(error)
+  await jobs.close()
+  expect(await jobsOf('shop')).toMatchObject([{ job: 'report', tick: 0, error: error.message }])
+  const { stdout } = await stage.finish(['status', 'shop'], env)
+  expect(stdout).toMatch(/^report +1970-01-01T00:00:00Z +failed .*no paper.*forged$/m)
+  expect(stdout).not.toContain('\u001b')
+})
