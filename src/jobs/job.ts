@@ -117,7 +117,11 @@ export class Job {
     while (!this.closing.aborted && (this.#wantsTurn || this.#waiting.request !== undefined)) {
       try {
         const leadership = (await election.campaign({ signal: this.closing })) as HeldLeadership
-        await this.#takeTurn(leadership).finally(() => leadership.release())
+        try {
+          await this.#takeTurn(leadership)
+        } finally {
+          await leadership.release()
+        }
         failures = 0
       } catch (error) {
         this.#turnFailed(error)

@@ -1,6 +1,6 @@
 /** Confirmed writes to the memo of an election. Some backends let only the election's leader write it. */
 import type { Backend, Guarantee, Memo, MemoChange } from '../contract/backend.ts'
-import { isMandateError, MandateError } from '../errors.ts'
+import { isError, isMandateError, MandateError } from '../errors.ts'
 import { backOffMs } from '../waiting/back-off.ts'
 import { pause } from '../waiting/pause.ts'
 
@@ -38,8 +38,9 @@ export async function writeMemo(
     }
     await pause(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
   }
+  if (isError(failure)) throw failure
   const message = `the store did not accept the new record of '${election}'`
-  throw failure ?? new MandateError('BACKEND_UNAVAILABLE', message, {})
+  throw new MandateError('BACKEND_UNAVAILABLE', message, {})
 }
 
 /** Makes the calls that arrive while `request` is under way share its answer. */

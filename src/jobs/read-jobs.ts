@@ -19,8 +19,11 @@ export async function readJob(
   const record = await read()
   if (record?.outcome !== 'running') return record
   const election = createElection({ name, backend, logger: false })
-  const state = await election.current({ signal }).finally(() => election.close())
-  if (state.type !== 'vacant') return record
+  try {
+    if ((await election.current({ signal })).type !== 'vacant') return record
+  } finally {
+    await election.close()
+  }
   // The run may have ended normally between the two requests.
   const latest = await read()
   const isAbandoned = latest?.outcome === 'running' && latest.token === record.token

@@ -1,4 +1,5 @@
 import type { Election } from '../election/election.ts'
+import type { Leadership } from '../election/leadership.ts'
 import { settledOrAborted } from '../waiting/abort.ts'
 import { deferred, type Deferred } from '../waiting/deferred.ts'
 import { coalesced, writeMemo, type MemoBackend } from './memos.ts'
@@ -53,13 +54,15 @@ export class SharedMemo<Change> {
   async #writeAll(): Promise<void> {
     this.#isWriting = true
     while (this.#waiting.size > 0) {
+      let leadership: Leadership | undefined
       try {
-        const { token, resign } = await this.#election.campaign()
-        await this.#write(token).finally(resign)
+        leadership = await this.#election.campaign()
+        await this.#write(leadership.token)
       } catch (error) {
         for (const { written } of this.#waiting) written.reject(error)
         this.#waiting.clear()
       }
+      await leadership?.resign()
     }
     this.#isWriting = false
   }

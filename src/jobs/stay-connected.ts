@@ -1,6 +1,6 @@
+import type { SessionShare } from '../contract/backend.ts'
 import type { ElectionSettings } from '../election/options.ts'
 import { isMandateError } from '../errors.ts'
-import { onAbort } from '../waiting/abort.ts'
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { RETRY_MS } from './job.ts'
@@ -18,18 +18,25 @@ export async function stayConnected(
   const { env } = backend
   const report = (error: unknown): void => env.report({ during: `connection of jobs '${name}'`, error })
   let peer: { leave(): Promise<void> } | undefined
-  for (let attempt = 1; !signal.aborted; attempt++) {
+  let session: SessionShare | undefined
+  let failures = 0
+  while (!signal.aborted) {
     try {
       peer ??= await backend.standBy?.(leaseMs, options)
-      const session = await backend.share({ candidateId, leaseMs }, options)
-      await new Promise<void>((resolve) => onAbort(signal, resolve))
-      await session.leave({}).catch(report)
+      const ended = session
+      session = await backend.share({ candidateId, leaseMs }, options)
+      await ended?.leave({}).catch(report)
+      failures = 0
+      // An outage may end the session. Checking for that sends no request.
+      do await pauseAtMost(env.clock, leaseMs, signal)
+      while (!signal.aborted && session.hasEnded !== true)
     } catch (error) {
       if (isMandateError(error, 'CLOSED')) void beforeClose()
       else if (!signal.aborted) report(error)
-      await pauseAtMost(env.clock, backOffMs(env.random, attempt, ...RETRY_MS), signal)
+      await pauseAtMost(env.clock, backOffMs(env.random, ++failures, ...RETRY_MS), signal)
     }
   }
+  await session?.leave({}).catch(report)
   await peer?.leave().catch(report)
   await backend.settled?.()
 }

@@ -30,7 +30,12 @@ test('each side starts from the ticks of the other, so a deploy can be rolled ba
   const world = testWorld()
   const runOld = async (tick: number): Promise<unknown> => {
     const old = await startSchedule(world)
-    return world.settle(old.run('report', tick, () => 'old').finally(old.close), 2000)
+    const result = await world.settle(
+      old.run('report', tick, () => 'old'),
+      1000,
+    )
+    await world.settle(old.close(), 1000)
+    return result
   }
   const { jobs } = world.start('new')
   const runNew = (tick: number): Promise<unknown> => world.settle(jobs.run('report', tick, () => 'new'))

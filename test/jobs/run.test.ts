@@ -145,6 +145,16 @@ describe('a failing store', () => {
     expect(world.reported('JOB_INTERRUPTED')).toEqual([])
   })
 
+  test('has a new session ready before the next tick', async () => {
+    const world = testWorld()
+    world.start('a')
+    await world.pass(1000)
+    const open = vi.spyOn(world.space.arbiter, 'open')
+    world.space.loseSession('a')
+    await world.pass(MINUTE_MS)
+    expect(open).toHaveBeenCalledOnce()
+  })
+
   test('gets the outcome of a run later', async () => {
     const world = testWorld()
     const a = world.start('a')
