@@ -219,5 +219,11 @@ function enterWithFault(entry: Entry, fault: Fault): Candidacy {
       },
     },
   )
-  return { ...state.candidacy, ...fault.candidacy?.(state) }
+  return {
+    ...state.candidacy,
+    ...fault.candidacy?.(state),
+    get failure() {
+      return candidacy.failure
+    },
+  }
 }
