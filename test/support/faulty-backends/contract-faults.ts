@@ -179,7 +179,10 @@ export const contractFaults: Readonly<Record<string, FaultyBackend>> = {
     created: ({ env }) => void env.clock.setTimer(60_000, ignore),
   },
   'keeps the memo of an election in each process': {
-    caughtBy: 'a tick of a schedule runs once, whoever leads and whatever ends',
+    caughtBy: [
+      'a tick of a schedule runs once, whoever leads and whatever ends',
+      'with a memo, a tick of a job runs once, and its record outlives the replicas',
+    ],
     memo: () => {
       let text: string | null = null
       return {
