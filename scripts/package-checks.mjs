@@ -112,6 +112,9 @@ const LOAD_HOOK = `
     return next(url, context)
   }`
 
+/** Jobs reject an invalid cron expression synchronously, so they cannot load its parser lazily. */
+const EAGER_PACKAGES = { 'mandate/jobs': ['croner'] }
+
 /** `import 'mandate'` (and each other entry point) loads only files of the package itself, and prints nothing. */
 export function checkNoThirdParty(root, { consumer, installed }) {
   const asUrl = (source) => `data:text/javascript,${encodeURIComponent(source)}`
@@ -129,6 +132,7 @@ export function checkNoThirdParty(root, { consumer, installed }) {
       problems.push(`import '${name}' loaded nothing of ours`)
     for (const path of paths) {
       if (path.startsWith(installed) || path === join(consumer, 'load.mjs')) continue
+      if (EAGER_PACKAGES[name]?.some((allowed) => path.includes(`/node_modules/${allowed}/`))) continue
       problems.push(`import '${name}' loads ${relative(root, path)}`)
     }
   }
