@@ -56,10 +56,33 @@ export function tlsOf(url: DatabaseUrl): UrlTls {
   const requests = requestsOf(url, values, authority !== undefined)
   const namesFile = (ca ?? cert ?? keyFile) !== undefined
   if (url.scheme === 'rediss' || (namesFile && !isDisabled(values))) requests.push('on')
-  const mode = strictest(requests)
+  const mode = modeOfPg(url, values, authority !== undefined) ?? strictest(requests)
   // Anybody can get a certificate from a public authority, so without a private one the name must be checked too.
   const needsName = mode === 'verify-ca' && caFile === undefined
   return { mode: needsName ? 'verify-full' : mode, caFile, certFile, keyFile, rest }
+}
+
+/**
+ * If `pg` finds one of its own keys, the URL means what it means to `pg`, whatever the keys of other clients say. Unlike
+ * libpq, `pg` checks the certificate and the host name in every mode except `no-verify`, and its users rely on that.
+ */
+function modeOfPg(
+  url: DatabaseUrl,
+  values: ReadonlyMap<string, string>,
+  hasAuthority: boolean,
+): UrlTls['mode'] | undefined {
+  if (!url.scheme.startsWith('postgres')) return undefined
+  const sslmode = values.get('sslmode')
+  if (sslmode === undefined) {
+    const namesFile = ['sslrootcert', 'sslcert', 'sslkey'].some((key) => values.has(key))
+    return namesFile || requestIn(values.get('ssl') ?? '') === 'on' ? 'verify-full' : undefined
+  }
+  const request = requestIn(sslmode)
+  if (request === 'off') return 'off'
+  if (values.get('uselibpqcompat') !== 'true') return request === 'encrypt' ? 'encrypt' : 'verify-full'
+  if (sslmode === 'prefer') return 'encrypt'
+  if (sslmode === 'require') return hasAuthority ? 'verify-ca' : 'encrypt'
+  return sslmode === 'verify-ca' ? 'verify-ca' : 'verify-full'
 }
 
 /** `mysql2` takes JSON or the name of a profile, and `ioredis` has profiles too. Both then insist on TLS. */
@@ -87,8 +110,8 @@ const isDisabled = (values: ReadonlyMap<string, string>): boolean =>
 function requestsOf(url: DatabaseUrl, values: ReadonlyMap<string, string>, hasAuthority: boolean): Request[] {
   if (isDisabled(values)) return ['off']
   const isPostgres = url.scheme.startsWith('postgres')
-  // MySQL and libpq define `require` as encryption without a check. `pg` has always checked, and its users rely on that.
-  const isLenient = url.scheme === 'mysql' || values.get('uselibpqcompat') === 'true'
+  // MySQL defines `require` as encryption without a check.
+  const isLenient = url.scheme === 'mysql'
   const lenient = hasAuthority ? 'verify-ca' : 'encrypt'
   return MODE_KEYS.flatMap((key): Request[] => {
     const value = values.get(key)
@@ -97,7 +120,7 @@ function requestsOf(url: DatabaseUrl, values: ReadonlyMap<string, string>, hasAu
     const request = requestIn(value) ?? 'verify-full'
     // Only the keys of `pg` override the variable PGSSLMODE.
     if (request === 'off') return key === 'ssl' ? ['off'] : []
-    if (request === 'optional' && isPostgres) return [isLenient ? 'encrypt' : 'on']
+    if (request === 'optional' && isPostgres) return ['on']
     const isJdbc = ['usessl', 'requiressl'].includes(key) && values.get('verifyservercertificate') !== 'true'
     if (request === 'require' || isJdbc) return [isLenient ? lenient : 'on']
     return [request]

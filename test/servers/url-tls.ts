@@ -52,7 +52,8 @@ export function testUrlTls(start: Start): void {
     const files = certificateFor('other.example')
     const url = await start(files)
     const keys = `tls-ca=${files.caFile}&tls-cert=${files.certFile}&tls-key=${files.keyFile}`
-    expect(await outcome(url, `sslmode=verify-ca&${keys}`)).toBe('connected')
+    const asLibpq = url.startsWith('postgres') ? '&uselibpqcompat=true' : ''
+    expect(await outcome(url, `sslmode=verify-ca&${keys}${asLibpq}`)).toBe('connected')
     expect(await outcome(url, `sslmode=verify-full&${keys}`)).toMatch(/certificate/)
   })
 }

@@ -1,3 +1,5 @@
+import { devNull } from 'node:os'
+import type { ConnectionOptions } from 'node:tls'
 import pg from 'pg'
 import { expect, it } from 'vitest'
 import { mysqlOptions, pgOptions, redisOptions } from './client-tls.ts'
@@ -19,6 +21,41 @@ it('keeps the settings for TLS when pg negotiates it directly', () => {
   expect(client).toMatchObject({
     connectionParameters: { ssl: { rejectUnauthorized: false }, sslnegotiation: 'direct' },
   })
+})
+
+function checksOf(config: pg.ClientConfig): string {
+  const ssl = new pg.Client(config).ssl as boolean | ConnectionOptions
+  if (typeof ssl === 'boolean') return ssl ? 'name' : 'no TLS'
+  if (ssl.rejectUnauthorized === false) return 'nothing'
+  return ssl.checkServerIdentity === undefined ? 'name' : 'authority'
+}
+
+it.each([
+  'sslmode=disable',
+  'sslmode=allow',
+  'sslmode=prefer',
+  'sslmode=require',
+  'sslmode=no-verify',
+  'sslmode=verify-full',
+  'sslmode=verify-ca&sslrootcert=FILE',
+  'sslmode=require&sslrootcert=FILE',
+  'sslmode=require&ssl=no-verify',
+  'ssl=true',
+  'ssl=no-verify',
+  'ssl=no-verify&sslrootcert=FILE',
+])('checks as much as pg itself does for %s', (query) => {
+  // Nothing connects, so any text will do as the authority.
+  const keys = query.replace('FILE', encodeURIComponent(import.meta.filename))
+  for (const more of ['', '&uselibpqcompat=true', '&sslaccept=accept_invalid_certs']) {
+    const connectionString = `postgres://h/db?${keys}${more}`
+    expect([more, checksOf(pgOptions(connectionString))]).toEqual([more, checksOf({ connectionString })])
+  }
+})
+
+it('checks the host name if the file of the authority is empty', () => {
+  const keys = `sslmode=verify-ca&uselibpqcompat=true&sslrootcert=${devNull}`
+  expect(checksOf(pgOptions(`postgres://h/db?${keys}`))).toBe('name')
+  expect(mysqlOptions(`mysql://h/db?${keys}`).ssl?.verifyIdentity).toBe(true)
 })
 
 it('treats a missing file as an outage', () => {

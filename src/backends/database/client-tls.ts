@@ -34,7 +34,9 @@ export function mysqlOptions(url: string): { uri: string; ssl?: SocketTls & { ve
   const tls = tlsOf(parsed(url))
   const uri = tls.rest.reveal()
   const ssl = socketTls(tls)
-  return ssl === undefined ? { uri } : { uri, ssl: { ...ssl, verifyIdentity: tls.mode === 'verify-full' } }
+  if (ssl === undefined) return { uri }
+  const verifyIdentity = tls.mode !== 'encrypt' && ssl.checkServerIdentity === undefined
+  return { uri, ssl: { ...ssl, verifyIdentity } }
 }
 
 /** For `new Redis(address, options)` of `ioredis`. */
@@ -67,7 +69,8 @@ function socketTls({ mode, caFile, certFile, keyFile }: UrlTls): SocketTls | und
   if (certFile !== undefined) tls.cert = readPem(certFile)
   if (keyFile !== undefined) tls.key = readPem(keyFile)
   if (mode === 'encrypt') tls.rejectUnauthorized = false
-  if (mode === 'verify-ca') tls.checkServerIdentity = () => undefined
+  // With an empty file, Node.js trusts the public authorities, whose certificates prove nothing without the name.
+  if (mode === 'verify-ca' && tls.ca) tls.checkServerIdentity = () => undefined
   return tls
 }
 
