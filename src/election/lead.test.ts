@@ -323,7 +323,7 @@ describe('what lead() reports', () => {
     ['a result', 0, 'done'],
   ])('no failure for work that returns %s, and %i lines of advice', async (_, lines, value) => {
     const { arbiter, election, win, warnings } = scripted()
-    const result = election.lead(() => value)
+    const result = election.lead((): unknown => value)
     await win(1n)
     await result
     expect(warnings).toHaveLength(lines)

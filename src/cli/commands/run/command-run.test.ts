@@ -102,11 +102,11 @@ test.each([
 })
 
 test.each([
-  { stepMs: 200, hasGrace: true },
-  { stepMs: 3_600_000, hasGrace: false },
-])(
-  'after a clock step of $stepMs ms, the next leader waits for the command',
-  async ({ stepMs, hasGrace }) => {
+  { jump: 'suspend', stepMs: 200, hasGrace: true },
+  { jump: 'stepWall', stepMs: 3_600_000, hasGrace: false },
+] as const)(
+  'after $jump by $stepMs ms, the next leader waits for the command',
+  async ({ jump, stepMs, hasGrace }) => {
     const cluster = testCluster({ leaseMs })
     const [a, b] = [cluster.process('a'), cluster.process('b')]
     const leadership = await cluster.run(a.election('job').campaign())
@@ -125,7 +125,7 @@ test.each([
       log: { event: () => undefined, lost: () => undefined },
     }).run()
     guard.tell({ type: 'started', pid: 1 })
-    a.clock.stepWall(stepMs)
+    a.clock[jump](stepMs)
     vi.setSystemTime(Date.now() + stepMs)
     onTestFinished(() => void vi.useRealTimers())
     await cluster.advance(leaseMs / 2)
