@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ModelProcess } from '../../../test/support/database/model-process.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { isElection } from './row-names.ts'
 
-const { signal } = new AbortController()
+const signal = allowManyListeners(new AbortController().signal)
 const names = (count: number): string[] => Array.from({ length: count }, (_, n) => `job-${n}`)
 const campaigns = (process: ModelProcess, count: number) =>
   Promise.all(names(count).map((name) => process.election(name).campaign()))
@@ -162,4 +163,18 @@ it('tells an observer of the vacancy after the row of a dead leader was deleted'
   server.rows.delete('job')
   expect((await within(3 * LEASE_MS, states.next())).value).toEqual({ type: 'vacant' })
   expect(leadership.isValid()).toBe(false)
+})
+
+it('counts the ten leases of an election whose session has ended from then, and not from its win', async () => {
+  const { clock, server, start, lead } = scene()
+  const a = start('a')
+  await lead(a)
+  await clock.advanceAsync(15 * LEASE_MS)
+  a.cut()
+  server.sessions.delete('a')
+  await lead(start('b'), 'other')
+  await clock.advanceAsync(9 * LEASE_MS)
+  expect(server.rows.has('job')).toBe(true)
+  await clock.advanceAsync(60 * LEASE_MS)
+  expect(server.rows.has('job')).toBe(false)
 })

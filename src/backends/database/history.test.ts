@@ -40,6 +40,12 @@ describe('a new process', () => {
     },
   )
 
+  it('does not wait for an unrelated long lease only because the server has no identity', async () => {
+    const { start, within, lead } = scene({ hasIdentity: false })
+    await lead(start('a', 600_000), 'other')
+    expect((await within(1.1 * LEASE_MS, start('b').election('job').campaign())).isValid()).toBe(true)
+  })
+
   it('waits for the longest lease that the store knows, and so does a later one', async () => {
     const { clock, server, start, within, lead } = scene()
     const a = start('a', 5000)

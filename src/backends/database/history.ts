@@ -105,6 +105,11 @@ export class History {
     this.#isSuspected = true
   }
 
+  /** A failover may have gone unseen. That is routine without an identity, so unrelated long leases do not count. */
+  unwatched(): void {
+    this.doubt('unwatched', this.#clock.monotonicMs(), this.#leaseMs)
+  }
+
   /** For a reason that concerns only this process. */
   doubt(reason: Doubt, atMs = this.#clock.monotonicMs(), leaseMs = this.#longestMs): void {
     this.version++

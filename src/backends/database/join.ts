@@ -67,7 +67,7 @@ async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable
     if (view === undefined) throw sessionGone()
     if (!isAdopted && (await history.adopt(view, table, call))) return undefined
     history.saw(view)
-    if (view.identity === null && !isAdopted) history.doubt('unwatched')
+    if (view.identity === null && !isAdopted) history.unwatched()
     await history.warnOthers(table, call)
     return view
   }

@@ -26,6 +26,6 @@ export const isElection = (name: string): boolean => name >= ' '
 export const isStandby = (name: string): boolean => name.startsWith('\u0004')
 
 /** True for rows that are never deleted. */
-export const isPermanent = (name: string): boolean => name.startsWith('\u0001') || name.startsWith('\u0003')
+export const isPermanent = (name: string): boolean => name < '\u0004'
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 24)

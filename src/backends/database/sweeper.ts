@@ -1,6 +1,6 @@
 import type { NamedRow } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
-import { isPermanent, TOKEN_FLOOR } from './row-names.ts'
+import { isElection, isPermanent, TOKEN_FLOOR } from './row-names.ts'
 
 /** A vacant row stays for this many leases, because it makes a bid fail that was delayed on its way. */
 export const KEPT_LEASES = 10
@@ -44,12 +44,24 @@ export class Sweeper {
       const idle = rows.filter(
         ({ name, token, lease }) => lease === null && token < vacantBelow && !isPermanent(name),
       )
-      if (idle.length > 0 && (await raiseFloor(host, idle)))
-        await Promise.all(idle.map((row) => host.removals.add(row)))
+      await retire(host, idle)
       this.#cursor = next
       if (next === undefined) return
     }
   }
+}
+
+/**
+ * Deletes the rows that were released. An election whose session has merely ended still has the time of its win, and may
+ * have been held a moment ago. It is released now, and deleted ten leases later.
+ */
+async function retire(host: DatabaseHost, idle: readonly NamedRow[]): Promise<void> {
+  const isUnreleased = ({ name, metadata }: NamedRow): boolean => isElection(name) && metadata !== null
+  const releases = idle.filter(isUnreleased).map(({ name, token }) => ({ name, token, successor: null }))
+  if (releases.length > 0) await host.queue.run((call) => host.table.free('-', releases, call))
+  const released = idle.filter((row) => !isUnreleased(row))
+  if (released.length > 0 && (await raiseFloor(host, released)))
+    await Promise.all(released.map((row) => host.removals.add(row)))
 }
 
 /** Keeps later tokens above those of `rows`, even if the server's clock is set back. False if a rival interfered. */

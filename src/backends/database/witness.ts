@@ -109,7 +109,7 @@ export class Witness {
     this.#seenAtMs = nowMs
     history.saw(view)
     const hasGap = this.#unanswered !== undefined || nowMs - this.#written.sentAtMs > 2 * this.beatMs
-    if (view.identity === null && hasGap) history.doubt('unwatched')
+    if (view.identity === null && hasGap) history.unwatched()
     if (own?.id !== this.#session.id) {
       // Others delete a session only after it has expired.
       if (this.usedShare < 1 && nowUs < this.#written.expiresAtUs) history.lostWrites(lastSeenAtMs)

@@ -9,6 +9,9 @@
  */
 import { createHash } from 'node:crypto'
 
+/** Changes with each promotion, but not with a restart, which loses no durable write. */
+export const TIMELINE = 'left(pg_walfile_name(pg_current_wal_lsn()), 8)'
+
 export const microsOf = (time: string): string => `(extract(epoch FROM ${time}) * 1000000)::bigint`
 
 /** The channel for notices. PostgreSQL allows 63 bytes, and a prefix with a schema may have more. */
@@ -44,7 +47,7 @@ CREATE TABLE IF NOT EXISTS ${election} (
     find: `SELECT scope, timeline, ${microsOf('quiet_until')}::text AS quiet_us FROM ${store}
 WHERE NOT EXISTS (SELECT 1 FROM ${session}, ${election} WHERE false)`,
     /** What earlier versions write into `timeline`. */
-    timeline: `SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.' || '${store}'::regclass::oid AS answer`,
+    timeline: `SELECT ${TIMELINE} || '.' || '${store}'::regclass::oid AS answer`,
     /** The schemas with such tables, that of this login first. A prefix with a schema finds none. */
     schemas: `SELECT nspname::text AS answer FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
 WHERE relname = '${store}' ORDER BY c.oid <> '${store}'::regclass, 1`,

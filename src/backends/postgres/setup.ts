@@ -5,7 +5,7 @@ import type { Call } from '../database/election-table.ts'
 import { ROW_SECURITY_FIX } from '../database/sql-failure.ts'
 import { sqlCodeOf, type SqlRequests } from '../database/sql-requests.ts'
 import { isTrue } from '../database/sql-rows.ts'
-import { schemaFor } from './schema.ts'
+import { schemaFor, TIMELINE } from './schema.ts'
 import type { Features } from './statements.ts'
 
 const mayCall = (signature: string): string => `has_function_privilege('${signature}', 'EXECUTE')`
@@ -13,6 +13,7 @@ const mayCall = (signature: string): string => `has_function_privilege('${signat
 /** Each is false or fails if the server lacks the feature. */
 const PROBES: Readonly<Record<keyof Features, string>> = {
   identity: `pg_postmaster_start_time() IS NOT NULL AND 'pg_class'::regclass::oid IS NOT NULL`,
+  timeline: `${TIMELINE} IS NOT NULL`,
   notices: mayCall('pg_notify(text, text)'),
   locks: `pg_try_advisory_xact_lock_shared(hashtext('mandate')) IS NOT NULL AND has_table_privilege('pg_locks', 'SELECT')
     AND ${mayCall('pg_advisory_lock(int, int)')} AND ${mayCall('pg_advisory_xact_lock(bigint)')}`,
@@ -45,6 +46,7 @@ export class PostgresSetup {
     const hasAll = await holds(Object.values(PROBES).join(' AND '))
     return (this.#features = {
       identity: hasAll || (await holds(PROBES.identity)),
+      timeline: hasAll || (await holds(PROBES.timeline)),
       notices: hasAll || (await holds(PROBES.notices)),
       locks: hasAll || (await holds(PROBES.locks)),
     })

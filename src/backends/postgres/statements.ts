@@ -5,11 +5,13 @@
  */
 import { BATCH_MAX } from '../database/election-table.ts'
 import { locksOf } from './locks.ts'
-import { channelOf, microsOf, tablesOf } from './schema.ts'
+import { channelOf, microsOf, tablesOf, TIMELINE } from './schema.ts'
 
 /** What makes elections faster, and may be missing on a hosted server. */
 export interface Features {
   readonly identity: boolean
+  /** Without it, the identity is the start time, so that every restart costs new leaders a lease. */
+  readonly timeline: boolean
   readonly notices: boolean
   readonly locks: boolean
 }
@@ -39,8 +41,9 @@ export function statementsFor(prefix: string, features: Features) {
     features.notices
       ? `pg_notify('${channelOf(prefix)}', concat(${token}, ' ', ${by}, ' ', ${name}))`
       : 'NULL'
-  // A restored dump has new tables, and any other copy of the data has a server with another start time.
-  const identity = `concat(${microsOf('pg_postmaster_start_time()')}, '.', '${election}'::regclass::oid)`
+  const server = features.timeline ? TIMELINE : microsOf('pg_postmaster_start_time()')
+  // A restored dump has new tables.
+  const identity = `concat(${server}, '.', '${election}'::regclass::oid)`
   const isUnwatched = `CASE WHEN e.seen < 0 AND e.holder <> $2
     THEN (SELECT bool_and(granted AND pid <> pg_backend_pid()) ${locksOf('e.session')}) END`
   const isVacant = `NOT EXISTS (SELECT 1 FROM ${session} WHERE id = e.session)`

@@ -46,7 +46,12 @@ export class PostgresTable implements ElectionTable {
     this.#sql = new SqlRequests({ ...o, link: this.#link, server: POSTGRES, schema: migrationFor(prefix) })
     this.#setup = new PostgresSetup(this.#sql, o.env, prefix)
     this.#frozen = new FrozenTransactions(this.#sql, o.env, prefix)
-    this.#statements = statementsFor(prefix, { identity: false, notices: false, locks: false })
+    this.#statements = statementsFor(prefix, {
+      identity: false,
+      timeline: false,
+      notices: false,
+      locks: false,
+    })
     const wait = async (
       { query }: SqlConnection,
       { session }: WatchedLeader,

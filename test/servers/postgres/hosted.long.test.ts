@@ -60,3 +60,18 @@ it('a process that exits releases its elections over TLS', async () => {
   const database = `${server.url}?sslmode=no-verify`
   await playExits('postgres', database, postgres({ database }))
 })
+
+it('a server that scales to zero elects immediately when it is back', async () => {
+  const server = await rented()
+  const leadOnce = async (): Promise<unknown> => {
+    const election = createElection({
+      name: 'billing',
+      backend: postgres({ database: server.url, leaseMs: 3_600_000 }),
+    })
+    return election.lead(() => 'led').finally(() => election.close())
+  }
+  await leadOnce()
+  await server.process.kill('SIGTERM')
+  await server.serve()
+  expect(await leadOnce()).toBe('led')
+})
