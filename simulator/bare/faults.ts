@@ -168,7 +168,7 @@ export class Faults<W extends Words> {
     return this.#world.machineOf(name === '@holder' ? holder : name)
   }
 
-  /** Heals the core. Faults that the plan keeps for ever begin now. */
+  /** Heals the core. Faults that the plan keeps forever begin now. */
   #heal(): void {
     this.#world.network.mendAll()
     for (const [from, to] of this.#routes(this.#world.plan.brokenWays)) this.#world.network.cut(from, to, 1)

@@ -21,7 +21,7 @@ class HandoverIsQuick implements Checker {
   evaluations = 0
   readonly #leaseMs: number
   readonly #leaseMsOf: (candidate: string) => number
-  /** The shortest time that is allowed for a hand-over without a log. */
+  /** The shortest time that is allowed for a handover without a log. */
   readonly #tripsMs: number
   readonly #settlesMs: number
   readonly #health: Health

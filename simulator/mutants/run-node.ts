@@ -23,7 +23,7 @@ export async function runNode(
   { cwd, env, limitMs, signal }: NodeRunOptions,
 ): Promise<NodeRun> {
   signal?.throwIfAborted()
-  // In a group of its own, so that its workers are killed as well. Otherwise a test that loops would run for ever.
+  // In a group of its own, so that its workers are killed as well. Otherwise a test that loops would run forever.
   const child = spawn(process.execPath, args, { cwd, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
   let isOver = false
   let isLate = false

@@ -1,4 +1,4 @@
-/** What `discover` returns in the simulated world: the pods that exist, as a caching name server knows them. */
+/** What `discover` returns in the simulated world: the pods that exist, as a caching DNS server knows them. */
 import type { Scheduler } from '../time/scheduler.ts'
 
 export class NameServer {

@@ -1,6 +1,6 @@
 /**
  * Plans in which an orchestrator runs the replicas of a discovered cluster. It replaces and scales them behind a caching
- * name server, and drops the names of those that it cannot reach. A deleted pod's address stays silent.
+ * DNS server, and drops the names of those that it cannot reach. A deleted pod's address stays silent.
  */
 import { resolveTiming } from '../../src/lease/timing.ts'
 import { perfectRoute } from '../network/route.ts'

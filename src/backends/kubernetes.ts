@@ -69,7 +69,7 @@ export interface KubernetesOptions extends StoreOptions {
    * connection
    */
   readonly pod?: string | undefined
-  /** Writes Events on the Lease, as client-go does. Needs the right to create `events`. @default false */
+  /** Writes Events on the Lease, as client-go does. Needs permission to create `events`. @default false */
   readonly events?: boolean | undefined
 }
 

@@ -110,7 +110,7 @@ export type LossReason =
 export interface Memo {
   /** Null: there is none. */
   read(election: string, o: { readonly signal: AbortSignal }): Promise<string | null>
-  /** Replaces the text if it is still `from`. Resolves in either case: `read` tells what stands there. */
+  /** Replaces the text if it is still `from`. Resolves in either case: `read` tells what is stored. */
   write(election: string, change: MemoChange, o: { readonly signal: AbortSignal }): Promise<unknown>
 }
 

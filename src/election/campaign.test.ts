@@ -189,7 +189,7 @@ describe('a cancelled campaign never wins later', () => {
     expect(arbiter.reports).toHaveLength(1)
   })
 
-  it('at any time of a hand-over: it has led, or the next candidate leads without waiting for a lease', async () => {
+  it('at any time of a handover: it has led, or the next candidate leads without waiting for a lease', async () => {
     const outcomes = new Set<string>()
     for (let replyMs = 0; replyMs <= 40; replyMs += 4) {
       const cluster = testCluster()

@@ -78,7 +78,7 @@ export interface ZooKeeperGuard {
 }
 
 const CONNECT_MS = 5000
-/** How long the guard waits for an answer. The client itself would look for a server for ever. */
+/** How long the guard waits for an answer. The client itself would look for a server forever. */
 const ANSWER_MS = 5000
 /** The largest size of an operation besides its path and data: version, flags and ACL. */
 const OPERATION_BYTES = 100

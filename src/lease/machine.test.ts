@@ -393,7 +393,7 @@ describe('leaving', () => {
     })
   })
 
-  it('writes the successor of a hand-over into the record', () => {
+  it('writes the successor of a handover into the record', () => {
     const found = { record: { ...own, transitions: 1 }, version: 1 }
     expect(freeing(leading().state(), found, 'c')).toEqual({ ...released, preferred: 'c' })
   })

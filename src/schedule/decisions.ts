@@ -48,7 +48,7 @@ interface Unbegun extends Pick<Waiting, 'tick' | 'untilMs'> {
 const LOOK_MS = 1000
 /** The clock of an earlier leader may have been ahead. */
 const CLOCKS_DIFFER_MS = 600_000
-/** A tick of a job that was removed stays interrupted for ever. */
+/** A tick of a job that was removed stays interrupted forever. */
 const AWAITED_MAX_MS = 86_400_000
 
 export class Decisions {

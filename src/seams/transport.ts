@@ -73,7 +73,7 @@ export interface ConnectRequest<ToClient> {
   readonly signal?: AbortSignal | undefined
   /** `patient`: the client has no other peer to try. `hurried`: it has enough others, and its lease runs out. */
   readonly pace?: 'patient' | 'hurried' | undefined
-  /** Called with true while the attempt waits for the name server, and then with false. */
+  /** Called with true while the attempt waits for the DNS server, and then with false. */
   resolving?(isResolving: boolean): void
 }
 

@@ -26,7 +26,7 @@ function nameServer(...takesMs: number[]) {
 
 it.each([
   ['a slow answer serves the next attempt', 5000, 14_000, 5000, {}, '10.0.0.1'],
-  ['not if the name server is fast again', 5000, 0, 10, {}, '10.0.0.2'],
+  ['not if the DNS server is fast again', 5000, 0, 10, {}, '10.0.0.2'],
   ['not if it is old, because the store may have moved', 5000, 15_000, 5000, {}, '10.0.0.2'],
   ['not for another family', 5000, 0, 5000, { family: 4 }, '10.0.0.2'],
   ['an answer that came in time is not kept', 900, 0, 900, {}, '10.0.0.2'],

@@ -1,4 +1,4 @@
-/** The `lookup` of sockets to stores. A name server that takes 5 s would use up the time limit of every connection. */
+/** The `lookup` of sockets to stores. A DNS server that takes 5 s would use up the time limit of every connection. */
 import dns, { type LookupAddress } from 'node:dns'
 import { Socket, type LookupFunction } from 'node:net'
 import type { Clock } from '../seams/clock.ts'
@@ -24,7 +24,7 @@ interface Answer {
   isAskedAgain: boolean
 }
 
-/** Gives a slow answer to the next attempts, too, while the name server stays slow. */
+/** Gives a slow answer to the next attempts, too, while the DNS server stays slow. */
 export function keepingSlowAnswers(lookup: LookupFunction, clock: Clock): LookupFunction {
   const slow = new Map<string, Answer>()
   return (host, options, done) => {

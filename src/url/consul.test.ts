@@ -40,7 +40,7 @@ test('takes the paths of certificates from the base', () => {
 
 test.each([
   ['consul://a,b', /one agent/],
-  ['consul://a/team&token=x', /a key stands in the path/],
+  ['consul://a/team&token=x', /a key is in the path/],
   ['consul://x@a', /have ids before addresses/],
   ['consul://a?ttl=10', /has no unit/],
   ['consul://a?layout=deep', /use lock or key/],

@@ -169,7 +169,7 @@ function certificatesOf(fields: Fields): EmbeddedDescription['tls'] {
   const { certFile, keyFile, caFile } = files === true ? {} : files
   if (certFile !== undefined && keyFile !== undefined && caFile !== undefined)
     return { certFile, keyFile, caFile }
-  fields.problem('TLS between peers needs three files: a certificate, its key and the authority')
+  fields.problem('TLS between peers needs three files: a certificate, its key and the CA')
   return undefined
 }
 

@@ -45,12 +45,12 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
   const [, scheme = '', authority = '', path = '', query, fragment] = match
   // The checks below would quote the value of this key, which may be a secret.
   if (/&[\w-]+=/.test(`${authority}/${path}`)) {
-    problems.push("a key stands in the path or among the addresses: write '?' before the first key")
+    problems.push("a key is in the path or among the addresses: write '?' before the first key")
     return undefined
   }
   // In `h1/app,h2/app` the second server would become a part of the path.
   if (/,[\w.-]+(:\d+|\/)/.test(path))
-    problems.push('a server stands behind the path: name the path once, after the last server')
+    problems.push('a server follows the path: name the path once, after the last server')
   if (fragment !== undefined) problems.push("a '#' has no meaning in it: write %23 if it belongs to a value")
   return {
     scheme: scheme.toLowerCase(),

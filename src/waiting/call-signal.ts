@@ -3,7 +3,7 @@ import { EventEmitter, getMaxListeners, setMaxListeners } from 'node:events'
 import { MandateError } from '../errors.ts'
 
 /**
- * Accepts a signal in place of the options, because without it the call could wait for ever.
+ * Accepts a signal in place of the options, because without it the call could wait forever.
  * @throws INVALID_OPTIONS
  */
 export function signalIn(options: unknown): AbortSignal | undefined {

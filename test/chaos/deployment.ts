@@ -1,7 +1,7 @@
 /**
  * A model of a Kubernetes Deployment with the default rolling update: 25 % surge, rounded up, and 25 % unavailable,
  * rounded down. Each pod is a process that uses the library on a host of its own, without a data directory. Its
- * readiness probe knows nothing about the cluster, and the name server keeps each answer for 30 s.
+ * readiness probe knows nothing about the cluster, and the DNS server keeps each answer for 30 s.
  */
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'

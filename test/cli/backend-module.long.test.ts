@@ -21,7 +21,7 @@ describe('a backend module', { concurrent: true }, () => {
     ['SIGTERM', 143],
     ['SIGQUIT', 131],
   ] as const)(
-    'that connects for ever does not keep %s from stopping `run`',
+    'that connects forever does not keep %s from stopping `run`',
     async ([signal, code], { stage }) => {
       const run = stage.start(['run', 'job', ...configOf(stage, hangs), '--', 'true'])
       await until(() => run.stderr.includes('connecting'), 'the module')
@@ -30,7 +30,7 @@ describe('a backend module', { concurrent: true }, () => {
     },
   )
 
-  test('that connects for ever does not outlast --wait', async ({ stage }) => {
+  test('that connects forever does not outlast --wait', async ({ stage }) => {
     const ended = await stage.finish([
       'run',
       'job',
@@ -43,7 +43,7 @@ describe('a backend module', { concurrent: true }, () => {
     expect(ended).toMatchObject({ code: 75, stderr: expect.stringContaining('createBackend') })
   })
 
-  test('that connects for ever is reported, and does not keep `serve` from stopping', async ({ stage }) => {
+  test('that connects forever is reported, and does not keep `serve` from stopping', async ({ stage }) => {
     const serve = stage.start(['serve', 'job', ...configOf(stage, hangs), '--http', '127.0.0.1:0'])
     await until(() => serve.stderr.includes('has not returned yet'), 'the warning')
     serve.kill('SIGTERM')

@@ -96,12 +96,12 @@ describe('with certificates', () => {
     await told(await stage.peer(await peerTable('a'), 'a', { tls }), 'OU=candidate is for clients')
   })
 
-  it('names the missing root of an intermediate authority', async () => {
+  it('names the missing root of an intermediate CA', async () => {
     const peers = await peerTable('a')
     const intermediate = authority.intermediate(stage.dataDir('intermediate'))
     await stage.peer(peers, 'a', { tls: intermediate.issue('a') })
     const { silent } = await stage.backend({ peers, tls: intermediate.issue('web') }).status({})
-    expect(JSON.stringify(silent)).toContain('an intermediate authority without its root')
+    expect(JSON.stringify(silent)).toContain('an intermediate CA without its root')
   })
 
   it('refuses certificates that are expired, not yet valid, of another authority, of another peer, or missing, with the reason', async () => {
@@ -123,9 +123,9 @@ describe('with certificates', () => {
     )
     await refused(
       { ...stranger.issue('web'), caFile: authority.issue('x').caFile },
-      'is not signed by the authority',
+      'is not signed by the CA',
     )
-    await refused(stranger.issue('web'), 'the certificate there is not signed by the authority in caFile')
+    await refused(stranger.issue('web'), 'the certificate there is not signed by the CA in caFile')
     const impostor = await stage.peer(peers, 'b', { tls: authority.issue('c') })
     await told(impostor, "not those of peer 'b'")
     await told(peer, "not those of peer 'b'")

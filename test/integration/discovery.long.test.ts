@@ -239,7 +239,7 @@ it('a spare takes over a vote while look-ups fail, although no voter has looked 
   let isDown = false
   const failures: string[] = []
   const discover = (): readonly string[] => {
-    if (isDown) throw new Error('no name server')
+    if (isDown) throw new Error('no DNS server')
     return addresses
   }
   const ofVoters = { discover: () => discover().slice(0, 3) }
@@ -253,7 +253,7 @@ it('a spare takes over a vote while look-ups fail, although no voter has looked 
   isDown = true
   await b!.close()
   await voteOf('spare', a!)
-  await eventually('the report', () => failures.find((text) => text.includes('no name server')))
+  await eventually('the report', () => failures.find((text) => text.includes('no DNS server')))
 })
 
 it('a spare takes over a vote although another cluster has the address of that voter', async () => {

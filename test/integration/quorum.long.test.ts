@@ -33,7 +33,7 @@ test('one peer of three waits, names the silent ones with the reason, and can be
     }),
   )
   abort.abort(new Error('changed my mind'))
-  // Without the abort it would wait for ever.
+  // Without the abort it would wait forever.
   const error = await campaign
   expect(error).toMatchObject({ code: 'CANCELLED' })
   expect((await refusal(() => election.current({ signal: AbortSignal.abort() }))).code).toBe('CANCELLED')

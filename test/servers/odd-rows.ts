@@ -1,4 +1,4 @@
-/** Rows that a database has after a fail-over to a server whose clock is behind. */
+/** Rows that a database has after a failover to a server whose clock is behind. */
 import { expect, it, onTestFinished } from 'vitest'
 import type { Backend } from '../../src/contract/backend.ts'
 import type { DatabaseOptions } from '../../src/backends/database/define-database.ts'

@@ -246,7 +246,7 @@ class Query {
         if (signal.aborted) throw signal.reason
         failures = 0
         // The index went back, because the store was restored or Consul removed old tombstones. Waiting for the old
-        // index could take for ever.
+        // index could take forever.
         after = index < after ? 0n : index
         const startMs = env.clock.monotonicMs()
         const byKey = new Map(entries.map((each) => [each.key, each]))

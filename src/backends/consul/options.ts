@@ -9,7 +9,7 @@ import { parseEndpoint } from '../../input/address.ts'
 
 /** PEM texts. They are read for each new connection, so assign renewed ones. */
 export interface ConsulTls {
-  /** PEM of the authorities to trust. @default those of the system */
+  /** PEM of the CAs to trust. @default those of the system */
   readonly ca?: string | Uint8Array | undefined
   /** PEM of this client's certificate, and of its key. */
   readonly cert?: string | Uint8Array | undefined
@@ -53,7 +53,7 @@ export interface ConsulOptions extends StoreOptions {
   readonly namespace?: string | undefined
   /** ACL token. @default the variable CONSUL_HTTP_TOKEN */
   readonly token?: string | undefined
-  /** `true` trusts the authorities that Node.js trusts. @default true if the address is `https://` */
+  /** `true` trusts the CAs that Node.js trusts. @default true if the address is `https://` */
   readonly tls?: boolean | ConsulTls | undefined
   /** Tokens compare only within one scope. @default 'consul:' and the datacentre */
   readonly scope?: string | undefined

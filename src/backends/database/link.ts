@@ -15,7 +15,7 @@ export interface LinkOptions<Open> {
   open(o: { readonly signal: AbortSignal; readonly lost: () => void }): Promise<Open>
 }
 
-export const POOL_HINT = 'perhaps all connections of the pool are in use, or dead after a fail-over'
+export const POOL_HINT = 'perhaps all connections of the pool are in use, or dead after a failover'
 
 /** How long `close` waits for a connection, because a server may be silent, and a pool may never lend one. */
 const CLOSE_MS = 1000

@@ -57,7 +57,7 @@ export function sqlFailure(
     return failure('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })
   if (is('rights') || is('missing')) {
     const rights = `grant SELECT, INSERT, UPDATE and DELETE on the tables${otherRights} to the user of this process`
-    const message = `${reason}: let a user with the right to CREATE run this once, and ${rights}:\n${schema.join(';\n')};`
+    const message = `${reason}: let a user with the CREATE privilege run this once, and ${rights}:\n${schema.join(';\n')};`
     return failure('FORBIDDEN', message, { reason })
   }
   if (is('database')) {

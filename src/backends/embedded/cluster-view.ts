@@ -10,7 +10,7 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
   readonly peers: Readonly<Record<string, string>>
   readonly cluster: string
   /**
-   * Asks every peer for its view; stands in no election. A peer that does not answer in time is listed as silent.
+   * Asks every peer for its view; does not campaign. A peer that does not answer in time is listed as silent.
    * @throws INVALID_NAME, INVALID_OPTIONS, CANCELLED
    */
   status(o?: StatusRequest): Promise<ClusterView>
@@ -36,7 +36,7 @@ export interface ClusterView {
   readonly lastVoters?: readonly string[] | undefined
   /** True if the cluster uses `discover` instead of a list of peers. */
   readonly isDiscovered?: boolean | undefined
-  /** Why replicas that look for each other have founded no cluster yet. Absent: there is one. */
+  /** Why replicas that look for each other have bootstrapped no cluster yet. Absent: there is one. */
   readonly noCluster?: string | undefined
   /** Set if a discovered cluster waits for replicas that do not answer. It names them, and `mandate recover`. */
   readonly lostMajority?: string | undefined

@@ -24,7 +24,7 @@ export interface EmbeddedOptions extends EnvironmentOptions {
   /** Added to every token, for an election that moves here. The same in every process. @default 0n */
   readonly tokenBase?: bigint | undefined
   /**
-   * Paths of PEM files. Connections are encrypted, and both ends show a certificate of one authority. That of a peer names
+   * Paths of PEM files. Connections are encrypted, and both ends show a certificate from one CA. That of a peer names
    * the peer's id or its host. Files are read again when they change.
    */
   readonly tls?: TlsFiles | undefined

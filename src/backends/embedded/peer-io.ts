@@ -101,7 +101,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
       }),
       transport: (identity) =>
         tcpTransport(wire, { ...identity, ...common, cluster: id.whole, mayBeOwn: id.mayBe }),
-      // Each id only once, or a peer between two clusters would change sides for ever.
+      // Each id only once, or a peer between two clusters would change sides forever.
       adoptCluster: (whole) => {
         const isNew = !adopted.has(whole)
         adopted.add(whole)

@@ -84,7 +84,7 @@ export class CandidateKey {
     }
   }
 
-  /** Reports a key without a lease. It never expires, so the candidate may wait for ever. */
+  /** Reports a key without a lease. It never expires, so the candidate may wait forever. */
   #tellOfStray(ahead: readonly KeyValue[]): void {
     const stray = ahead.find(isStray)
     if (stray === undefined || this.#isStrayTold) return
@@ -152,7 +152,7 @@ export class CandidateKey {
       },
       queue,
     )
-    // If the servers lose an event (etcd#18089), the candidate would wait for ever. So it reads the queue again after a
+    // If the servers lose an event (etcd#18089), the candidate would wait forever. So it reads the queue again after a
     // while.
     const { cluster, patienceMs } = this.#options
     const limits = { clock: cluster.clock, ms: patienceMs * LOOK_AGAIN_LEASES, signal: this.#claim.signal }

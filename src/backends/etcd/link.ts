@@ -43,7 +43,7 @@ export class Link {
     let answered = false
     stream.once('response', () => (answered = true))
     // When a connection is destroyed, a stream that has not begun closes without an error code. The gRPC library would
-    // then wait for its answer for ever.
+    // then wait for its answer forever.
     stream.once('close', () => {
       if (!answered && stream.rstCode === 0) stream.emit('error', new Error('the connection was closed'))
     })
@@ -59,7 +59,7 @@ export class Link {
     this.drops++
     this.#session = undefined
     const dropped = [...this.#open]
-    // The caller may run inside of Node's handler for a reset stream. Another reset there makes Node 20 loop for ever,
+    // The caller may run inside of Node's handler for a reset stream. Another reset there makes Node 20 loop forever,
     // and Node 22 abort.
     setImmediate(() => {
       for (const [socket, session] of dropped) {

@@ -30,7 +30,7 @@ export interface EtcdOptions extends StoreOptions {
   readonly layout?: LayoutName | undefined
   readonly user?: string | undefined
   readonly password?: string | undefined
-  /** `true` trusts the authorities that Node trusts. @default true if an endpoint is `https://` */
+  /** `true` trusts the CAs that Node trusts. @default true if an endpoint is `https://` */
   readonly tls?: boolean | EtcdTls | undefined
 }
 

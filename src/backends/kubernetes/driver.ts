@@ -310,7 +310,7 @@ function unreachable(server: string, cause: unknown): MandateError<'BACKEND_UNAV
 
 /** The candidacies of one process look alike in the Lease, so each would take the other's leadership for its own. */
 function twoElections(lease: string, first: string, second: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `the option lease is '${lease}', and both '${first}' and '${second}' would stand on it: give each its own backend`
+  const message = `the option lease is '${lease}', and both '${first}' and '${second}' would campaign on it: give each its own backend`
   return new MandateError('INVALID_OPTIONS', message, { option: 'lease', value: lease })
 }
 

@@ -56,7 +56,7 @@ export class SessionRecord implements CandidateSession {
 
   /** Calls `silent` once, after `silenceMs` without a message. */
   watchSilence(silenceMs: number, silent: () => void): void {
-    // Calculated as below and in whole ms. Otherwise a rest of less than 1 ms would start this timer again for ever,
+    // Calculated as below and in whole ms. Otherwise a rest of less than 1 ms would start this timer again forever,
     // without time passing.
     const leftMs = silenceMs - (this.#clock.monotonicMs() - this.#heardAtMs)
     this.#silence = this.#clock.setTimer(Math.max(0, Math.ceil(leftMs)), () => {

@@ -1,7 +1,7 @@
 import type { SqlServer } from '../database/sql-failure.ts'
 
 const UNKNOWN_AUTHORITY =
-  "its certificate is self-signed, or of an unknown authority. Add 'sslrootcert=FILE' to the URL, with that authority as PEM in UTF-8"
+  "its certificate is self-signed, or from an unknown CA. Add 'sslrootcert=FILE' to the URL, with that CA as PEM in UTF-8"
 
 export const POSTGRES: SqlServer = {
   name: 'PostgreSQL',

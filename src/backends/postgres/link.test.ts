@@ -6,7 +6,7 @@ import type { ConnectionEvents } from './clients.ts'
 import { PostgresLink } from './link.ts'
 
 /**
- * `when` says when notices of other connections arrive. PgBouncer in transaction mode passes some on with the answer to
+ * `when` says when notifications from other connections arrive. PgBouncer in transaction mode passes some on with the answer to
  * a statement.
  */
 async function reportsOf(

@@ -29,7 +29,7 @@ export class PostgresLink {
   isListenRefused = false
   readonly #options: PostgresLinkOptions
   readonly #link: Link<SqlConnection>
-  /** True if notices of other connections arrive. Undefined before the first connection. */
+  /** True if notifications from other connections arrive. Undefined before the first connection. */
   #isNotified: boolean | undefined
   #probe: { readonly payload: string; readonly arrived: () => void } | undefined
 
@@ -149,15 +149,15 @@ export class PostgresLink {
 function causeAndFix(stage: ProbeStage, refusal: string | undefined): readonly [string, string] {
   if (stage === 'sent')
     return [
-      'notices of other connections do not arrive, as behind PgBouncer in transaction mode',
+      'notifications from other connections do not arrive, as behind PgBouncer in transaction mode',
       'Give the address of the server itself, or of a pooler in session mode',
     ]
   if (stage === 'sending')
     return [
-      `a test notice could not be sent (${refusal ?? 'commits hang, or a pool is full'})`,
+      `a test notification could not be sent (${refusal ?? 'commits hang, or a pool is full'})`,
       'Start this process again when that is over',
     ]
-  const cause = 'no second connection was free to test notices'
+  const cause = 'no second connection was free to test notifications'
   const why = refusal ? ` (${refusal})` : ', as with a slow network, a busy pool or a pool of one connection'
   return [cause + why, 'Start this process again when two can be opened']
 }

@@ -158,7 +158,7 @@ export class RaftLiveness {
 
   /**
    * A session without a majority for a lease leads nothing, and may not know its own grants. If all voters received its
-   * keepalives, it would keep these elections from others for ever. So it sends nothing until it has expired, and then
+   * keepalives, it would keep these elections from others forever. So it sends nothing until it has expired, and then
    * tries again. The time is counted in keepalives, because a process that was paused may still get its answers.
    */
   #maySend(): boolean {

@@ -68,7 +68,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
         if (news?.isStopping === true && mayActAs(identity, 'peer')) replica.memory.departed(news.storageId)
         if (bootstrap || recover === true || news !== undefined) options.othersChanged()
       } catch (error) {
-        report({ during: 'founding a cluster', error })
+        report({ during: 'bootstrapping a cluster', error })
       }
       return replica.shown
     }

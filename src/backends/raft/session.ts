@@ -258,7 +258,7 @@ export class RaftSession implements EmbeddedSession {
     if (!this.life.isLive) return
     if (state.number < answeredThrough(this.#requests)) {
       // The session had ended unnoticed, and a delayed duplicate of its first request opened its key again. That later
-      // session has none of the claims, and would wait for batch 1 for ever.
+      // session has none of the claims, and would wait for batch 1 forever.
       return this.life.giveUp(silentSession())
     }
     this.#wasOpen = true

@@ -217,7 +217,7 @@ async function overIoRedis(
     enableAutoPipelining: false,
     // The check needs INFO. Only with Sentinel does it find out more than the first script would.
     ...((typeof database === 'string' || sentinelCount(database) === 0) && { enableReadyCheck: false }),
-    // After a planned fail-over of Sentinel, the old master renews leases for ten more seconds.
+    // After a planned failover of Sentinel, the old master renews leases for ten more seconds.
     failoverDetector: true,
     sentinelReconnectStrategy: () => SENTINEL_RECONNECT_MS,
   }
@@ -241,7 +241,7 @@ async function overIoRedis(
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
   const owner = ownerNow()
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
-  // The second look-up follows the subscription, so it shows a fail-over that ended before that.
+  // The second look-up follows the subscription, so it shows a failover that ended before that.
   await contact.confirm()
   const ears = await open((node ?? commands).duplicate({ ...own, failoverDetector: false }))
   if (
@@ -281,7 +281,7 @@ async function overNodeRedis(
   }
   const copy = given.duplicate(isCluster(database) ? ofCluster : sentinel ? ofSentinel : modern)
   await open(copy)
-  // The copy of a sentinel stays open, because it notices a fail-over that the listeners miss while they connect.
+  // The copy of a sentinel stays open, because it notices a failover that the listeners miss while they connect.
   // Scripts use a connection of their own, because the copy delays all requests while it asks a silent sentinel.
   const master = sentinel && '_execute' in copy ? await masterOf<NodeRedisClient>(copy) : undefined
   const commands = master ? await open(master.duplicate({ keyPrefix: sentinel?.keyPrefix })) : copy

@@ -58,7 +58,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
       : ''
     return new MandateError(
       'FORBIDDEN',
-      `${message}: give this user the rights \`${rights}${ofCluster}\`${ofSentinel}`,
+      `${message}: give this user the permissions \`${rights}${ofCluster}\`${ofSentinel}`,
       { reason: message },
       cause,
     )
@@ -104,7 +104,7 @@ const MEANINGS: Readonly<Record<string, Problem>> = {
   },
   'no valid master node': {
     kind: 'unavailable',
-    reason: 'the sentinels report that the master is down, or that a fail-over is under way',
+    reason: 'the sentinels report that the master is down, or that a failover is under way',
   },
   // The address of a node that was only found may belong to another Redis by now.
   'All sentinels are unreachable': {

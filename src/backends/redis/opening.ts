@@ -15,7 +15,7 @@ export interface Client {
 }
 export type Closable = Partial<Client>
 
-/** Rejects at the first failure. The cluster would try for ever, and only emit the reason. */
+/** Rejects at the first failure. The cluster would try forever, and only emit the reason. */
 export function clientOfNode<Node>(
   cluster: Client & { nodeClient?(node: object): Promise<Node> },
   node: object,
@@ -30,7 +30,7 @@ export function clientOfNode<Node>(
 const nodeFailure = (error: unknown): Error =>
   new Error(`${messageOf(error)} (at a node that the cluster names)`)
 
-/** Rejects at the first failure, because some clients try for ever. */
+/** Rejects at the first failure, because some clients try forever. */
 export function opened(client: Client, lost: () => void): Promise<unknown> {
   // A cluster or sentinel of the package `redis` emits an error for each dead root node, and then tries the next one.
   let skipped: unknown[] | undefined = 'nodeClient' in client || 'getSentinelNode' in client ? [] : undefined

@@ -1,13 +1,13 @@
-/** Decides whether a fail-over would have been noticed. Without contact to a sentinel, the master may be a former one. */
+/** Decides whether a failover would have been noticed. Without contact to a sentinel, the master may be a former one. */
 import { MandateError, messageOf } from '../../errors.ts'
 import { isRedisError } from './failures.ts'
 
 const FORBIDDEN =
-  'a sentinel refuses SUBSCRIBE, so a fail-over may go unnoticed, and two may lead. Give its user +subscribe &+switch-master &+promoted-slave'
+  'a sentinel refuses SUBSCRIBE, so a failover may go unnoticed, and two may lead. Give its user +subscribe &+switch-master &+promoted-slave'
 const UNAUTHORIZED =
-  'a sentinel refuses the login, so it reports no fail-over. Start this process with the new password'
+  'a sentinel refuses the login, so it reports no failover. Start this process with the new password'
 
-/** Sentinels tell each other of a fail-over every two seconds. After this time, all that are in contact know of it. */
+/** Sentinels tell each other of a failover every two seconds. After this time, all that are in contact know of it. */
 const SPREAD_MS = 10_000
 
 /** A connection that subscribes to the notices of a sentinel. */
@@ -73,7 +73,7 @@ export class SentinelContact {
     }
   }
 
-  /** Resolves when any sentinel answers a PING. Its notice of a fail-over would have arrived before that answer. */
+  /** Resolves when any sentinel answers a PING. Its notice of a failover would have arrived before that answer. */
   confirm(): Promise<void> {
     if (this.#listeners.size === 0) return Promise.resolve()
     return new Promise((resolve, reject) => {
@@ -108,7 +108,7 @@ export class SentinelContact {
     }
   }
 
-  /** A sentinel that stayed connected has reported no fail-over. So sentinels that returned earlier count again. */
+  /** A sentinel that stayed connected has reported no failover. So sentinels that returned earlier count again. */
   #confirmed(askedAt: number): void {
     for (const { resolve } of this.#waiters.splice(0)) resolve()
     for (const [listener, returnedAt] of this.#returnedAt) {

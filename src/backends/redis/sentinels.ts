@@ -1,4 +1,4 @@
-/** Listens to all sentinels of a client, because after a planned fail-over the old master renews leases for 10 s. */
+/** Listens to all sentinels of a client, because after a planned failover the old master renews leases for 10 s. */
 import { getEventListeners } from 'node:events'
 import type { SentinelContact } from './sentinel-contact.ts'
 

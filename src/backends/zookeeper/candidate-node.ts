@@ -37,7 +37,7 @@ export class CandidateNode {
   /** @throws ZooKeeperError */
   async create(metadata: Metadata): Promise<Znode> {
     if (!this.#hasMetadata && Object.keys(metadata).length > 0) await this.writeMetadata(metadata)
-    // A create whose answer was lost may have succeeded. A second node would wait for the first one for ever
+    // A create whose answer was lost may have succeeded. A second node would wait for the first one forever
     // (CURATOR-45).
     this.#node ??= await this.#find()
     if (this.#node !== undefined) return this.#node

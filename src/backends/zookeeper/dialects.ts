@@ -88,7 +88,7 @@ export function checkDialect(own: Dialect, children: readonly string[], ownChild
     const found = children.find((child) => other.numberOf(child) < own.numberOf(ownChild))
     if (other === own || found === undefined) continue
     const message =
-      `this candidate has the dialect '${own.name}', and '${found}' stands in the election by '${other.name}' already: ` +
+      `this candidate has the dialect '${own.name}', and '${found}' campaigns in the election by '${other.name}' already: ` +
       'neither would see the other, and both would lead; give all candidates of an election one dialect'
     const details = { option: 'dialect', value: own.name, expected: other.name }
     throw new MandateError('INVALID_OPTIONS', message, details)

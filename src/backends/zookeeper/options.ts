@@ -37,12 +37,12 @@ export interface ZooKeeperOptions extends StoreOptions {
   /** Credentials of the scheme `digest`, as `user:password`. */
   readonly auth?: string | undefined
   /**
-   * The rights to new znodes. `open`: all rights for everybody. `creator`: all rights for these credentials, reading
+   * The permissions of new znodes. `open`: all permissions for everybody. `creator`: all permissions for these credentials, reading
    * for everybody.
    * @default 'creator' with `auth`, else 'open'
    */
   readonly acl?: AclPolicy | undefined
-  /** `true` trusts the authorities that Node.js trusts. An object takes PEM texts, not file names. @default false */
+  /** `true` trusts the CAs that Node.js trusts. An object takes PEM texts, not file names. @default false */
   readonly tls?: boolean | TlsOptions | undefined
   /** How long to look for a first server, in ms. @default 5000 */
   readonly connectMs?: number | undefined

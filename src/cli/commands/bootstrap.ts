@@ -34,7 +34,7 @@ export async function bootstrap(context: CommandContext): Promise<number> {
   if (isJson) {
     const seen = replicas.map(({ address, replica: { id } }) => ({ id, address }))
     printJson('bootstrap', version, { ...result, replicas: seen })
-  } else if (founded) print(`founded the cluster of ${members?.join(', ')}`)
+  } else if (founded) print(`bootstrapped the cluster of ${members?.join(', ')}`)
   if (problem !== null) tell(problem)
   return founded ? exitCode.done : exitCode.negative
 }

@@ -79,8 +79,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'serve [name]',
-    summary:
-      'stand for election, and answer over HTTP whether this process leads: a sidecar for any language',
+    summary: 'campaign, and answer over HTTP whether this process leads: a sidecar for any language',
     takesElection: true,
     campaigns: true,
     settings: [...serveSettings, backend, self, data, config, json, ...Object.values(oldFlags)],
@@ -93,7 +92,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'peer',
-    summary: 'vote in a cluster without standing for anything',
+    summary: 'vote in a cluster without campaigning',
     settings: [settings.lease, backend, self, data, ...optionalHttp, config, json],
     examples: [
       'mandate peer --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403 --self c --data ./data/c',
@@ -138,7 +137,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'bootstrap',
-    summary: 'found a cluster with the replicas that run, where they find each other (discover=…)',
+    summary: 'bootstrap a cluster with the replicas that run, where they find each other (discover=…)',
     settings: [backend, config, json],
     examples: ['mandate bootstrap --backend "raft://?discover=dns:billing-peers:7401&expect=3"'],
     load: async () => (await import('./bootstrap.ts')).bootstrap,
@@ -146,7 +145,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'recover',
     summary:
-      'give up the voters that are missing, if too few are left for a quorum; the others found a new cluster with those that run',
+      'give up the voters that are missing, if too few are left for a quorum; the others bootstrap a new cluster with those that run',
     settings: [recoverSettings.yes, backend, config, json],
     examples: ['mandate recover', 'mandate recover --yes'],
     load: async () => (await import('./recover.ts')).recover,
@@ -200,7 +199,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'transfer <name>',
     summary:
-      'ask the leader to hand over to a candidate that waits; exit 1 if that one does not stand, 75 if it takes too long',
+      'ask the leader to hand over to a candidate that waits; exit 1 if that one is not campaigning, 75 if it takes too long',
     takesElection: true,
     settings: [to, wait, ifToken, backend, config, json],
     examples: [

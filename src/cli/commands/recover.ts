@@ -80,8 +80,8 @@ async function recoverWith(
     const giveUp = (peers: readonly string[]) =>
       Promise.all(peers.map((peer) => orderReplica(backend.peers[peer] ?? '', asking)))
     await giveUp(left)
-    tell(`waiting up to ${LIMIT_MS / 1000} s for the others to found a new cluster`)
-    const founded = `${loss}, and the others have founded a new cluster`
+    tell(`waiting up to ${LIMIT_MS / 1000} s for the others to bootstrap a new cluster`)
+    const founded = `${loss}, and the others have bootstrapped a new cluster`
     for (const limit = clock.monotonicMs() + LIMIT_MS; ;) {
       await pause(PAUSE_MS)
       const isLast = clock.monotonicMs() >= limit

@@ -116,7 +116,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   onLoss: {
     flag: '--on-loss <what>',
-    help: 'campaign: stop the command and stand again; exit: end with 79',
+    help: 'campaign: stop the command and campaign again; exit: end with 79',
     path: 'run.onLoss',
     fallback: 'campaign',
     ...oneOf('on-loss', ['campaign', 'exit']),
@@ -143,7 +143,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   health: {
     flag: '--health <command>',
-    help: 'a shell command; while it fails, this candidate does not stand, and hands over what it leads',
+    help: 'a shell command; while it fails, this candidate does not campaign, and hands over what it leads',
     path: 'health.command',
     parse: (text) =>
       text.trim() === '' ? { ok: false, problem: 'the health command is empty' } : { ok: true, value: text },

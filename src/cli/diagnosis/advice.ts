@@ -4,7 +4,7 @@ import type { FailureKind } from '../../errors/kinds.ts'
 
 const CHECK_BACKEND =
   'check that what --backend names runs and can be reached from here, and that a cluster has its majority; with TLS, check its settings on both sides'
-const GRANT = 'give these credentials the rights that this backend needs'
+const GRANT = 'give these credentials the permissions that this backend needs'
 const SAME_CREDENTIALS =
   'check the addresses, and give this command and the peers the same secret or certificates'
 
@@ -20,14 +20,14 @@ export const advice = {
   tls: 'use TLS on both sides or on neither, and check the port',
   'untrusted-certificate':
     'trust the CA that signed the certificate of the server, and use a host name that the certificate lists',
-  'invalid-certificate': 'renew the certificates of the servers or peers, or their authority',
+  'invalid-certificate': 'renew the certificates of the servers or peers, or their CA',
   'certificate-not-yet-valid': 'check the clock of this machine',
   'client-certificate':
     'check the client certificate and its key; for Kubernetes, correct the user in the kubeconfig',
   credentials: 'check the credentials this backend reads from its variables or files',
   permissions: GRANT,
   'election-permissions': GRANT,
-  policy: 'more rights do not help: remove the cause that the server names, or use another namespace',
+  policy: 'more permissions do not help: remove the cause that the server names, or use another namespace',
   'read-only': 'give the address of the primary, and a login that may write there',
   'store-full': 'free some space',
   locked: 'end that transaction, or wait for it',
@@ -46,7 +46,7 @@ export const advice = {
   'other-peer-list':
     'give all processes the same list of peers, letter by letter: `mandate status` says what differs',
   'blank-peer': 'check that all peers can reach each other, and see "A lost disk" in docs/raft.md',
-  'blank-peer-awaits-lease': 'wait, because a restart begins that time anew',
+  'blank-peer-awaits-lease': 'wait, because a restart starts that wait again',
   'unclean-restart': undefined,
   'peer-not-ready': undefined,
   'invalid-input': undefined,

@@ -23,7 +23,7 @@ function noWay(command: OperatorCommand['command'], type: string): MandateError<
       : 'A program that leads can call `leadership.transfer(to)`, where its backend can hand over. '
   return new MandateError(
     'UNSUPPORTED',
-    `'mandate ${command}' has no way to the leader of an election in ${type}: whoever stands there may be any program. ` +
+    `'mandate ${command}' has no way to the leader of an election in ${type}: whoever campaigns there may be any program. ` +
       `${instead}Deleting what it holds would end it while it still believes that it leads.`,
     { feature: command },
   )

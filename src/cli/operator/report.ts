@@ -63,7 +63,7 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
     case 'no-such-candidate':
       if (waiting?.some((id) => id === wanted) === true)
         return `'${wanted}' was waiting in '${election}', but was not found, so ${before} leads on; check that it runs and reaches the leader`
-      return `'${wanted}' does not stand in '${election}', so ${before} leads on; ${waiters(waiting)}`
+      return `'${wanted}' is not campaigning in '${election}', so ${before} leads on; ${waiters(waiting)}`
     case 'another':
       if (to === null)
         return `${before} gave up, but '${wanted}' was not seen to take over; ask \`mandate leader\``

@@ -17,7 +17,7 @@ export type AclPolicy = 'open' | 'creator'
 const ALL = 31
 const READ = 1
 
-/** `creator`: all rights for the same credentials, reading for everybody. */
+/** `creator`: all permissions for the same credentials, reading for everybody. */
 export function aclOf(policy: AclPolicy): readonly Acl[] {
   if (policy === 'open') return [{ perms: ALL, scheme: 'world', id: 'anyone' }]
   return [

@@ -30,7 +30,7 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
     return client.hasCredentials
       ? new MandateError(
           'FORBIDDEN',
-          `${reason}; check the password, or grant the right to these credentials`,
+          `${reason}; check the password, or grant the permission to these credentials`,
           { reason },
           { kind: 'election-permissions' },
         )

@@ -20,7 +20,7 @@ const REQUESTS_MAX = 65_536
  */
 const IN_FLIGHT_MAX = 64
 
-/** How often a request is repeated. One that breaks every connection must not do so for ever. */
+/** How often a request is repeated. One that breaks every connection must not do so forever. */
 const LOSSES_MAX = 10
 
 export class RequestPipeline {

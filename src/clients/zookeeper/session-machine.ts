@@ -240,7 +240,7 @@ export class SessionMachine {
 
   /**
    * The time limit for the connection, and again for the session, which a majority must write. It grows with each
-   * round. Servers that are slower would otherwise be tried for ever, and each attempt would cost them a session.
+   * round. Servers that are slower would otherwise be tried forever, and each attempt would cost them a session.
    */
   #patienceMs(): number {
     const half = this.#timeoutMs / 2

@@ -4,7 +4,7 @@
  *
  * - A cluster may run behind a named address that is silent. A refused connection shows that no process listens there.
  * - A lookup counts only if it names the replica itself, because then it is recent enough to name all older replicas.
- * - The oldest replicas are the founders, so that different answers of the name server lead to the same plan.
+ * - The oldest replicas are the founders, so that different answers of the DNS server lead to the same plan.
  */
 import { replicasIn, type Located, type ShownReplica, type View } from '../wire/discovery-messages.ts'
 
@@ -84,7 +84,7 @@ function silenceIn(view: View): string | undefined {
 function busyIn(view: View, isForced: boolean): string | undefined {
   const busy = replicasIn(view).find(({ replica }) => (isForced ? replica.isMember : replica.plan !== null))
   const doing =
-    busy?.replica.isMember === true ? 'has not left the last cluster yet' : 'takes part in a founding'
+    busy?.replica.isMember === true ? 'has not left the last cluster yet' : 'takes part in a bootstrap'
   return busy && `${busy.replica.id} at ${busy.address} ${doing}`
 }
 

@@ -354,7 +354,7 @@ interface Node {
   named: ReadonlySet<string>
 }
 
-/** Any order of questions, answers, restarts and lost disks, with views of the name server that differ. */
+/** Any order of questions, answers, restarts and lost disks, with views of the DNS server that differ. */
 class Walk {
   readonly clock = manualClock()
   readonly random: Random
@@ -484,7 +484,7 @@ it.each([
   },
 )
 
-it('5 replicas that expect 3 may found two clusters, if their views of the name server differ', () => {
+it('5 replicas that expect 3 may found two clusters, if their views of the DNS server differ', () => {
   const problems = Array.from({ length: 100 }, (_, seed) => problemOf(seed, 5, 3))
   expect(problems).toContainEqual(expect.stringContaining('two clusters can elect'))
 })

@@ -222,7 +222,7 @@ export class Replica {
     if (this.#options.isManual && !isForced) this.#waits = 'it waits for `mandate bootstrap`'
     else if (isForced || this.#now - this.#enoughSince >= rank * NEXT_FOUNDER_MS)
       this.#accept(planOf(members, this.#options))
-    else this.#waits = `${members[0]?.replica.id} founds the cluster`
+    else this.#waits = `${members[0]?.replica.id} bootstraps the cluster`
   }
 
   #accept(plan: ClusterPlan): void {

@@ -75,7 +75,7 @@ describe('PeerIdentities', () => {
     expect(identities.admit('b', shown('disk', 4, 'y', 'x'), 2, false)).toEqual({ is: 'new', first: false })
   })
 
-  it('refuses a lower start, and an equal one of another process, for ever', () => {
+  it('refuses a lower start, and an equal one of another process, forever', () => {
     const identities = identitiesOf()
     identities.admit('b', shown('disk', 3, 'x'), 0, false)
     expect(identities.admit('b', shown('disk', 2, 'y'), 1e9, false).is).toBe('refused')

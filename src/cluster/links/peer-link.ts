@@ -122,7 +122,7 @@ export class PeerLink {
 
   /** Ends the present connections, and dials at once. */
   reconnect(): void {
-    if (this.#lanes !== undefined) this.#broken('this peer connects anew')
+    if (this.#lanes !== undefined) this.#broken('this peer reconnects')
     this.#attempts = 0
     this.#connect()
   }

@@ -462,7 +462,7 @@ describe('LogWriter', () => {
     expect(log.bytes).toBe(statSync(path).size)
   })
 
-  it.skipIf(!existsSync('/dev/full'))('reports a full disk once and for ever', async () => {
+  it.skipIf(!existsSync('/dev/full'))('reports a full disk once and forever', async () => {
     const fd = openSync('/dev/full', 'r+')
     const log = writer(fd)
     const full = {

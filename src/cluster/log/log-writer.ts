@@ -172,7 +172,7 @@ export function diskError(dataDir: string, error: unknown): unknown {
   const fix =
     code === 'ERR_ACCESS_DENIED'
       ? 'start Node.js without its permission model'
-      : 'check the disk and the rights of the folder'
+      : 'check the disk and the permissions of the directory'
   const reason = `the log in ${dataDir} cannot be used (${message}); ${fix}`
   return new MandateError('INTERNAL', reason, { reason }, { cause: error })
 }

@@ -1,4 +1,4 @@
-/** The work of a peer while it leads the Raft cluster, and the hand-over at its end. */
+/** The work of a peer while it leads the Raft cluster, and the handover at its end. */
 import { lastHeardMs } from '../../protocols/support/voter.ts'
 import type { GatewayMessage, PeerMessage } from '../wire/messages.ts'
 import type { EngineHost } from '../peer/peer-engine.ts'
@@ -82,7 +82,7 @@ export class LeaderDuties {
 
   // ---- handing over ---------------------------------------------------------------------------------------------
 
-  /** The hand-over costs the other peers a round trip. Without it, they would wait for an election timeout. */
+  /** The handover costs the other peers a round trip. Without it, they would wait for an election timeout. */
   handOver(): Promise<void> {
     if (this.#arbiter === null || this.#parts.members.configuration.voters.length === 1)
       return Promise.resolve()

@@ -101,7 +101,7 @@ export class LogMembers implements EngineMembers {
     return this.#parts.leader() === null && this.#isUnwanted
   }
 
-  /** A removed peer never gets the last entry of its removal, so its log may name it as an outgoing voter for ever. */
+  /** A removed peer never gets the last entry of its removal, so its log may name it as an outgoing voter forever. */
   hasLeft(): boolean {
     return this.#isUnwanted && !this.#named.voters.includes(this.#options.self)
   }

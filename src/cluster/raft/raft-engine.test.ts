@@ -392,7 +392,7 @@ describe('three peers', () => {
     await world.until(led(b), 'the election is free', 50)
   })
 
-  it('end in order even if a session releases elections with waiting candidates during the hand-over of the Raft leader', async () => {
+  it('end in order even if a session releases elections with waiting candidates during the handover of the Raft leader', async () => {
     world = raftWorld()
     await world.start()
     await world.advance(1000)
@@ -503,7 +503,7 @@ describe('three peers', () => {
     await world.until(led(next), 'its next session leads', 1000)
   })
 
-  it('let a leader campaign again at once if its successor has left during the hand-over', async () => {
+  it('let a leader campaign again at once if its successor has left during the handover', async () => {
     world = raftWorld({ delayMs: [5, 5], timing: 'default' })
     await world.start()
     await world.advance(2000)
@@ -533,7 +533,7 @@ describe('three peers', () => {
     expect(unserved).toEqual([])
     const refused = handOvers.filter(({ outcome }) => outcome === 'refused')
     expect(refused.filter(({ events }) => events.includes('won'))).toEqual([])
-    // The successor left after the question and before the hand-over. This must happen in some of the runs.
+    // The successor left after the question and before the handover. This must happen in some of the runs.
     expect(refused.map(({ ended }) => ended)).toContain('transferred')
     expect(handOvers.map(({ outcome }) => outcome)).toContain('done')
   })

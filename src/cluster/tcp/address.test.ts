@@ -44,14 +44,14 @@ describe('cachedNames', () => {
     names.refresh('db', (problem) => told.push(problem))
     names.refresh('db', (problem) => told.push(problem))
     expect(asked).toHaveLength(1)
-    answer(new Error('name server is down'), '')
-    expect(told).toEqual(Array(2).fill('cannot resolve db: name server is down'))
+    answer(new Error('DNS server is down'), '')
+    expect(told).toEqual(Array(2).fill('cannot resolve db: DNS server is down'))
     expect(names.ips('db')).toEqual([])
 
     names.refresh('db')
     answer(null, '10.0.0.1')
     names.refresh('db', (problem) => told.push(problem))
-    answer(new Error('name server is down'), '')
+    answer(new Error('DNS server is down'), '')
     expect([told[2], names.ips('db')]).toEqual([undefined, ['10.0.0.1']])
 
     names.refresh('db')

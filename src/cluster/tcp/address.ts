@@ -48,7 +48,7 @@ export function cachedNames(resolve: Lookup = systemLookup): Names {
     refresh: (host, done) =>
       resolve(host, (error, ips) => {
         if (error === null) known.set(host, ips)
-        // A name that was resolved once can be used while the name server is down.
+        // A name that was resolved once can be used while the DNS server is down.
         done?.(error === null || known.has(host) ? undefined : `cannot resolve ${host}: ${error.message}`)
       }),
   }

@@ -24,10 +24,10 @@ import { damageIn } from '../../system/tls/inspect.ts'
 
 /** Paths of PEM files. */
 export interface TlsFiles {
-  /** The certificate of this process, with the chain up to the authority. */
+  /** The certificate of this process, with the chain up to the CA. */
   readonly certFile: string
   readonly keyFile: string
-  /** The authority that signs the certificates of all processes of the cluster, with the chain up to its root. */
+  /** The CA that signs the certificates of all processes of the cluster, with the chain up to its root. */
   readonly caFile: string
 }
 
@@ -66,7 +66,7 @@ function certificates(
   const parse = (files: readonly string[]) => {
     const [cert = '', key, ca = ''] = files.map(pemOf)
     if (!beginsWithCertificate(ca))
-      throw unusable(caFile, 'is no list of certificates; write those of the authorities as PEM')
+      throw unusable(caFile, 'is no list of certificates; write those of the CAs as PEM')
     const damage = damageIn(ca)
     if (damage !== undefined)
       report({
@@ -133,14 +133,14 @@ function refusalOf(certificate: PeerCertificate, code: string): string {
   const name = `the certificate of '${String(subject.CN)}'`
   if (code === 'CERT_HAS_EXPIRED')
     return Date.parse(to) > Date.now()
-      ? `an authority above ${name} has expired; renew it in caFile, or in the chain of that certificate`
+      ? `a CA above ${name} has expired; renew it in caFile, or in the chain of that certificate`
       : `${name} expired on ${to}; renew it`
   if (code === 'UNABLE_TO_GET_ISSUER_CERT') return NO_ROOT
   if (code === 'INVALID_PURPOSE')
-    return `${name} is not for clients; leave out its extended key usage, or add clientAuth. Else check its key usage and its authority`
+    return `${name} is not for clients; leave out its extended key usage, or add clientAuth. Else check its key usage and its CA`
   if (code === 'CERT_NOT_YET_VALID')
     return `${name} is not valid before ${from}; compare the clocks of both machines`
-  return `${name} is not signed by the authority in caFile (${code}); use one authority for the whole cluster`
+  return `${name} is not signed by the CA in caFile (${code}); use one CA for the whole cluster`
 }
 
 /** The organizational unit of a certificate may limit its role. */

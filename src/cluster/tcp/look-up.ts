@@ -48,7 +48,7 @@ export function lookUpOf(discover: Discover, names = system): LookUp {
       return (await names.addresses(name)).map((address) => joined(address, port))
     } catch (cause) {
       const reason = messageOf(cause)
-      const fix = 'check the name, and that the name server knows replicas that are not ready yet'
+      const fix = 'check the name, and that the DNS server knows replicas that are not ready yet'
       const message = `cannot look up ${name} (${reason}); ${fix}`
       throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
     }

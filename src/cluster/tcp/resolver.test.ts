@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { freshOrLast, remembering, slowOnesInTurn, type Lookup } from './resolver.ts'
 
-it('a client uses the last address while the name server is slow or down, but not for a name that is gone', () => {
+it('a client uses the last address while the DNS server is slow or down, but not for a name that is gone', () => {
   const clock = manualClock()
   const asked: Parameters<Lookup>[1][] = []
   const lookup = freshOrLast(

@@ -25,7 +25,7 @@ export function sharedLookup(resolve: Lookup): Lookup {
   }
 }
 
-/** A look-up that takes this long has waited for a name server that does not answer. */
+/** A look-up that takes this long has waited for a DNS server that does not answer. */
 const SLOW_MS = 1000
 
 /** Looks up one name at a time of those whose last look-up failed slowly. A peer that is back waits for its turn. */
@@ -54,7 +54,7 @@ export function slowOnesInTurn(resolve: Lookup, nowMs = () => performance.now())
 
 interface Remembering {
   readonly lookup: Lookup
-  /** The last answer for each name, unless the name server has said since that the name is gone. */
+  /** The last answer for each name, unless the DNS server has said since that the name is gone. */
   readonly answers: ReadonlyMap<string, readonly string[]>
 }
 
@@ -79,10 +79,10 @@ const getAddresses: Lookup = (host, done) =>
 const system = remembering(sharedLookup(slowOnesInTurn(getAddresses)))
 export const systemLookup = system.lookup
 
-/** After this time without an answer of the name server, a client uses the last one. */
+/** After this time without an answer of the DNS server, a client uses the last one. */
 const LOOKUP_MS = 200
 
-/** Asks the name server each time. If that is slow or down, gives its last answer to this process. */
+/** Asks the DNS server each time. If that is slow or down, gives its last answer to this process. */
 export function freshOrLast(clock: Clock, { lookup: resolve, answers } = system): Lookup {
   return (host, done) => {
     const last = answers.get(host)

@@ -27,7 +27,7 @@ const MEANINGS: readonly (readonly [codes: RegExp, kind: FailureKind, reason: st
   [
     /CERT_HAS_EXPIRED/,
     'invalid-certificate',
-    'the certificate there has expired, or its authority in caFile; renew it',
+    'the certificate there has expired, or its CA in caFile; renew it',
   ],
   [
     /CERT_NOT_YET_VALID/,
@@ -40,11 +40,7 @@ const MEANINGS: readonly (readonly [codes: RegExp, kind: FailureKind, reason: st
     'the certificate there is not for servers; add serverAuth to its extended key usage',
   ],
   [/UNABLE_TO_GET_ISSUER_CERT$/, 'untrusted-certificate', NO_ROOT],
-  [
-    /CERT|ISSUER|VERIFY/,
-    'untrusted-certificate',
-    'the certificate there is not signed by the authority in caFile',
-  ],
+  [/CERT|ISSUER|VERIFY/, 'untrusted-certificate', 'the certificate there is not signed by the CA in caFile'],
 ]
 
 export function socketProblem({ code = '', message }: NodeJS.ErrnoException): Problem {

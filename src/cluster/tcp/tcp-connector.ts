@@ -210,7 +210,7 @@ function listenError(listen: string, error: NodeJS.ErrnoException): MandateError
     case 'EAI_AGAIN':
       return new MandateError(
         'BACKEND_UNAVAILABLE',
-        `cannot listen on '${listen}', because no name server answers; start again when one does, or set \`listen\` to an IP address`,
+        `cannot listen on '${listen}', because no DNS server answers; start again when one does, or set \`listen\` to an IP address`,
         {},
         { cause: error },
       )

@@ -38,7 +38,7 @@ const RESOLVE_AFTER_MS = 10_000
 
 /**
  * `known`: the addresses of all peers. A candidate resolves their names one after the other in advance, because a leader
- * that changes to another peer has no time to wait for a slow name server.
+ * that changes to another peer has no time to wait for a slow DNS server.
  */
 export function tcpClient<FromHolder, ToHolder>(
   wire: Wire<unknown, FromHolder, ToHolder>,

@@ -8,7 +8,7 @@ import type { HolderMessage, GatewayMessage } from './messages.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface GatewayLinkEvents<ToHolder = GatewayMessage> {
-  /** Whether the link waits for the name server. */
+  /** Whether the link waits for the DNS server. */
   resolving?(isResolving: boolean): void
   /**
    * The link is connected, for the first time or again. Every session must attach again. Never called inside `connect`.

@@ -40,7 +40,7 @@ export function noteEpoch(election: Election, epoch: number): void {
 
 /**
  * Forgets the lowest epoch, because other peers report old releases again. The release of the last leader stays: its session may
- * live on, and would be taken for the leader for ever.
+ * live on, and would be taken for the leader forever.
  */
 export function noteFreed({ freed, leader }: Election, { session, epoch }: Freed): void {
   if (epoch <= (freed.get(session) ?? 0)) return

@@ -25,7 +25,7 @@ import { holderOf, learnView } from './views.ts'
 import { noteCandidate } from './voting.ts'
 
 /**
- * A candidate lets a better one go first so many times in one vacancy. A slow one must not block the others for ever.
+ * A candidate lets a better one go first so many times in one vacancy. A slow one must not block the others forever.
  */
 const DEFERRALS_MAX = 3
 /**

@@ -4,7 +4,7 @@ import type { BullyRecord } from './types.ts'
 
 /**
  * The last vote in each election, and for each session the highest epochs that were reopened and withdrawn. These two
- * stay for ever, because no record says that a session has ended. `records`: oldest first.
+ * stay forever, because no record says that a session has ended. `records`: oldest first.
  */
 export function neededRecords(records: readonly BullyRecord[]): BullyRecord[] {
   const ofSessions = records.filter((record) => record.type !== 'vote')

@@ -15,7 +15,7 @@ export function assertSafeInteger(what: string, value: number): void {
   throw new MandateError(
     'LIMIT_EXCEEDED',
     `${what} ${value} is not a safe integer (0 to ${Number.MAX_SAFE_INTEGER}); a cluster that got there honestly ` +
-      'must be started anew with a tokenBase above its last token',
+      'must be recreated with a tokenBase above its last token',
     { limit: what, value, max: Number.MAX_SAFE_INTEGER },
   )
 }

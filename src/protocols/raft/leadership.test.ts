@@ -1,4 +1,4 @@
-/** The duties of a leader besides replication: repetition, reads and hand-over. */
+/** The duties of a leader besides replication: repetition, reads and handover. */
 import { describe, expect, it } from 'vitest'
 import { step } from './step.ts'
 import {

@@ -555,13 +555,13 @@ describe('Dissertation §9.6: pre-vote', () => {
     expect(raft).toMatchObject({ term: 1, votedFor: null })
   })
 
-  it('a peer that is cut off asks for ever without raising its own term', () => {
+  it('a peer that is cut off asks forever without raising its own term', () => {
     const raft = preCandidate({ term: 1 })
     for (let round = 0; round < 10; round += 1) fire(raft, 'election')
     expect(raft).toMatchObject({ term: 1, role: { name: 'pre-candidate' } })
   })
 
-  it('an older term is answered with ours, so that the asker catches up instead of asking for ever', () => {
+  it('an older term is answered with ours, so that the asker catches up instead of asking forever', () => {
     const raft = follower({ term: 5 })
     expect(sentTo(receive(raft, 'b', { type: 'pre-vote', term: 3, lastIndex: 0, lastTerm: 0 }), 'b')).toEqual(
       [{ type: 'pre-vote-reply', term: 5, granted: false }],

@@ -104,7 +104,7 @@ describe('a leader', () => {
     expect(sentTo(effects, 'c')[0]).not.toHaveProperty('pulse')
   })
 
-  it('uses the configured timeouts for itself: check-quorum and hand-over are not tuned', () => {
+  it('uses the configured timeouts for itself: check-quorum and handover are not tuned', () => {
     const raft = leader({ options: timing })
     step(raft, { type: 'tuning', tuning: pulse() })
     acknowledge(raft, 'b')

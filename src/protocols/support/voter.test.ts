@@ -115,7 +115,7 @@ describe('acknowledging (A2)', () => {
     expect(wake(waitMs)).toEqual([persist(1, { session: 's', epoch: 1 }), answer('s', 1, 1)])
   })
 
-  it('refuses a closed session for ever and forgets it: its epoch is below one that was opened here', () => {
+  it('refuses a closed session forever and forgets it: its epoch is below one that was opened here', () => {
     open('s', 1, 0)
     step({ type: 'closed', session: 's' }, 1)
     expect(voter.sessions.size + voter.withdrawn.size + voter.parked.size).toBe(0)

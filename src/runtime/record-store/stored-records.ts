@@ -32,7 +32,7 @@ export interface RecordStore<Version extends string | number = string> {
   write(name: string, text: string, expected: Version | null, o: Call): Promise<Version | null>
   /**
    * Calls `changed` when the watch has begun and after each change, until `signal` aborts. If the watch ends earlier,
-   * this method is called again. Without this method candidates read in intervals, and a hand-over takes longer.
+   * this method is called again. Without this method candidates read in intervals, and a handover takes longer.
    */
   watch?(name: string, changed: () => void, o: Call): Promise<unknown>
 }
@@ -103,7 +103,7 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
 
   /**
    * Clients and stores repeat a request whose answer was lost. The condition then fails because the first attempt took
-   * effect. That write is unconfirmed: a fail-over may still lose it.
+   * effect. That write is unconfirmed: a failover may still lose it.
    */
   async #refused(name: string, { write }: StoredRecord, o: Call): Promise<LeaseWrite<string>> {
     const found = await this.#store.read(name, o)

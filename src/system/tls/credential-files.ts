@@ -10,7 +10,7 @@ import { keyPairProblem } from './inspect.ts'
 export type ReportUnusable = (failure: { readonly during: string; readonly error: MandateError }) => void
 
 /** OpenSSL trusts only a chain that ends at a root. */
-export const NO_ROOT = 'caFile has an intermediate authority without its root; add the root'
+export const NO_ROOT = 'caFile has an intermediate CA without its root; add the root'
 const READING_AGAIN = 'reading changed credentials, while the former ones stay in use'
 export const SECRET_LENGTH_MIN = 32
 /** The first byte of a binary certificate. A length of several bytes follows, which is no text. */

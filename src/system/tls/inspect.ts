@@ -4,7 +4,7 @@ import { createSecureContext } from 'node:tls'
 import { messageOf } from '../../errors.ts'
 import { beginsWithCertificate, certificatesIn, pemOf, type Pem } from './pem.ts'
 
-const WRONG_KEY = 'the key does not belong to the first certificate; authorities follow that one'
+const WRONG_KEY = 'the key does not belong to the first certificate; CA certificates follow that one'
 /** OpenSSL's messages do not say which of the two texts is wrong. */
 const OPENSSL_FIXES = [
   ['bad decrypt', 'the key has a passphrase; remove it with `openssl pkey`'],

@@ -133,7 +133,7 @@ it('waits a lease at a server that was read-only, because another one may have e
   await second.close()
 })
 
-it('a long lease that ended before the fail-over delays no later process', async () => {
+it('a long lease that ended before the failover delays no later process', async () => {
   const [before, after] = [candidate('once', 600_000), candidate('once')]
   await before.campaign({ signal: AbortSignal.timeout(500) }).catch(() => undefined)
   await before.close()

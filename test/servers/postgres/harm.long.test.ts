@@ -136,7 +136,7 @@ describe('postgres()', () => {
   it('elects no leader for the longest lease of any candidate after the history changed', async () => {
     const patient = candidate({ prefix: 'restored', leaseMs: 4000 })
     await patient.campaign()
-    // Simulates a fail-over that lost the win.
+    // Simulates a failover that lost the win.
     await restored('restored')
     await server.run('UPDATE restored_election SET session = NULL, token = token + 1 WHERE token > 0')
     const since = performance.now()

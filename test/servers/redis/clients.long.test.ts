@@ -58,7 +58,7 @@ const clients: Readonly<Record<string, () => Promise<RedisDatabase> | RedisDatab
   },
 }
 
-describe('a hand-over', () => {
+describe('a handover', () => {
   it.each(Object.entries(clients))('takes far less than a lease with %s', async (name, connect) => {
     const database = await connect()
     const prefix = name.replaceAll(' ', '-')

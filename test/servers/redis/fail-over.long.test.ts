@@ -33,7 +33,7 @@ const NEVER_DEMOTED = ['--rename-command', 'SLAVEOF', '', '--rename-command', 'R
 
 function failOver({ process, operator }: RedisServer): Promise<unknown> {
   return process.until(
-    'a fail-over',
+    'a failover',
     async () => (await operator.call('SENTINEL', 'FAILOVER', 'shop')) === 'OK',
   )
 }
@@ -125,7 +125,7 @@ it('finds the new master if the old one has lost its replica, and refuses writes
   expect(token).toBeGreaterThan(first.token)
 })
 
-it('follows a planned fail-over of Sentinel while the old master still takes writes', async () => {
+it('follows a planned failover of Sentinel while the old master still takes writes', async () => {
   const master = await keep(RedisServer.start(NEVER_DEMOTED))
   const replica = await keep(RedisServer.replicaOf(master.address))
   const sentinel = await sentinelOf(master)
@@ -261,7 +261,7 @@ it('a sentinel of redis elects a leader while the first sentinel is dead', async
   expect(warnings).not.toContain('MaxListenersExceededWarning')
 })
 
-it('a sentinel of redis leaves the old master if its own sentinel is silent during a fail-over', async () => {
+it('a sentinel of redis leaves the old master if its own sentinel is silent during a failover', async () => {
   const master = await keep(RedisServer.start(NEVER_DEMOTED))
   const replica = await keep(RedisServer.replicaOf(master.address))
   const [first, second] = [await sentinelOf(master), await sentinelOf(master)]
@@ -391,7 +391,7 @@ it.each([
   ['redis', 'refuse'],
   ['redis', 'blackHole'],
 ] as const)(
-  'a leader on %s that misses a fail-over (%s) stops before its successor wins',
+  'a leader on %s that misses a failover (%s) stops before its successor wins',
   async (client, cut) => {
     const master = await keep(RedisServer.start(NEVER_DEMOTED))
     const replica = await keep(RedisServer.replicaOf(master.address))
@@ -456,14 +456,14 @@ it.each(['ioredis', 'redis'])(
   },
 )
 
-it('leaves the old master if a fail-over ends before ioredis listens to the sentinel', async () => {
+it('leaves the old master if a failover ends before ioredis listens to the sentinel', async () => {
   const master = await keep(RedisServer.start(NEVER_DEMOTED))
   const replica = await keep(RedisServer.replicaOf(master.address))
   const sentinel = await sentinelOf(master)
   await failOver(sentinel)
   const state = () => sentinel.operator.info('sentinel')
   await expect.poll(state, { timeout: 30_000 }).toContain(`address=${replica.address}`)
-  // The first look-up gets the answer from before the fail-over.
+  // The first look-up gets the answer from before the failover.
   let lookUps = 0
   const natMap = (address: string) => (address === replica.address && lookUps++ === 0 ? nodeOf(master) : null)
   const database = new Redis({ sentinels: [nodeOf(sentinel)], name: 'shop', lazyConnect: true, natMap })

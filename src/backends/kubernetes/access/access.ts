@@ -16,7 +16,7 @@ export interface ClusterAccess {
   /** The namespace of the Leases, unless the user names one. */
   readonly namespace: string
   /**
-   * PEM of the authorities to trust; undefined: those of the system. Read again for each connection, because it
+   * PEM of the CAs to trust; undefined: those of the system. Read again for each connection, because it
    * rotates.
    */
   readonly authorities: () => string | undefined

@@ -307,7 +307,7 @@ function fileOf(
     const hint = mayBeSecret
       ? `, or write ${key === 'tokenFile' ? 'token' : `${key}-data`} if this is its content`
       : ''
-    const message = `the kubeconfig names ${value} as ${key}, and that file cannot be read: correct its path or its rights${hint}`
+    const message = `the kubeconfig names ${value} as ${key}, and that file cannot be read: correct its path or its permissions${hint}`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', value })
   }
   return file

@@ -24,7 +24,7 @@ export interface Candidacy {
   readonly quorum: QuorumWatch
   /** Null: this candidate is always healthy. */
   readonly health: HealthWatch | null
-  /** Undefined: for ever. */
+  /** Undefined: forever. */
   readonly waitMs: number | undefined
   /** Whether to wait for a store that cannot be reached yet, as after the boot of a machine. */
   readonly waitsForStore: boolean

@@ -6,7 +6,7 @@ const LOGIN_WARNING =
   'and may run twice: change the user with setpriv, or with runuser -u USER --'
 
 export const unkillableWarning = (pid: number): string =>
-  `\`run\` has no right to signal process ${pid}, which could keep running beside the next leader: ` +
+  `\`run\` has no permission to signal process ${pid}, which could keep running beside the next leader: ` +
   'start `run` as the same user, or give it the capability KILL'
 
 /** For `--shell`, which joins the words. The user's own shell has removed their quotes before. */

@@ -37,7 +37,7 @@ export async function groupGone(pgid: number): Promise<void> {
   }
 }
 
-/** Returns the pid of a running group member that this process has no right to signal. Needs /proc. */
+/** Returns the pid of a running group member that this process has no permission to signal. Needs /proc. */
 export function unkillableMember(pgid: number): number | undefined {
   try {
     return allPids().find((pid) => send(pid, 0) === 'denied' && isLiveMember(pid, pgid))

@@ -11,7 +11,7 @@ afterEach(() => {
   syncBuiltinESMExports()
 })
 
-/** Searches a /proc whose paths give these contents in turn, and the last one for ever. */
+/** Searches a /proc whose paths give these contents in turn, and the last one forever. */
 function search(proc: Record<string, unknown[]>): readonly number[] {
   const next = (path: unknown) => {
     const contents = proc[String(path)] ?? []

@@ -74,7 +74,7 @@ async function start(
   const misplaced = context.wrapped.find((word) => /^--(backend|config)(=|$)/.test(word))
   if (resolved.backend.value === undefined && misplaced !== undefined)
     throw new UsageError(
-      `No backend is named. What stands behind '--' belongs to the command: write ${misplaced} before it.`,
+      `No backend is named. What follows '--' belongs to the command: write ${misplaced} before it.`,
     )
   const description = requireBackend(resolved)
   const times = checkTimes(resolved, description)

@@ -35,7 +35,7 @@ export async function serve(given: CommandContext): Promise<number> {
     const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
     for (const text of context.warnings ?? []) log.warn('settings', text)
     const starting = startService(context, resolved, access, log)
-    // The `createBackend` of a module may wait for its server for ever.
+    // The `createBackend` of a module may wait for its server forever.
     const isModule = resolved.backend.value?.type === 'module'
     const service = await (isModule ? Promise.race([starting, stopped]) : starting)
     const signal = service instanceof Service ? await service.run(stopped) : service

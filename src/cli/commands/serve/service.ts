@@ -142,7 +142,7 @@ export class Service {
     }
   }
 
-  /** An observer would try a taken folder or port for ever, and take it from its owner at the next restart. */
+  /** An observer would try a taken folder or port forever, and take it from its owner at the next restart. */
   async #startPeer(): Promise<void> {
     if (!hasStatus(this.#backend)) return
     await this.#backend.start().catch((error: unknown) => {

@@ -20,7 +20,7 @@ import {
 import type { Body, Candidate, Leadership } from './types.ts'
 
 /**
- * A candidate lets a better one go first so many times in one vacancy. A slow one must not block the others for ever.
+ * A candidate lets a better one go first so many times in one vacancy. A slow one must not block the others forever.
  */
 const DEFERRALS_MAX = 3
 /** The largest number of candidates to remember for one peer in one election. The others campaign unannounced. */

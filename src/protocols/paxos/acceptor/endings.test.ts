@@ -47,7 +47,7 @@ test("an acceptor records 'expired' for a silent owner, and 'suspected' after ev
   expect(overLeaseMs).toBeGreaterThan(leaseMs)
 })
 
-test('a hand-over goes to the newest session of an id, because the earlier process has crashed', () => {
+test('a handover goes to the newest session of an id, because the earlier process has crashed', () => {
   const stage = owned()
   for (const session of ['crashed', 'restarted'])
     stage.ask('a', session, { ...prepareOf(session, 2), id: 'b' } as PaxosRequest)

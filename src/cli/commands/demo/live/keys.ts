@@ -68,7 +68,7 @@ export const actionKeys: readonly ActionKey[] = [
     action: 'resign',
     mends: false,
     help: 'give up: the leader finishes its line, then hands over',
-    effect: (id) => `${id} resigns. A planned hand-over does not wait for the lease.`,
+    effect: (id) => `${id} resigns. A planned handover does not wait for the lease.`,
     fits: (peer) => isRunning(peer) && peer.token !== null,
   },
 ]
