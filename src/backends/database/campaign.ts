@@ -201,7 +201,8 @@ export class Campaign {
 
   #won({ name, token }: NamedRow): bigint {
     this.#hold(token, undefined)
-    this.#stopWaiting()
+    // The work should not wait while this request is built and sent.
+    if (this.#standby !== undefined) this.#host.env.clock.afterPoll(() => this.#stopWaiting())
     this.#unlisten = this.#host.notices.listen(name, ({ by, freed }) => {
       // If the check gets no answer, the renewals fail as well.
       if (by !== this.#session.id || freed !== undefined) this.check().catch(() => undefined)

@@ -84,11 +84,16 @@ describe('requests', () => {
     const { clock, start, within, lead } = scene()
     const [a, b] = [start('a'), start('b')]
     const first = await lead(a)
-    const next = b.election('job').campaign()
+    const next = b
+      .election('job')
+      .campaign()
+      .then(() => [...b.requests])
     await clock.advanceAsync(100)
     a.requests.length = b.requests.length = 0
     await within(5, Promise.all([first.resign(), next]))
     // The successor removes its standby row after it has begun to lead.
+    expect(await next).toEqual(['sync'])
+    await clock.advanceAsync(5)
     expect([a.requests, b.requests]).toEqual([['free'], ['sync', 'remove']])
   })
 
