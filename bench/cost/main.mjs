@@ -11,7 +11,7 @@ import { etcdGrants } from './grants.mjs'
 const section = openSection('cost', ['raft', 'etcd'])
 const size = section.quick
   ? { rounds: 1, grantMs: 100, held: 100, settleMs: 100, idleMs: 500 }
-  : { rounds: 5, grantMs: 400, held: 10_000, settleMs: 5000, idleMs: 10_000 }
+  : { rounds: 5, grantMs: 400, held: 10_000, settleMs: 2000, idleMs: 2000 }
 const CONCURRENCIES = [1, 16, 256]
 
 /** The cells of the table, by row and column. */
@@ -62,16 +62,14 @@ async function measureGrants(contenders) {
 async function measureIdle(clusters, count) {
   const row = `CPU of the busiest idle voter, ${integer(count)} held`
   progress(row)
-  for (const { ask, voters } of clusters) {
-    await ask('hold', { count })
-    // Otherwise V8 collects the garbage of the campaigns at some point during the sample.
-    for (const voter of voters) await voter.ask('heap')
-  }
+  for (const { ask } of clusters) await ask('hold', { count })
   await sleep(size.settleMs)
   const sample = async ({ label, voters, ask }) => {
-    const percent = await busiestPercent(voters, size.idleMs)
+    // The median leaves out the garbage collections with which V8 shrinks an idle heap once.
+    const percents = []
+    while (percents.length < size.rounds) percents.push(await busiestPercent(voters, size.idleMs))
     const lost = await ask('lost')
-    note(row, label, `${round(percent)} %${lost > 0 ? `, ${integer(lost)} lost` : ''}`)
+    note(row, label, `${round(median(percents))} %${lost > 0 ? `, ${integer(lost)} lost` : ''}`)
   }
   await Promise.all(clusters.map(sample))
 }

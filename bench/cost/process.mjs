@@ -1,7 +1,7 @@
 // A voter of a Raft cluster that also campaigns.
 import { now } from '../harness/figures.mjs'
 import { serveTasks, until } from '../harness/processes.mjs'
-import { importMandate } from '../harness/releases.mjs'
+import { importMandate, withoutLogs } from '../harness/releases.mjs'
 import { grantsPerSecond } from './grants.mjs'
 
 const CALLS = 500_000
@@ -13,7 +13,7 @@ const { raft } = await importMandate('./raft', release)
 const backend = raft({ ...voter, onBackgroundFailure: () => undefined })
 const held = []
 let electionCount = 0
-const newElection = () => createElection({ name: `job-${electionCount++}`, backend, logger: false })
+const newElection = () => createElection({ name: `job-${electionCount++}`, backend, ...withoutLogs(release) })
 
 await backend.start()
 serveTasks({

@@ -51,7 +51,7 @@ export class Contest {
       command({ store, url: this.#url, name: this.#name, voter: this.#voters[seat] }),
     )
     this.#candidates[seat] = candidate
-    await until(() => candidate.isReady || candidate.hasExited, 'a candidate to start')
+    await until(() => candidate.isReady || candidate.hasExited, 'a candidate to start', PATIENCE_MS)
     candidate.throwIfExited()
     this.#settledAt = now() + startMs + SETTLE_MS
     await sleep(startMs)

@@ -31,12 +31,13 @@ const contestOf = (row) => new Contest(row, servers.get(row.store).url)
 /** These trials only wait, so all of them run at the same time. */
 async function measureLeased(row, event) {
   const contest = contestOf(row)
-  await attempt(nameOf(row), async () => {
+  const what = `${nameOf(row)}, ${events[event].title}`
+  await attempt(what, async () => {
     await contest.open()
     const endMs = now() + size.leasedMs
     do row.samples[event].push(await contest.trial(events[event].signal, size.renewalMs))
     while (now() < endMs)
-    progress(`${nameOf(row)}, ${events[event].title}: ${cell(row.samples[event])}`)
+    progress(`${what}: ${cell(row.samples[event])}`)
   })
   contest.close()
 }

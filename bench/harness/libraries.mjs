@@ -2,18 +2,19 @@
 import { once } from 'node:events'
 import { writeSync } from 'node:fs'
 import { now, sleep } from './figures.mjs'
-import { importMandate, requireAlternative } from './releases.mjs'
+import { importMandate, requireAlternative, withoutLogs } from './releases.mjs'
 
 const settings = JSON.parse(process.argv[2])
 const say = (line) => writeSync(1, `${line}\n`)
 
 /** Clients load and connect in the background, which must not take CPU time from the next trial. */
 async function sayReadyWhenIdle() {
-  let before
-  do {
-    before = performance.eventLoopUtilization()
+  // On a busy machine the process may never look idle.
+  for (let look = 0; look < 20; look++) {
+    const before = performance.eventLoopUtilization()
     await sleep(50)
-  } while (performance.eventLoopUtilization(before).utilization > 0.1)
+    if (performance.eventLoopUtilization(before).utilization < 0.1) break
+  }
   say('ready')
 }
 
@@ -41,7 +42,7 @@ const libraries = {
     const { createElection, shutdownSignal } = await importMandate('.', release)
     const { [store]: open } = await importMandate(`./${store}`, release)
     const backend = open(options)
-    const election = createElection({ name, backend, exclusivity, logger: false })
+    const election = createElection({ name, backend, exclusivity, ...withoutLogs(release) })
     const work = async (leadership) => {
       beginWork(() => leadership.isValid())
       await once(leadership.signal, 'abort')

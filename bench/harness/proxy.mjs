@@ -10,7 +10,7 @@ export async function startProxy({ port, url }, { delayMs = 0 } = {}) {
     from.on('error', () => undefined).unref()
   }
   const atOnce = (action) => action()
-  const later = (action) => setTimeout(action, delayMs)
+  const later = (action) => setTimeout(() => action(), delayMs)
   const listener = createServer({ noDelay: true }, (client) => {
     const server = connect({ host: '127.0.0.1', port, noDelay: true })
     client.on('data', () => proxy.packets++)

@@ -13,6 +13,9 @@ const npm = (cwd, ...args) => execFileSync('npm', args, { cwd, stdio: ['ignore',
 export const requireAlternative = createRequire(alternatives)
 export const isBuilt = (release) => existsSync(new URL('built', folderOf(release)))
 
+/** Election options that turn logging off. The first release had no logger. */
+export const withoutLogs = (release) => (release === '0.1.0' ? {} : { logger: false })
+
 /** Imports an entry such as `./raft` from a release, or by default from this checkout. */
 export function importMandate(entry, release) {
   const folder = release === undefined ? root : folderOf(release)

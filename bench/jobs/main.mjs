@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import pg from 'pg'
-import { distribution, sleep } from '../harness/figures.mjs'
+import { distribution, now, sleep } from '../harness/figures.mjs'
 import { duration, integer, table } from '../harness/page.mjs'
 import { until } from '../harness/processes.mjs'
 import { startProxy } from '../harness/proxy.mjs'
@@ -10,9 +10,9 @@ import { attempt, openSection, progress } from '../harness/section.mjs'
 import { withServer } from '../servers/stores.mjs'
 
 const section = openSection('jobs', ['postgres'])
-const size = section.quick
-  ? { ticks: 3, jobs: 100, settleMs: 3000, idleMs: 2000 }
-  : { ticks: 12, jobs: 1000, settleMs: 8000, idleMs: 10_000 }
+const size = section.quick ? { ticks: 3, jobs: 100, idleMs: 2000 } : { ticks: 12, jobs: 1000, idleMs: 10_000 }
+/** Registration is over when no packet has been sent for this long. */
+const QUIET_MS = 1500
 const WARM_UP_TICKS = 2
 const RUNS_WITHIN_MS = 60_000
 
@@ -46,14 +46,14 @@ function dailyIn(ms) {
   return `${due.getSeconds()} ${due.getMinutes()} ${due.getHours()} * * *`
 }
 
-async function measureStarts(contender, url) {
+async function measureStarts(contender, url, burstInMs) {
   progress(contender)
   const single = await withReplicas({ contender, url, name: 'single' }, async ({ register, delaysOf }) => {
     register(1, '* * * * * *')
     return distribution((await delaysOf(WARM_UP_TICKS + size.ticks)).slice(WARM_UP_TICKS))
   })
   const burst = await withReplicas({ contender, url, name: 'burst' }, async ({ register, delaysOf }) => {
-    register(size.jobs, dailyIn(size.settleMs))
+    register(size.jobs, dailyIn(burstInMs))
     return distribution(await delaysOf(size.jobs))
   })
   return {
@@ -71,10 +71,13 @@ async function measureIdle(server, jobs) {
   const { url } = proxy
   return withReplicas({ contender: 'createJobs', url, name: `idle-${jobs}` }, async ({ register }) => {
     register(jobs, dailyIn(12 * 3_600_000))
-    await sleep(size.settleMs)
+    const since = now()
+    for (let seen; seen !== proxy.packets; await sleep(QUIET_MS)) seen = proxy.packets
+    const registeringMs = now() - since
     proxy.packets = 0
     await sleep(size.idleMs)
-    return { 'idle jobs': integer(jobs), [`packets sent in ${size.idleMs / 1000} s`]: proxy.packets }
+    const row = { 'idle jobs': integer(jobs), [`packets sent in ${size.idleMs / 1000} s`]: proxy.packets }
+    return { row, registeringMs }
   })
 }
 
@@ -83,10 +86,12 @@ await withServer('postgres', async (server) => {
   await client.connect()
   await client.query('CREATE TABLE ticks (job text, tick bigint, PRIMARY KEY (job, tick))')
   await client.end()
-  const starts = []
-  for (const contender of ['createJobs', 'one INSERT'])
-    starts.push(await attempt(contender, () => measureStarts(contender, server.url)))
   progress('idle traffic')
-  const idle = await Promise.all([0, size.jobs].map((jobs) => measureIdle(server, jobs)))
-  section.publish(table(starts), table(idle))
+  const [none, many] = await Promise.all([0, size.jobs].map((jobs) => measureIdle(server, jobs)))
+  // The burst is due when its jobs have been registered.
+  const burstInMs = { createJobs: many.registeringMs + 2000, 'one INSERT': 2000 }
+  const starts = []
+  for (const [contender, ms] of Object.entries(burstInMs))
+    starts.push(await attempt(contender, () => measureStarts(contender, server.url, ms)))
+  section.publish(table(starts), table([none.row, many.row]))
 })

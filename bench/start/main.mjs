@@ -30,7 +30,11 @@ const peer = { self: 'a', peers: { a: `127.0.0.1:${port}` }, dataDir }
 /** Runs the task in a new process, and kills that when it has answered. */
 async function run(task) {
   const { ask, kill } = await startWorker(new URL('process.mjs', import.meta.url), peer)
-  return ask(task, size).finally(kill)
+  try {
+    return await ask(task, size)
+  } finally {
+    await kill()
+  }
 }
 
 async function measure() {
