@@ -10,6 +10,7 @@ import { consul } from './consul.ts'
 import { etcd } from './etcd.ts'
 import { kubernetes } from './kubernetes.ts'
 import { local } from './local.ts'
+import { mongodb } from './mongodb.ts'
 import { mysql } from './mysql.ts'
 import { postgres } from './postgres.ts'
 import { redis } from './redis.ts'
@@ -21,6 +22,7 @@ const stores = {
   postgres: (options) => postgres({ database: `postgres://${server}/app`, ...options }),
   mysql: (options) => mysql({ database: `mysql://${server}/app`, ...options }),
   redis: (options) => redis({ database: `redis://${server}`, ...options }),
+  mongodb: (options) => mongodb({ database: `mongodb://${server}/app`, ...options }),
   etcd: (options) => etcd({ endpoints: [server], ...options }),
   consul: (options) => consul({ address: server, ...options }),
   zookeeper: (options) => zookeeper({ servers: [server], ...options }),

@@ -18,6 +18,14 @@ describe('the URL of a database', () => {
     expect(parse(' postgresql://h/db\r\n')).toEqual({ type: 'postgres', url: 'postgresql://h/db' })
   })
 
+  it.each(['mongodb://app:s3cr-t@a:1,b:2/shop?replicaSet=rs', 'mongodb+srv://app:s3cr-t@db.example/?w=1'])(
+    '%s names MongoDB',
+    (url) => {
+      expect(parse(`${url}&lease=5s`)).toEqual({ type: 'mongodb', url, leaseMs: 5000 })
+      expect(printableUrl(url)).toBe(url.replace('s3cr-t', '***'))
+    },
+  )
+
   it.each([
     'postgres://app:s3cr-t@h:port/db?lease=5',
     'redis://app:12&a=s3cr-t@h:port',

@@ -51,6 +51,16 @@ export const databaseKinds: readonly BackendKind<DatabaseDescription>[] = [
       facts: async ({ url }, signal) => (await import('../backends/redis/facts.ts')).redisFacts(url, signal),
     },
   }),
+  databaseKind({
+    type: 'mongodb',
+    schemes: ['mongodb', 'mongodb+srv'],
+    create: async (options) => (await import('../backends/mongodb.ts')).mongodb(options),
+    doctor: {
+      facts: async ({ url }, signal) =>
+        (await import('../backends/mongodb/facts.ts')).mongodbFacts(url, signal),
+      tooOld: { versions: /^[34]\./, fix: 'upgrade to 5.0 or later' },
+    },
+  }),
 ]
 
 function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<DatabaseDescription> {
@@ -117,7 +127,7 @@ export function misspeltKeys(url: string, { hasClient = true } = {}): readonly s
 
 /** The URL of a database or a folder as a configuration file would have it: it may hold a login, which other URLs may not. */
 export function databaseObject(text: string): Readonly<Record<string, unknown>> | undefined {
-  const scheme = /^\s*([a-z]+):/i.exec(text)?.[1]?.toLowerCase() ?? ''
+  const scheme = /^\s*([a-z+]+):/i.exec(text)?.[1]?.toLowerCase() ?? ''
   if (scheme !== 'local' && !databaseKinds.some(({ schemes }) => schemes.includes(scheme))) return undefined
   const keys = keysOf(text.trim())
   // A key with several values stays in the URL, so that `misspeltKeys` finds it.

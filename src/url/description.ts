@@ -108,7 +108,7 @@ export interface KubernetesDescription {
 
 /** The URL may hold a password, so it is printed with `printableUrl`. */
 export interface DatabaseDescription {
-  readonly type: 'postgres' | 'mysql' | 'redis'
+  readonly type: 'postgres' | 'mysql' | 'redis' | 'mongodb'
   readonly url: string
   readonly prefix?: string
   readonly leaseMs?: number

@@ -114,7 +114,7 @@ describe('raft URLs', () => {
     ['', 'not a URL'],
     ['k8s://https://127.0.0.1:6443', 'write k8s://NAMESPACE'],
     ['$DATABASE_URL', 'not a URL'],
-    ['mongodb://h:1', "Unknown backend 'mongodb'. Use one of: raft,"],
+    ['couchdb://h:1', "Unknown backend 'couchdb'. Use one of: raft,"],
     ['memory://x', 'no peers'],
     ['memory://?x=1', "no key 'x'"],
   ])('%s is refused', (url, problem) => {

@@ -1,15 +1,18 @@
 /** Runs the suite with the backends in docs/any-store.md, on clients whose answers can be late or lost. */
-import { recordStoreCapabilities } from '../../src/runtime/record-store/define-record-store.ts'
+import {
+  defineRecordStore,
+  recordStoreCapabilities,
+} from '../../src/runtime/record-store/define-record-store.ts'
 import type { Backend, RecordStoreOptions } from '../../src/index.ts'
 import type { ManualClock } from '../../src/testing/manual-clock.ts'
 import { linkedConformance } from '../support/store-conformance.ts'
 import type { StoreProcess } from '../support/store-conformance.ts'
-import { dynamo, mongo, s3, skip } from './any-store.ts'
+import { dynamo, s3, skip } from './any-store.ts'
 import { playConformance } from './play.ts'
 import { fakeDynamo } from './record-clients/dynamo.ts'
-import { fakeMongo } from './record-clients/mongo.ts'
 import { fakeS3 } from './record-clients/s3.ts'
 import { Texts } from './record-clients/texts.ts'
+import { watchedStore } from './record-clients/watched.ts'
 
 type Connect = (
   texts: Texts,
@@ -19,9 +22,9 @@ type Connect = (
 ) => Backend
 
 const examples: Readonly<Record<string, Connect>> = {
-  MongoDB: (texts, { link }, options) => mongo(fakeMongo(texts, link), options),
   DynamoDB: (texts, { link }, options, clock) => dynamo(fakeDynamo(texts, link, clock), 'mandate', options),
   S3: (texts, { link }, options) => s3(fakeS3(texts, link), 'bucket', options),
+  'A store with a watch': (texts, { link }, options) => defineRecordStore(watchedStore(texts, link), options),
 }
 
 for (const [name, connect] of Object.entries(examples)) {

@@ -1,17 +1,14 @@
 /** The backends in docs/any-store.md. */
 import type { DynamoDBClient } from '@aws-sdk/client-dynamodb'
 import type { S3Client } from '@aws-sdk/client-s3'
-import type { Db } from 'mongodb'
 import type { Backend, RecordStoreOptions } from '../../src/index.ts'
 import { documentedExample } from './documented-example.ts'
 
 interface Examples {
-  mongo(db: Db, options: RecordStoreOptions): Backend
   dynamo(client: DynamoDBClient, table: string, options: RecordStoreOptions): Backend
   s3(client: S3Client, bucket: string, options: RecordStoreOptions): Backend
 }
 
-export const { mongo } = await documentedExample<Examples>('any-store', '## MongoDB')
 export const { dynamo } = await documentedExample<Examples>('any-store', '## DynamoDB')
 export const { s3 } = await documentedExample<Examples>('any-store', '## S3')
 

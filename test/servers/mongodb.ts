@@ -1,34 +1,27 @@
-/** A real MongoDB: a replica set of one member, or of more that replicate. */
+/** A real MongoDB: a standalone server or a replica set. */
 import { MongoClient } from 'mongodb'
 import { Ensemble, ServerMember, sitesFor } from './ensemble.ts'
 import { programOf, requiredServer } from './required-server.ts'
 import { ServerProcess } from './server-process.ts'
 
-/** `address`: that of a member, or of a proxy before it. The driver uses no other member. */
-export const urlOf = (address: string): string => `mongodb://${address}/?directConnection=true`
+/** `address` is that of a member, or of a proxy in front of it. The client uses no other member. */
+export const urlOf = (address: string): string => `mongodb://${address}/shop?directConnection=true`
+
+const LIGHTER = ['--wiredTigerCacheSizeGB', '0.25', '--setParameter', 'diagnosticDataCollectionEnabled=false']
 
 export class MongoServers extends Ensemble<MongoMember> {
-  /** Resolves when the first member accepts writes. `close` it in any case. */
-  static async start(count = 1): Promise<MongoServers> {
-    const program = programOf(requiredServer('mongodb'), 'mongod')
-    const { folder, sites } = await sitesFor('mongodb', { count, portsEach: 1 })
-    const members = sites.map(({ name, home, ports: [port = 0] }) => {
-      const args = ['--dbpath', home, '--port', `${port}`, '--bind_ip', '127.0.0.1', '--nounixsocket']
-      const lighter = [
-        '--wiredTigerCacheSizeGB',
-        '0.25',
-        '--setParameter',
-        'diagnosticDataCollectionEnabled=false',
-      ]
-      const command = { program, args: [...args, ...lighter, '--replSet', 'test'], cwd: home }
-      return new MongoMember(name, port, new ServerProcess(name, command))
-    })
-    const servers = await new MongoServers(members, folder).begin()
+  static standalone(...flags: readonly string[]): Promise<MongoServers> {
+    return MongoServers.#start(1, flags)
+  }
+
+  /** Resolves when a member accepts writes. */
+  static async replicaSet(count: number): Promise<MongoServers> {
+    const servers = await MongoServers.#start(count, ['--replSet', 'test'])
     try {
-      // Only the first member may lead.
-      const voters = members.map(({ address }, _id) => ({ _id, host: address, priority: _id === 0 ? 1 : 0 }))
-      await servers.first.run({ replSetInitiate: { _id: 'test', members: voters } })
-      await servers.first.process.until('writable', () => servers.first.leads())
+      const members = servers.addresses.map((host, _id) => ({ _id, host }))
+      const settings = { electionTimeoutMillis: 3000, heartbeatIntervalMillis: 500 }
+      await servers.first.run({ replSetInitiate: { _id: 'test', members, settings } })
+      await servers.leader()
       return servers
     } catch (error) {
       await servers.close()
@@ -36,14 +29,30 @@ export class MongoServers extends Ensemble<MongoMember> {
     }
   }
 
+  static async #start(count: number, flags: readonly string[]): Promise<MongoServers> {
+    const program = programOf(requiredServer('mongodb'), 'mongod')
+    const { folder, sites } = await sitesFor('mongodb', { count, portsEach: 1 })
+    const members = sites.map(({ name, home, ports: [port = 0] }) => {
+      const args = ['--dbpath', home, '--port', `${port}`, '--bind_ip', '127.0.0.1', '--nounixsocket']
+      const command = { program, args: [...args, ...LIGHTER, ...flags], cwd: home }
+      return new MongoMember(name, port, new ServerProcess(name, command))
+    })
+    return new MongoServers(members, folder).begin()
+  }
+
   get address(): string {
     return this.first.address
   }
 
-  /** Kills the server. */
+  /** Lists all members, so that the client finds the primary. */
+  get url(): string {
+    return `mongodb://${this.addresses.join(',')}/shop`
+  }
+
+  /** Kills the primary and starts it again. */
   async restart(): Promise<void> {
-    await this.first.restart()
-    await this.first.process.until('writable', () => this.first.leads())
+    await (await this.leader()).restart()
+    await this.leader()
   }
 }
 

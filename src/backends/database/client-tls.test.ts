@@ -2,7 +2,7 @@ import { devNull } from 'node:os'
 import type { ConnectionOptions } from 'node:tls'
 import pg from 'pg'
 import { expect, it } from 'vitest'
-import { mysqlOptions, pgOptions, redisOptions } from './client-tls.ts'
+import { mongodbOptions, mysqlOptions, pgOptions, redisOptions } from './client-tls.ts'
 import { ignoredKeys } from './url-warnings.ts'
 
 it('gives ioredis timeouts and the family as numbers, and leaves out tls=false', () => {
@@ -56,6 +56,15 @@ it('checks the host name if the file of the authority is empty', () => {
   const keys = `sslmode=verify-ca&uselibpqcompat=true&sslrootcert=${devNull}`
   expect(checksOf(pgOptions(`postgres://h/db?${keys}`))).toBe('name')
   expect(mysqlOptions(`mysql://h/db?${keys}`).ssl?.verifyIdentity).toBe(true)
+})
+
+it.each([
+  ['mongodb://a,b/db?tls=true&replicaSet=rs', 'mongodb://a,b/db?replicaSet=rs', { tls: true }],
+  ['mongodb://h/db?tlsCAFile=ca.pem', 'mongodb://h/db?tlsCAFile=ca.pem', { tls: true }],
+  ['mongodb+srv://h/db?tls=false', 'mongodb+srv://h/db', { tls: false }],
+  ['mongodb+srv://h/db?lease=5s&prefix=ops', 'mongodb+srv://h/db', {}],
+])('gives MongoClient the TLS of %s, and only keys that it knows', (url, address, options) => {
+  expect(mongodbOptions(url)).toEqual({ address, options })
 })
 
 it('treats a missing file as an outage', () => {

@@ -9,7 +9,7 @@ import { tlsOf, type UrlTls } from '../../input/url-tls.ts'
 import { readCredential } from '../../system/tls/credential-files.ts'
 import { pemOf } from '../../system/tls/pem.ts'
 
-/** The options of `node:tls` that all three clients pass on. */
+/** The options of `node:tls` that all clients pass on. */
 interface SocketTls {
   ca?: string
   cert?: string
@@ -54,6 +54,19 @@ export function redisOptions(url: string): { address: string; options: object } 
   const secure = socketTls(tls)
   if (secure !== undefined) options['tls'] = secure
   return { address: tls.rest.without((key) => numbers.some(([name]) => name === key)).reveal(), options }
+}
+
+/** For `new MongoClient(address, options)`, which refuses a URL with any key that it does not know. */
+export function mongodbOptions(url: string): { address: string; options: SocketTls & { tls?: boolean } } {
+  const keys = parsed(url).keys()
+  const tls = tlsOf(parsed(url))
+  const address = tls.rest.without((key) => key === 'lease' || key === 'prefix').reveal()
+  const secure = socketTls(tls)
+  if (secure !== undefined) return { address, options: { ...secure, tls: true } }
+  // With `mongodb+srv`, TLS is on by default.
+  if (tls.mode === 'off' || keys.get('tls') === 'false') return { address, options: { tls: false } }
+  const namesFile = [...keys.keys()].some((key) => /^tls\w+File$/i.test(key))
+  return { address, options: namesFile ? { tls: true } : {} }
 }
 
 function parsed(text: string): DatabaseUrl {

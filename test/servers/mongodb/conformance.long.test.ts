@@ -1,41 +1,50 @@
-/** The backend for MongoDB in docs/any-store.md. */
-import { MongoClient } from 'mongodb'
-import { recordStoreCapabilities } from '../../../src/runtime/record-store/define-record-store.ts'
-import { mongo, skip } from '../../conformance/any-store.ts'
+import { MongoClient, type Db } from 'mongodb'
+import { describe } from 'vitest'
+import { mongodb, mongodbCapabilities } from '../../../src/backends/mongodb.ts'
 import { playOnDatabase } from '../database-conformance.ts'
 import { MongoServers, urlOf } from '../mongodb.ts'
 
-const ownRecord = 'each election is a record of its own, renewed by requests of its own'
+async function edit({ url }: MongoServers, change: (db: Db) => Promise<unknown>): Promise<void> {
+  const client = new MongoClient(url, { w: 'majority' })
+  await change(client.db()).finally(() => client.close())
+}
 
-playOnDatabase({
-  name: 'MongoDB, as in docs/any-store.md,',
-  capabilities: recordStoreCapabilities,
-  // After a lost connection, the driver waits for half a second before it repeats a request.
-  leaseMs: 4000,
-  start: () => MongoServers.start(),
-  backend: (address, { prefix, leaseMs, clock, onBackgroundFailure }) => {
-    const client = new MongoClient(urlOf(address))
-    const backend = mongo(client.db(prefix), { leaseMs, clock, onBackgroundFailure })
-    const close = backend.close.bind(backend)
-    return Object.assign(backend, { close: () => close().finally(() => void client.close()) })
-  },
-  ownsSockets: false,
-  isRequest: (piece) => /findAndModify|insert/.test(piece.toString('latin1')),
-  skip: [
-    ...skip,
-    { case: 'one session leads 200 elections, each with a token', reason: ownRecord },
-    {
-      case: 'a session that falls silent loses all 200 elections, and another takes them over',
-      reason: ownRecord,
-    },
-    {
-      case: 'one election that is resigned leaves the others of its session as they were',
-      reason: ownRecord,
-    },
-    { case: 'closing a session frees its 200 elections without waiting for any lease', reason: ownRecord },
-    {
-      case: 'a renewal that was long on its way never takes a deadline back',
-      reason: 'an answer later than a third of the lease counts as lost',
-    },
-  ],
+// The set has one member, because a client would bypass the proxies to reach the others.
+describe.each([
+  ['a standalone server', () => MongoServers.standalone()],
+  ['a replica set', () => MongoServers.replicaSet(1)],
+])('on %s', (_name, start) => {
+  playOnDatabase({
+    name: 'mongodb',
+    capabilities: mongodbCapabilities,
+    start,
+    // On a busy machine, creating a collection or winning 200 elections takes about a second.
+    leaseMs: 4000,
+    backend: (address, options) => mongodb({ database: urlOf(address), ...options }),
+    edits: (server, prefix) => ({
+      reassign: () =>
+        edit(server, async (db) => {
+          const rows = db.collection<{ _id: string; session: string; holder: string }>(`${prefix}_election`)
+          const { session, holder } = (await rows.findOne({ _id: 'reports' }))!
+          await rows.updateOne({ _id: 'billing' }, { $set: { session, holder } })
+        }),
+      prolong: () =>
+        edit(server, (db) =>
+          db
+            .collection<{ _id: string }>(`${prefix}_session`)
+            .updateOne({ _id: 'former' }, [{ $set: { expiresAt: { $add: ['$expiresAt', 86_400_000] } } }]),
+        ),
+    }),
+    skip: [
+      {
+        case: 'closing while nothing reaches the arbiter settles, and leaves no timer and no socket',
+        reason: "one of the client's sockets stays open until its own timeout",
+      },
+      {
+        case: 'the lease of a grant counts from before the request was sent, not from the answer',
+        reason: 'a win takes three round trips, so at a fifth of the lease each the session expires first',
+      },
+    ],
+    isRequest: (piece) => piece.includes('writeConcern'),
+  })
 })

@@ -1,29 +1,81 @@
+/** A replica set of three members. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { MongoClient } from 'mongodb'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createElection } from '../../../src/election/election.ts'
-import { mongo } from '../../conformance/any-store.ts'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { MongoServers, urlOf } from '../mongodb.ts'
+import { candidate } from './candidate.ts'
+
+vi.setConfig({ testTimeout: 120_000 })
+const patiently = { timeout: 60_000 }
 
 let servers: MongoServers
 beforeAll(async () => {
-  servers = await MongoServers.start(2)
-})
+  servers = await MongoServers.replicaSet(3)
+}, 120_000)
 afterAll(() => servers.close())
 
-it('a write on only one of two members elects no leader', async () => {
-  const client = new MongoClient(urlOf(servers.address))
-  const records = client.db('shop').collection<{ _id: string; text: string }>('elections')
-  const backend = mongo(client.db('shop'), { leaseMs: 1000, onBackgroundFailure: () => undefined })
-  const election = createElection({ name: 'billing', backend })
-  const [, secondary] = servers.members
-  secondary?.stop()
-  let token: bigint | undefined
-  const campaign = election.campaign().then((leadership) => (token = leadership.token))
-  await servers.first.process.until('written', async () => (await records.findOne()) !== null)
-  await new Promise((resolve) => setTimeout(resolve, 3000))
-  expect(token).toBeUndefined()
-  secondary?.cont()
-  expect(await campaign).toBeGreaterThan(0n)
-  await election.close()
-  await client.close()
+async function secondaries(): Promise<MongoServers['members']> {
+  const primary = await servers.leader()
+  return servers.members.filter((member) => member !== primary)
+}
+
+it('elects nobody by a write that only the primary has, even if the URL asks for w=1', async () => {
+  const options = {
+    database: `${servers.url}?w=1&readPreference=secondary`,
+    prefix: 'minority',
+    leaseMs: 600_000,
+  }
+  await (await candidate('first', options).campaign()).resign()
+  const others = await secondaries()
+  // A locked member still answers heartbeats, so the primary stays in office.
+  await Promise.all(others.map((member) => member.run({ fsync: 1, lock: true })))
+  const campaign = candidate('second', options).campaign()
+  const early = await Promise.race([campaign.catch((error: unknown) => error), sleep(1500, 'waiting')])
+  await Promise.all(others.map((member) => member.run({ fsyncUnlock: 1 })))
+  expect(early).toBe('waiting')
+  expect((await campaign).token).toBeGreaterThan(0n)
+})
+
+it('reports a secondary as read-only', async () => {
+  const [secondary] = await secondaries()
+  const attempt = candidate('a', { database: urlOf(secondary!.address) }).tryLead(() => undefined)
+  await expect(attempt).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE', kind: 'read-only' })
+})
+
+it('has one leader at a time and increasing tokens while the primary is killed', async () => {
+  const client = await new MongoClient(servers.url).connect()
+  onTestFinished(() => client.close())
+  const steady = await candidate('steady', {
+    database: servers.url,
+    prefix: 'steady',
+    leaseMs: 600_000,
+  }).campaign()
+  const tokens: bigint[] = []
+  const leaders = new Set<string>()
+  const working = new Set<AbortSignal>()
+  const stop = new AbortController()
+  let overlaps = 0
+  const loops = Object.entries({ url: servers.url, client }).map(async ([id, database]) => {
+    const election = candidate(id, { database, leaseMs: 6000 })
+    const work = async ({ token, signal }: { token: bigint; signal: AbortSignal }): Promise<void> => {
+      overlaps += [...working].filter(({ aborted }) => !aborted).length
+      tokens.push(token)
+      leaders.add(id)
+      working.add(signal)
+      await sleep(200)
+      working.delete(signal)
+    }
+    while (!stop.signal.aborted) await election.lead(work, { signal: stop.signal })
+  })
+  await expect.poll(() => leaders.size, patiently).toBe(2)
+  await (await servers.leader()).kill()
+  await servers.leader()
+  leaders.clear()
+  await expect.poll(() => leaders.size, patiently).toBe(2)
+  stop.abort()
+  await Promise.all(loops)
+  expect(overlaps).toBe(0)
+  expect(tokens).toEqual([...new Set(tokens)].toSorted((a, b) => Number(a - b)))
+  await steady.proclaim({ after: 'failover' })
+  expect(steady.signal.aborted).toBe(false)
 })

@@ -1,0 +1,55 @@
+/**
+ * Elections in MongoDB: two small collections in the database that an application already has.
+ *
+ * @module
+ */
+import type { Backend, BackendCapabilities } from '../contract/backend.ts'
+import type { OptionRule } from '../contract/option-problems.ts'
+import {
+  checkDatabase,
+  databaseCapabilities,
+  databaseRule,
+  defineDatabase,
+} from './database/define-database.ts'
+import type { DatabaseOptions } from './database/define-database.ts'
+import type { MongodbDatabase } from './mongodb/clients.ts'
+import { MongodbTable } from './mongodb/table.ts'
+
+export type { UrlProvider } from './database/url-source.ts'
+export type { MongodbClient, MongodbDatabase, MongodbDb } from './mongodb/clients.ts'
+
+export interface MongodbOptions extends DatabaseOptions {
+  /**
+   * A URL or a function that returns one, which need `mongodb` to be installed; a `MongoClient`; or a `Db`, such as
+   * `mongoose.connection.db`. Mandate shares the pool of a client that you pass, and never closes it.
+   */
+  readonly database: MongodbDatabase
+  /** The prefix of the collection names. @default 'mandate' */
+  readonly prefix?: string | undefined
+}
+
+export const mongodbCapabilities: BackendCapabilities = databaseCapabilities
+
+const PREFIX: OptionRule = [
+  (value: unknown) => typeof value === 'string' && /^(?!system\.)\w[\w.-]{0,99}$/.test(value),
+  "up to 100 letters, digits and . _ -, not starting with '.', '-' or 'system.'",
+]
+const DATABASE = databaseRule(
+  /^mongodb(\+srv)?:\/\//,
+  [
+    ['db', 'connect'],
+    ['databaseName', 'command'],
+  ],
+  'a mongodb:// or mongodb+srv:// URL or a function that returns one, a MongoClient or a Db; with Mongoose, await connect() and pass connection.db',
+)
+
+/**
+ * Does not connect yet. The collections are created on first use.
+ *
+ * @throws INVALID_OPTIONS; when used: BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, DUPLICATE_ID, …
+ */
+export function mongodb(options: MongodbOptions): Backend {
+  checkDatabase(options, { database: DATABASE, prefix: PREFIX })
+  const { database, prefix = 'mandate' } = options
+  return defineDatabase(options, (o) => new MongodbTable(database, prefix, o))
+}

@@ -1,0 +1,77 @@
+/** Turns one change stream into the notices of all elections. While there is no stream, the driver polls. */
+import type { ChangeStream, Collection } from 'mongodb'
+import type { TableEnv } from '../database/define-database.ts'
+import { isElection, isPermanent, isStandby } from '../database/row-names.ts'
+import type { RowDocument } from './documents.ts'
+
+const WRITES = [
+  { $match: { operationType: { $in: ['insert', 'update', 'replace'] } } },
+  { $unset: ['updateDescription', 'fullDocument.metadata'] },
+]
+/** A standalone server refuses every stream, and so does any server if the user lacks the privilege. */
+const AFTER_REFUSAL_MS = 60_000
+/** A stream that ends wakes the readers, whose requests would open the next one without a pause. */
+const AFTER_OPENING_MS = 1000
+
+export class Changes {
+  readonly #elections: Collection<RowDocument>
+  readonly #options: TableEnv
+  readonly #awaitMs: number
+  #stream: ChangeStream<RowDocument> | undefined
+  #retryAtMs = -Infinity
+  #isClosed = false
+
+  /** `awaitMs` is how long the server may hold back an empty answer. */
+  constructor(elections: Collection<RowDocument>, awaitMs: number, options: TableEnv) {
+    this.#elections = elections
+    this.#awaitMs = awaitMs
+    this.#options = options
+  }
+
+  /** Opens a stream, unless one is open or was refused recently. */
+  ensure(): void {
+    const nowMs = this.#options.env.clock.monotonicMs()
+    if (this.#isClosed || this.#stream !== undefined || nowMs < this.#retryAtMs) return
+    this.#retryAtMs = nowMs + AFTER_REFUSAL_MS
+    this.#stream = this.#elections.watch(WRITES, {
+      fullDocument: 'updateLookup',
+      maxAwaitTimeMS: this.#awaitMs,
+    })
+    void this.#follow(this.#stream)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await this.#stream?.close()
+  }
+
+  async #follow(stream: ChangeStream<RowDocument>): Promise<void> {
+    // The first token shows that the stream is open.
+    stream.once('resumeTokenChanged', () => {
+      this.#retryAtMs = this.#options.env.clock.monotonicMs() + AFTER_OPENING_MS
+      this.#setArriving(true)
+    })
+    try {
+      for await (const change of stream) {
+        const row = 'fullDocument' in change ? change.fullDocument : undefined
+        if (row && !isStandby(row._id) && !isPermanent(row._id)) this.#options.notices.received(noticeOf(row))
+      }
+    } catch {
+      // The client resumes a stream if it can. An outage is reported by the requests that it fails.
+    }
+    this.#stream = undefined
+    this.#setArriving(false)
+  }
+
+  #setArriving(arrive: boolean): void {
+    const { notices } = this.#options
+    if (this.#isClosed || notices.arrive === arrive) return
+    notices.arrive = arrive
+    notices.wake()
+  }
+}
+
+function noticeOf({ _id: name, token, session, holder, isAbandoned }: RowDocument): string {
+  const isFree = isElection(name) && (holder === null || isAbandoned === true)
+  return `${isFree ? token : '-'} ${session ?? '-'} ${name}`
+}

@@ -1,0 +1,179 @@
+/**
+ * Sends plain commands to the primary. Unlike the methods of a collection, they inherit no read preference, concern or
+ * retry from the application's client, so every read and write is one that a majority has confirmed.
+ */
+import type { Db } from 'mongodb'
+import { MandateError } from '../../errors.ts'
+import type { TableEnv } from '../database/define-database.ts'
+import { BATCH_MAX, type Call } from '../database/election-table.ts'
+import { Link } from '../database/link.ts'
+import { Changes } from './changes.ts'
+import type { MongodbDatabase } from './clients.ts'
+import { connect } from './connect.ts'
+import type { RowDocument } from './documents.ts'
+import { errorOf, failureOf, isDuplicateKey, unlessExisting, type WriteError } from './failures.ts'
+
+/** One statement of the `update` command: a filter, and a document or a pipeline. */
+export interface Update {
+  readonly q: object
+  readonly u: object
+  readonly upsert?: boolean
+  readonly multi?: boolean
+}
+
+interface Written {
+  readonly count: number
+  /** The positions of the upserts whose document exists but does not match the filter. */
+  readonly conflicts: ReadonlySet<number>
+}
+
+interface WriteReply {
+  readonly n: number
+  readonly value?: unknown
+  readonly writeErrors?: readonly (WriteError & { readonly index: number })[]
+  readonly writeConcernError?: WriteError
+}
+
+interface CursorReply<T> {
+  readonly cursor: { readonly firstBatch: readonly T[] }
+}
+
+interface Hello {
+  readonly msg?: string
+  readonly electionId?: { toHexString(): string }
+  readonly topologyVersion?: { readonly processId: { toHexString(): string } }
+}
+
+interface Open {
+  readonly db: Db
+  readonly changes: Changes | undefined
+  close(): Promise<void>
+}
+
+/** Creating a collection may take longer than a short lease. */
+const TIMEOUT_MIN_MS = 5000
+const TIMEOUT_MAX_MS = 10_000
+const MAJORITY = { level: 'majority' } as const
+/** They override the settings of the application's client. */
+const SETTINGS = {
+  readPreference: 'primary',
+  raw: false,
+  useBigInt64: false,
+  promoteLongs: true,
+  promoteValues: true,
+} as const
+
+export class Commands {
+  readonly #options: TableEnv
+  readonly #link: Link<Open>
+  /** The server gets this limit too, or requests that nobody waits for would fill the pool. */
+  readonly #timeoutMs: number
+
+  /** Changes to the collection `watched` become notices. */
+  constructor(database: MongodbDatabase, watched: string, o: TableEnv) {
+    this.#options = o
+    this.#timeoutMs = Math.round(Math.min(Math.max(TIMEOUT_MIN_MS, o.connectMs), TIMEOUT_MAX_MS))
+    this.#link = new Link({ ...o, clock: o.env.clock, open: (call) => this.#open(database, watched, call) })
+  }
+
+  databaseName(o: Call): Promise<string> {
+    return this.#use(o, (db) => Promise.resolve(db.databaseName))
+  }
+
+  /** The primary's process and term. A router knows neither, so a sharded cluster has no identity. */
+  async identity(o: Call): Promise<string | null> {
+    const { msg, topologyVersion, electionId } = await this.#run<Hello>({ hello: 1 }, o)
+    if (msg === 'isdbgrid' || topologyVersion === undefined) return null
+    return `${topologyVersion.processId.toHexString()}.${electionId?.toHexString() ?? ''}`
+  }
+
+  async hasCollection(name: string, o: Call): Promise<boolean> {
+    // In this form the command needs no privilege.
+    const command = { listCollections: 1, filter: { name }, nameOnly: true, authorizedCollections: true }
+    return (await this.#run<CursorReply<unknown>>(command, o)).cursor.firstBatch.length > 0
+  }
+
+  async createCollection(name: string, o: Call): Promise<void> {
+    await this.#use(o, (db) => db.command({ create: name }, SETTINGS).catch(unlessExisting))
+  }
+
+  /** The pipeline may yield up to `BATCH_MAX` documents. The batch has room for more, so no cursor stays open. */
+  async aggregate<T>(collection: string, pipeline: readonly object[], o: Call): Promise<readonly T[]> {
+    const command = {
+      aggregate: collection,
+      pipeline,
+      cursor: { batchSize: BATCH_MAX + 1 },
+      readConcern: MAJORITY,
+    }
+    return (await this.#run<CursorReply<T>>(command, o)).cursor.firstBatch
+  }
+
+  async update(collection: string, updates: readonly Update[], o: Call): Promise<Written> {
+    if (updates.length === 0) return { count: 0, conflicts: new Set() }
+    const { n, writeErrors = [] } = await this.#write({ update: collection, updates, ordered: false }, o)
+    return { count: n, conflicts: new Set(writeErrors.map(({ index }) => index)) }
+  }
+
+  /** Resolves with the updated document, or with undefined if none matches. */
+  async modify<T>(collection: string, { q, u }: Update, o: Call): Promise<T | undefined> {
+    const { value } = await this.#write({ findAndModify: collection, query: q, update: u, new: true }, o)
+    return (value as T | null) ?? undefined
+  }
+
+  /** Deletes at most one document for each filter, and resolves with their number. */
+  async delete(collection: string, filters: readonly object[], o: Call): Promise<number> {
+    if (filters.length === 0) return 0
+    const deletes = filters.map((q) => ({ q, limit: 1 }))
+    return (await this.#write({ delete: collection, deletes }, o)).n
+  }
+
+  close(): Promise<void> {
+    return this.#link.close()
+  }
+
+  async #write(command: object, o: Call): Promise<WriteReply> {
+    const writeConcern = { w: 'majority', wtimeout: this.#timeoutMs }
+    const reply = await this.#run<WriteReply>({ ...command, writeConcern }, o)
+    const { writeErrors = [], writeConcernError } = reply
+    const error = writeConcernError ?? writeErrors.find((each) => !isDuplicateKey(each))
+    if (error !== undefined) throw failureOf(errorOf(error))
+    return reply
+  }
+
+  #run<T>(command: object, o: Call): Promise<T> {
+    return this.#use(
+      o,
+      (db) => db.command({ ...command, maxTimeMS: this.#timeoutMs }, SETTINGS) as Promise<T>,
+    )
+  }
+
+  async #use<T>({ signal }: Call, send: (db: Db) => Promise<T>): Promise<T> {
+    // A request has several commands, and the later ones must not reconnect after `close`.
+    signal.throwIfAborted()
+    let abandonClient: (() => void) | undefined
+    try {
+      return await this.#link.run(signal, async ({ db, changes }, abandon) => {
+        abandonClient = abandon
+        const reply = await send(db)
+        changes?.ensure()
+        return reply
+      })
+    } catch (error) {
+      const failure = failureOf(error)
+      const kind = failure instanceof MandateError ? failure.kind : undefined
+      // A new client asks for the URL again, which may have another password or address by now.
+      if (kind === 'credentials' || kind === 'unreachable') abandonClient?.()
+      if (kind === 'read-only') this.#options.suspect()
+      throw failure
+    }
+  }
+
+  async #open(database: MongodbDatabase, watched: string, { signal }: Call): Promise<Open> {
+    const connection = await connect(database, { signal, timeoutMs: this.#timeoutMs })
+    const { db, hasSpareConnection } = connection
+    const elections = db.collection<RowDocument>(watched, { ...SETTINGS, readConcern: MAJORITY })
+    const awaitMs = Math.round(this.#timeoutMs / 2)
+    const changes = hasSpareConnection ? new Changes(elections, awaitMs, this.#options) : undefined
+    return { db, changes, close: () => connection.close(changes) }
+  }
+}

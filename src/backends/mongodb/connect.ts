@@ -1,0 +1,115 @@
+/** Opens a private client for a URL, or borrows the application's. */
+import type * as Mongodb from 'mongodb'
+import { namedExports } from '../../system/named-exports.ts'
+import { settledOrAborted } from '../../waiting/abort.ts'
+import { mongodbOptions } from '../database/client-tls.ts'
+import { loadFailure } from '../database/load-client.ts'
+import { isUrlSource, urlFrom } from '../database/url-source.ts'
+import type { MongodbDatabase } from './clients.ts'
+import { hasGivenUp, refusedUrl } from './failures.ts'
+
+export interface Connection {
+  readonly db: Mongodb.Db
+  /** False if the pool is too small to keep a connection busy with a change stream. */
+  readonly hasSpareConnection: boolean
+  /** Ends `stream` first, because that would reconnect a closed client. */
+  close(stream?: Closable): Promise<void>
+}
+
+interface Closable {
+  close(): Promise<void>
+}
+
+/** The client has no public way to close without a round trip. */
+interface Internals {
+  readonly topology?: { closeCheckedOutConnections?(): void; close?(): void }
+}
+
+interface Limits {
+  readonly signal: AbortSignal
+  /** The longest wait for a server. */
+  readonly timeoutMs: number
+}
+
+/** Three concurrent commands and a change stream. */
+const POOL_SIZE = 4
+const CLOSE_MS = 500
+
+export async function connect(database: MongodbDatabase, limits: Limits): Promise<Connection> {
+  if (isUrlSource(database)) return open(await urlFrom(database), limits)
+  const db = ('command' in database ? database : database.db()) as Mongodb.Db
+  // Old versions do not reveal the client of a `Db`.
+  const client = ('command' in database ? db.client : database) as Mongodb.MongoClient | undefined
+  try {
+    await db.command({ ping: 1 }, { readPreference: 'primary' })
+  } catch (error) {
+    // Connecting unconditionally would reopen a client that the application has closed.
+    if (!hasGivenUp(error) || client === undefined) throw error
+    await client.connect()
+  }
+  const poolSize = client?.options.maxPoolSize || Infinity
+  return { db, hasSpareConnection: poolSize >= POOL_SIZE, close: async (stream) => stream?.close() }
+}
+
+async function open(url: string, { signal, timeoutMs }: Limits): Promise<Connection> {
+  const client = await clientFor(url, timeoutMs)
+  signal.throwIfAborted()
+  const failed = everyServerFailed(client)
+  const connecting = client.connect()
+  try {
+    await settledOrAborted(Promise.race([connecting, failed]), signal)
+    return { db: client.db(), hasSpareConnection: true, close: (stream) => close(client, stream) }
+  } catch (error) {
+    // A client that is still looking up its SRV record ignores `close`, and connects afterwards.
+    connecting.then(() => client.close()).catch(() => undefined)
+    client.close().catch(() => undefined)
+    throw error
+  }
+}
+
+/** The client waits until the server has ended its cursors and sessions, so a silent one would keep this process alive. */
+async function close(client: Mongodb.MongoClient, stream: Closable | undefined): Promise<void> {
+  const { topology } = client as Internals
+  const timer = setTimeout(() => {
+    topology?.closeCheckedOutConnections?.()
+    topology?.close?.()
+  }, CLOSE_MS)
+  await stream?.close().catch(() => undefined)
+  await client.close().finally(() => clearTimeout(timer))
+}
+
+async function clientFor(url: string, timeoutMs: number): Promise<Mongodb.MongoClient> {
+  const { MongoClient } = await loadMongodb()
+  const { address, options } = mongodbOptions(url)
+  try {
+    return new MongoClient(address, {
+      ...options,
+      minPoolSize: 0,
+      maxPoolSize: POOL_SIZE,
+      // The client reports why it found no primary only if it gives up before its caller does.
+      serverSelectionTimeoutMS: Math.round(0.8 * timeoutMs),
+      connectTimeoutMS: timeoutMs,
+      socketTimeoutMS: timeoutMs,
+    })
+  } catch (error) {
+    throw refusedUrl(error)
+  }
+}
+
+/** The client would keep retrying a wrong port or certificate until its timeout. */
+function everyServerFailed(client: Mongodb.MongoClient): Promise<never> {
+  return new Promise((_resolve, reject) => {
+    client.on('topologyDescriptionChanged', ({ newDescription }) => {
+      const errors = [...newDescription.servers.values()].map(({ error }) => error)
+      if (errors[0] && errors.every(Boolean)) reject(errors[0])
+    })
+  })
+}
+
+async function loadMongodb(): Promise<Pick<typeof Mongodb, 'MongoClient'>> {
+  try {
+    return namedExports(await import('mongodb'))
+  } catch (cause) {
+    throw loadFailure('mongodb', cause)
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * The stored documents, and the pipelines that read and write them. Tokens are microseconds since 1970, which a number
+ * holds exactly, so they do not depend on a client's support for `bigint`.
+ */
+import { BATCH_MAX } from '../database/election-table.ts'
+import type { NamedRow, PageRequest, RowContent, SessionRow } from '../database/election-table.ts'
+
+export interface Collections {
+  readonly elections: string
+  readonly sessions: string
+}
+
+export interface SessionDocument {
+  /** The candidate id. */
+  readonly _id: string
+  readonly session: string
+  readonly expiresAt: Date
+  readonly leaseMs: number
+}
+
+export type Content = Pick<RowContent, 'session' | 'holder' | 'metadata'>
+
+export interface RowDocument extends Content {
+  /** The name. */
+  readonly _id: string
+  readonly token: number
+  /** Set after the session was deleted, only to wake the standbys. */
+  readonly isAbandoned?: true
+}
+
+export interface JoinedRow extends RowDocument {
+  /** The current session of `holder`, which may be a later one than `session`. */
+  readonly leases: readonly SessionDocument[]
+}
+
+export interface StoreDocument {
+  readonly scope: string
+  /** True if there was no sign of earlier elections when the store was created. */
+  readonly isNew: boolean
+}
+
+export interface ViewDocument extends StoreDocument {
+  readonly now: Date
+  readonly rows: readonly JoinedRow[]
+  readonly own: readonly SessionDocument[]
+  readonly longest: readonly { readonly leaseMs: number }[]
+}
+
+/** The `StoreDocument` is kept among the elections, so that it disappears when they do. */
+export const STORE = { _id: '\u0003store' }
+
+/** `$$NOW` is rounded down to a millisecond, which must not shorten a lease. */
+export const expiryIn = (ms: number): object => ({ $add: ['$$NOW', Math.ceil(ms) + 1] })
+
+/** When a session will have been expired for its own lease. */
+export const FORGOTTEN_AT = { $add: ['$expiresAt', '$leaseMs'] }
+
+export const dateOf = (us: number): Date => new Date(us / 1000)
+export const microsOf = (date: Date): number => date.getTime() * 1000
+
+/** Replaces a row, and gives it a token above `above`. `$literal` keeps text that begins with `$` from being evaluated. */
+export function withNextToken(above: bigint, content: Content): readonly object[] {
+  const token = { $max: [{ $multiply: [{ $toLong: '$$NOW' }, 1000] }, { $toLong: Number(above + 1n) }] }
+  return [{ $replaceWith: { $mergeObjects: [{ _id: '$_id', token }, { $literal: content }] } }]
+}
+
+const withLeases = ({ sessions }: Collections): object => ({
+  $lookup: { from: sessions, localField: 'holder', foreignField: '_id', as: 'leases' },
+})
+
+/** Yields a `JoinedRow` for each name that exists. */
+export function rowsPipeline(collections: Collections, names: readonly string[]): readonly object[] {
+  return [{ $match: { _id: { $in: names } } }, withLeases(collections)]
+}
+
+/** Yields the `JoinedRow`s of one page. */
+export function pagePipeline(collections: Collections, request: PageRequest): readonly object[] {
+  const { cursor = '', namePrefix, session, vacantBelow } = request
+  const filters: object[] = [{ _id: { $gt: cursor }, token: { $gt: 0 } }]
+  if (namePrefix) filters.push({ _id: { $gte: namePrefix, $lt: `${namePrefix}\u{10ffff}` } })
+  if (session !== undefined) filters.push({ session })
+  if (vacantBelow !== undefined) filters.push({ token: { $lt: Number(vacantBelow) } })
+  return [
+    { $match: { $and: filters } },
+    { $sort: { _id: 1 } },
+    { $limit: BATCH_MAX },
+    withLeases(collections),
+  ]
+}
+
+/** Yields one `ViewDocument`, or none if the store is missing. */
+export function viewPipeline(
+  collections: Collections,
+  names: readonly string[],
+  candidateId = '',
+): readonly object[] {
+  const { elections, sessions } = collections
+  const longest = [
+    { $match: { $expr: { $gt: [FORGOTTEN_AT, '$$NOW'] } } },
+    { $group: { _id: null, leaseMs: { $max: '$leaseMs' } } },
+  ]
+  return [
+    { $match: STORE },
+    { $lookup: { from: elections, pipeline: rowsPipeline(collections, names), as: 'rows' } },
+    { $lookup: { from: sessions, pipeline: [{ $match: { _id: candidateId } }], as: 'own' } },
+    { $lookup: { from: sessions, pipeline: longest, as: 'longest' } },
+    { $set: { now: '$$NOW' } },
+  ]
+}
+
+export function sessionRowOf(document: SessionDocument | undefined): SessionRow | null {
+  if (document === undefined) return null
+  return { id: document.session, expiresAtUs: microsOf(document.expiresAt), leaseMs: document.leaseMs }
+}
+
+export function namedRowOf({ _id: name, token, session, holder, metadata, leases }: JoinedRow): NamedRow {
+  const lease = sessionRowOf(leases.find((each) => each.session === session))
+  return { name, token: BigInt(token), session, holder, metadata, lease }
+}

@@ -1,0 +1,224 @@
+/** Elections in MongoDB. Each write compares and sets a single document, so no transaction is needed. */
+import type { TableEnv } from '../database/define-database.ts'
+import { BATCH_MAX } from '../database/election-table.ts'
+import type {
+  Call,
+  ElectionTable,
+  EndingSession,
+  NewSession,
+  Page,
+  PageRequest,
+  Release,
+  RenewalRequest,
+  RowContent,
+  RowVersion,
+  SessionIdentity,
+  SessionRow,
+  Swap,
+  SyncRequest,
+  View,
+} from '../database/election-table.ts'
+import type { MongodbDatabase } from './clients.ts'
+import { Commands } from './commands.ts'
+import {
+  dateOf,
+  expiryIn,
+  FORGOTTEN_AT,
+  microsOf,
+  namedRowOf,
+  pagePipeline,
+  rowsPipeline,
+  sessionRowOf,
+  STORE,
+  viewPipeline,
+  withNextToken,
+} from './documents.ts'
+import type { Collections, JoinedRow, SessionDocument, StoreDocument, ViewDocument } from './documents.ts'
+
+const versionOf = ({ name, token }: RowVersion): object => ({ _id: name, token: Number(token) })
+
+export class MongodbTable implements ElectionTable {
+  readonly #collections: Collections
+  readonly #commands: Commands
+
+  constructor(database: MongodbDatabase, prefix: string, o: TableEnv) {
+    this.#collections = { elections: `${prefix}_election`, sessions: `${prefix}_session` }
+    this.#commands = new Commands(database, this.#collections.elections, o)
+  }
+
+  async prepare(o: Call): Promise<boolean> {
+    return (await this.#store(o)) !== undefined
+  }
+
+  async create(formerScope: string | undefined, o: Call): Promise<void> {
+    const { elections, sessions } = this.#collections
+    const store: StoreDocument = {
+      // Not random, because tokens come from the clock and so continue after a drop.
+      scope: formerScope ?? `mongodb:${await this.#commands.databaseName(o)}.${elections}`,
+      isNew: formerScope === undefined && !(await this.#commands.hasCollection(sessions, o)),
+    }
+    await this.#commands.update(elections, [{ q: STORE, u: { $setOnInsert: store }, upsert: true }], o)
+    // `join` would create it too, but that waits for the disk several times and has a shorter timeout.
+    await this.#commands.createCollection(sessions, o)
+  }
+
+  async safeFromUs(o: Call): Promise<number | undefined> {
+    return (await this.#store(o))?.isNew === true ? 0 : undefined
+  }
+
+  async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {
+    // An insert cannot read the server's clock, so this is an upsert that matches no existing session.
+    const q = { _id: candidateId, session: { $exists: false } }
+    const u = [{ $set: { session: { $literal: id }, expiresAt: expiryIn(forMs), leaseMs } }]
+    await this.#commands.update(this.#collections.sessions, [{ q, u, upsert: true }], o)
+  }
+
+  async sync(request: SyncRequest, o: Call): Promise<View | undefined> {
+    const { session, renewal } = request
+    if (session === undefined || renewal === undefined) return this.#view(request, o)
+    const [own, available, concurrentView] = await Promise.all([
+      this.#renew(session, renewal, o),
+      this.#available(renewal.bids, null, o),
+      // A lease counts from before its renewal is sent, so any later read can vouch for it. That saves a round trip.
+      renewal.bids.length === 0 ? this.#view(request, o) : undefined,
+    ])
+    if (own === null) return this.#view(request, o)
+    const bids = available.map(({ wanted: { token, above, metadata }, filter }) => ({
+      q: filter,
+      u: withNextToken(above, { session: session.id, holder: session.candidateId, metadata }),
+      upsert: token === 0n,
+    }))
+    await this.#commands.update(this.#collections.elections, bids, o)
+    const view = concurrentView ?? (await this.#view(request, o))
+    return view?.own?.id === own.id ? { ...view, own, isRenewed: true } : view
+  }
+
+  async leave({ id, candidateId, expiresAtUs }: EndingSession, o: Call): Promise<void> {
+    const { elections, sessions } = this.#collections
+    const expiresAt = expiresAtUs === undefined ? { $exists: true } : dateOf(expiresAtUs)
+    if ((await this.#commands.delete(sessions, [{ _id: candidateId, session: id, expiresAt }], o)) === 0)
+      return
+    const announcement = { q: { session: id }, u: { $set: { isAbandoned: true } }, multi: true }
+    await this.#commands.update(elections, [announcement], o)
+  }
+
+  async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
+    const available = await this.#available(releases, session, o)
+    const updates = available.map(({ wanted, filter }) => ({
+      q: filter,
+      u: withNextToken(wanted.token, { session: null, holder: wanted.successor, metadata: null }),
+      // The reply only counts the matches, but it names each upsert that conflicts.
+      upsert: true,
+    }))
+    const { conflicts } = await this.#commands.update(this.#collections.elections, updates, o)
+    return available.flatMap(({ wanted }, index) => (conflicts.has(index) ? [] : [wanted.name]))
+  }
+
+  async publish(row: RowContent, o: Call): Promise<boolean> {
+    const update = { q: { ...versionOf(row), session: row.session }, u: { $set: { metadata: row.metadata } } }
+    return (await this.#commands.update(this.#collections.elections, [update], o)).count === 1
+  }
+
+  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
+    const updates = swaps.map(({ name, from, to }) => ({
+      q: { _id: name, metadata: from },
+      u: { token: 0, session: null, holder: null, metadata: to },
+      upsert: from === null,
+    }))
+    await this.#commands.update(this.#collections.elections, updates, o)
+  }
+
+  async put(rows: readonly RowContent[], o: Call): Promise<void> {
+    const updates = rows.map(({ name, token, session, holder, metadata }) => ({
+      q: { _id: name },
+      u: { token: Number(token), session, holder, metadata },
+      upsert: true,
+    }))
+    await this.#commands.update(this.#collections.elections, updates, o)
+  }
+
+  async remove(rows: readonly RowVersion[], o: Call): Promise<void> {
+    await this.#commands.delete(this.#collections.elections, rows.map(versionOf), o)
+  }
+
+  async list(request: PageRequest, o: Call): Promise<Page> {
+    const rows = (await this.#read<JoinedRow>(pagePipeline(this.#collections, request), o)).map(namedRowOf)
+    return { rows, next: rows[BATCH_MAX - 1]?.name }
+  }
+
+  async purge(beforeUs: number, o: Call): Promise<void> {
+    const { sessions } = this.#collections
+    const pipeline = [{ $match: { $expr: { $lt: [FORGOTTEN_AT, dateOf(beforeUs)] } } }, { $limit: BATCH_MAX }]
+    // Each document is its own filter, so one that has changed in the meantime stays.
+    const dead = await this.#commands.aggregate<SessionDocument>(sessions, pipeline, o)
+    await this.#commands.delete(sessions, dead, o)
+  }
+
+  close(): Promise<void> {
+    return this.#commands.close()
+  }
+
+  async #view({ names, session }: SyncRequest, o: Call): Promise<View | undefined> {
+    const [[view], identity] = await Promise.all([
+      this.#read<ViewDocument>(viewPipeline(this.#collections, names, session?.candidateId), o),
+      // Observers do not depend on the identity.
+      session === undefined ? null : this.#commands.identity(o),
+    ])
+    if (view === undefined) return undefined
+    return {
+      scope: view.scope,
+      nowUs: microsOf(view.now),
+      identity,
+      longestLeaseMs: view.longest[0]?.leaseMs ?? 0,
+      own: sessionRowOf(view.own[0]),
+      isRenewed: false,
+      rows: view.rows.map(namedRowOf),
+    }
+  }
+
+  /** Null if the session has changed or expired. */
+  async #renew(
+    { id, candidateId }: SessionIdentity,
+    { fromUs, forMs }: RenewalRequest,
+    o: Call,
+  ): Promise<SessionRow | null> {
+    const update = {
+      q: {
+        _id: candidateId,
+        session: id,
+        expiresAt: dateOf(fromUs),
+        $expr: { $gt: ['$expiresAt', '$$NOW'] },
+      },
+      u: [{ $set: { expiresAt: expiryIn(forMs) } }],
+    }
+    return sessionRowOf(await this.#commands.modify<SessionDocument>(this.#collections.sessions, update, o))
+  }
+
+  /**
+   * Selects the rows that still have their token, and are vacant or held by `owner`. A write cannot check another
+   * document, but a deleted session never returns, so a row stays vacant for as long as it matches its `filter`.
+   */
+  async #available<T extends RowVersion>(
+    versions: readonly T[],
+    owner: string | null,
+    o: Call,
+  ): Promise<readonly { readonly wanted: T; readonly filter: object }[]> {
+    if (versions.length === 0) return []
+    const names = versions.map(({ name }) => name)
+    const found = await this.#read<JoinedRow>(rowsPipeline(this.#collections, names), o)
+    const rows = new Map(found.map((row) => [row._id, namedRowOf(row)]))
+    return versions.flatMap((wanted) => {
+      const { token = 0n, session = null, lease = null } = rows.get(wanted.name) ?? {}
+      const isAvailable = token === wanted.token && (lease === null || session === owner)
+      return isAvailable ? [{ wanted, filter: { ...versionOf(wanted), session } }] : []
+    })
+  }
+
+  async #store(o: Call): Promise<StoreDocument | undefined> {
+    return (await this.#read<StoreDocument>([{ $match: STORE }], o))[0]
+  }
+
+  #read<T>(pipeline: readonly object[], o: Call): Promise<readonly T[]> {
+    return this.#commands.aggregate(this.#collections.elections, pipeline, o)
+  }
+}

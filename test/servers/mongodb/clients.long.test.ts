@@ -1,0 +1,88 @@
+import { MongoClient, type MongoClientOptions } from 'mongodb'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { mongodb } from '../../../src/backends/mongodb.ts'
+import { mongodbFacts } from '../../../src/backends/mongodb/facts.ts'
+import { manualClock } from '../../../src/testing/manual-clock.ts'
+import { playProfile } from '../hosted-profile.ts'
+import { MongoServers } from '../mongodb.ts'
+import { candidate } from './candidate.ts'
+
+const patiently = { timeout: 30_000 }
+
+let server: MongoServers
+beforeAll(async () => {
+  server = await MongoServers.replicaSet(1)
+})
+afterAll(() => server.close())
+
+function newClient(options: MongoClientOptions = {}): MongoClient {
+  const client = new MongoClient(server.url, options)
+  onTestFinished(() => client.close())
+  return client
+}
+
+it('holds the same election through a URL, a function, a client and a Db, whatever their settings', async () => {
+  const unusual = newClient({ useBigInt64: true, readPreference: 'nearest', w: 0, maxPoolSize: 1 })
+  const strict = newClient({ promoteValues: false, serverApi: { version: '1', strict: true } })
+  const observer = candidate('observer', { database: server.url })
+  for (const database of [() => server.url, unusual, strict.db()]) {
+    // In a pipeline, this id would be the name of a field.
+    const election = candidate('$token', { database })
+    const { token } = await election.campaign()
+    await expect.poll(() => observer.current(), patiently).toMatchObject({ leader: { id: '$token', token } })
+    await election.close()
+  }
+  expect(await unusual.db().command({ ping: 1 })).toMatchObject({ ok: 1 })
+})
+
+it('wakes a standby through the change stream', async () => {
+  const options = { database: server.url, prefix: 'stream', leaseMs: 600_000 }
+  const first = await candidate('first', options).campaign()
+  const client = newClient({ monitorCommands: true })
+  const commands: string[] = []
+  client.on('commandStarted', ({ commandName }) => commands.push(commandName))
+  // Its clock stands still, so it never polls.
+  const campaign = candidate('second', { ...options, database: client, clock: manualClock() }).campaign()
+  const standbys = () => client.db().collection('stream_election').countDocuments({ holder: 'second' })
+  await expect.poll(standbys, patiently).toBe(1)
+  await expect.poll(() => commands, patiently).toContain('getMore')
+  await first.resign()
+  expect((await campaign).token).toBeGreaterThan(first.token)
+})
+
+it('creates nothing for an observer', async () => {
+  const database = newClient().db('untouched')
+  await candidate('observer', { database }).current()
+  expect(await database.collections()).toEqual([])
+})
+
+it('lists and transfers an election, and waits for a lease after its collection was emptied', () =>
+  playProfile(
+    (options) => mongodb({ database: server.url, prefix: 'operated', ...options }),
+    () => newClient().db().collection('operated_election').deleteMany(),
+  ))
+
+it('elects again after the database was dropped', async () => {
+  const options = { database: newClient().db('dropped'), leaseMs: 2000 }
+  const election = candidate('only', options)
+  const first = await election.campaign()
+  await options.database.dropDatabase()
+  await first.lost
+  expect((await election.campaign()).token).toBeGreaterThan(first.token)
+})
+
+it('gives the doctor the version and the clock', async () => {
+  const beforeMs = Date.now()
+  const { version, wallMs } = await mongodbFacts(server.url, AbortSignal.timeout(30_000))
+  expect(version).toMatch(/^\d+\.\d+/)
+  expect(wallMs).toBeGreaterThanOrEqual(beforeMs)
+})
+
+it('revives a client whose first attempt to connect has failed', async () => {
+  const database = newClient({ serverSelectionTimeoutMS: 500 }).db('revived')
+  await server.first.kill()
+  await expect(database.command({ ping: 1 })).rejects.toMatchObject({ name: 'MongoServerSelectionError' })
+  await server.first.restart()
+  await server.leader()
+  expect((await candidate('a', { database }).campaign()).token).toBeGreaterThan(0n)
+})
