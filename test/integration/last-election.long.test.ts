@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterEach(() => stage.close())
 
 /** A busy machine must not expire a session. */
-const leaseMs = 20_000
+const leaseMs = 5000
 const backendOf = (self: string) => stage.backend({ peers, self, dataDir: stage.dataDir(self) })
 const running = async (): Promise<string> =>
   (await stage.backend({ peers }).status()).answers.map(({ peer }) => peer).join('')

@@ -20,8 +20,8 @@ export interface LingeringOptions extends RaftDriverOptions {
 }
 
 const lingering = new Set<LingeringDriver>()
-/** The resources of all peers that this process has started. */
-const local = new Set<string>()
+/** The resources of the peers in this process whose elections have all closed. */
+const idle = new Set<string>()
 
 export class LingeringDriver extends RaftDriver {
   readonly #options: LingeringOptions
@@ -35,7 +35,7 @@ export class LingeringDriver extends RaftDriver {
 
   override async start(): Promise<void> {
     const { resources } = this.#options
-    for (const each of resources) local.add(each)
+    for (const each of resources) idle.delete(each)
     for (const other of lingering)
       if (other.#options.resources.some((each) => resources.includes(each))) await other.stop()
     this.#keepAlive()
@@ -48,6 +48,7 @@ export class LingeringDriver extends RaftDriver {
   }
 
   override async close(): Promise<void> {
+    for (const each of this.#options.resources) idle.add(each)
     if (!this.#options.mayLinger() || !this.#isNeeded) return this.stop()
     // The program may call `process.exit()` next.
     await this.stepBack()
@@ -74,7 +75,7 @@ export class LingeringDriver extends RaftDriver {
   /** A peer in another process may start late, or restart, and then needs a quorum. */
   get #isNeeded(): boolean {
     const addresses = Object.values(this.#options.peers)
-    return this.servesOthers(addresses.length > 1 && addresses.some((address) => !local.has(address)))
+    return this.servesOthers(addresses.length > 1 && addresses.some((address) => !idle.has(address)))
   }
 
   #checkLater(): void {
