@@ -80,6 +80,6 @@ export const contenders = {
   etcd: [mandate(RELEASES_ON_STOP), program('etcdctl elect', etcdctl)],
   raft: [mandate(RELEASES_ON_EXIT), tokenMode(), tokenMode('0.1.0')],
   consul: [mandate(RELEASES_ON_STOP), program('consul lock', consulLock)],
-  zookeeper: [mandate(RELEASES_ON_STOP), program('Curator LeaderLatch', curator, 3000)],
+  zookeeper: [mandate(RELEASES_ON_EXIT), program('Curator LeaderLatch', curator, 3000)],
   kubernetes: [mandate(RELEASES_ON_STOP), program('client-go', clientGo)],
 }
