@@ -92,7 +92,7 @@ async function importExample(page: string, marker: string, edit = (text: string)
   const edited = edit(text)
   const folder = join(root, '.cache', page.replaceAll(/\W/g, '-'))
   mkdirSync(folder, { recursive: true })
-  const file = join(folder, edited === text ? 'example.ts' : 'broken-example.ts')
+  const file = join(folder, `${marker.replaceAll(/\W/g, '')}${edited === text ? '' : '-broken'}.ts`)
   writeFileSync(file, edited)
   return (await import(/* @vite-ignore */ file)) as Example
 }
@@ -107,8 +107,8 @@ describe('the pages', () => {
   })
 })
 
-describe('docs/library.md', () => {
-  const page = read('docs/library.md')
+describe('docs/api.md', () => {
+  const page = read('docs/api.md')
   const presets = Object.entries(timingPresets)
 
   it.each(presets)('gives the numbers of the preset %s', (name, timing) => {
@@ -128,13 +128,13 @@ describe('docs/library.md', () => {
     ].map((ms) => (ms === undefined ? `${figures.toleratedDrift * 100} %` : `${Math.round(ms)} ms`))
     expect(page).toContain(`| \`${name}\` | ${cells.join(' | ')} |`)
   })
-
-  it('shows a test that passes', async () => {
-    expect(await examplesOf('docs/library.md', 'memorySpace(')).toHaveLength(1)
-  })
 })
 
 describe('docs/testing.md', () => {
+  it('shows a test with a manual clock that passes', async () => {
+    expect(await examplesOf('docs/testing.md', 'memorySpace(')).toHaveLength(1)
+  })
+
   it('shows tests that pass', async () => {
     expect(await examplesOf('docs/testing.md', 'testCluster(')).toHaveLength(3)
   })
