@@ -39,7 +39,7 @@ const backends: Record<string, () => Backend> = {
   testing: () => memory(),
 }
 
-const ORDERS = { fair: 'by priority', queue: 'first in line', rank: 'by rank', race: 'any' }
+const ORDERS = { fair: 'by priority', queue: 'first in line', rank: 'by priority', race: 'any' }
 const TRANSFERS = { directed: 'yes', hint: 'hint', none: 'no' }
 
 function cellsOf({ capabilities, timing }: Backend): string[] {
