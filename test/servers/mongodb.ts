@@ -1,4 +1,6 @@
 /** A real MongoDB: a standalone server or a replica set. */
+import { existsSync, statfsSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { MongoClient } from 'mongodb'
 import { Ensemble, ServerMember, sitesFor } from './ensemble.ts'
 import { programOf, requiredServer } from './required-server.ts'
@@ -7,6 +9,8 @@ import { ServerProcess } from './server-process.ts'
 /** `address` is that of a member, or of a proxy in front of it. The client uses no other member. */
 export const urlOf = (address: string): string => `mongodb://${address}/shop?directConnection=true`
 
+/** About 4 GB. In a container, /dev/shm is too small for the journals. */
+const PAGES_MIN = 1_000_000
 const LIGHTER = ['--wiredTigerCacheSizeGB', '0.25', '--setParameter', 'diagnosticDataCollectionEnabled=false']
 
 export class MongoServers extends Ensemble<MongoMember> {
@@ -31,7 +35,9 @@ export class MongoServers extends Ensemble<MongoMember> {
 
   static async #start(count: number, flags: readonly string[]): Promise<MongoServers> {
     const program = programOf(requiredServer('mongodb'), 'mongod')
-    const { folder, sites } = await sitesFor('mongodb', { count, portsEach: 1 })
+    // Each test creates collections, and on a disk their many syncs stall the other tests.
+    const parent = existsSync('/dev/shm') && statfsSync('/dev/shm').bavail > PAGES_MIN ? '/dev/shm' : tmpdir()
+    const { folder, sites } = await sitesFor('mongodb', { count, portsEach: 1, parent })
     const members = sites.map(({ name, home, ports: [port = 0] }) => {
       const args = ['--dbpath', home, '--port', `${port}`, '--bind_ip', '127.0.0.1', '--nounixsocket']
       const command = { program, args: [...args, ...LIGHTER, ...flags], cwd: home }
