@@ -38,7 +38,7 @@ describe('the URL of a database', () => {
     'etcd://h?user=root:s3cr-t',
     'consul://s3cr-t@h',
   ])('%s is refused without its secret', (url) => {
-    expect(() => parse(url)).toThrow(/is not a URL|is refused|a key stands|has an '@'/)
+    expect(() => parse(url)).toThrow(/is not a URL|is refused|a key is in|has an '@'/)
     expect(() => parse(url)).not.toThrow(/s3cr-t/)
   })
 

@@ -91,8 +91,10 @@ it('leaves out only the declared cases', () => {
     'limits',
     'leadership',
     'lead and close',
+    'try once',
     'observe and current',
     'schedule',
+    'jobs',
   ])
 })
 

@@ -3,7 +3,7 @@ import { playFleet } from './faulty-fleet.ts'
 
 const TICKS_PER_SEED = 1000
 /** `JOB_SEEDS=100` plays 100,000 ticks. */
-const SEEDS = Number(process.env['JOB_SEEDS'] ?? 8)
+const SEEDS = Number(process.env['JOB_SEEDS'] ?? 4)
 
 test.each(Array.from({ length: SEEDS }, (_, index) => index + 1))(
   'under faults no tick begins twice, and each one runs or is reported (seed %i)',

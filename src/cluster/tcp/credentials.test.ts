@@ -186,7 +186,7 @@ describe('a shared secret', () => {
   it('must be long, and its file must exist', () => {
     expect(() => credentialsOf({ secretFile: fileWith('short\n') })).toThrow('has a secret of 5 characters')
     expect(() => credentialsOf({ secretFile: fileWith('') })).toThrow('is empty')
-    expect(() => credentialsOf({ secretFile: join(folder, 'nowhere') })).toThrow('nowhere: Error: ENOENT')
+    expect(() => credentialsOf({ secretFile: join(folder, 'nowhere') })).toThrow('nowhere: ENOENT')
   })
 })
 
