@@ -77,9 +77,7 @@ export function checkPage(path, text) {
     // A word, a link or an example in backticks is never broken.
     const words = line.replaceAll(/`[^`]*`|\[[^\]]*\]\([^)]*\)/g, '_')
     if (!isCode && line.length > PROSE_COLUMNS && words.trim().includes(' ') && !UNBREAKABLE.test(line))
-      problems.push(
-        `${where}: the line has ${line.length} columns; write a sentence a line, and at most ${PROSE_COLUMNS}`,
-      )
+      problems.push(`${where}: the line has ${line.length} columns; wrap it at ${PROSE_COLUMNS}`)
     const found = /\bload average\b|\bcommit [0-9a-f]{7,40}\b/i.exec(line)
     if (found !== null) problems.push(`${where}: '${found[0]}' belongs into a commit message`)
   }

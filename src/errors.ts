@@ -43,10 +43,10 @@ export interface MandateErrorDetails {
   INTERNAL: { readonly reason: string }
 }
 
-/** The closed union of error codes; `docs/errors.md` says for each what happened and what to do. */
+/** The closed union of error codes; `docs/reference/errors.md` says for each what happened and what to do. */
 export type MandateErrorCode = keyof MandateErrorDetails
 
-/** Every code, for the test that holds `docs/errors.md` against this list. */
+/** Every code, for the test that holds `docs/reference/errors.md` against this list. */
 export const mandateErrorCodes = [
   'INVALID_OPTIONS',
   'INVALID_NAME',

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. The names and labels are those of /metrics: see docs/serve.md and docs/raft.md.
+# Alert rules for Prometheus. The names and labels are those of /metrics: see docs/operations/monitoring.md.
 # Each rule counts an election once per `namespace` and `job`.
 groups:
   - name: mandate-elections

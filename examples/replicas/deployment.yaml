@@ -32,7 +32,7 @@ spec:
         - { name: secret, secret: { secretName: billing-peers } }
       containers:
         - name: billing
-          # Holds your program and mandate: see docs/kubernetes.md.
+          # Holds your program and mandate: see docs/backends/kubernetes.md.
           image: billing:latest
           command: ['mandate']
           args: ['run', 'billing', '--http', ':4040', '--', 'node', 'main.js']

@@ -66,7 +66,7 @@ export function capabilitiesOf<G extends Guarantee>(from: HasCapabilities<G>): B
   // oxlint-disable-next-line typescript/no-deprecated -- still offered
   const capabilities = from.capabilities ?? from.facts
   if (capabilities !== undefined) return capabilities
-  const expected = 'what the backend can do, as in docs/custom-backend.md'
+  const expected = 'what the backend can do, as in docs/reference/custom-backend.md'
   const message = `option capabilities is missing: give ${expected}`
   throw new MandateError('INVALID_OPTIONS', message, { option: 'capabilities', value: undefined, expected })
 }

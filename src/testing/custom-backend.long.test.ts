@@ -1,4 +1,4 @@
-/** Runs the suite with the driver in `docs/custom-backend.md`, and with one of the older kind. */
+/** Runs the suite with the driver in `docs/reference/custom-backend.md`, and with one of the older kind. */
 import { expect, it } from 'vitest'
 import type { Backend } from '../contract/backend.ts'
 import { defineBackend } from '../runtime/define-backend.ts'
@@ -20,14 +20,14 @@ interface Documented {
   storeDriver(store: StoreClient): StoreDriver
 }
 
-const { storeDriver, capabilities } = await documentedExample<Documented>('custom-backend')
+const { storeDriver, capabilities } = await documentedExample<Documented>('reference/custom-backend')
 const skipped = [
   'no evidence here: it frees an election by expiry alone',
   'no restartArbiter here: its store does not restart',
 ]
 
 playConformance(
-  storeConformance('the backend of docs/custom-backend.md', capabilities, (store, options) =>
+  storeConformance('the backend of docs/reference/custom-backend.md', capabilities, (store, options) =>
     defineStore(() => storeDriver(store), options),
   ),
   skipped,

@@ -1,4 +1,4 @@
-/** `k8s://namespace?preset=fast`, and `{ type: kubernetes, … }`. For access see docs/kubernetes.md. */
+/** `k8s://namespace?preset=fast`, and `{ type: kubernetes, … }`. For access see docs/backends/kubernetes.md. */
 import { kubernetesPresets, scaledPace } from '../backends/kubernetes/pace-options.ts'
 import { intervalsOf, paceFigures } from '../lease/pace.ts'
 import { parseDuration } from '../input/duration.ts'

@@ -1,4 +1,4 @@
-/** Runs the suite with the backends in docs/any-store.md, on clients whose answers can be late or lost. */
+/** Runs the suite with the backends in docs/backends/any-store.md, on clients whose answers can be late or lost. */
 import {
   defineRecordStore,
   recordStoreCapabilities,
@@ -29,7 +29,7 @@ const examples: Readonly<Record<string, Connect>> = {
 
 for (const [name, connect] of Object.entries(examples)) {
   const setup = linkedConformance(
-    `${name}, as in docs/any-store.md,`,
+    `${name}, as in docs/backends/any-store.md,`,
     recordStoreCapabilities,
     (storeClock) => {
       const texts = new Texts()

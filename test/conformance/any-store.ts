@@ -1,4 +1,4 @@
-/** The backends in docs/any-store.md. */
+/** The backends in docs/backends/any-store.md. */
 import type { DynamoDBClient } from '@aws-sdk/client-dynamodb'
 import type { S3Client } from '@aws-sdk/client-s3'
 import type { Backend, RecordStoreOptions } from '../../src/index.ts'
@@ -9,8 +9,8 @@ interface Examples {
   s3(client: S3Client, bucket: string, options: RecordStoreOptions): Backend
 }
 
-export const { dynamo } = await documentedExample<Examples>('any-store', '## DynamoDB')
-export const { s3 } = await documentedExample<Examples>('any-store', '## S3')
+export const { dynamo } = await documentedExample<Examples>('backends/any-store', '## DynamoDB')
+export const { s3 } = await documentedExample<Examples>('backends/any-store', '## S3')
 
 /** The cases that do not apply, because a record shows the leader but no waiting candidates. */
 export const skip = [

@@ -12,7 +12,7 @@ export async function documentedExample<Exports>(page: string, heading = ''): Pr
     throw new Error(`docs/${page}.md has no example ${heading}`)
   const folder = new URL(`.cache/examples/`, root)
   mkdirSync(folder, { recursive: true })
-  const file = fileURLToPath(new URL(`${page}${heading.replaceAll(/\W+/g, '-')}.ts`, folder))
+  const file = fileURLToPath(new URL(`${(page + heading).replaceAll(/\W+/g, '-')}.ts`, folder))
   const library = fileURLToPath(new URL('src/index.ts', root))
   writeFileSync(file, example.replaceAll(`'mandate'`, `'${library}'`))
   return (await import(/* @vite-ignore */ file)) as Exports

@@ -11,7 +11,7 @@ const focused = 'it' + '.only'
 describe('the text rules', () => {
   it.each([
     ['a leftover in code', 'src/lease/deadline.ts', `// ${unfinished}: later`],
-    ['a leftover in the docs', 'docs/raft.md', `${unfinished}`],
+    ['a leftover in the docs', 'docs/backends/raft.md', `${unfinished}`],
     ['a leftover in the CI script', '.ci/run', `# ${'X' + 'XX'}`],
     ['a spread literal', 'src/lease/deadline.ts', `const x = { ...${'{ a }'} }`],
     ['a focused test', 'src/lease/deadline.test.ts', `${focused}('x', () => {})`],
@@ -47,7 +47,7 @@ describe('the text rules', () => {
   it('report a comment that cites a missing document', () => {
     const pages = new Set(['raft.md'])
     expect(
-      checkCitations('src/a.ts', ' * See docs/raft.md.\n/* PLAN §2\n/* other.md\n"x.md"', pages),
+      checkCitations('src/a.ts', ' * See docs/backends/raft.md.\n/* PLAN §2\n/* other.md\n"x.md"', pages),
     ).toEqual(["src/a.ts:2: there is no document 'PLAN'", "src/a.ts:3: there is no document 'other.md'"])
   })
 

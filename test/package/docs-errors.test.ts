@@ -1,5 +1,5 @@
 /**
- * Compares docs/errors.md with the list of codes, the types of their details, the exit codes, and the code that throws
+ * Compares docs/reference/errors.md with the list of codes, the types of their details, the exit codes, and the code that throws
  * them.
  */
 import { readFileSync } from 'node:fs'
@@ -46,11 +46,11 @@ function thrownCodes(): Set<string> {
   return thrown
 }
 
-const sections = sectionsOf(read('docs/errors.md'))
+const sections = sectionsOf(read('docs/reference/errors.md'))
 const details = detailsOf(read('src/errors.ts'))
 const thrown = thrownCodes()
 
-describe('docs/errors.md', () => {
+describe('docs/reference/errors.md', () => {
   it('has one section for each code, in the order of the list, and no other', () => {
     expect([...sections.keys()]).toEqual([...mandateErrorCodes])
   })

@@ -52,7 +52,7 @@ function cellsOf({ capabilities, timing }: Backend): string[] {
   ]
 }
 
-const page = readFileSync(join(root, 'docs/features.md'), 'utf8')
+const page = readFileSync(join(root, 'docs/reference/features.md'), 'utf8')
 const rows = new Map(
   Array.from(page.matchAll(/^\| \[.+\]\((.+)\) \| (.+) \|$/gm), ([, link = '', cells = '']) => [
     basename(link, '.md'),
@@ -60,7 +60,7 @@ const rows = new Map(
   ]),
 )
 
-describe('docs/features.md', () => {
+describe('docs/reference/features.md', () => {
   it.for(Object.entries(backends))('gives the capabilities of %s', ([name, create], { skip }) => {
     skip(name === 'local' && process.platform !== 'linux', 'the row describes Linux')
     expect(rows.get(name)).toEqual(cellsOf(create()))

@@ -102,13 +102,26 @@ describe('the pages', () => {
     expect(brokenLinks(root)).toEqual([])
   })
 
+  it('have the files and headings that messages and comments cite', () => {
+    const files = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+    const citations = files
+      .filter((name) => name.endsWith('.ts'))
+      .flatMap((name) => [...read(`src/${name}`).matchAll(/(?:"([^"\n]+)" in )?(docs\/[\w/-]+\.md)/g)])
+    const broken = citations.filter(
+      ([, heading, page = '']) =>
+        !existsSync(join(root, page)) || (heading !== undefined && !read(page).includes(`# ${heading}\n`)),
+    )
+    expect(citations).not.toEqual([])
+    expect(broken.map(([citation]) => citation)).toEqual([])
+  })
+
   it('name only files that exist', () => {
     expect(missingFiles(root)).toEqual([])
   })
 })
 
-describe('docs/api.md', () => {
-  const page = read('docs/api.md')
+describe('docs/reference/api.md', () => {
+  const page = read('docs/reference/api.md')
   const presets = Object.entries(timingPresets)
 
   it.each(presets)('gives the numbers of the preset %s', (name, timing) => {
@@ -130,18 +143,18 @@ describe('docs/api.md', () => {
   })
 })
 
-describe('docs/testing.md', () => {
+describe('docs/guides/testing.md', () => {
   it('shows a test with a manual clock that passes', async () => {
-    expect(await examplesOf('docs/testing.md', 'memorySpace(')).toHaveLength(1)
+    expect(await examplesOf('docs/guides/testing.md', 'memorySpace(')).toHaveLength(1)
   })
 
   it('shows tests that pass', async () => {
-    expect(await examplesOf('docs/testing.md', 'testCluster(')).toHaveLength(3)
+    expect(await examplesOf('docs/guides/testing.md', 'testCluster(')).toHaveLength(3)
   })
 
   it('names the tests that fail if the application does not check', async () => {
     const carelessly = (text: string): string => text.replace('leadership.isValid()', 'true')
-    const example = await importExample('docs/testing.md', 'testCluster(', carelessly)
+    const example = await importExample('docs/guides/testing.md', 'testCluster(', carelessly)
     const outcomes: Record<string, string> = {}
     for (const [name, run] of Object.entries(example)) {
       outcomes[name] = await run().then(

@@ -1,4 +1,4 @@
-/** The files in examples/replicas/ against the options of the product and the rules in docs/discovery.md. */
+/** The files in examples/replicas/ against the options of the product and the rules in docs/backends/discovery.md. */
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
@@ -57,7 +57,7 @@ it.each([
   ['compose.yaml', /stop_grace_period: (\d+)s$/m],
   ['billing.service', /^TimeoutStopSec=(\d+)$/m],
 ])('%s gives a replica the time that it needs to stop', (name, setting) => {
-  const page = readFileSync(join(root, 'docs/discovery.md'), 'utf8')
+  const page = readFileSync(join(root, 'docs/backends/discovery.md'), 'utf8')
   const [, least] = /at least (\d+) s to stop/.exec(page) ?? []
   expect(Number(setting.exec(read(name))?.[1])).toBeGreaterThanOrEqual(Number(least))
 })

@@ -21,7 +21,7 @@ spec:
         - { name: tmp, emptyDir: {} }
       containers:
         - name: billing
-          # Holds your program and mandate: see docs/kubernetes.md.
+          # Holds your program and mandate: see docs/backends/kubernetes.md.
           image: billing:latest
           # The first process of the container: it passes signals on, and collects orphans.
           command: ['mandate']

@@ -11,7 +11,7 @@ import { isRecord } from '../../input/values.ts'
 export interface EmbeddedOptions extends EnvironmentOptions {
   /** This process's id among `peers`. Absent: a client of the cluster, without a vote and without data. */
   readonly self?: string | undefined
-  /** Every voter, id → `host:port`, the same in every process. With Raft they can change (`docs/raft.md`). */
+  /** Every voter, id → `host:port`, the same in every process. With Raft they can change (`docs/backends/raft.md`). */
   readonly peers: Readonly<Record<string, string>>
   /** The folder of this peer's log; required with `self`. One folder per peer, never copied. */
   readonly dataDir?: string | undefined

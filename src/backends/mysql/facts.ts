@@ -5,7 +5,7 @@ import { loadMysql } from './load-client.ts'
 const CACHED_LOGIN = {
   name: 'login',
   found: 'without TLS this login works only until the server restarts (caching_sha2_password)',
-  fix: 'add sslmode=verify-full to the URL: see docs/urls.md',
+  fix: 'add sslmode=verify-full to the URL: see docs/reference/urls.md',
 }
 
 export async function mysqlFacts(uri: string): Promise<StoreFacts> {

@@ -54,7 +54,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
     const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
     const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
     const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
-      ? '. If this is a sentinel, see "Rights" in docs/redis.md'
+      ? '. If this is a sentinel, see "Rights" in docs/backends/redis.md'
       : ''
     return new MandateError(
       'FORBIDDEN',
@@ -67,7 +67,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
     return wrong('a client whose keyPrefix has no braces: they decide where keys are', error)
   if (isRedisError(message, 'redirected'))
     return wrong(
-      'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one. The commands take it from a module: see "Redis Cluster" in docs/redis.md',
+      'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one. The commands take it from a module: see "Redis Cluster" in docs/backends/redis.md',
       error,
     )
   const { kind, reason } = meaningOf(message)
@@ -84,10 +84,10 @@ function meaningOf(message: string): Problem {
 }
 
 const CLOSED_AT_ONCE =
-  ' (Redis closes new connections at \'maxclients\', in protected mode, or if it expects TLS or client certificates: redis-cli shows why; see "TLS" in docs/redis.md)'
+  ' (Redis closes new connections at \'maxclients\', in protected mode, or if it expects TLS or client certificates: redis-cli shows why; see "TLS" in docs/backends/redis.md)'
 
 const SENTINEL =
-  'this server is a sentinel, or has EVAL switched off. For Sentinel, pass a client: see "In the commands" in docs/custom-backend.md'
+  'this server is a sentinel, or has EVAL switched off. For Sentinel, pass a client: see "In the commands" in docs/reference/custom-backend.md'
 
 const MEANINGS: Readonly<Record<string, Problem>> = {
   READONLY: {

@@ -146,7 +146,7 @@ export function tooFewLeft(description: Listed, lost: readonly string[]): string
   if (first === undefined)
     return (
       '. This list lacks a peer with which the cluster began, or has more than 12. Peers with such a list begin no new one: ' +
-      'if a first peer was removed, add it to all lists, start it with an empty folder, and run this again. See "Adding and removing peers" in docs/raft.md'
+      'if a first peer was removed, add it to all lists, start it with an empty folder, and run this again. See "Adding and removing peers" in docs/backends/raft.md'
     )
   const missing = lost.filter((peer) => first.includes(peer))
   if (first.length > 2 * missing.length) return ''

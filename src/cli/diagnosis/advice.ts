@@ -45,7 +45,7 @@ export const advice = {
   'other-cluster-name': undefined,
   'other-peer-list':
     'give all processes the same list of peers, letter by letter: `mandate status` says what differs',
-  'blank-peer': 'check that all peers can reach each other, and see "A lost disk" in docs/raft.md',
+  'blank-peer': 'check that all peers can reach each other, and see "A lost disk" in docs/backends/raft.md',
   'blank-peer-awaits-lease': 'wait, because a restart starts that wait again',
   'unclean-restart': undefined,
   'peer-not-ready': undefined,

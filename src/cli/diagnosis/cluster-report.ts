@@ -233,7 +233,7 @@ export function refusalOfCandidates({ cluster }: StatusReport): string | undefin
   if (logBytes === null || logBytesMax === null || logBytes <= logBytesMax) return undefined
   return (
     `the log of the cluster has ${logBytes} bytes, and above ${logBytesMax} (logBytesMax) every new candidate is refused. ` +
-    'End elections that nobody needs, or raise the limit: see "Growth of the log" in docs/raft.md'
+    'End elections that nobody needs, or raise the limit: see "Growth of the log" in docs/backends/raft.md'
   )
 }
 

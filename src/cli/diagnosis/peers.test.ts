@@ -77,6 +77,6 @@ it('does not advise to start replicas that run in another cluster', () => {
   const strangers = view({}, { a: 'other-cluster-name' })
   expect(peersCheck({ ...strangers, noCluster: 'give it cluster=x' })).toMatchObject({
     found: 'no cluster yet: give it cluster=x',
-    fix: 'see docs/discovery.md',
+    fix: 'see docs/backends/discovery.md',
   })
 })

@@ -12,7 +12,7 @@ export function peersCheck({ answers, silent, noCluster }: ComparedView): Check 
   const otherNames = silent.filter(({ kind }) => kind === 'other-cluster-name')
   const anyRuns = answers.length > 0 || otherNames.length > 0
   if (noCluster !== undefined && anyRuns)
-    return bad('peers', `no cluster yet: ${noCluster}`, 'see docs/discovery.md')
+    return bad('peers', `no cluster yet: ${noCluster}`, 'see docs/backends/discovery.md')
   const strangers = silent.filter(({ kind }) => kind === 'other-peer-list')
   // With a wrong list, the other peers may be silent only because their addresses are wrong.
   if (otherNames.length > 0)

@@ -42,7 +42,7 @@ function changeOf(found: string, wanted: string): string {
   const facts = name === '' ? 'peer list (an id or an address)' : 'peer ids'
   return (
     ` If it is the same cluster, its ${facts}, token base or engine differs from before: set that back. ` +
-    'If `mandate members` has changed the peers, keep the new list, and add the ?cluster= that it prints. For other changes, see "Changing the peers" in docs/raft.md'
+    'If `mandate members` has changed the peers, keep the new list, and add the ?cluster= that it prints. For other changes, see "Changing the peers" in docs/backends/raft.md'
   )
 }
 

@@ -223,7 +223,7 @@ class LogStorage implements Storage<LogRecord> {
     const reason = `it was cut back, its last ${missing} bytes are lost, and votes may be forgotten with them`
     const message =
       `${file} is not whole: ${reason}. This peer renames it to ${file}.old, starts over without data, and takes ` +
-      'part again when that is safe. Check the disk; see "A lost disk" in docs/raft.md'
+      'part again when that is safe. Check the disk; see "A lost disk" in docs/backends/raft.md'
     const error = new MandateError('DATA_CORRUPT', message, { file, offset, reason })
     this.#options.report({ during: 'recovery of the log', error })
     return this.#renew()

@@ -246,7 +246,7 @@ export class BlankMembership {
     if (this.hasRival)
       return `for up to a minute after it met peer '${this.#rival.id}' of another cluster: give all processes the same peers`
     if (this.#first.length === 0)
-      return `for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/raft.md`
+      return `for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/backends/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)
       return `for all peers of its list. If some never return, run \`mandate recover\``
     if (this.#mayHaveMoved)

@@ -38,7 +38,7 @@ export class LogLimit {
     this.#warnedAt = part
     const message =
       `the log has ${bytes} of ${max} bytes, and above that no new campaign is accepted; end elections that nobody ` +
-      'needs, or raise logBytesMax; see "Growth of the log" in docs/raft.md'
+      'needs, or raise logBytesMax; see "Growth of the log" in docs/backends/raft.md'
     const error = new MandateError('LIMIT_EXCEEDED', message, { limit: 'log bytes', value: bytes, max })
     report({ during: 'looking at the size of the log', error })
   }

@@ -77,7 +77,7 @@ function differentNames(ours: string, theirs: string): string | undefined {
     return `only the side ${isFoundThere ? 'there' : 'here'} has \`discover\`: every process needs the same \`cluster\`, and the same \`discover\` or list`
   const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8,16}$/.exec(id)?.[1])
   if (there === here && isFoundHere === true)
-    return 'both have the same `cluster`, so it was founded again: see "When most voters are gone" in docs/discovery.md'
+    return 'both have the same `cluster`, so it was founded again: see "When most voters are gone" in docs/backends/discovery.md'
   if (there === here) return undefined
   // `status` shows the id of an unnamed cluster without its ~. In a URL, that text counts as a name.
   if (here === ours) return `write ?cluster=~${ours} in the URL, with the ~`

@@ -13,7 +13,7 @@ interface SendOptions {
 }
 
 /**
- * The part of DynamoDB that the example in docs/any-store.md uses. Like the SDK, it repeats a request whose answer was
+ * The part of DynamoDB that the example in docs/backends/any-store.md uses. Like the SDK, it repeats a request whose answer was
  * lost. So the condition of a write can fail because of that same write.
  */
 export function fakeDynamo(texts: Texts, link: FaultyLink, clock: Clock): DynamoDBClient {

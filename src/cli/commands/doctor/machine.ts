@@ -20,7 +20,7 @@ import type { Environment } from '../../config/read-settings.ts'
 const CLOCK_STEP_MS = 5
 const WATCH_MS = 1000
 const READINGS = 20
-const lostDisk = 'check the disk; see "A lost disk" in docs/raft.md'
+const lostDisk = 'check the disk; see "A lost disk" in docs/backends/raft.md'
 /** Each connection takes one, and a process may have thousands of clients. */
 const DESCRIPTORS_MIN = 1024
 /** For a log at its default limit, while it is replaced by a snapshot. */

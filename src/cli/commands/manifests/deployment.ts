@@ -41,7 +41,7 @@ function runContainers(plan: ManifestPlan): string {
   const args = ['run', name, ...http, ...grace, '--', ...command.map(keepDollars)].map(quoted).join(', ')
   return `      containers:
         - name: ${yamlName(name)}
-          # Holds your program and mandate: see docs/kubernetes.md.
+          # Holds your program and mandate: see docs/backends/kubernetes.md.
           image: ${yamlName(image)}
           # The first process of the container: it passes signals on, and collects orphans.
           command: ['mandate']
