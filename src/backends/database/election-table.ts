@@ -130,6 +130,8 @@ export interface PageRequest {
 
 export interface Page {
   readonly rows: readonly NamedRow[]
+  /** Further rows, for a table that would need a second round trip to read them. */
+  readonly unread?: readonly string[]
   /** Undefined after the last page. */
   readonly next: string | undefined
 }

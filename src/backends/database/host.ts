@@ -1,6 +1,6 @@
 import type { BackendEnv, LeaseTiming } from '../../contract/backend.ts'
 import { Batch } from './batch.ts'
-import type { Call, ElectionTable, NamedRow, PageRequest } from './election-table.ts'
+import type { Call, ElectionTable, NamedRow, Page, PageRequest } from './election-table.ts'
 import type { RowContent, RowVersion, Swap, SyncRequest } from './election-table.ts'
 import { DOUBTS, type History } from './history.ts'
 import { Leases } from './leases.ts'
@@ -88,11 +88,22 @@ export class DatabaseHost implements Database {
     return new Snapshot(view)
   }
 
+  /** Each round trip is a request of its own, so that on a slow link none times out or holds up a renewal. */
+  async page(request: PageRequest, signal?: AbortSignal): Promise<Page> {
+    const {
+      rows,
+      unread = [],
+      next,
+    } = await this.queue.run((call) => this.table.list(request, call), { signal })
+    if (unread.length === 0) return { rows, next }
+    const view = await this.queue.run((call) => this.table.sync({ names: unread }, call), { signal })
+    return { rows: [...rows, ...(view?.rows ?? [])], next }
+  }
+
   async *pages(filter: PageRequest, signal?: AbortSignal): AsyncGenerator<readonly NamedRow[]> {
     let cursor: string | undefined
     do {
-      const request = { ...filter, cursor }
-      const page = await this.queue.run((call) => this.table.list(request, call), { signal })
+      const page = await this.page({ ...filter, cursor }, signal)
       yield page.rows
       cursor = page.next
     } while (cursor !== undefined)

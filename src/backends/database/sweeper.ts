@@ -38,9 +38,7 @@ export class Sweeper {
     for (let page = 0; page < pages; page++) {
       // A token is the time of the last win or release.
       const vacantBelow = BigInt(Math.floor(beforeUs()))
-      const { rows, next } = await queue.run((call) =>
-        table.list({ vacantBelow, cursor: this.#cursor }, call),
-      )
+      const { rows, next } = await host.page({ vacantBelow, cursor: this.#cursor })
       const idle = rows.filter(
         ({ name, token, lease }) => lease === null && token < vacantBelow && !isPermanent(name),
       )

@@ -150,8 +150,7 @@ export class RedisTable implements ElectionTable {
   async list({ cursor = '0', namePrefix = '' }: PageRequest, o: Call): Promise<Page> {
     const [next, fields] = (await this.#run('names', [], [cursor], o)) as [string, readonly string[]]
     const names = fields.filter((name, index) => index % 2 === 0 && name.startsWith(namePrefix))
-    const view = names.length === 0 ? undefined : await this.sync({ names }, o)
-    return { rows: view?.rows ?? [], next: next === '0' ? undefined : next }
+    return { rows: [], unread: names, next: next === '0' ? undefined : next }
   }
 
   async purge(beforeUs: number, o: Call): Promise<void> {
