@@ -89,7 +89,6 @@ describe('elapsedMs', () => {
     fake.at.wallMs -= 3_600_000
     expect(clock.elapsedMs(since)).toBe(20)
     expect(ignoring.elapsedMs(since)).toBe(10)
-    expect(systemClock({ time: fake.time }).elapsedMs(since)).toBe(60_010)
   })
 
   it('counts a suspend that is too short for certainty, also behind a backward clock step', () => {

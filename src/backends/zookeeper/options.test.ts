@@ -89,12 +89,13 @@ describe('a ticket', () => {
 
 it('a login with a line break at its end is reported', async () => {
   const told: string[] = []
-  const onBackgroundFailure = ({ error }: { readonly error: unknown }) => void told.push(String(error))
+  const logger = { info: () => undefined, warn: (line: string) => void told.push(line) }
   const backend = zookeeper({
     servers: ['127.0.0.1:1'],
     auth: 'u:hunter2\n',
     connectMs: 100,
-    onBackgroundFailure,
+    logger,
+    onBackgroundFailure: () => undefined,
   })
   await backend.start().catch(() => undefined)
   await backend.close()

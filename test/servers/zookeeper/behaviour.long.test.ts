@@ -17,6 +17,7 @@ import { selfSigned } from '../certificates.ts'
 import { FaultProxy } from '../proxy.ts'
 import { ZooKeeperServers } from '../zookeeper.ts'
 import { bareClient, childrenOf, openAcl } from './bare-client.ts'
+import { isOperation } from './frames.ts'
 
 let servers: ZooKeeperServers
 const backends: Backend[] = []
@@ -344,7 +345,7 @@ describe('a candidate', () => {
     await root.create('/blind/job', Buffer.alloc(0), { mode: 'persistent', acl })
     const [proxy] = await FaultProxy.toAll(servers.addresses)
     const backend = backendOn({ servers: [proxy!.address], chroot: '/blind' })
-    proxy!.loseReply((piece) => piece.includes('/blind/job/') && piece.readInt32BE(8) === 15)
+    proxy!.loseReply((piece) => piece.includes('/blind/job/') && isOperation(piece, 15))
     const error = await refusal(electionOn(backend, 'a', 'job').campaign())
     expect(error).toMatchObject({ code: 'UNAUTHORIZED', message: expect.stringContaining('/blind/job') })
     expect(proxy!.armed).toBe(false)

@@ -10,6 +10,7 @@ import { eventually } from '../../integration/loopback.ts'
 import { FaultProxy } from '../proxy.ts'
 import { ZooKeeperServers } from '../zookeeper.ts'
 import { bareClient, childrenOf } from './bare-client.ts'
+import { isOperation } from './frames.ts'
 
 const tickMs = 200
 const sessionMs = 1500
@@ -297,10 +298,3 @@ describe('the network', () => {
     }
   })
 })
-
-/** True if a piece contains a frame with this operation. */
-function isOperation(piece: Buffer, type: number): boolean {
-  for (let at = 0; at + 12 <= piece.length; at += 4 + piece.readInt32BE(at))
-    if (piece.readInt32BE(at + 8) === type) return true
-  return false
-}
