@@ -29,7 +29,12 @@ test('one peer of three waits, names the silent ones with the reason, and can be
   expect(silent).toEqual(
     ['b', 'c'].map((peer) => {
       const address = peers[peer]
-      return { peer, address, reason: expect.stringContaining(`connection refused at ${address}`) }
+      return {
+        peer,
+        address,
+        kind: 'unreachable',
+        reason: expect.stringContaining(`connection refused at ${address}`),
+      }
     }),
   )
   abort.abort(new Error('changed my mind'))

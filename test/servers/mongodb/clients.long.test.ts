@@ -22,7 +22,12 @@ function newClient(options: MongoClientOptions = {}): MongoClient {
 }
 
 it('holds the same election through a URL, a function, a client and a Db, whatever their settings', async () => {
-  const unusual = newClient({ useBigInt64: true, readPreference: 'nearest', w: 0, maxPoolSize: 1 })
+  const unusual = newClient({
+    useBigInt64: true,
+    readPreference: 'nearest',
+    writeConcern: { w: 0 },
+    maxPoolSize: 1,
+  })
   const strict = newClient({ promoteValues: false, serverApi: { version: '1', strict: true } })
   const observer = candidate('observer', { database: server.url })
   for (const database of [() => server.url, unusual, strict.db()]) {

@@ -5,8 +5,12 @@ import { playOnDatabase } from '../database-conformance.ts'
 import { MongoServers, urlOf } from '../mongodb.ts'
 
 async function edit({ url }: MongoServers, change: (db: Db) => Promise<unknown>): Promise<void> {
-  const client = new MongoClient(url, { w: 'majority' })
-  await change(client.db()).finally(() => client.close())
+  const client = new MongoClient(url, { writeConcern: { w: 'majority' } })
+  try {
+    await change(client.db())
+  } finally {
+    await client.close()
+  }
 }
 
 // The set has one member, because a client would bypass the proxies to reach the others.

@@ -68,7 +68,11 @@ it('a server that scales to zero elects immediately when it is back', async () =
       name: 'billing',
       backend: postgres({ database: server.url, leaseMs: 3_600_000 }),
     })
-    return election.lead(() => 'led').finally(() => election.close())
+    try {
+      return await election.lead(() => 'led')
+    } finally {
+      await election.close()
+    }
   }
   await leadOnce()
   await server.process.kill('SIGTERM')

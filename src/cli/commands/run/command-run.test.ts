@@ -53,7 +53,9 @@ test('a pause while the rest of the lease is read makes the command die earlier,
     killSignal: 'SIGTERM',
     log: { event: () => undefined, lost: () => undefined },
   })
-  const offsetMs = Number(process.hrtime.bigint()) / 1e6 - performance.now()
+  // Being interrupted between the two readings lowers a sample, so the highest one is the most exact.
+  const offsets = Array.from({ length: 10 }, () => Number(process.hrtime.bigint()) / 1e6 - performance.now())
+  const offsetMs = Math.max(...offsets)
   const ended = run.run()
   guard.tell({ type: 'started', pid: 1 })
   await expect.poll(() => guard.heard.filter(({ type }) => type === 'deadline').length).toBeGreaterThan(1)
