@@ -73,7 +73,7 @@ test('a name is only read, and a wrong one is refused', async ({ stage }) => {
 test.for([
   [{ MANDATE_LEASE: '1ms' }, /^settings +PROBLEM .*lease/m],
   [{ MANDATE_EXCLUSIVITY: 'token' }, /^(settings|backend) +PROBLEM .*token/m],
-  [{ MANDATE_GRACE: '1h' }, /^run +ok +warning.*\n +The grace of /m],
+  [{ MANDATE_GRACE: '1h', MANDATE_LEASE: '10s' }, /^run +ok +warning.*\n +The grace of /m],
 ] as const)('names the setting %o, which `run` refuses', async ([setting, line], { stage }) => {
   const [port] = await freePorts(1)
   const backend = 'MANDATE_GRACE' in setting ? 'memory://' : `etcd://127.0.0.1:${port}`

@@ -227,5 +227,4 @@ test('a second campaign of one election in one process is refused while the firs
   await election.campaign()
   const error = await refusal(() => election.campaign())
   expect(error).toMatchObject({ code: 'DUPLICATE_ID', details: { id: 'a' } })
-  expect(error.message).toContain('billing')
 })

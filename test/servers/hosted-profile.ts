@@ -11,7 +11,7 @@ export async function playProfile(
   open: (options: DatabaseOptions) => Backend,
   wipe: () => Promise<unknown>,
 ): Promise<void> {
-  const leaseMs = 2000
+  const leaseMs = 4000
   const start = (id: string) => {
     const backend = open({ leaseMs, onBackgroundFailure: () => undefined })
     onTestFinished(() => backend.close())

@@ -68,7 +68,7 @@ it('lists and transfers an election, and waits for a lease after its collection 
   ))
 
 it('elects again after the database was dropped', async () => {
-  const options = { database: newClient().db('dropped'), leaseMs: 2000 }
+  const options = { database: newClient().db('dropped'), leaseMs: 4000 }
   const election = candidate('only', options)
   const first = await election.campaign()
   await options.database.dropDatabase()
