@@ -25,7 +25,7 @@ describe.runIf(mayDrop)('root', { concurrent: true }, () => {
     const mandate = stage.start([...args, '--', 'sh', '-c', script], {}, onlyWith('+setuid,+setgid'))
     await until(() => mandate.stdout !== '', 'the command')
     const pid = stage.track(Number(mandate.stdout))
-    await until(() => mandate.stderr.includes(`no right to signal process ${pid}`), 'the warning')
+    await until(() => mandate.stderr.includes(`no permission to signal process ${pid}`), 'the warning')
     mandate.kill('SIGTERM')
     await until(() => mandate.stderr.includes('could not kill'), 'the failed kill')
     expect(mandate.stderr).not.toMatch(/guard killed|resigned/)
