@@ -1,6 +1,6 @@
 import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
 import { deferred, type Deferred } from '../../waiting/deferred.ts'
-import { BATCH_MAX, type Call } from './election-table.ts'
+import type { Call } from './election-table.ts'
 import type { RequestQueue } from './request-queue.ts'
 
 interface Entry<Item, Answer> extends Deferred<Answer> {
@@ -67,7 +67,7 @@ export class Batch<Item extends { readonly name: string }, Answer> {
     const taken: Entry<Item, Answer>[] = []
     const names = new Set<string>()
     for (const entry of this.#waiting) {
-      if (names.size === BATCH_MAX) break
+      if (names.size === this.#queue.batchMax) break
       if (names.has(entry.item.name) && !this.#mayRepeatNames) continue
       this.#waiting.delete(entry)
       if (entry.signal?.aborted === true) {

@@ -56,7 +56,7 @@ export class DatabaseHost implements Database {
     this.leases = new Leases(env.clock, history.serverClock)
     this.pollMs = Math.min(POLL_MAX_MS, timing.leaseMs * POLL_SHARE)
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
-    this.queue = new RequestQueue(env.clock, requestMs, this.closed.signal)
+    this.queue = new RequestQueue(env.clock, requestMs, this.closed.signal, table.batchMax)
     this.swaps = new Batch(this.queue, (swaps, call) => table.swap(swaps, call))
     this.puts = new Batch(this.queue, (rows, call) => table.put(rows, call))
     this.removals = new Batch(this.queue, (rows, call) => table.remove(rows, call))

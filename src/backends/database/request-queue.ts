@@ -8,7 +8,7 @@ import type { Clock } from '../../seams/clock.ts'
 import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
 import { deferred, type Deferred } from '../../waiting/deferred.ts'
 import { NoAnswer, requestWithin, type RequestLimits } from '../../waiting/within.ts'
-import type { Call } from './election-table.ts'
+import { BATCH_MAX, type Call } from './election-table.ts'
 
 export interface RequestOptions {
   /** Ends the wait of the caller. A request that was sent still blocks the next one until its answer arrives. */
@@ -32,6 +32,8 @@ export async function askWithin<T>(
 }
 
 export class RequestQueue {
+  /** The most rows that one request may carry, so that it is answered in time. */
+  readonly batchMax: number
   readonly #clock: Clock
   readonly #timeoutMs: number
   readonly #closed: AbortSignal
@@ -40,7 +42,8 @@ export class RequestQueue {
   #wasRenewal = false
   #isBusy = false
 
-  constructor(clock: Clock, timeoutMs: number, closed: AbortSignal) {
+  constructor(clock: Clock, timeoutMs: number, closed: AbortSignal, batchMax = BATCH_MAX) {
+    this.batchMax = batchMax
     this.#clock = clock
     this.#timeoutMs = timeoutMs
     this.#closed = closed

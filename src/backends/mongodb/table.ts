@@ -38,6 +38,8 @@ import type { Collections, JoinedRow, SessionDocument, StoreDocument, ViewDocume
 const versionOf = ({ name, token }: RowVersion): object => ({ _id: name, token: Number(token) })
 
 export class MongodbTable implements ElectionTable {
+  /** The server applies a batch one document at a time, and renewals wait behind it. */
+  readonly batchMax = 40
   readonly #collections: Collections
   readonly #commands: Commands
 
