@@ -1,6 +1,7 @@
 import { MongoClient, type Db } from 'mongodb'
 import { describe } from 'vitest'
 import { mongodb, mongodbCapabilities } from '../../../src/backends/mongodb.ts'
+import { STORE, type StoreDocument } from '../../../src/backends/mongodb/documents.ts'
 import { playOnDatabase } from '../database-conformance.ts'
 import { MongoServers, urlOf } from '../mongodb.ts'
 
@@ -22,7 +23,15 @@ describe.each([
     name: 'mongodb',
     capabilities: mongodbCapabilities,
     start,
-    // On a busy machine, creating a collection or winning 200 elections takes about a second.
+    // The server creates one collection at a time, so concurrent cases would time out while they wait for theirs.
+    prepare: (server, prefix) =>
+      edit(server, async (db) => {
+        await db.createCollection(`${prefix}_session`)
+        await db
+          .collection<typeof STORE & StoreDocument>(`${prefix}_election`)
+          .insertOne({ ...STORE, scope: `mongodb:${prefix}`, isNew: true })
+      }),
+    // On a busy machine, winning 200 elections takes about a second.
     leaseMs: 4000,
     backend: (address, options) => mongodb({ database: urlOf(address), ...options }),
     edits: (server, prefix) => ({
@@ -39,11 +48,9 @@ describe.each([
             .updateOne({ _id: 'former' }, [{ $set: { expiresAt: { $add: ['$expiresAt', 86_400_000] } } }]),
         ),
     }),
+    // The client closes its own sockets, which takes until their timeout if the server is slow or silent.
+    ownsSockets: false,
     skip: [
-      {
-        case: 'closing while nothing reaches the arbiter settles, and leaves no timer and no socket',
-        reason: "one of the client's sockets stays open until its own timeout",
-      },
       {
         case: 'the lease of a grant counts from before the request was sent, not from the answer',
         reason: 'a win takes three round trips, so at a fifth of the lease each the session expires first',
