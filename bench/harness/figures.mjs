@@ -98,9 +98,9 @@ export function repeatable(name) {
 
 /** The lines under a published table: what a reader needs to judge it. */
 export function provenance(command, { node, os, cpu, cores, memoryMiB }, loads, at) {
-  const caution = Math.min(...loads) > cores ? ' The machine was busy, so read it as an upper bound.' : ''
+  const caution = Math.min(...loads) > cores ? '\nThe machine was busy, so read it as an upper bound.' : ''
   return (
-    `\`${command}\`, ${new Date(at).toISOString().slice(0, 16)}Z, Node ${node}, ${os}, ${cpu}, ${cores} cores, ` +
+    `\`${command}\`, ${new Date(at).toISOString().slice(0, 16)}Z, Node ${node}, ${os},\n${cpu}, ${cores} cores, ` +
     `${memoryMiB} MiB.${caution}`
   )
 }
