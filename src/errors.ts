@@ -46,7 +46,7 @@ export interface MandateErrorDetails {
 /** The closed union of error codes; `docs/reference/errors.md` says for each what happened and what to do. */
 export type MandateErrorCode = keyof MandateErrorDetails
 
-/** Every code, for the test that holds `docs/reference/errors.md` against this list. */
+/** All error codes, as documented in `docs/reference/errors.md`. */
 export const mandateErrorCodes = [
   'INVALID_OPTIONS',
   'INVALID_NAME',
@@ -158,7 +158,10 @@ export function duplicateId(id: string, sinceMs?: number, other?: string): Manda
   return new MandateError('DUPLICATE_ID', duplicateIdMessage(id, other), details)
 }
 
-/** True for a `MandateError`, from whichever copy of the package; with `code`, only for that code. */
+/**
+ * Checks whether a value is a `MandateError`, even one from another copy of the package. Pass `code` to match only that
+ * code.
+ */
 export function isMandateError<Code extends MandateErrorCode = MandateErrorCode>(
   error: unknown,
   code?: Code,

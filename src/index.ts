@@ -6,7 +6,7 @@ import { machineDrain } from './system/drain-folder.ts'
 import { overdueTurn } from './system/event-loop.ts'
 
 /**
- * Creates one candidate of an election. Opens nothing before the first call of a method.
+ * Creates a candidate in an election. It does not connect until you call one of its methods.
  * @throws INVALID_NAME, INVALID_OPTIONS, LIMIT_EXCEEDED
  */
 export function createElection<G extends Guarantee = 'linearizable'>(

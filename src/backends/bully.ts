@@ -16,7 +16,7 @@ export type * from './embedded/public-types.ts'
 export type { LoglessBackend } from './assembly/logless-backend.ts'
 
 /**
- * The options of `raft()`, without those about a log or a leader of the cluster. The data folder grows with each vote,
+ * The options of `raft()`, except those for the Raft log and the Raft leader. The data directory grows with each vote,
  * without a limit.
  */
 export interface BullyOptions extends EmbeddedOptions {
@@ -27,7 +27,8 @@ export interface BullyOptions extends EmbeddedOptions {
 /** Without a quorum there are no tokens, and so there is no `tokenBase`. */
 export interface ClassicBullyOptions extends Omit<EmbeddedOptions, 'tokenBase'> {
   /**
-   * Each part of a split network has a leader: for two sites or a local network, and for work that may be done twice.
+   * Each side of a network partition elects its own leader. Use this for two sites or a local network, and only for
+   * work that can safely run twice.
    */
   readonly quorum: false
 }
@@ -35,9 +36,16 @@ export interface ClassicBullyOptions extends Omit<EmbeddedOptions, 'tokenBase'> 
 export type BullyBackend = LoglessBackend
 export type ClassicBullyBackend = LoglessBackend<'advisory'>
 
-/** @throws INVALID_OPTIONS, NOT_A_PEER; when started: ADDRESS_IN_USE, INSECURE_LISTENER, DATA_DIR_IN_USE, DATA_CORRUPT, … */
+/**
+ * Creates an embedded backend that uses the bully algorithm with a quorum.
+ * @throws INVALID_OPTIONS, NOT_A_PEER; when started: ADDRESS_IN_USE, INSECURE_LISTENER, DATA_DIR_IN_USE, DATA_CORRUPT,
+ * …
+ */
 export function bully(options: BullyOptions): BullyBackend
-/** Advisory: its leaderships have a rank instead of a token. @throws as above */
+/**
+ * Creates an advisory bully backend, whose leaderships have a rank instead of a token.
+ * @throws the same errors as with a quorum
+ */
 export function bully(options: ClassicBullyOptions): ClassicBullyBackend
 export function bully({
   quorum = true,

@@ -31,37 +31,41 @@ export interface KubernetesOptions extends StoreOptions {
   /** The name of the Lease, if it differs from that of the election. @default the election's name */
   readonly lease?: string | undefined
   /**
-   * The kind of object that keeps the election. Old versions of client-go used `endpoints` and `configmaps`.
+   * The kind of object that stores the election. Old versions of client-go used `endpoints` and `configmaps`.
    * @default 'lease'
    */
   readonly lock?: LockKind | undefined
-  /** @default 'default' */
+  /** Sets `leaseMs`, `renewDeadlineMs` and `retryMs` together. @default 'default' */
   readonly preset?: KubernetesPreset | undefined
-  /** In ms. The Lease has whole seconds, so other values are rounded up there. @default by preset */
+  /** The lease duration in ms. The Lease object stores it rounded up to whole seconds. @default set by the preset */
   readonly leaseMs?: number | undefined
-  /** A leader gives up this long after it sent its last successful renewal, in ms. @default by preset, in its proportion */
+  /**
+   * A leader steps down this long after it sent its last successful renewal, in ms.
+   * @default the preset's value, scaled to `leaseMs`
+   */
   readonly renewDeadlineMs?: number | undefined
   /**
-   * The longest pause between two attempts, and between two reads without a watch, in ms. @default by preset, in its
-   * proportion
+   * The longest pause between two attempts, and between two reads without a watch, in ms.
+   * @default the preset's value, scaled to `leaseMs`
    */
   readonly retryMs?: number | undefined
-  /** The context of the kubeconfig. @default its current one */
+  /** The kubeconfig context to use. @default the current context */
   readonly context?: string | undefined
   /**
-   * Path of a kubeconfig, or several as in `KUBECONFIG`, or a `KubeConfig` of `@kubernetes/client-node`.
+   * Path of a kubeconfig, or several as in `KUBECONFIG`, or a `KubeConfig` from `@kubernetes/client-node`.
    * @default `KUBECONFIG`, else the pod's service account, else ~/.kube/config
    */
   readonly kubeconfig?: string | KubeConfigLike | undefined
   /**
-   * Tokens compare only within one scope, which must be the same in every process. @default the scope in the Lease,
-   * written by its first candidate
+   * The scope within which tokens are comparable. It must be the same in every process.
+   * @default the scope in the Lease, written by its first candidate
    */
   readonly scope?: string | undefined
   /**
-   * `key=value`: a label that this process's pod has while it leads an election of this backend, so that a Service can
-   * select the leader. The label is written after the win, so it routes requests but does not protect. Needs the right
-   * to patch `pods/status`. @default none
+   * A `key=value` label that this process's pod has while it leads an election of this backend, so that a Service can
+   * select the leader. The label is written after the win, so it routes requests but does not fence them. Needs
+   * permission to patch `pods/status`.
+   * @default none
    */
   readonly leaderLabel?: string | undefined
   /**
@@ -75,8 +79,8 @@ export interface KubernetesOptions extends StoreOptions {
 
 export interface KubernetesBackend extends Backend {
   /**
-   * The Lease of an election as this process read it last, which has more than the token. Undefined before the first
-   * read, and after the backend was closed.
+   * Returns an election's Lease as this process last read it. Undefined before the first read, and after the backend is
+   * closed.
    */
   lease(election: string): KubernetesLease | undefined
 }
@@ -108,10 +112,10 @@ const rules: OptionRules<KubernetesOptions> = {
 }
 
 /**
- * Elections on Kubernetes Leases, in the same election as client-go's candidates.
+ * Creates a backend on Kubernetes Leases, whose candidates can share an election with those of client-go.
  *
- * Two limits: a candidate that never read a Lease can win at once if an operator deletes that Lease, and candidates of
- * other programs may stop too late.
+ * Leaders can overlap in two cases: if an operator deletes a Lease, a candidate that has never read it can win
+ * immediately, and candidates of other programs may stop too late.
  * @throws INVALID_OPTIONS
  */
 export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {

@@ -23,8 +23,9 @@ export interface LocalOptions extends CommonOptions {
    */
   readonly folder: string
   /**
-   * A leader that was stopped for this long gives up when it runs again. On Linux it keeps the election until then; on
-   * other systems it is replaced after this time, but no sooner than after 1 s. In ms, 100 to 1 h.
+   * The lease duration in ms, from 100 ms to 1 h. A leader that was paused for this long steps down when it resumes. On
+   * Linux it keeps the election until then; on other systems it is replaced after this time, or after 1 s if that is
+   * longer.
    * @default 10000
    */
   readonly leaseMs?: number | undefined
@@ -56,8 +57,8 @@ const RULES: OptionRules<LocalOptions> = {
 }
 
 /**
- * Elections in a folder, which is not touched before the first use. On Linux the kernel frees an election as soon as its
- * leader dies. On other systems the successor of a dead leader waits for the lease.
+ * Creates a backend for the processes of one machine. It does not touch `folder` until first use. On Linux the kernel
+ * frees an election as soon as its leader dies. On other systems the successor of a dead leader waits for the lease.
  *
  * @throws INVALID_OPTIONS; when used: INVALID_OPTIONS, DUPLICATE_ID, …
  */

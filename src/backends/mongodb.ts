@@ -20,7 +20,7 @@ export type { MongodbClient, MongodbDatabase, MongodbDb } from './mongodb/client
 
 export interface MongodbOptions extends DatabaseOptions {
   /**
-   * A URL or a function that returns one, which need `mongodb` to be installed; a `MongoClient`; or a `Db`, such as
+   * A URL or a function that returns one (requires the `mongodb` package); a `MongoClient`; or a `Db`, such as
    * `mongoose.connection.db`. Mandate shares the pool of a client that you pass, and never closes it.
    */
   readonly database: MongodbDatabase
@@ -44,7 +44,7 @@ const DATABASE = databaseRule(
 )
 
 /**
- * Does not connect yet. The collections are created on first use.
+ * Creates a MongoDB backend, which connects and creates its collections on first use.
  *
  * @throws INVALID_OPTIONS; when used: BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, DUPLICATE_ID, …
  */

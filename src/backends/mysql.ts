@@ -24,9 +24,9 @@ export type { MysqlConnection, MysqlDatabase, MysqlPool, MysqlWithCallbacks } fr
 
 export interface MysqlOptions extends DatabaseOptions {
   /**
-   * A URL or a function that returns one, which need `mysql2` to be installed, or a pool or a connection of `mysql2`.
-   * A pool only provides the settings for private connections. A connection must have no other use, and is not opened
-   * again when it breaks.
+   * A URL or a function that returns one (requires the `mysql2` package), or a `mysql2` pool or connection. A pool only
+   * provides the settings for Mandate's own connections. A connection must be dedicated to Mandate, and is not reopened
+   * if it breaks.
    */
   readonly database: MysqlDatabase
   /** The prefix of the table names, which may begin with a database: `ops.mandate`. @default 'mandate' */
@@ -56,7 +56,8 @@ const RULES = {
 }
 
 /**
- * Does not connect yet. The tables are created on first use; `mysqlSchema` gives the statements for a migration.
+ * Creates a MySQL backend, which connects and creates its tables on first use. To create them in a migration instead,
+ * use `mysqlSchema`.
  *
  * @throws INVALID_OPTIONS; when used: BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, DUPLICATE_ID, …
  */
@@ -68,7 +69,10 @@ export function mysql(options: MysqlOptions): Backend {
   return defineDatabase(options, (o) => new MysqlTable({ ...source, connect }, prefix, o))
 }
 
-/** The statements that create the tables, for use in a migration. `prefix` as in the options. @throws INVALID_OPTIONS */
+/**
+ * Returns the statements that create the tables, for use in a migration. Pass the same `prefix` as to the backend.
+ * @throws INVALID_OPTIONS
+ */
 export function mysqlSchema(prefix = 'mandate'): readonly string[] {
   checkSchemaPrefix(prefix)
   return migrationFor(prefix)

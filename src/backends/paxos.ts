@@ -12,11 +12,15 @@ import { paxosEngine } from './paxos/engine.ts'
 export type * from './embedded/public-types.ts'
 export type { LoglessBackend } from './assembly/logless-backend.ts'
 
-/** The options of `raft()`, without those about a log or a leader of the cluster. */
+/** The options of `raft()`, except those for the Raft log and the Raft leader. */
 export type PaxosOptions = EmbeddedOptions
 export type PaxosBackend = LoglessBackend
 
-/** @throws INVALID_OPTIONS, NOT_A_PEER; when started: ADDRESS_IN_USE, INSECURE_LISTENER, DATA_DIR_IN_USE, DATA_CORRUPT, … */
+/**
+ * Creates an embedded backend that uses Paxos.
+ * @throws INVALID_OPTIONS, NOT_A_PEER; when started: ADDRESS_IN_USE, INSECURE_LISTENER, DATA_DIR_IN_USE, DATA_CORRUPT,
+ * …
+ */
 export function paxos(options: PaxosOptions): PaxosBackend {
   return loglessBackend(options, paxosEngine)
 }

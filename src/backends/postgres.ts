@@ -23,9 +23,9 @@ export type { PgClient, PgPool, PostgresDatabase, PostgresJs } from './postgres/
 
 export interface PostgresOptions extends DatabaseOptions {
   /**
-   * A URL or a function that returns one, which need `pg` to be installed; a `Pool` or a connected `Client` of `pg`; or
-   * the function of the package `postgres`. A pool only provides the settings for a private connection. A `Client` is
-   * not connected again when it breaks.
+   * A URL or a function that returns one (requires the `pg` package), a `pg` `Pool` or connected `Client`, or a
+   * postgres.js instance. A pool only provides the settings for Mandate's own connection. A `Client` is not reconnected
+   * if it breaks.
    */
   readonly database: PostgresDatabase
   /** The prefix of the table names, which may begin with a schema: `ops.mandate`. A missing schema is created. @default 'mandate' */
@@ -47,7 +47,8 @@ const RULES = {
 }
 
 /**
- * Does not connect yet. The tables are created on first use; `postgresSchema` gives the statements for a migration.
+ * Creates a PostgreSQL backend, which connects and creates its tables on first use. To create them in a migration
+ * instead, use `postgresSchema`.
  *
  * @throws INVALID_OPTIONS; when used: BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, DUPLICATE_ID, …
  */
@@ -58,7 +59,10 @@ export function postgres(options: PostgresOptions): Backend {
   return defineDatabase(options, create, postgresCapabilities)
 }
 
-/** The statements that create the tables, for use in a migration. `prefix` as in the options. @throws INVALID_OPTIONS */
+/**
+ * Returns the statements that create the tables, for use in a migration. Pass the same `prefix` as to the backend.
+ * @throws INVALID_OPTIONS
+ */
 export function postgresSchema(prefix = 'mandate'): string {
   checkSchemaPrefix(prefix)
   return `${migrationFor(prefix).join(';\n')};`

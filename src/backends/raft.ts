@@ -24,8 +24,10 @@ export type { RaftOptions } from './raft/options.ts'
 export type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
 
 /**
- * With `peers`: a cluster whose peers are listed. With `discover`: a cluster whose replicas find each other.
- * @throws INVALID_OPTIONS, NOT_A_PEER; when started: ADDRESS_IN_USE, INSECURE_LISTENER, DATA_DIR_IN_USE, DATA_CORRUPT, …
+ * Creates an embedded Raft backend. Either list the members in `peers`, or set `discover` to let the replicas find each
+ * other.
+ * @throws INVALID_OPTIONS, NOT_A_PEER; when started: ADDRESS_IN_USE, INSECURE_LISTENER, DATA_DIR_IN_USE, DATA_CORRUPT,
+ * …
  */
 export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
   if (isDiscovery(options)) return discoveringBackend(options)

@@ -20,8 +20,8 @@ export type { IoRedis, NodeRedis, RedisDatabase } from './redis/clients.ts'
 
 export interface RedisOptions extends DatabaseOptions {
   /**
-   * A URL or a function that returns one, which need `ioredis` to be installed; a `Redis` or `Cluster` of `ioredis`; or
-   * a client or cluster of `redis`. A client only provides the settings for two private connections.
+   * A URL or a function that returns one (requires the `ioredis` package), an `ioredis` `Redis` or `Cluster`, or a
+   * `redis` client or cluster. A client only provides the settings for Mandate's own two connections.
    */
   readonly database: RedisDatabase
   /** The prefix of all keys. It is written in braces, so that a cluster keeps them together. @default 'mandate' */
@@ -44,7 +44,7 @@ const DATABASE = databaseRule(
 )
 
 /**
- * Does not connect yet.
+ * Creates a Redis backend, which connects on first use.
  *
  * @throws INVALID_OPTIONS; when used: BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, DUPLICATE_ID, …
  */

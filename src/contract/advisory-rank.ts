@@ -4,7 +4,7 @@
  */
 
 export interface AdvisoryRank {
-  /** Above every epoch that the leader's part of the network knew. It rises when the network heals. */
+  /** Greater than every epoch known on the leader's side of a partition. It increases when the network heals. */
   readonly epoch: number
   /** The index of the leader's peer among all peers. It orders leaders of one epoch in two parts of the network. */
   readonly slot: number

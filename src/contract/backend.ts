@@ -38,7 +38,7 @@ export {
   checkPriority,
 } from './request-rules.ts'
 
-/** A failure that no call of yours can report. */
+/** A failure in the background, which cannot be thrown to any caller. */
 export interface BackgroundFailure {
   /** The activity that failed, as a noun phrase: `renewal`, `connection to b`. */
   readonly during: string
@@ -53,13 +53,13 @@ export interface BackgroundFailure {
   readonly error: unknown
   /** A function that you passed in threw the error, such as the work of `lead()`. */
   readonly fromCallback?: true
-  /** The failure has stopped the peer in this process, a schedule or `election.start()` for good. */
+  /** The failure has stopped the peer in this process, a schedule or `election.start()` permanently. */
   readonly stopped?: true
   /** Nothing has failed, but something looks like a mistake. It goes to the logger, not to `onBackgroundFailure`. */
   readonly isAdvice?: true
 }
 
-/** `console` fits, as do the loggers of pino and winston. */
+/** Compatible with `console`, pino and winston. */
 export interface AdviceLogger {
   warn(message: string): void
 }
@@ -95,29 +95,29 @@ export type LossReason =
    * leader of higher rank exists.
    */
   | 'superseded'
-  /** The store ended the grant before the lease was over: an operator or a foreign tool did that, or data was lost. */
+  /** The store ended the grant before the lease expired, because of an operator, another tool or data loss. */
   | 'revoked'
   /** A health check at the store ended the grant. */
   | 'health-check'
-  /** Given up because the candidate's own health check failed. */
+  /** The candidate resigned because its own health check failed. */
   | 'unhealthy'
   /** The session ended as a whole. */
   | 'session-lost'
   /** The candidacy was refused; `cause` is the `MandateError`. */
   | 'refused'
 
-/** A short text beside each election. It stays when the leader changes, and when every process has ended. */
+/** A short string stored with each election. It survives leader changes, and the exit of every process. */
 export interface Memo {
-  /** Null: there is none. */
+  /** Resolves with null if there is no memo. */
   read(election: string, o: { readonly signal: AbortSignal }): Promise<string | null>
-  /** Replaces the text if it is still `from`. Resolves in either case: `read` tells what is stored. */
+  /** Replaces the memo if it still equals `from`. Resolves either way, so call `read` to find out what is stored. */
   write(election: string, change: MemoChange, o: { readonly signal: AbortSignal }): Promise<unknown>
 }
 
 export interface MemoChange {
   readonly from: string | null
   readonly to: string
-  /** Of the leadership that writes. */
+  /** The token of the leadership that writes. */
   readonly token: bigint
 }
 
@@ -144,13 +144,13 @@ export interface CandidacyEvents {
   won(grant: { readonly token: bigint; readonly renewal: Renewal }): void
   /** Only after `won`. Renewals never go back in time. Not called once `Session.onRenewed` was. */
   renewed(renewal: Renewal): void
-  /** Advisory backends, after `won`: the rank of this leadership rose. */
+  /** Advisory backends, after `won`: the rank of this leadership has increased. */
   rankChanged?(order: bigint): void
   /** @deprecated Use `rankChanged`. */
   rose?(order: bigint): void
   /**
-   * An operator asks the leader to give up, in favour of the candidate `to` if one is named. That candidate was waiting
-   * when the request was sent. The leadership goes on and is renewed until `leave` or `transfer`. Called after `won`
+   * An operator asks the leader to resign, in favour of the candidate `to` if one is named. That candidate was waiting
+   * when the request was sent. The leadership continues and is renewed until `leave` or `transfer`. Called after `won`
    * only, perhaps more than once.
    */
   handoverRequested?(request: HandoverRequest): void
@@ -161,14 +161,14 @@ export interface CandidacyEvents {
 }
 
 export interface Candidacy {
-  /** True: the backend has reported why `leave` gives `unknown`. @default false */
+  /** True if the backend has already reported why `leave` resolves with `unknown`. @default false */
   readonly hasReported?: boolean
   /** What keeps this candidacy from reaching the store right now, for `election.state`. */
   readonly failure?: OngoingFailure | undefined
   /**
-   * Cancels the candidacy or resigns. Also releases a win whose news was lost. `unknown`: the release may still take
-   * effect, and the election is free at the latest when the lease expires. Always settles. No event is delivered after
-   * the call.
+   * Cancels the candidacy or resigns. Also releases a win whose reply was lost. After `unknown`, the release may still
+   * take effect, and the election is free at the latest when the lease expires. Always settles. No event is delivered
+   * after the call.
    */
   leave(o: Cancellable): Promise<'left' | 'was-not-holder' | 'unknown'>
   /**
@@ -186,16 +186,16 @@ export interface LeaderRecord {
 }
 
 export interface ObserveEvents {
-  /** Tokens never go back, except those of advisory backends. `vacant` is called only for a state that is newer. */
+  /** Tokens never decrease, except those of advisory backends. `vacant` is called only for a state that is newer. */
   led(leader: LeaderRecord): void
   vacant(): void
-  /** The backend is out of reach, so the last state may be outdated. */
+  /** The backend is unreachable, so the last state may be outdated. */
   unknown(cause: unknown): void
 }
 
-/** An operator's request to the leader to give up. */
+/** An operator's request that the leader resign. */
 export interface HandoverRequest {
-  /** The id of the candidate that is to lead next; null: the first in line. */
+  /** The id of the candidate that should lead next, or null for the first in line. */
   readonly to: string | null
 }
 
@@ -205,14 +205,13 @@ export type OperatorWish = HandoverRequest
 export interface OperatorRequest extends HandoverRequest {
   readonly election: string
   /**
-   * The token of the leadership that is meant. The leader compares it, so that a late request never ends a newer
-   * leadership.
+   * The token of the leadership to end. The leader compares it, so that a late request never ends a newer leadership.
    */
   readonly token: bigint
 }
 
 export type OperatorAnswer =
-  /** The leader received the request (`CandidacyEvents.handoverRequested`), and gives up once its work has stopped. */
+  /** The leader received the request (`CandidacyEvents.handoverRequested`), and resigns once its work has stopped. */
   | 'told'
   /** `to` is not a candidate of the election. The leader was not asked. */
   | 'no-such-candidate'
@@ -221,21 +220,21 @@ export type OperatorAnswer =
   /** The leadership ended during the request, perhaps because of it: the answer may have been lost. */
   | 'ended'
 
-/** The data with which another process can release a session whose process is surely dead. Plain JSON. */
+/** Plain JSON that lets another process release this session once its owner is known to be dead. */
 export interface SessionTicket {
   readonly session: string
 }
 
 /** The lease of one candidate id. It carries any number of elections. */
 export interface Session {
-  /** Tokens compare only within one scope. */
+  /** The scope within which tokens are comparable. */
   readonly scope: string
   /** Present where each election has a scope of its own. Known once the election was won or observed. */
   scopeOf?(election: string): string
   /** Synchronous. No event is delivered before it returns. At most one candidacy per election at a time. */
   enter(request: CandidacyRequest, on: CandidacyEvents): Candidacy
   /**
-   * Delivers the present state first, then changes. No event is delivered before it returns, and none after `close`.
+   * Delivers the current state first, then changes. No event is delivered before it returns, and none after `close`.
    */
   observe(election: string, on: ObserveEvents): { close(): void }
   /**
@@ -246,7 +245,7 @@ export interface Session {
   onRenewed?(told: (renewal: Renewal) => void): void
   /** Present where another process can release the session (`Backend.releaseSession`). */
   ticket?(): SessionTicket
-  /** As `SessionDriver.releaseAtExit`. */
+  /** See `SessionDriver.releaseAtExit`. */
   readonly releaseAtExit?: (() => void) | undefined
   /** Releases all elections of the session and ends it. Always settles, and leaves no timer and no socket. */
   close(o: Cancellable): Promise<void>
@@ -258,15 +257,15 @@ export interface SessionRequest {
   readonly leaseMs?: number | undefined
 }
 
-/** Reads only: it has no session and no candidate. */
+/** A read-only view, without a session or a candidate. */
 export interface Observer {
   observe(election: string, on: ObserveEvents): { close(): void }
   readonly scope: string
-  /** As `Session.scopeOf`. */
+  /** See `Session.scopeOf`. */
   scopeOf?(election: string): string
 }
 
-/** The part that the author of a backend writes. `defineBackend` makes a `Backend` of it. */
+/** The part that the author of a backend writes. `defineBackend` turns it into a `Backend`. */
 export interface BackendDriver<G extends Guarantee = 'linearizable'> extends HasCapabilities<G> {
   /** Called once, before anything else. */
   start?(o: Cancellable): Promise<void>
@@ -274,11 +273,11 @@ export interface BackendDriver<G extends Guarantee = 'linearizable'> extends Has
   open(request: SessionRequest, o: Cancellable): Promise<Session>
   /** A session with this lease will open later. Present where this process may be a peer. */
   expectSession?(leaseMs: number): void
-  /** Present where the arbiter can keep one. */
+  /** Present if the backend can store memos. */
   readonly memo?: Memo
   /** For observers without a candidate. */
   openObserver(o: Cancellable): Promise<Observer & { close(): Promise<void> }>
-  /** Releases at the store a session of another process that is surely dead. Safe to repeat, with either result. */
+  /** Releases the session of another process that is known to be dead. Safe to repeat, with either result. */
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
   /**
    * Carries an operator's request to the session that leads with this token, and repeats it until the session answers.
@@ -300,7 +299,7 @@ export interface BackendDriver<G extends Guarantee = 'linearizable'> extends Has
  */
 export interface SessionShare {
   readonly session: Session
-  /** True if the session has ended. `share()` then opens the next one. Undefined: unknown. */
+  /** True if the session has ended. `share()` then opens the next one. Undefined if unknown. */
   readonly hasEnded?: boolean
   leave(o: Cancellable): Promise<void>
 }
@@ -310,7 +309,7 @@ export interface ShareOptions extends Cancellable {
   readonly beforeClose?: (() => Promise<void>) | undefined
 }
 
-/** The backend that `createElection` takes. `raft()`, `memory()` and the others make it with `defineBackend`. */
+/** The backend that `createElection` takes. `raft()`, `memory()` and the others create it with `defineBackend`. */
 export interface Backend<G extends Guarantee = 'linearizable'> {
   readonly capabilities: BackendCapabilities<G>
   /** @deprecated Use `capabilities`. */
@@ -321,7 +320,7 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   readonly timing: LeaseTiming
   /** True if BACKEND_UNAVAILABLE means an outage that is worth waiting for. `defineStore` sets it. */
   readonly reconnects?: boolean
-  /** Called by the first use. After a call of your own the backend runs until `close()`. Idempotent. */
+  /** Called automatically on first use. If you call it yourself, the backend runs until `close()`. Idempotent. */
   start(o?: Cancellable): Promise<void>
   /** Closes every session, and stops the backend. Idempotent. */
   close(): Promise<void>
@@ -331,7 +330,7 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
    * Starts nothing where no peer can be in this process. `leaseMs` is that of the candidate.
    */
   standBy?(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }>
-  /** Resolves when a peer that was started only for cancelled calls has freed its folder and its port. */
+  /** Resolves when a peer that was started only for cancelled calls has freed its data directory and its port. */
   settled?(): Promise<void>
   shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }>
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
@@ -340,11 +339,11 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
    * @throws CANCELLED, BACKEND_UNAVAILABLE, FORBIDDEN, INVALID_NAME, CLOSED
    */
   listElections?(o?: ListOptions): Promise<ElectionList>
-  /** Absent where the arbiter cannot keep one. @throws BACKEND_UNAVAILABLE, FORBIDDEN, CLOSED, … */
+  /** Absent if the backend cannot store memos. @throws BACKEND_UNAVAILABLE, FORBIDDEN, CLOSED, … */
   readonly memo?: Memo
   /**
-   * Asks the leader of an election to give up, as an operator does that is not a candidate. Safe to repeat. To see the
-   * result, observe the election: the leader stops its work first. Undefined if the backend cannot contact its leaders.
+   * Asks the leader of an election to resign, on behalf of an operator. Safe to repeat. To see the result, observe the
+   * election: the leader stops its work first. Undefined if the backend cannot contact its leaders.
    * @throws CANCELLED, BACKEND_UNAVAILABLE, INVALID_NAME, INVALID_OPTIONS, CLOSED
    */
   requestHandover?(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer>

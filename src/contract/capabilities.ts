@@ -7,8 +7,8 @@ export type Exclusivity = 'time' | 'token'
 export type Metadata = Readonly<Record<string, string>>
 
 /**
- * `linearizable`: at most one candidate leads at a time, by deadline or by token. `advisory`: two may lead at once, so
- * a leadership has a rank instead of a token, and no guard accepts it.
+ * With `linearizable`, at most one candidate leads at a time, enforced by deadline or by token. With `advisory`,
+ * leaders may overlap, so a leadership has a rank instead of a token, and no guard accepts it.
  */
 export type Guarantee = 'linearizable' | 'advisory'
 
@@ -17,13 +17,13 @@ export interface BackendCapabilities<G extends Guarantee = 'linearizable'> {
   /** Empty if the guarantee is advisory. */
   readonly exclusivity: readonly Exclusivity[]
   /**
-   * The reason why the election stays with a leader that falls silent. `process`: only the end of its process frees the
-   * election, so a leader that is stopped or hangs keeps it.
+   * What keeps an unresponsive leader in place. With `process`, only the exit of its process frees the election, so a
+   * leader that is paused or hangs keeps it.
    * @default 'lease'
    */
   readonly heldBy?: 'lease' | 'process'
   /**
-   * Who notices that a lease has expired. With `observed`, the store keeps naming a dead leader until a candidate has
+   * Who detects that a lease has expired. With `observed`, the store keeps naming a dead leader until a candidate has
    * watched its record for a whole lease, as on Kubernetes.
    * @default 'store'
    */
@@ -31,8 +31,8 @@ export interface BackendCapabilities<G extends Guarantee = 'linearizable'> {
   /** The source of tokens, in a few words: `raft log index`, `etcd create revision`. */
   readonly tokenSource: string
   /**
-   * `fair`: by priority, then first come. `queue`: first come, whatever the priority. `rank`: by rank alone. `race`:
-   * the first to write wins.
+   * The order in which candidates win: by priority and then arrival (`fair`), by arrival alone (`queue`), by rank alone
+   * (`rank`), or whoever writes first (`race`).
    */
   readonly order: 'fair' | 'queue' | 'rank' | 'race'
   readonly transfer: 'directed' | 'hint' | 'none'
@@ -73,7 +73,7 @@ export function capabilitiesOf<G extends Guarantee>(from: HasCapabilities<G>): B
 
 export interface CandidacyRequest {
   readonly election: string
-  /** Without effect if the guarantee is advisory. */
+  /** Ignored if the guarantee is advisory. */
   readonly exclusivity: Exclusivity
   /** Among waiting candidates the highest priority leads first. */
   readonly priority: number
@@ -82,9 +82,9 @@ export interface CandidacyRequest {
 
 /** The timing from which `election/` computes a deadline. */
 export interface LeaseTiming {
-  /** The lease of a session that asks for none, in ms. */
+  /** The default lease of a session, in ms. */
   readonly leaseMs: number
-  /** The largest error of a clock's rate, as a share. @default 0.001 */
+  /** The maximum error of a clock's rate, as a ratio. @default 0.001 */
   readonly maxClockDrift: number
   /** The resolution of the clock, in ms. @default 1 */
   readonly tickMs: number

@@ -1,7 +1,7 @@
 // oxlint-disable typescript/no-deprecated -- this file defines the old names
 import type { Clock, Instant } from '../seams/clock.ts'
 
-/** A clock with the method names of the first release. `BackendClock` has those of today. */
+/** A clock with the method names of the first release. `BackendClock` has the current ones. */
 export interface DeprecatedClock extends Omit<Clock, 'holderInstant' | 'monotonicMs'> {
   /** @deprecated Use `holderInstant()`. */
   upper(): Instant

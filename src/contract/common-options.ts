@@ -16,9 +16,9 @@ export interface EnvironmentOptions {
   readonly onClockStep?: 'count' | 'lose' | 'ignore' | undefined
   /** @default the system's source of randomness */
   readonly random?: Random | undefined
-  /** Receives failures that no call of yours can report. @default process.emitWarning */
+  /** Receives background failures, which cannot be thrown to any caller. @default process.emitWarning */
   readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
-  /** Receives advice about likely mistakes in the setup. `false` drops it. @default process.emitWarning */
+  /** Receives advice about likely mistakes in the setup. `false` silences it. @default process.emitWarning */
   readonly logger?: AdviceLogger | false | undefined
 }
 
@@ -26,14 +26,14 @@ export interface EnvironmentOptions {
 export interface CommonOptions extends EnvironmentOptions {
   /** How much faster or slower than true time a clock may run, as a ratio below 0.1. @default 0.001 */
   readonly maxClockDrift?: number | undefined
-  /** The id of elections that do not name their candidate. @default the host name and a random suffix */
+  /** The candidate id for elections that do not set one. @default the host name and a random suffix */
   readonly candidateId?: string | undefined
 }
 
 /** Options of stores that count their tokens from zero. */
 export interface StoreOptions extends CommonOptions {
   /**
-   * Added to every token, for an election that moves here from another backend. It must be the same in every process.
+   * Added to every token, for migrating an election from another backend. It must be the same in every process.
    * @default 0n
    */
   readonly tokenBase?: bigint | undefined

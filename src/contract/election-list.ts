@@ -14,7 +14,7 @@ export interface ElectionListing {
   readonly exclusivity: Exclusivity
   /** The time since the win, in ms. Null without a leader. */
   readonly heldMs: number | null
-  /** The rest of the leader's lease, in ms. Null without a leader. */
+  /** The time left on the leader's lease, in ms. Null without a leader. */
   readonly expiresInMs: number | null
   /** The candidate ids of the standbys, the longest waiting first. */
   readonly waiting: readonly string[]
@@ -25,6 +25,6 @@ export interface ElectionList {
   readonly elections: readonly ElectionListing[]
   /** The scope of all tokens in the list. */
   readonly tokenScope: string
-  /** True if the store has more elections than fit one list. */
+  /** True if the list was truncated. */
   readonly hasMore: boolean
 }

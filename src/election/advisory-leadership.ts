@@ -12,13 +12,13 @@ export interface AdvisoryLeadershipJson {
 }
 
 /**
- * The leadership of an advisory election. Each part of a split network can have a leader, so there is no token, and guards do
- * not accept it. For work that may be done twice.
+ * The leadership of an advisory election. Each side of a network partition can have a leader, so there is no token, and
+ * guards do not accept it. Use it only for work that can safely run twice.
  */
 export interface AdvisoryLeadership extends LeadershipBase {
   /**
-   * When the parts of a split network meet, the leader with the higher rank stays, and its epoch grows. A leader in another
-   * part may have any rank, so it cannot be used as a token.
+   * When a partition heals, the leader with the higher rank stays, and its epoch increases. A leader on the other side
+   * may have any rank, so a rank cannot be used as a fencing token.
    */
   readonly rank: AdvisoryRank
   toJSON(): AdvisoryLeadershipJson

@@ -21,13 +21,16 @@ export type TryCampaignResult<G extends Guarantee = 'linearizable'> =
   | { readonly won: false; readonly leader: LeaderOf<G> }
 
 /**
- * One candidate in one election. Keeps its session open, and its backend running, until `close()`.
- * The methods can be used without the object: `const { lead } = election`.
+ * One candidate in one election. It keeps its session open and its backend running until `close()`. The methods are
+ * bound, so you can destructure them: `const { lead } = election`.
  */
 export interface Election<G extends Guarantee = 'linearizable'> {
   readonly name: string
   readonly candidateId: string
-  /** Whether this candidate leads now. Agrees with `isValid()` of its leadership. Read it again before each step. */
+  /**
+   * Whether this candidate is the leader right now, according to its leadership's `isValid()`. Check it before each
+   * step.
+   */
   readonly isLeader: boolean
   /** The leadership that this candidate holds now. Undefined if it does not lead. */
   readonly leadership: LeadershipOf<G> | undefined
@@ -51,37 +54,41 @@ export interface Election<G extends Guarantee = 'linearizable'> {
    */
   tryLead<T>(work: Work<T, G>, options?: TryLeadOptions): Promise<TryLeadResult<T, G>>
   /**
-   * Like `campaign()`, but gives up as soon as it sees another leader. On Kubernetes and record stores it waits for that
-   * leader's next renewal, because only a renewal shows that the leader is alive.
-   * @throws BACKEND_UNAVAILABLE if the store cannot say; NOT_LEADER if this candidate is unhealthy or drained; CANCELLED,
-   * CLOSED, UNAUTHORIZED and other refusals
+   * Like `campaign()`, but gives up as soon as it sees another leader. On Kubernetes and record stores it waits for
+   * that leader's next renewal, because only a renewal shows that the leader is alive.
+   * @throws BACKEND_UNAVAILABLE if the store cannot determine the leader; NOT_LEADER if this candidate is unhealthy or
+   * drained; CANCELLED, CLOSED, UNAUTHORIZED and other refusals
    */
   tryCampaign(o?: CampaignOptions): Promise<TryCampaignResult<G>>
   /**
-   * Runs `work` while this candidate leads, and again after every loss, until `work` returns. Resolves after the release with
-   * the value of `work`, or with undefined if `signal` aborted or the election was closed. Outages are reported and
-   * retried. Once the backend has worked, so is every other error of the store, such as a refused login.
+   * Runs `work` while this candidate leads, and again after every loss, until `work` returns. Resolves after the
+   * release with the value of `work`, or with undefined if `signal` aborted or the election was closed. Outages are
+   * reported and retried. Once the backend has worked, so is every other error of the store, such as rejected
+   * credentials.
    *
-   * Work that ignores its signal goes on: see `drainMs`.
-   * @throws the error of `work` if `onError` returned `stop`; CLOSED; DUPLICATE_ID; refusals at the start, such as UNAUTHORIZED
+   * Work that ignores its signal keeps running: see `drainMs`.
+   * @throws the error of `work` if `onError` returned `stop`; CLOSED; DUPLICATE_ID; refusals at the start, such as
+   * UNAUTHORIZED
    */
   lead<T>(work: Work<T, G>, options?: LeadOptions): Promise<T | undefined>
   /**
-   * Resolves when this candidate leads. An election refuses a second `campaign` or `lead` until the first has failed or its
-   * leadership has ended. Once the store has accepted this candidate, its errors are reported and retried.
+   * Campaigns, and resolves when this candidate is elected. An election rejects a second `campaign` or `lead` until the
+   * first has failed or its leadership has ended. Once the store has accepted this candidate, its errors are reported
+   * and retried.
    * @throws CANCELLED after the release of anything that was won; DUPLICATE_ID, INVALID_OPTIONS, BACKEND_UNAVAILABLE,
    * UNAUTHORIZED, FORBIDDEN, LIMIT_EXCEEDED, CLOSED
    */
   campaign(o?: CampaignOptions): Promise<LeadershipOf<G>>
   /**
-   * Yields the present state, and then every change. A slow reader gets only the newest state. Tokens never go back. Ends
-   * without an error when `signal` aborts or the election is closed.
-   * @throws CLOSED from the call; UNAUTHORIZED, FORBIDDEN from the loop, if the backend has never worked. A later refusal
-   * is the `cause` of an `unknown`.
+   * Yields the current state, and then every change. A slow reader gets only the newest state. Tokens never decrease.
+   * Ends without an error when `signal` aborts or the election is closed.
+   * @throws CLOSED from the call; UNAUTHORIZED, FORBIDDEN from the loop, if the backend has never worked. A later
+   * refusal is the `cause` of an `unknown`.
    */
   observe(o?: Cancellable): AsyncIterable<ElectionState<G>>
   /**
-   * Reads the present state: `led` or `vacant`. Beside `observe()`, some backends answer with its newest state.
+   * Reads the current state: `led` or `vacant`. While `observe()` is running, some backends return the latest state
+   * that it saw.
    * @throws BACKEND_UNAVAILABLE if it is unknown; CANCELLED, CLOSED, UNAUTHORIZED, FORBIDDEN
    */
   current(o?: Cancellable): Promise<ElectionState<G>>

@@ -12,13 +12,13 @@ export type HealthCheck = (signal: AbortSignal) => PromiseLike<void | object | s
 
 export interface HealthOptions {
   readonly check: HealthCheck
-  /** Pause between two checks, in ms. @default 2000 */
+  /** The time between checks, in ms. @default 2000 */
   readonly intervalMs?: number | undefined
   /** How long a check may take, in ms. @default 1000 */
   readonly timeoutMs?: number | undefined
-  /** Failures in a row after which the candidate is unhealthy. @default 3 */
+  /** Consecutive failures after which the candidate is unhealthy. @default 3 */
   readonly failures?: number | undefined
-  /** Successes in a row after which it is healthy again. @default 2 */
+  /** Consecutive successes after which it is healthy again. @default 2 */
   readonly successes?: number | undefined
 }
 

@@ -4,7 +4,7 @@ import type { ElectionSettings } from './options.ts'
 
 export interface LeaderJson {
   readonly id: string
-  /** The token as decimal text. */
+  /** The token as a decimal string. */
   readonly token: string
   readonly tokenScope: string
   readonly metadata: Metadata
@@ -14,7 +14,7 @@ export interface LeaderJson {
 export class Leader {
   readonly id: string
   readonly token: bigint
-  /** Tokens compare only within one scope. */
+  /** The scope within which tokens are comparable. */
   readonly tokenScope: string
   readonly metadata: Metadata
 
@@ -31,7 +31,7 @@ export class Leader {
   }
 }
 
-/** The leader of an advisory election in this part of the network. Other parts may have another one. */
+/** The leader of an advisory election. During a network partition, the other side may have a different one. */
 export class AdvisoryLeader {
   readonly id: string
   readonly rank: AdvisoryRank

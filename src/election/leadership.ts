@@ -5,7 +5,7 @@ import type { LeadershipBase, Win } from './leadership-base.ts'
 export interface LeadershipJson {
   readonly election: string
   readonly candidateId: string
-  /** The token as decimal text. */
+  /** The token as a decimal string. */
   readonly token: string
   readonly tokenScope: string
   readonly exclusivity: Exclusivity
@@ -14,11 +14,11 @@ export interface LeadershipJson {
 }
 
 /**
- * A leadership that was won. A process may pause between `isValid()` and its next action, so let the resource that it writes to
- * check the token.
+ * The leadership of an elected candidate. A process may pause between `isValid()` and its next action, so the resource
+ * that it writes to should check the token.
  */
 export interface Leadership extends LeadershipBase {
-  /** Greater than that of every earlier leadership of this election within `tokenScope`. */
+  /** The fencing token, which is greater than that of every earlier leadership of this election within `tokenScope`. */
   readonly token: bigint
   /** Compare tokens only if they have the same scope, such as a cluster id. */
   readonly tokenScope: string

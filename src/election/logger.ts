@@ -7,7 +7,7 @@ import { isGivenUp } from '../observability/channels.ts'
 /** The most pieces of advice that one election logs. */
 const ADVICE_MAX = 20
 
-/** Gets a line when the candidate is elected, and another when it stops leading. `console` fits, as do loggers of pino and winston. */
+/** Logs when the candidate is elected and when it stops leading. Compatible with `console`, pino and winston. */
 export interface ElectionLogger {
   info(message: string): void
   /** Called for a leadership that was lost rather than given up, and for advice about a likely mistake. */

@@ -15,7 +15,7 @@ const RETRY_MAX_MS = 4000
 export type ElectionState<G extends Guarantee = 'linearizable'> =
   | { readonly type: 'led'; readonly leader: LeaderOf<G> }
   | { readonly type: 'vacant' }
-  /** The arbiter cannot be reached, so the earlier state may be stale. `since` is in ms since 1970. */
+  /** The backend is unreachable, so the earlier state may be stale. `since` is in ms since 1970. */
   | { readonly type: 'unknown'; readonly since: number; readonly cause: unknown }
 
 /** The state for every guarantee. */

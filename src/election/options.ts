@@ -17,14 +17,14 @@ import type { ElectionLogger } from './logger.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 
 export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
-  /** 1 to 253 bytes without control characters. Some backends allow less. */
+  /** The election's name: 1 to 253 bytes without control characters. Some backends are stricter. */
   readonly name: string
   /** The result of `raft()`, `memory()` or another backend. */
   readonly backend: Backend<G>
   /**
-   * `time`: a successor leads only after the deadline of every earlier leadership. `token`: it leads as soon as there is
-   * evidence that the leader died, so only the token protects. Give all candidates of an election the same. Advisory
-   * backends refuse both.
+   * With `time`, a successor leads only after the deadline of every earlier leadership. With `token`, it leads as soon
+   * as there is evidence that the leader died, so only the fencing token protects your writes. All candidates of an
+   * election must use the same mode, and advisory backends accept neither.
    * @default 'time'
    */
   readonly exclusivity?: Exclusivity | undefined
@@ -32,14 +32,14 @@ export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
   readonly leaseMs?: number | undefined
   readonly candidate?: CandidateOptions | undefined
   /**
-   * Gets a line when this candidate is elected, and another with the reason when it stops leading. `false`: nothing is logged.
+   * Logs when this candidate is elected, and when and why it stops leading. `false` turns logging off.
    * @default lines on stderr, and nothing if NODE_ENV is `test`
    */
   readonly logger?: ElectionLogger | false | undefined
   /**
-   * Releases the leadership when the process exits, also by an uncaught exception or `process.exit()`, so that the
-   * successor need not wait for the lease. This is best effort. Set it to false if the work starts child processes that
-   * outlive this one.
+   * Releases the leadership when the process exits, including through an uncaught exception or `process.exit()`, so
+   * that the successor need not wait for the lease. This is best effort. Set it to false if the work starts child
+   * processes that outlive this one.
    * @default true
    */
   readonly releaseOnExit?: boolean | undefined
@@ -51,9 +51,9 @@ export interface CandidateOptions {
    * @default the id of the peer, or the host name with a random suffix; a second lease adds a suffix such as `-30000ms`
    */
   readonly id?: string | undefined
-  /** An integer. Of the candidates that wait, the one with the highest leads next. It does not push out a leader. @default 0 */
+  /** An integer. The standby with the highest priority leads next, but never preempts the current leader. @default 0 */
   readonly priority?: number | undefined
-  /** The data that observers see of the leader, such as an address. @default none */
+  /** Data that observers can read while this candidate leads, such as an address. @default none */
   readonly metadata?: Metadata | undefined
   /**
    * Checks whether this process can do the work, while it campaigns or leads. An unhealthy candidate does not campaign, and an

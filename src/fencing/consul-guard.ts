@@ -30,40 +30,40 @@ import type { Fence, FenceJson } from './guard.ts'
 import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
 export interface ConsulGuardOptions {
-  /** @default 'http://127.0.0.1:8500' */
+  /** The URL of a Consul agent. @default 'http://127.0.0.1:8500' */
   readonly url?: string | undefined
-  /** As in the options of the backend. @default '' */
+  /** Must match the backend's option. @default '' */
   readonly prefix?: string | undefined
-  /** @default 'lock' */
+  /** Must match the backend's option. @default 'lock' */
   readonly layout?: ConsulLayout | undefined
-  /** @default 0n */
+  /** Must match the backend's option. @default 0n */
   readonly tokenBase?: bigint | undefined
-  /** As the backend's. @default the agent's own datacentre */
+  /** Must match the backend's option. @default the agent's own datacenter */
   readonly datacenter?: string | undefined
-  /** As the backend's; Enterprise only. */
+  /** Must match the backend's option. Consul Enterprise only. */
   readonly namespace?: string | undefined
-  /** @default 'consul:' and the datacentre */
+  /** Must match the backend's option. @default 'consul:' and the datacenter */
   readonly scope?: string | undefined
-  /** ACL token. @default the variable CONSUL_HTTP_TOKEN */
+  /** ACL token. @default the environment variable CONSUL_HTTP_TOKEN */
   readonly token?: string | undefined
-  /** A `fetch` function with client certificates, for example. @default the global one */
+  /** A custom `fetch`, for example one with client certificates. @default the global `fetch` */
   readonly fetch?: typeof fetch | undefined
 }
 
 export type ConsulWrite =
   | { readonly verb: 'set'; readonly key: string; readonly value: string }
-  /** Only if the entry's ModifyIndex is `index`; 0n: only if there is no entry. */
+  /** Writes only if the entry's ModifyIndex is `index`, or with 0n, only if there is no entry. */
   | { readonly verb: 'cas'; readonly key: string; readonly value: string; readonly index: bigint }
   | { readonly verb: 'delete' | 'delete-tree'; readonly key: string }
 
 export type ConsulWriteResult =
   | { readonly is: 'written' }
-  /** Consul refused it for another reason than the token, such as a `cas` that found another index. */
+  /** Consul rejected it for a reason other than the token, such as a `cas` that found another index. */
   | { readonly is: 'refused'; readonly reasons: readonly string[] }
 
 export interface ConsulGuard {
   /**
-   * Makes all writes, or none. At most 62. After an error other than LEADERSHIP_LOST they may have taken effect.
+   * Applies up to 62 writes atomically. After an error other than LEADERSHIP_LOST they may have taken effect.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, BACKEND_UNAVAILABLE, FORBIDDEN
    */
   write(
@@ -82,7 +82,7 @@ const REQUEST_MS = 10_000
 /** Each write that is under way needs a connection. An agent closes those of a client beyond 200. */
 const CONCURRENT_MAX = 16
 
-/** @throws INVALID_OPTIONS */
+/** Creates a guard for writes to Consul's KV store. @throws INVALID_OPTIONS */
 export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
   checkStoreOptions('consulGuard', options, [
     'url',

@@ -27,17 +27,17 @@ import type { Fence, FenceJson } from './guard.ts'
 import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
 export interface EtcdGuardOptions {
-  /** `http://host:2379` or `https://…`. Give one for each member. They are tried one after the other. */
+  /** One URL per member, such as `http://host:2379` or `https://…`. They are tried in turn. */
   readonly endpoints: readonly string[]
-  /** As the backend's. @default none */
+  /** Must match the backend's option. @default none */
   readonly prefix?: string | undefined
-  /** As the backend's. @default 'go' */
+  /** Must match the backend's option. @default 'go' */
   readonly layout?: LayoutName | undefined
-  /** As the backend's. @default 0n */
+  /** Must match the backend's option. @default 0n */
   readonly tokenBase?: bigint | undefined
   readonly user?: string | undefined
   readonly password?: string | undefined
-  /** A `fetch` function with client certificates or a proxy, for example. @default Node's own */
+  /** A custom `fetch`, for example one with client certificates or a proxy. @default the global `fetch` */
   readonly fetch?: typeof fetch | undefined
 }
 
@@ -47,9 +47,9 @@ export type EtcdWrite =
 
 export interface EtcdGuard {
   /**
-   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so. A `put` below
-   * the election is refused. At most 64 requests are under way, each for 5 s; others wait for their turn.
-   * An abort rejects with the reason of `signal`, as in `fetch`.
+   * Applies the writes atomically. After BACKEND_UNAVAILABLE they may have taken effect, and may still do so. A `put`
+   * under the election's prefix is rejected. At most 64 requests are in flight, each with a timeout of 5 s, and the
+   * rest are queued. An abort rejects with the reason of `signal`, as in `fetch`.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, LIMIT_EXCEEDED, BACKEND_UNAVAILABLE, UNAUTHORIZED,
    * FORBIDDEN
    */
@@ -60,7 +60,7 @@ export interface EtcdGuard {
   ): Promise<{ readonly revision: bigint }>
   /**
    * A condition for the transaction of another client: the create revision of `key` must equal `createRevision`.
-   * @throws as `write`
+   * @throws the same errors as `write`
    */
   condition(fence: Fence | FenceJson, o?: { readonly signal?: AbortSignal }): Promise<EtcdCondition>
 }
@@ -78,7 +78,7 @@ const SILENT_MS = 200
 /** The keys of so many fences are remembered: those of the elections that one process leads. */
 const KNOWN_MAX = 1000
 
-/** @throws INVALID_OPTIONS */
+/** Creates a guard for writes to etcd. @throws INVALID_OPTIONS */
 export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
   checkStoreOptions('etcdGuard', options, ['endpoints', 'prefix', 'layout', 'user', 'password', 'fetch'])
   const gateway = new Gateway(options)

@@ -46,7 +46,7 @@ const tokenFiles = ((globalThis as { [TOKEN_FILES]?: Map<string, TokenFile> })[T
 
 /**
  * Keeps tokens in a file that only one process may use, because another process would not see its changes. The file is
- * written only for a new token, and survives a power failure. Its folder must exist.
+ * written only for a new token, and survives a power failure. Its directory must exist.
  * @throws INVALID_OPTIONS
  */
 export function fileFenceStore(relativePath: string): FenceStore {

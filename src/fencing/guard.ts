@@ -28,7 +28,8 @@ export interface FenceJson {
 }
 
 /**
- * Returns the fence of a `Leadership`. An advisory leadership has none, because its rank excludes no second leader.
+ * Returns the fence of a `Leadership`. An advisory leadership has none, because its rank does not rule out a second
+ * leader.
  * @throws INVALID_OPTIONS
  */
 export function fenceOf(leadership: {

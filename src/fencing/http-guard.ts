@@ -14,7 +14,10 @@ import { invalidOption } from '../input/invalid-option.ts'
 
 export interface HttpGuardOptions {
   readonly store: FenceStore
-  /** The election whose leader may write here. Others are refused. @default any: the handler distinguishes them */
+  /**
+   * The election whose leader may write here. Others are rejected.
+   * @default any election, so the handler must tell them apart
+   */
   readonly election?: string | undefined
   /**
    * How long the first request of a new leader waits for those of older ones, in ms. After that it is answered with
@@ -29,16 +32,16 @@ export interface HttpGuard {
    */
   around(request: Request, handle: (fence: Fence) => Promise<Response>): Promise<Response>
   /**
-   * Resolves with undefined if the request is accepted, otherwise with the answer. A newer leader does not wait for
-   * such a request, because its end is unknown. Use it for handlers whose write is one step.
+   * Resolves with undefined if the request is accepted, otherwise with the error response. A newer leader does not wait
+   * for such a request, because its end is unknown. Use it for handlers whose write is one step.
    */
   check(request: Request): Promise<Response | undefined>
   /**
-   * For `node:http`. Resolves with undefined if the request was refused, which is then answered. An accepted request
-   * counts as running until `response.end()`, and for at most `drainMs` after its connection has closed.
-   * If a newer token has waited for half of `drainMs`, an older request that waits for its client loses its connection.
-   * As a middleware of Express, it calls `next` for an accepted request, and passes errors of the store to it.
-   * @throws errors of the store, without `next`; the request is not answered then
+   * For `node:http`. Resolves with undefined if the request was rejected, in which case the response has been sent. An
+   * accepted request counts as running until `response.end()`, and for at most `drainMs` after its connection has
+   * closed. If a newer token has waited for half of `drainMs`, an older request that waits for its client loses its
+   * connection. As Express middleware, it calls `next` for an accepted request, and passes errors of the store to it.
+   * @throws the store's errors if there is no `next`, in which case no response is sent
    */
   node(
     request: IncomingMessage,
@@ -48,7 +51,8 @@ export interface HttpGuard {
 }
 
 /**
- * The headers of a client's requests. @throws INVALID_OPTIONS for anything but a fence, such as an advisory leadership
+ * Returns the headers that carry a fence in a client's requests.
+ * @throws INVALID_OPTIONS for anything but a fence, such as an advisory leadership
  */
 export function fenceHeaders(fence: Fence | FenceJson): Record<string, string> {
   const { token, scope, election } = checkFence(fence)
@@ -72,7 +76,7 @@ interface Refusal {
   readonly body: string
 }
 
-/** @throws INVALID_OPTIONS */
+/** Creates a guard for an HTTP server, which rejects requests with a stale token. @throws INVALID_OPTIONS */
 export function httpGuard(options: HttpGuardOptions): HttpGuard {
   checkOptionNames('httpGuard', options, ['store', 'election', 'drainMs'])
   const { store, election, drainMs = 10_000 } = options

@@ -19,7 +19,7 @@ import type { PostgresClient } from './postgres/client.ts'
 export type { PostgresClient }
 
 export interface PostgresGuardOptions {
-  /** The name of the table, perhaps with its schema. @default 'mandate_fence' */
+  /** The name of the table, optionally with its schema. @default 'mandate_fence' */
   readonly table?: string | undefined
   /**
    * For an election of `postgres()` in the same database: the `prefix` of that backend, by default 'mandate'. The guard
@@ -27,9 +27,9 @@ export interface PostgresGuardOptions {
    */
   readonly elections?: string | undefined
   /**
-   * A fixed limit in ms on how long a checked transaction may be idle, unless the server has a limit already. PostgreSQL
-   * then closes the connection, even that of a valid leader. With 0, the transaction is never ended.
-   * @default no limit while the leadership is valid; afterwards the successor ends a transaction that has gone silent
+   * A fixed limit in ms on how long a checked transaction may be idle, unless the server has a limit already.
+   * PostgreSQL then closes the connection, even that of a valid leader. With 0, the transaction is never ended.
+   * @default no limit while the leadership is valid; afterwards the successor ends a transaction that has gone idle
    */
   readonly idleMs?: number | undefined
 }
@@ -38,10 +38,11 @@ export interface PostgresGuard {
   /** The statement that creates the table, for use in a migration. Empty with `elections`. */
   readonly schema: string
   /**
-   * Call it inside your transaction, before you read what your writes depend on: an older leader may write until then. Let its
-   * error roll the transaction back. Until the end of the transaction no newer leader is accepted. Transactions of one
-   * leader do not wait for each other.
-   * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH; INVALID_OPTIONS outside of a transaction, or for an unfit client; errors of the client
+   * Call it inside your transaction, before you read what your writes depend on: an older leader may write until then.
+   * Let its error roll the transaction back. Until the end of the transaction no newer leader is accepted. Transactions
+   * of one leader do not wait for each other.
+   * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH; INVALID_OPTIONS outside of a transaction, or for an unsuitable client;
+   * errors of the client
    */
   check(client: PostgresClient, fence: Fence | FenceJson): Promise<void>
   /**

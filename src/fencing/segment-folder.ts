@@ -15,7 +15,7 @@ export interface SegmentFolder {
   tokens(): Promise<bigint[]>
   /** Creates an empty segment that is visible to all; undefined if it exists. */
   create(token: bigint): Promise<SegmentHandle | undefined>
-  /** `sealing`: the result must survive a power failure, because a seal is about to count it. */
+  /** With `sealing`, the result must survive a power failure, because a seal is about to count it. */
   read(token: bigint, purpose: 'looking' | 'sealing'): Promise<Buffer>
   /** How many bytes of the segment are known to be durable. @default 0 */
   durableBytes?(token: bigint): Promise<number>

@@ -19,7 +19,10 @@ import type { SegmentFolder, SegmentHandle } from './segment-folder.ts'
 import { invalidOption } from '../input/invalid-option.ts'
 
 export interface SegmentedFileOptions {
-  /** `never` survives the death of the process, but not a power failure. @default 'every-write' */
+  /**
+   * When to sync to disk. With `never`, lines survive a process crash but not a power failure.
+   * @default 'every-write'
+   */
   readonly sync?: 'every-write' | 'never'
   /** Replaces the folder in tests. @default files */
   readonly segments?: SegmentFolder
@@ -36,7 +39,7 @@ export interface LedgerLine {
 export interface LedgerContents {
   readonly lines: readonly LedgerLine[]
   /**
-   * False: a leader was writing its seal during this read, or died meanwhile. Unconfirmed lines may then still be
+   * False if a leader was writing its seal during this read, or died meanwhile. Unconfirmed lines may then still be
    * dropped. Lines that were confirmed before the call are always included.
    */
   readonly settled: boolean
@@ -56,9 +59,9 @@ export interface SegmentWriter {
   readonly token: bigint
   /**
    * Adds one line. Calls are handled in order. After the first result other than `appended` nothing more is written.
-   * @throws INVALID_OPTIONS for a text with a line break or above 64 KiB; LIMIT_EXCEEDED above 1024 waiting calls,
-   * or 2 GiB for one token; CLOSED; DATA_CORRUPT for a replaced file and errors of the file system,
-   * after which every later call fails, too
+   * @throws INVALID_OPTIONS for a string with a line break or above 64 KiB; LIMIT_EXCEEDED above 1024 waiting calls, or
+   * 2 GiB for one token; CLOSED; DATA_CORRUPT for a replaced file and errors of the file system, after which every
+   * later call fails, too
    */
   append(text: string): Promise<AppendResult>
   /** Closes the file. Idempotent. */
@@ -69,7 +72,7 @@ export interface SegmentedFile {
   /**
    * Seals the segments of older tokens, and opens one for this token. Resolves with `refused` if a newer token, or this
    * one, was opened before. Open the ledger as soon as the leadership is won, because older leaders are refused from
-   * then on. A token from JSON is decimal text.
+   * then on. A token from JSON is a decimal string.
    * @throws INVALID_OPTIONS, DATA_CORRUPT, errors of the file system
    */
   open(
@@ -79,7 +82,9 @@ export interface SegmentedFile {
     | { readonly is: 'refused'; readonly by: bigint }
   >
   /**
-   * @throws INVALID_OPTIONS without the folder; DATA_CORRUPT if a confirmed line is damaged; errors of the file system
+   * Reads the ledger.
+   * @throws INVALID_OPTIONS if the folder is missing; DATA_CORRUPT if a confirmed line is damaged; errors of the file
+   * system
    */
   read(): Promise<LedgerContents>
 }

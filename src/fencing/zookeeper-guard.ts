@@ -30,23 +30,24 @@ import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 export interface ZooKeeperGuardOptions {
   /** The servers of the backend, each as host:port. */
   readonly servers: readonly string[]
-  /** As the backend's. @default '' */
+  /** Must match the backend's option. @default '' */
   readonly chroot?: string | undefined
-  /** As the backend's. @default 0n */
+  /** Must match the backend's option. @default 0n */
   readonly tokenBase?: bigint | undefined
-  /** Credentials of the scheme `digest`, as `user:password`. */
+  /** Credentials for the `digest` scheme, as `user:password`. */
   readonly auth?: string | undefined
   readonly tls?: TlsOptions | undefined
   /** The timeout of this guard's own session, in ms. That session has no election. @default 10_000 */
   readonly sessionMs?: number | undefined
   /**
-   * The longest message, in bytes, as the servers' `jute.maxbuffer`. They close the connection after a longer one.
+   * The maximum message size in bytes. It should match the servers' `jute.maxbuffer`, because they close the connection
+   * after a larger message.
    * @default 1 MiB
    */
   readonly frameBytesMax?: number | undefined
 }
 
-/** Paths are below the chroot. With `version`, the znode must have that version. */
+/** Paths are relative to the chroot. With `version`, the znode must have that version. */
 export type ZooKeeperWrite =
   | { readonly create: string; readonly data: string | Uint8Array }
   | { readonly set: string; readonly data: string | Uint8Array; readonly version?: number | undefined }
@@ -55,25 +56,25 @@ export type ZooKeeperWrite =
 export type ZooKeeperWriteResult =
   | { readonly is: 'written' }
   /**
-   * ZooKeeper refused it for another reason than the token: `BADVERSION`, `NODEEXISTS`, `NONODE`, … of one of the
-   * paths.
+   * ZooKeeper rejected one of the writes for a reason other than the token, such as `BADVERSION`, `NODEEXISTS` or
+   * `NONODE`.
    */
   | { readonly is: 'refused'; readonly path: string; readonly reason: string }
 
 export interface ZooKeeperGuard {
   /**
-   * Makes all writes, or none. After BACKEND_UNAVAILABLE they may have taken effect. A `create` below the election is
-   * refused.
+   * Applies the writes atomically. After BACKEND_UNAVAILABLE they may have taken effect. A `create` under the
+   * election's znode is rejected.
    * @throws LEADERSHIP_LOST, CLUSTER_MISMATCH, INVALID_OPTIONS, LIMIT_EXCEEDED, BACKEND_UNAVAILABLE, FORBIDDEN
    */
   write(fence: Fence | FenceJson, writes: readonly ZooKeeperWrite[]): Promise<ZooKeeperWriteResult>
   /**
    * A condition for a transaction of your own client: a check of this znode in any version. It fails as soon as the
    * fence is outdated. The path includes the chroot.
-   * @throws as `write`
+   * @throws the same errors as `write`
    */
   condition(fence: Fence | FenceJson): Promise<{ readonly check: string }>
-  /** Ends the guard's session, which keeps the process running until then. */
+  /** Closes the guard's session, which otherwise keeps the process alive. */
   close(): Promise<void>
 }
 
@@ -85,7 +86,7 @@ const OPERATION_BYTES = 100
 /** The number of tokens whose znode is remembered. */
 const KNOWN_MAX = 1000
 
-/** @throws INVALID_OPTIONS */
+/** Creates a guard for writes to ZooKeeper. @throws INVALID_OPTIONS */
 export function zookeeperGuard(options: ZooKeeperGuardOptions): ZooKeeperGuard {
   checkStoreOptions('zookeeperGuard', options, [
     'servers',

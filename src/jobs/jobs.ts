@@ -37,7 +37,7 @@ import { Timetable } from './timetable.ts'
  * The scheduled jobs of one replica. A tick runs if any healthy replica asks for it. It begins at most once, unless the
  * job has `onInterrupted: 'repeat'`. Runs of one job do not overlap while the lease holds.
  *
- * The methods can be used without the object.
+ * The methods are bound, so you can destructure them.
  */
 export interface Jobs {
   /**
@@ -63,7 +63,7 @@ export interface Jobs {
   readonly shouldRun: (key: string) => Promise<boolean>
   /** Called by node-cron when the task has ended. */
   readonly onComplete: (key: string) => Promise<void>
-  /** The signal and token of a job while it runs on this replica, for tasks of node-cron. */
+  /** The signal and token of a job while it runs on this replica, for node-cron tasks. */
   readonly leadershipOf: (job: string) => JobRun | undefined
   /**
    * Reads the job's record from the store. Resolves with undefined if it has none.
@@ -81,8 +81,8 @@ export interface Jobs {
    */
   readonly forget: (job: string) => Promise<void>
   /**
-   * Starts nothing new, and keeps renewing until this replica's runs have ended or `drainMs` is over. Other jobs continue
-   * on other replicas meanwhile. Idempotent. Never rejects.
+   * Starts nothing new, and keeps renewing until this replica's runs have ended or `drainMs` has elapsed. Other jobs
+   * continue on other replicas meanwhile. Idempotent. Never rejects.
    */
   readonly close: () => Promise<void>
   /** The same as `close()`. */

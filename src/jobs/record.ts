@@ -21,7 +21,7 @@ export interface JobRecord {
   readonly outcome: JobOutcome | 'running' | null
   /** The candidate id of the replica that ran the tick. */
   readonly replica: string | null
-  /** The fencing token of the run, as decimal text. */
+  /** The fencing token of the run, as a decimal string. */
   readonly token: string | null
   /** How often this tick has begun. */
   readonly attempt: number

@@ -4,13 +4,13 @@ import type { ClockBounds } from './deadline.ts'
 export interface Timing {
   /** The time between two keepalives of a session, and between two heartbeats of a Raft leader. */
   readonly heartbeatMs: number
-  /** Each wait for a silent Raft leader is a random time in this range. */
+  /** The range of the random timeout after which an unresponsive Raft leader is replaced, in ms. */
   readonly electionTimeoutMs: readonly [min: number, max: number]
-  /** How long the leaderships of a silent session last. */
+  /** How long a session's leaderships last without a renewal, in ms. */
   readonly leaseMs: number
-  /** The largest error of a clock's rate, as a share. @default 0.001 */
+  /** The maximum error of a clock's rate, as a ratio. @default 0.001 */
   readonly maxClockDrift: number
-  /** The resolution of a clock reading. @default 1 */
+  /** The resolution of a clock reading, in ms. @default 1 */
   readonly tickMs: number
 }
 

@@ -6,7 +6,7 @@ export type { Timing } from './timing-rules.ts'
 
 export type TimingPreset = 'fast' | 'default' | 'calm'
 
-/** A preset's name, or numbers. Missing numbers are those of `default`. */
+/** The name of a preset, or individual values. Omitted values come from the `default` preset. */
 export type TimingInput = TimingPreset | Partial<Timing>
 
 const CLOCKS = { maxClockDrift: 1e-3, tickMs: 1 } as const

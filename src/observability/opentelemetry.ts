@@ -12,7 +12,7 @@ import { spreadInstruments } from './spread-instruments.ts'
 import { JobInstruments } from './job-instruments.ts'
 import type { Attributes, Meter } from './meter.ts'
 
-/** The used part of a `TracerProvider` of `@opentelemetry/api`. */
+/** The part of OpenTelemetry's `TracerProvider` that Mandate uses. */
 export interface TracerSource {
   getTracer(name: string, version: string): Tracer
 }
@@ -27,7 +27,7 @@ interface Span {
   end(): void
 }
 
-/** The used part of a `MeterProvider` of `@opentelemetry/api`. */
+/** The part of OpenTelemetry's `MeterProvider` that Mandate uses. */
 export interface MeterSource {
   getMeter(name: string, version: string): Meter
 }
@@ -41,8 +41,8 @@ interface Held {
 }
 
 /**
- * Spans and metrics of all elections in this process. Give it to `registerInstrumentations()` or to the `NodeSDK`. Without a
- * registered SDK it does nothing.
+ * Records spans and metrics for all elections in this process. Pass it to `registerInstrumentations()` or to the
+ * `NodeSDK`. Without a registered SDK it does nothing.
  */
 export class MandateInstrumentation {
   readonly instrumentationName = 'mandate'
@@ -52,7 +52,7 @@ export class MandateInstrumentation {
   #instruments: ReturnType<typeof instrumentsOf> | undefined
   #stops: (() => void)[] = []
 
-  /** Called at the registration. */
+  /** Called on registration. */
   enable(): void {
     if (this.#stops.length > 0) return
     this.#stops = [

@@ -44,11 +44,11 @@ const MEMO_MS = 5000
 export interface BackendOptions {
   /** @default the system's clocks */
   readonly clock?: ClockOption | undefined
-  /** @default the system's source of chance */
+  /** @default the system's source of randomness */
   readonly random?: Random | undefined
-  /** Receives failures that no call of yours can report. @default a process warning */
+  /** Receives background failures, which cannot be thrown to any caller. @default a process warning */
   readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
-  /** Receives advice about likely mistakes in the setup. `false` drops it. @default a process warning */
+  /** Receives advice about likely mistakes in the setup. `false` silences it. @default a process warning */
   readonly logger?: AdviceLogger | false | undefined
   readonly timing: LeaseTiming
   /** @default host name and a random suffix, the same for every election on this backend */
@@ -56,11 +56,11 @@ export interface BackendOptions {
 }
 
 /**
- * Makes a `Backend` of a driver. The backend starts with its first use, shares its sessions and its observer, stops
- * after its last use, and closes once.
+ * Creates a `Backend` from a driver. The backend starts on first use, shares its sessions and its observer, stops after
+ * its last use, and closes once.
  *
- * `create` is called at once to read the capabilities, and again for each later start. It must do no work. A driver
- * whose `start` failed is dropped.
+ * `create` is called immediately to read the capabilities, and again for each later start, so it must have no side
+ * effects. A driver whose `start` failed is dropped.
  */
 export function defineBackend<G extends Guarantee = 'linearizable'>(
   create: (env: BackendEnv) => BackendDriver<G>,

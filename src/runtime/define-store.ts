@@ -31,7 +31,7 @@ export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming
   }
 }
 
-/** As `defineBackend`, for a `StoreDriver`. */
+/** Like `defineBackend`, but for a `StoreDriver`. */
 export function defineStore(create: (env: BackendEnv) => StoreDriver, options: BackendOptions): Backend {
   const backend = defineBackend((env) => managed(create(env), env, options.timing), options)
   return Object.assign(backend, { reconnects: true })

@@ -17,8 +17,8 @@ import { OddTicks } from './odd-ticks.ts'
 
 export interface ScheduleOptions extends ElectionOptions {
   /**
-   * What becomes of a tick whose leader died, or lost the leadership, before the job was done. `skip`: it counts as run, so each tick
-   * runs at most once. `repeat`: the next leader runs the job again, so the job must bear that.
+   * What happens to a tick whose leader died or lost the leadership during the job. With `skip` it counts as run, so
+   * each tick runs at most once. With `repeat` the next leader runs it again, so the job must be idempotent.
    * @default 'skip'
    */
   readonly onInterrupted?: 'skip' | 'repeat' | undefined
@@ -29,16 +29,20 @@ export interface ScheduleOptions extends ElectionOptions {
   readonly catchUpMs?: number | undefined
 }
 
-/** One replica of a schedule. Each tick of a job runs on one replica. The methods can be used without the object. */
+/**
+ * One replica of a schedule. Each tick of a job runs on one replica. The methods are bound, so you can destructure
+ * them.
+ */
 export interface Schedule {
   /**
-   * Runs `work` if this replica leads, and if no replica has begun this tick of the job or a later one. A replica that does not lead waits
-   * until the leader has begun the tick. If it becomes the leader before that, it runs the tick itself. Resolves with the value of `work`,
-   * or with undefined if `work` did not run here. With `onInterrupted: 'repeat'`, a run that was interrupted settles when the tick was
-   * repeated, here or on another replica.
+   * Runs `work` if this replica leads, and if no replica has begun this tick of the job or a later one. A replica that
+   * does not lead waits until the leader has begun the tick. If it becomes the leader before that, it runs the tick
+   * itself. Resolves with the value of `work`, or with undefined if `work` did not run here. With
+   * `onInterrupted: 'repeat'`, a run that was interrupted settles when the tick was repeated, here or on another
+   * replica.
    *
-   * `tick` is the moment for which the run was planned, as a date or in ms since 1970. All replicas must give the same, whenever
-   * their timers fire.
+   * `tick` is the moment for which the run was planned, as a date or in ms since 1970. All replicas must pass the same
+   * value, whenever their timers fire.
    * @throws the error of `work`; CLOSED, INVALID_OPTIONS, and the refusals that `Election.lead` throws
    */
   readonly run: <T>(
@@ -53,13 +57,14 @@ export interface Schedule {
   /** Undefined while this replica does not lead. */
   readonly leadership: Leadership | undefined
   /**
-   * Where the newest ticks are kept. `store`: beside the election, so they outlive all replicas. `replicas`: a backend of your own has no
-   * `memo`, so the leader shows them to the other replicas, and they are forgotten when no replica is left.
+   * Where the latest ticks are recorded. With `store` they are stored with the election, and outlive all replicas. A
+   * custom backend without `memo` uses `replicas`: the leader shares them with the other replicas, so they are lost
+   * when the last one stops.
    */
   readonly remembers: 'store' | 'replicas'
   /**
-   * Waits a lease for jobs that run. Then it aborts their signal, waits another lease at most, and lets another replica
-   * lead. Idempotent. Never rejects.
+   * Waits up to one lease for running jobs. Then it aborts their signal, waits another lease at most, and lets another
+   * replica lead. Idempotent. Never rejects.
    */
   readonly close: () => Promise<void>
   /** The same as `close()`. */
@@ -82,7 +87,7 @@ interface Run {
 }
 
 /**
- * Joins the election at once, and leads it whenever it can.
+ * Joins the election immediately, and leads it whenever it can.
  * @deprecated Use `createJobs` from `mandate/jobs`, which also runs the ticks that a standing leader would lose.
  * @throws INVALID_NAME, INVALID_OPTIONS, LIMIT_EXCEEDED
  */

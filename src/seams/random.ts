@@ -1,4 +1,4 @@
-/** Passed in, so that a seed repeats a run. */
+/** A source of randomness, injected so that a seed can reproduce a run. */
 export interface Random {
   /** Uniform in [0, 1). */
   next(): number

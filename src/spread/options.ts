@@ -26,15 +26,15 @@ export interface SpreadOptions extends Pick<
    */
   readonly settleMs?: number | undefined
   /**
-   * Gets a line when this replica's share changes, and when it leaves the spread. `false` turns logging off.
+   * Logs when this replica's share changes, and when it leaves the spread. `false` turns logging off.
    * @default lines on stderr, and nothing if NODE_ENV is `test`
    */
   readonly logger?: ElectionOptions['logger']
 }
 
 /**
- * Runs while this replica leads `key`, and must stop when `leadership.signal` aborts. If it throws, it runs again after a
- * delay. If it returns, the replica goes on leading the key, and the work runs again only under a new leadership.
+ * Runs while this replica leads `key`, and must stop when `leadership.signal` aborts. If it throws, it runs again after
+ * a delay. If it returns, the replica keeps leading the key, and the work runs again only under a new leadership.
  */
 export type KeyWork = (key: string, leadership: KeyLeadership) => unknown
 

@@ -19,7 +19,10 @@ import { SlotRunner } from './slot-runner.ts'
 
 /** This replica's part in a spread, as far as it knows without a request. */
 export interface SpreadState {
-  /** Whether the plan includes this replica. False while it is starting, unhealthy, drained or cut off from the store. */
+  /**
+   * Whether the plan includes this replica. False while it is starting, unhealthy, drained or partitioned from the
+   * store.
+   */
   readonly isJoined: boolean
   /** The number of replicas in the last plan. */
   readonly replicas: number

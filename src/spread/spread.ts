@@ -16,7 +16,7 @@ import { Replica } from './replica.ts'
 import type { SpreadState } from './replica.ts'
 import { slotOf } from './slots.ts'
 
-/** One replica's part in a spread. The methods can be used without the object: `const { setKeys } = spread`. */
+/** One replica's part in a spread. The methods are bound, so you can destructure them: `const { setKeys } = spread`. */
 export interface Spread {
   readonly name: string
   readonly candidateId: string
@@ -27,8 +27,9 @@ export interface Spread {
   readonly joined: Promise<void>
   readonly state: SpreadState
   /**
-   * Replaces the keys: at most 100,000 strings of 1 to 1,024 characters. Call it on every replica, because a key runs only
-   * if its owner knows it. Removed keys are aborted, and the others go on undisturbed. If it throws, nothing has changed.
+   * Replaces the keys: at most 100,000 strings of 1 to 1,024 characters. Call it on every replica, because a key runs
+   * only if its owner knows it. Removed keys are aborted, and the others continue undisturbed. If it throws, nothing
+   * has changed.
    * @throws INVALID_OPTIONS, LIMIT_EXCEEDED
    */
   setKeys(keys: Iterable<string>): void

@@ -9,7 +9,7 @@ export interface LeaderHistoryOptions {
   readonly now?: (() => number) | undefined
 }
 
-/** A write of a leader to a resource. */
+/** A leader's write to a resource. */
 export interface Effect {
   /** The history compares tokens for each resource separately. */
   readonly resource: string
@@ -18,7 +18,7 @@ export interface Effect {
   readonly election?: string | undefined
   /** Whether the resource accepted it. @default true */
   readonly accepted?: boolean | undefined
-  /** A text for the table. */
+  /** A note to show in the table. */
   readonly note?: string | undefined
 }
 
@@ -47,7 +47,7 @@ export interface LeaderHistory {
   /**
    * @throws Error with the violations and the table, unless
    * - in time mode no two leaderships of an election were valid at the same time,
-   * - tokens of an election grew (time mode), or were given once (token mode),
+   * - tokens of an election increased (time mode), or were issued once (token mode),
    * - each candidate lost its leadership before it was elected again,
    * - no resource accepted a token that is older than one it had accepted before, and
    * - no effect was accepted after the signal of its leader had aborted.

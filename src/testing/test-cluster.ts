@@ -25,11 +25,11 @@ export interface TestClusterOptions {
 /**
  * How to take a leadership away. Each name is the reason that `lost` of the leadership resolves with.
  *
- * - `expired`: renewals get lost until the lease has run out
+ * - `expired`: renewals get lost until the lease has expired
  * - `suspended`: the machine sleeps for a lease
  * - `revoked`: an operator ends the leadership
- * - `session-lost`: the arbiter drops the session
- * - `superseded`: the arbiter has evidence that the process died; in token mode only
+ * - `session-lost`: the backend drops the session
+ * - `superseded`: the backend has evidence that the process died; in token mode only
  */
 export type ForcedLoss = Extract<
   LossReason,
@@ -38,7 +38,7 @@ export type ForcedLoss = Extract<
 
 export type ProcessElectionOptions = Omit<Partial<ElectionOptions>, 'backend' | 'name'>
 
-/** One process of a test cluster, with a clock and a connection to the arbiter of its own. */
+/** One process of a test cluster, with its own clock and its own connection to the backend. */
 export interface TestProcess {
   readonly id: string
   /** Shares its true time with all other clocks of the cluster. Its `rate` may be changed. */
@@ -49,35 +49,35 @@ export interface TestProcess {
   readonly failures: readonly BackgroundFailure[]
   /** An election with this process as candidate. The history watches it. */
   election(name: string, options?: ProcessElectionOptions): Election
-  /** Loses every message from and to this process until `reconnect()`. A leader stays valid until its deadline. */
+  /** Drops every message to and from this process until `reconnect()`. A leader stays valid until its deadline. */
   disconnect(): void
   reconnect(): void
   /**
-   * Ends this process for all others, as `kill -9` does: its messages are lost, and the arbiter has evidence of its death.
-   * Its code goes on running in the test, and a leadership stays valid until its deadline.
+   * Makes this process look as if it was killed with `kill -9`: its messages are lost, and the backend has evidence of
+   * its death. Its code keeps running in the test, and a leadership stays valid until its deadline.
    */
   crash(): void
-  /** Blocks the event loop of this process for `ms`. Then timers run late, and before the messages that wait. */
+  /** Blocks the event loop of this process for `ms`. Then timers run late, and before any queued messages. */
   stall(ms: number): Promise<void>
-  /** Lets the machine of this process sleep for `ms`. */
+  /** Suspends this process's machine for `ms`. */
   suspend(ms: number): Promise<void>
   /**
-   * Takes the leadership of `election` away from this process. Resolves when its `lost` has.
+   * Takes the leadership of `election` away from this process. Resolves after the leadership's `lost` promise.
    * @throws NOT_LEADER; INVALID_OPTIONS for `superseded` in time mode; INTERNAL if `lost` gave another reason
    */
   forceLoss(election: string, reason: ForcedLoss): Promise<void>
 }
 
 /**
- * Several processes and an arbiter in one test, for code that leads. Time passes only when the test advances it.
+ * Simulates several processes and a backend, for testing leader-only code. Time passes only when the test advances it.
  * Networks and disks are not simulated, so this proves nothing about a real cluster.
  */
 export interface TestCluster {
   readonly clock: ManualClock
-  /** The arbiter. */
+  /** The in-memory store that the processes share. */
   readonly space: MemorySpace
   readonly history: LeaderHistory
-  /** Starts another process at each call, also for an id that is in use. Keep the result. */
+  /** Starts a new process on every call, even for an id that is already in use, so keep the result. */
   process(id: string): TestProcess
   /** Lets `ms` pass for all processes. */
   advance(ms: number): Promise<void>

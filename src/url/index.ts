@@ -19,12 +19,12 @@ import { createBuiltIn, describeUrl } from './kinds.ts'
 export interface BackendUrlOptions extends Pick<EnvironmentOptions, 'onBackgroundFailure' | 'logger'> {
   /**
    * Which peer of an embedded cluster this process is, like `--self`. Other backends ignore it.
-   * @default the variable MANDATE_SELF, or else `self` in the URL
+   * @default the environment variable MANDATE_SELF, or else `self` in the URL
    */
   readonly self?: string | undefined
   /**
-   * The data folder of that peer, like `--data`. Other backends ignore it.
-   * @default the variable MANDATE_DATA, or else `data` in the URL
+   * The data directory of that peer, like `--data`. Other backends ignore it.
+   * @default the environment variable MANDATE_DATA, or else `data` in the URL
    */
   readonly dataDir?: string | undefined
 }
@@ -37,13 +37,14 @@ const RULES: OptionRules<BackendUrlOptions> = {
 }
 
 /**
- * Makes the backend that a URL names, such as `postgres://db/shop?prefix=ops.mandate` or `k8s://jobs`. The URL means
- * exactly what it means in `MANDATE_BACKEND`, so a program and the `mandate` command see the same elections.
+ * Creates a backend from a URL, such as `postgres://db/shop?prefix=ops.mandate` or `k8s://jobs`. The URL means exactly
+ * what it means in `MANDATE_BACKEND`, so a program and the `mandate` command see the same elections.
  *
- * It loads only the backend that is named, and does not connect yet. Relative paths start at the current folder.
- * If the URL may be `bully://…?quorum=false`, which has no tokens, call `backendFromUrl<Guarantee>(url)`.
+ * It loads only that backend, and does not connect yet. Relative paths are resolved against the working directory. If
+ * the URL may be `bully://…?quorum=false`, which has no tokens, call `backendFromUrl<Guarantee>(url)`.
  *
- * @param url `undefined` is refused, so that you can pass an environment variable without checking it first.
+ * @param url `undefined` throws INVALID_OPTIONS, so that you can pass an environment variable without checking it
+ * first.
  * @throws INVALID_OPTIONS with every problem of the URL, but never its password; NOT_A_PEER, UNSUPPORTED
  */
 export async function backendFromUrl<G extends Guarantee = 'linearizable'>(

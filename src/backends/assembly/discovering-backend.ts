@@ -30,25 +30,30 @@ const GRANTED_MIN_MS = 3000
 
 export interface DiscoveryOptions extends Omit<RaftOptions, 'peers'> {
   /**
-   * Where the replicas are, the same in every process: `dns:NAME:PORT`, `dns:NAME` for SRV records, a list of `host:port`, or
-   * a function that gives such a list. A new replica joins through any replica that it names. To bootstrap a cluster, it must name all that run.
+   * Where to find the replicas: `dns:NAME:PORT`, `dns:NAME` for SRV records, a list of `host:port`, or a function that
+   * returns such a list. Use the same value in every process. A new replica can join through any listed replica, but
+   * bootstrapping a cluster requires all running replicas to be listed.
    */
   readonly discover: Discover
-  /** The number of voters, usually 3 or 5. A new cluster waits for so many replicas. Absent: this process is a client. */
-  readonly expect?: number | undefined
-  /** `manual`: the replicas wait for `mandate bootstrap`. @default 'auto' */
-  readonly bootstrap?: 'auto' | 'manual' | undefined
   /**
-   * The id of this replica, which no other one has. @default the host name, and the port if `discover` lists several of one host
+   * The number of voters, usually 3 or 5. A new cluster waits for this many replicas. Omit it to make this process a
+   * client.
    */
+  readonly expect?: number | undefined
+  /** With `manual`, the replicas wait for `mandate bootstrap`. @default 'auto' */
+  readonly bootstrap?: 'auto' | 'manual' | undefined
+  /** This replica's unique id. @default the host name, and the port if `discover` lists several on one host */
   readonly self?: string | undefined
-  /** Absent: a process that is started again is another replica. */
+  /** The data directory. Without one, a restarted process joins as a new replica. */
   readonly dataDir?: string | undefined
-  /** @default the port in `discover`, on all interfaces of IPv4 */
+  /** The address to listen on. @default the port in `discover`, on all IPv4 interfaces */
   readonly listen?: string | undefined
-  /** All tokens are above it, for an election that moves here. @default 0n */
+  /** All tokens are greater than this value. Set it when you migrate an election from another backend. @default 0n */
   readonly tokenBase?: bigint | undefined
-  /** Names the cluster and is the tokens' scope. Required if `discover` is a function. @default a hash of `discover` */
+  /**
+   * The cluster's name, which is also the scope of its tokens. Required if `discover` is a function.
+   * @default a hash of `discover`
+   */
   readonly cluster?: string | undefined
 }
 

@@ -7,38 +7,43 @@ import { STORE_RULES, type StoreOptions } from '../../contract/common-options.ts
 import { TLS_RULE, tlsSettings } from '../../runtime/tls-option.ts'
 import { parseEndpoint } from '../../input/address.ts'
 
-/** PEM texts. They are read for each new connection, so assign renewed ones. */
+/** PEM strings. They are read for each new connection, so you can rotate certificates by assigning new values. */
 export interface ConsulTls {
-  /** PEM of the CAs to trust. @default those of the system */
+  /** The CAs to trust, as PEM. @default the system's CAs */
   readonly ca?: string | Uint8Array | undefined
-  /** PEM of this client's certificate, and of its key. */
+  /** The client certificate as PEM, to be used with `key`. */
   readonly cert?: string | Uint8Array | undefined
   readonly key?: string | Uint8Array | undefined
   /** The name that the server's certificate must have. @default the host of the address */
   readonly serverName?: string | undefined
-  /** The same, as Node.js and the other backends spell it. */
+  /** An alias of `serverName`, spelled as in Node.js and the other backends. */
   readonly servername?: string | undefined
 }
 
 export interface ConsulOptions extends StoreOptions {
   /**
-   * The address of an agent, best of the local one: `host:port`, also with `http://` or `https://`. @default
-   * '127.0.0.1:8500'
+   * The address of an agent, preferably the local one: `host:port`, optionally with `http://` or `https://`.
+   * @default '127.0.0.1:8500'
    */
   readonly address?: string | undefined
-  /** The prefix of all keys, without slashes at its ends. @default '' */
+  /** The prefix of all keys, without leading or trailing slashes. @default '' */
   readonly prefix?: string | undefined
-  /** `lock`: `prefix/NAME/.lock`, as `consul lock`. `key`: `prefix/NAME`, as Go's `api.LockKey`. @default 'lock' */
+  /**
+   * The key layout: `lock` uses `prefix/NAME/.lock`, like `consul lock`, and `key` uses `prefix/NAME`, like Go's
+   * `api.LockKey`.
+   * @default 'lock'
+   */
   readonly layout?: ConsulLayout | undefined
   /** The session's time to live, in ms, 10 s to 24 h. Consul may keep a dead session twice as long. @default 10000 */
   readonly ttlMs?: number | undefined
   /**
-   * Links the session to a check at the agent that expires after so many ms without a heartbeat, so that a crash frees
-   * the elections in that time. Needs the address of one agent, not of a load balancer. @default off
+   * Links the session to a check at the agent that expires after this many ms without a heartbeat, so that a crash
+   * frees the elections in that time. Needs the address of one agent, not of a load balancer.
+   * @default off
    */
   readonly checkMs?: number | undefined
   /**
-   * After a session ended without a release, Consul keeps its keys locked for so many ms, at most 60 s.
+   * After a session ends without a release, Consul keeps its keys locked for this many ms, at most 60 s.
    * @default 1000, or a quarter of `checkMs` if that is less; with `serfHealth` the time to live
    */
   readonly lockDelayMs?: number | undefined
@@ -51,11 +56,11 @@ export interface ConsulOptions extends StoreOptions {
   readonly datacenter?: string | undefined
   /** Enterprise only. */
   readonly namespace?: string | undefined
-  /** ACL token. @default the variable CONSUL_HTTP_TOKEN */
+  /** ACL token. @default the environment variable CONSUL_HTTP_TOKEN */
   readonly token?: string | undefined
   /** `true` trusts the CAs that Node.js trusts. @default true if the address is `https://` */
   readonly tls?: boolean | ConsulTls | undefined
-  /** Tokens compare only within one scope. @default 'consul:' and the datacentre */
+  /** The scope within which tokens are comparable. @default 'consul:' and the datacenter */
   readonly scope?: string | undefined
 }
 

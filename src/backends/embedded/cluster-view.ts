@@ -4,13 +4,13 @@ import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import type { Backend, Cancellable, Guarantee } from '../../contract/backend.ts'
 import type { FailureKind, Problem } from '../../errors/kinds.ts'
 
-/** A backend whose arbiter is made of processes of the user's own. */
+/** A backend that runs inside your own processes, without an external server. */
 export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends Backend<G> {
   readonly engine: 'raft' | 'paxos' | 'bully'
   readonly peers: Readonly<Record<string, string>>
   readonly cluster: string
   /**
-   * Asks every peer for its view; does not campaign. A peer that does not answer in time is listed as silent.
+   * Asks every peer for its view, without campaigning. A peer that does not answer in time is listed in `silent`.
    * @throws INVALID_NAME, INVALID_OPTIONS, CANCELLED
    */
   status(o?: StatusRequest): Promise<ClusterView>
@@ -23,7 +23,7 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
   ready(o?: Cancellable): Promise<void>
 }
 
-/** One report from each peer, not merged. `JSON.stringify` writes the tokens as text. */
+/** One report from each peer, not merged. `JSON.stringify` writes the tokens as strings. */
 export interface ClusterView {
   readonly answers: readonly PeerStatus[]
   readonly silent: readonly {
@@ -36,9 +36,12 @@ export interface ClusterView {
   readonly lastVoters?: readonly string[] | undefined
   /** True if the cluster uses `discover` instead of a list of peers. */
   readonly isDiscovered?: boolean | undefined
-  /** Why replicas that look for each other have bootstrapped no cluster yet. Absent: there is one. */
+  /** Why discovery has not bootstrapped a cluster yet. Absent once there is one. */
   readonly noCluster?: string | undefined
-  /** Set if a discovered cluster waits for replicas that do not answer. It names them, and `mandate recover`. */
+  /**
+   * Set while a discovered cluster waits for unresponsive replicas. The message lists them and suggests
+   * `mandate recover`.
+   */
   readonly lostMajority?: string | undefined
   /** Why this replica is not a member of its discovered cluster yet. */
   readonly notAdmitted?: string | undefined
@@ -46,19 +49,19 @@ export interface ClusterView {
   readonly isUnnamed?: boolean | undefined
   /** @deprecated Never set, because a voter hands over its vote before it stops. */
   readonly stoppingVoter?: string | undefined
-  /** The founders of each cluster with this name, the newest first. Absent: there is one. */
+  /** If several clusters have this name, the replicas that bootstrapped each one, newest cluster first. */
   readonly rivals?: readonly (readonly string[])[] | undefined
 }
 
 export interface StatusRequest extends Cancellable {
-  /** Only this election. */
+  /** Limits the report to this election. */
   readonly election?: string | undefined
   /**
-   * After it a peer counts as silent, in ms.
+   * How long to wait before a peer is considered unresponsive, in ms.
    * @default 1500 to connect and 4000 to answer, or eight heartbeats each if that is more
    */
   readonly timeoutMs?: number | undefined
-  /** The other peers are not waited for after an answer for which it returns true. @default all are */
+  /** Return true to stop waiting for the remaining peers. @default wait for all peers */
   readonly isEnough?: ((answer: PeerStatus) => boolean) | undefined
 }
 

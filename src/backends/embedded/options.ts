@@ -9,31 +9,44 @@ import { isAddress } from '../../input/address.ts'
 import { isRecord } from '../../input/values.ts'
 
 export interface EmbeddedOptions extends EnvironmentOptions {
-  /** This process's id among `peers`. Absent: a client of the cluster, without a vote and without data. */
+  /** This process's id among `peers`. Omit it to run as a client, which neither votes nor stores data. */
   readonly self?: string | undefined
-  /** Every voter, id → `host:port`, the same in every process. With Raft they can change (`docs/backends/raft.md`). */
+  /**
+   * Maps each voter's id to its `host:port`, and must be the same in every process. With Raft, the members can be
+   * changed later (`docs/backends/raft.md`).
+   */
   readonly peers: Readonly<Record<string, string>>
-  /** The folder of this peer's log; required with `self`. One folder per peer, never copied. */
+  /** This peer's data directory, required with `self`. Each peer needs its own, which must never be copied. */
   readonly dataDir?: string | undefined
-  /** The address to listen at. @default this peer's own entry of `peers` */
+  /** The address to listen on. @default this peer's own entry in `peers` */
   readonly listen?: string | undefined
-  /** Names the cluster and is the tokens' scope. @default a hash of `peers` and `tokenBase` */
+  /** The cluster's name, which is also the scope of its tokens. @default a hash of `peers` and `tokenBase` */
   readonly cluster?: string | undefined
-  /** @default 'default' (100 / 500-1000 / 1000 ms) */
+  /**
+   * A timing preset, or durations in ms.
+   * @default 'default' (heartbeat 100 ms, election timeout 500-1000 ms, lease 1000 ms)
+   */
   readonly timing?: TimingInput | undefined
-  /** Added to every token, for an election that moves here. The same in every process. @default 0n */
+  /**
+   * Added to every token, for migrating an election from another backend. It must be the same in every process.
+   * @default 0n
+   */
   readonly tokenBase?: bigint | undefined
   /**
-   * Paths of PEM files. Connections are encrypted, and both ends show a certificate from one CA. That of a peer names
-   * the peer's id or its host. Files are read again when they change.
+   * Paths of the PEM files for mutual TLS. Both ends present a certificate from the same CA, and a peer's certificate
+   * must name its id or its host. The files are reloaded when they change.
    */
   readonly tls?: TlsFiles | undefined
   /**
-   * In place of `tls`: path of a file with a secret of at least 32 characters, the same in every process. Connections are
-   * encrypted with keys made of it. A second line is accepted from others, so that the secret can be replaced.
+   * An alternative to `tls`: the path of a file with a secret of at least 32 characters, shared by all processes.
+   * Connections are encrypted with keys derived from it. A secret on a second line is also accepted, so that you can
+   * rotate it.
    */
   readonly secretFile?: string | undefined
-  /** Listen off loopback without `tls` and `secretFile`, in a network that you trust. @default false */
+  /**
+   * Allows listening on a non-loopback address without `tls` or `secretFile`. Use it only on a trusted network.
+   * @default false
+   */
   readonly insecure?: boolean | undefined
 }
 

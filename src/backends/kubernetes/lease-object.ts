@@ -108,18 +108,18 @@ export function refilled(
   )
 }
 
-/** The object that keeps an election, as this process saw it last. It has more than the token. */
+/** The object that stores an election, as this process last saw it. */
 export interface KubernetesLease {
   readonly namespace: string
   readonly name: string
-  /** Changes if the object was deleted and created again. */
+  /** Changes if the object was deleted and recreated. */
   readonly uid: string | null
   readonly resourceVersion: string | null
   /** Null while the election has no leader. */
   readonly holder: string | null
   /**
-   * The number of changes of the holder, as client-go counts them from 0. It starts again if a client-go candidate
-   * created the object again.
+   * How often the holder has changed, counted from 0 as in client-go. It resets if a client-go candidate recreates the
+   * object.
    */
   readonly transitions: number
   /** The time that the leader wrote, by its own clock. */

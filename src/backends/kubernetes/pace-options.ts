@@ -2,7 +2,10 @@
 import { MandateError } from '../../errors.ts'
 import { paceProblems, type LeasePace } from '../../lease/pace.ts'
 
-/** `fast`: a lease of 1 s. `default`: 15 s, as Kubernetes' own components have. `calm`: 137 s, as in OpenShift. */
+/**
+ * The lease is 1 s with `fast`, 15 s with `default` (as in Kubernetes' own components), and 137 s with `calm` (as in
+ * OpenShift).
+ */
 export type KubernetesPreset = 'fast' | 'default' | 'calm'
 
 export const kubernetesPresets: Readonly<Record<KubernetesPreset, LeasePace>> = {

@@ -10,13 +10,13 @@ import { systemClock } from '../../system/clock.ts'
 import { systemRandom } from '../../system/random.ts'
 
 export interface MemorySpaceOptions {
-  /** The arbiter's clock. @default the system's clocks */
+  /** The space's clock. @default the system's clocks */
   readonly clock?: ClockOption | undefined
-  /** @default the system's source of chance */
+  /** @default the system's source of randomness */
   readonly random?: Random | undefined
-  /** @default 0.001 */
+  /** The maximum error of a clock's rate, as a ratio. @default 0.001 */
   readonly maxClockDrift?: number | undefined
-  /** @default 1 */
+  /** The resolution of the clock, in ms. @default 1 */
   readonly tickMs?: number | undefined
 }
 
@@ -27,15 +27,15 @@ export const CLOCK_BOUNDS_RULES = {
 } as const
 
 /**
- * Decides elections within this process, for tests. Each backend made by `memory({ space })` acts as a process of its
- * own, with a connection that the test can break. Nothing survives the process.
+ * Decides elections within this process, for tests. Each backend created by `memory({ space })` acts as a separate
+ * process, with a connection that the test can break. Nothing is persisted.
  */
 export class MemorySpace {
   readonly clock: Clock & DeprecatedClock
   readonly random: Random
   readonly maxClockDrift: number
   readonly tickMs: number
-  /** The scope within which tokens of this space compare. */
+  /** The scope within which tokens of this space are comparable. */
   readonly scope: string
   /** @internal */
   readonly arbiter: Arbiter
@@ -71,7 +71,10 @@ export class MemorySpace {
     this.#link(backend).heal()
   }
 
-  /** Ends the process of `backend`. Its callbacks are not called again, and the space has evidence of its death. */
+  /**
+   * Simulates a crash of the process behind `backend`. Its callbacks are not called again, and the space has evidence
+   * of its death.
+   */
   crash(backend: Backend): void {
     const link = this.#link(backend)
     link.kill()
@@ -93,7 +96,7 @@ export class MemorySpace {
     this.crash(backend)
   }
 
-  /** The next `count` replies to `backend` are lost. The requests take effect. */
+  /** Drops the next `count` replies to `backend`, although the requests still take effect. */
   loseReplies(backend: Backend, count = 1): void {
     this.#link(backend).loseReplies(count)
   }
@@ -105,24 +108,24 @@ export class MemorySpace {
 
   /**
    * Ends the leadership of `election`, as an operator can. The leader loses it with the reason `revoked`. In time mode
-   * a successor follows only after the leader has confirmed that it stopped, or its lease has run out.
+   * a successor takes over only after the leader has confirmed that it stopped, or its lease has expired.
    */
   revoke(election: string): void {
     this.arbiter.revoke(named('election', election))
   }
 
-  /** Ends the sessions of a living candidate. It loses its elections with the reason `session-lost`. */
+  /** Ends the sessions of a live candidate. It loses its elections with the reason `session-lost`. */
   loseSession(candidateId: string): void {
     this.arbiter.loseSession(named('candidateId', candidateId))
   }
 
-  /** Reports that a candidate is dead. This frees its elections at once in token mode, and never in time mode. */
+  /** Reports that a candidate is dead. This frees its elections immediately in token mode, but never in time mode. */
   evidence(candidateId: string): void {
     named('candidateId', candidateId)
     this.arbiter.evidence(({ id }) => id === candidateId)
   }
 
-  /** Restarts the arbiter with its durable data: sessions, leaders and tokens. */
+  /** Simulates a server restart, which preserves sessions, leaders and tokens. */
   restart(): void {
     this.arbiter.restart()
   }
@@ -140,7 +143,7 @@ export class MemorySpace {
   }
 }
 
-/** Makes a space for several `memory()` backends. */
+/** Creates a space that several `memory()` backends can share. @throws INVALID_OPTIONS */
 export function memorySpace(options: MemorySpaceOptions = {}): MemorySpace {
   return new MemorySpace(options)
 }

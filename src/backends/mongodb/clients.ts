@@ -1,7 +1,7 @@
 /** The clients that users pass. Their types name only a few members, so that any version of `mongodb` fits. */
 import type { UrlSource } from '../database/url-source.ts'
 
-/** A `Db` of the package `mongodb`, such as `mongoose.connection.db`. */
+/** A `Db` from the `mongodb` package, such as `mongoose.connection.db`. */
 export interface MongodbDb {
   readonly databaseName: string
   command(command: object): Promise<unknown>

@@ -17,7 +17,7 @@ interface Field {
   buffer(): Buffer | null
 }
 
-/** A connection of `mysql2/promise`. */
+/** A `mysql2/promise` connection. */
 export interface MysqlConnection {
   readonly config?: { readonly database?: string | undefined }
   readonly threadId?: number | null | undefined
@@ -32,7 +32,7 @@ export interface MysqlConnection {
   destroy(): void
 }
 
-/** A pool of `mysql2/promise`. */
+/** A `mysql2/promise` pool. */
 export interface MysqlPool {
   readonly pool?: unknown
   getConnection(): Promise<MysqlConnection>
@@ -43,7 +43,7 @@ interface CorePool {
   readonly config?: { readonly connectionConfig?: MysqlConnection['config'] }
 }
 
-/** A pool or a connection of `mysql2` with callbacks. */
+/** A `mysql2` pool or connection with the callback API. */
 export interface MysqlWithCallbacks {
   promise(): MysqlPool | MysqlConnection
 }

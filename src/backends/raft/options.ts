@@ -5,12 +5,12 @@ import { oneOf, type OptionRules } from '../../contract/option-problems.ts'
 
 export interface RaftOptions extends EmbeddedOptions {
   /**
-   * `adaptive`: heartbeats and the wait for a silent Raft leader follow the measured network, so that a peer that died
-   * without a word is replaced sooner; never slower than `timing`. Changes no lease, and so no guarantee.
+   * With `adaptive`, heartbeats and the election timeout follow the measured network, so that an unresponsive Raft
+   * leader is replaced sooner. It is never slower than `timing`, and does not affect leases or guarantees.
    * @default 'fixed'
    */
   readonly tuning?: TuningMode | undefined
-  /** Above this size of the log new campaigns are refused although it is compacted, in bytes. @default 256 MiB */
+  /** The log size in bytes above which new campaigns are rejected, if compaction cannot shrink it. @default 256 MiB */
   readonly logBytesMax?: number | undefined
 }
 

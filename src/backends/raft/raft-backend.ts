@@ -4,22 +4,26 @@ import type { EmbeddedBackend } from '../embedded/cluster-view.ts'
 export interface RaftBackend extends EmbeddedBackend {
   readonly engine: 'raft'
   /**
-   * The cluster by its whole id. A process whose `peers` are not those with which the cluster began has to be started with
-   * `cluster: clusterId`, unless the cluster has a name and the list has only grown, to less than twice its first size.
+   * The cluster's full id. A process whose `peers` differ from the initial members must be started with
+   * `cluster: clusterId`, unless the cluster has a name and the list has only grown, to less than twice its initial
+   * size.
    */
   readonly clusterId: string
   /**
-   * Adds voters and removes some. Resolves when the cluster has decided it, and peers that are only removed do not vote any more.
-   * A peer that is added votes once it runs and has the log; until then a peer whose place it takes goes on. A peer to remove may
-   * be gone already. Reports once if it waits for silent peers. The cluster may still make the change after CANCELLED or CLOSED.
-   * @throws INVALID_OPTIONS, UNSUPPORTED (an older peer, or `discover`), FORBIDDEN, CANCELLED, CLOSED (by a `close()` meanwhile)
+   * Adds and removes voters. Resolves once the cluster has committed the change, and peers that are removed without a
+   * replacement have stopped voting. A new peer starts voting when it is running and has the log; until then, the peer
+   * that it replaces keeps its vote.
+   *
+   * You can remove a peer that is already down. If the change has to wait for unresponsive peers, that is reported
+   * once. It may still take effect after CANCELLED or CLOSED.
+   * @throws INVALID_OPTIONS, UNSUPPORTED (an older peer, or `discover`), FORBIDDEN, CANCELLED, CLOSED
    */
   changeMembers(change: MembersChange, o?: Cancellable): Promise<void>
 }
 
 export interface MembersChange {
-  /** id → `host:port` of peers that are to vote. */
+  /** The voters to add, as a map from id to `host:port`. */
   readonly add?: Readonly<Record<string, string>> | undefined
-  /** Ids of peers that are not to vote any more. */
+  /** The ids of the voters to remove. */
   readonly remove?: readonly string[] | undefined
 }

@@ -13,7 +13,7 @@ import { TLS_RULE } from '../../runtime/tls-option.ts'
 export interface ZooKeeperOptions extends StoreOptions {
   /** The servers of one ensemble, each as host:port. The default port is 2181. They are tried in random order. */
   readonly servers: readonly string[]
-  /** The path below which all elections are. It is created if it is missing. @default '' (the root) */
+  /** The parent path of all elections. It is created if it is missing. @default '' (the root) */
   readonly chroot?: string | undefined
   /**
    * The layout of the elections, which decides which other candidates can take part: those of Curator's LeaderLatch, of
@@ -23,8 +23,8 @@ export interface ZooKeeperOptions extends StoreOptions {
    */
   readonly dialect?: ZooKeeperDialect | undefined
   /**
-   * The session timeout to request, in ms. The servers keep it within limits of their own, by default 2 to 20 ticks of
-   * 2 s. The granted timeout counts.
+   * The session timeout to request, in ms. The servers clamp it to their own limits, by default 2 to 20 ticks of 2 s,
+   * and the granted timeout applies.
    * @default 4000
    */
   readonly sessionMs?: number | undefined
@@ -34,19 +34,19 @@ export interface ZooKeeperOptions extends StoreOptions {
    * @default half of the granted timeout
    */
   readonly serverTickMs?: number | undefined
-  /** Credentials of the scheme `digest`, as `user:password`. */
+  /** Credentials for the `digest` scheme, as `user:password`. */
   readonly auth?: string | undefined
   /**
-   * The permissions of new znodes. `open`: all permissions for everybody. `creator`: all permissions for these credentials, reading
-   * for everybody.
+   * The permissions of new znodes. `open` grants everyone full access, while `creator` grants it only to these
+   * credentials and lets everyone else read.
    * @default 'creator' with `auth`, else 'open'
    */
   readonly acl?: AclPolicy | undefined
-  /** `true` trusts the CAs that Node.js trusts. An object takes PEM texts, not file names. @default false */
+  /** `true` trusts the CAs that Node.js trusts. An object takes PEM strings, not file names. @default false */
   readonly tls?: boolean | TlsOptions | undefined
-  /** How long to look for a first server, in ms. @default 5000 */
+  /** How long to try to establish the first connection, in ms. @default 5000 */
   readonly connectMs?: number | undefined
-  /** The longest message that is accepted, as the servers' `jute.maxbuffer`. @default 1 MiB */
+  /** The maximum message size in bytes, which should match the servers' `jute.maxbuffer`. @default 1 MiB */
   readonly frameBytesMax?: number | undefined
 }
 

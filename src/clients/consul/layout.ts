@@ -1,7 +1,7 @@
 /** The key of an election, and the names that cannot be keys. */
 import { MandateError } from '../../errors.ts'
 
-/** `lock`: `prefix/NAME/.lock`, as `consul lock NAME`. `key`: `prefix/NAME`, as Go's `api.LockKey`. */
+/** `lock` uses `prefix/NAME/.lock`, like `consul lock NAME`, and `key` uses `prefix/NAME`, like Go's `api.LockKey`. */
 export type ConsulLayout = 'lock' | 'key'
 
 export interface KeyLayout {

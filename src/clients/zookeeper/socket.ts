@@ -8,7 +8,7 @@ import type { Frame } from './frame-reader.ts'
 import { addressIn } from '../../input/address.ts'
 import { serverAddress } from './server-list.ts'
 
-/** The options for `node:tls`. Give contents, not file names. They are read for each new connection. */
+/** The options for `node:tls`. Pass contents, not file names. They are read for each new connection. */
 export interface TlsOptions {
   readonly ca?: string | Buffer | readonly (string | Buffer)[] | undefined
   readonly cert?: string | Buffer | undefined

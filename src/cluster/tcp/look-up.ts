@@ -6,8 +6,8 @@ import { invalidOption } from '../../input/invalid-option.ts'
 import { isAddress, type Address } from '../../input/address.ts'
 
 /**
- * The place where the replicas of a cluster are found: `dns:NAME:PORT` for the addresses of a name, `dns:NAME` for its
- * SRV records, addresses as `host:port,host:port` or as a list, or a function that returns such a list.
+ * Where to find the replicas of a cluster: `dns:NAME:PORT` for the addresses of a name, `dns:NAME` for its SRV records,
+ * addresses as `host:port,host:port` or as a list, or a function that returns such a list.
  */
 export type Discover = string | readonly string[] | (() => readonly string[] | Promise<readonly string[]>)
 

@@ -286,7 +286,9 @@ export interface PeerStatus {
   readonly appliedIndex: number
   readonly logBytes: number
   readonly logBytesMax: number
-  /** How long the latest write to the log took. Absent: there was none yet, or the peer is of an older release. */
+  /**
+   * How long the latest write to the log took, in ms. Absent before the first write, and for peers of an older release.
+   */
   readonly lastWriteMs?: number
   /** True if this peer confirmed, for this answer, that a quorum follows the leader that it knows. */
   readonly quorum: boolean
@@ -302,20 +304,20 @@ export interface PeerStatus {
   readonly elections: readonly ElectionStatus[]
   /** True if `elections` has reached the size limit of an answer, and may be incomplete. */
   readonly hasMoreElections?: boolean
-  /** Of Raft. Absent: this peer is of a version whose voters are fixed. */
+  /** Raft only. Absent if the peer's version does not support membership changes. */
   readonly members?: ClusterMembers
 }
 
 /** The members of a Raft cluster, as one peer knows them. */
 export interface ClusterMembers {
   readonly voters: readonly PeerId[]
-  /** They receive the log and do not vote. */
+  /** Members that receive the log but do not vote. */
   readonly learners: readonly PeerId[]
-  /** Those that are to vote, with their addresses. The leader brings the voters there step by step. */
+  /** The target voters and their addresses. The leader moves towards this set one step at a time. */
   readonly wanted: Readonly<Record<PeerId, string>>
   /** In a discovered cluster, the number of voters that it has when enough replicas run. */
   readonly expect?: number
-  /** False: a step is under way. */
+  /** False while a step of a membership change is in progress. */
   readonly isCommitted: boolean
 }
 
@@ -323,9 +325,9 @@ export interface ElectionStatus {
   readonly name: string
   readonly exclusivity: Exclusivity
   readonly leader: { readonly id: string; readonly token: bigint; readonly metadata: Metadata } | null
-  /** The time since the grant was applied here; null if it is unknown. */
+  /** The time since the grant was applied here, in ms; null if it is unknown. */
   readonly heldMs: number | null
-  /** The shortest remaining time that this peer knows as a voter; null if there is no leader. */
+  /** The shortest remaining time that this peer knows as a voter, in ms; null if there is no leader. */
   readonly expiresInMs: number | null
   readonly waiting: readonly { readonly id: string; readonly priority: number }[]
   readonly lastReason: string | null

@@ -12,7 +12,7 @@ const UNDEFINED_TABLE = '42P01'
 /** The members of a `pg` client that are used. It must be one connection, not a pool. */
 export interface PostgresClient {
   query(text: string, values: unknown[]): Promise<{ readonly rows: readonly unknown[] }>
-  /** `I`: outside of a transaction, as far as the client knows. Older versions have no such method. */
+  /** Returns `I` outside a transaction, as far as the client knows. Older versions of `pg` lack this method. */
   getTransactionStatus?(): unknown
 }
 

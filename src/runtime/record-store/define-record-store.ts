@@ -11,7 +11,7 @@ import { COMMON_RULES, type CommonOptions } from '../../contract/common-options.
 import { backendOptions, storeTiming } from '../common-options.ts'
 
 export interface RecordStoreOptions extends CommonOptions {
-  /** In ms, at least 1000. A leader writes its record three times per lease. @default 10000 */
+  /** The lease duration in ms, at least 1000. A leader writes its record three times per lease. @default 10000 */
   readonly leaseMs?: number | undefined
   /**
    * How often a waiting candidate and an observer read the record, in ms.
@@ -39,10 +39,10 @@ const RULES: OptionRules<RecordStoreOptions> = {
 }
 
 /**
- * Makes a backend of a store that can replace a text on a condition. Each election has one text. This function handles
- * leases, tokens, time-outs and lost replies.
+ * Creates a backend from any store with compare-and-swap. Each election is stored as one string, and Mandate handles
+ * leases, tokens, timeouts and lost replies.
  *
- * One limit: if a record is deleted by hand, a candidate that has not read it can win while its leader still acts.
+ * If a record is deleted by hand, a candidate that has not read it can win while the previous leader is still active.
  * @throws INVALID_OPTIONS
  */
 export function defineRecordStore<Version extends string | number>(

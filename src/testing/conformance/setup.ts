@@ -15,11 +15,11 @@ export type FaultHook =
   | 'evidence'
   | 'openHandles'
 
-/** One arbiter and the processes that use it. Each case gets a new one. */
+/** One store or cluster and the processes that use it. Each case gets a new one. */
 export interface ConformanceWorld<G extends Guarantee = 'linearizable'> {
   /**
-   * Starts a process and gives its backend, with connections of its own. The suite opens sessions with `id` as the candidate
-   * id. Two calls with one id start two processes that claim the same id.
+   * Starts a process and returns its backend, with connections of its own. The suite opens sessions with `id` as the
+   * candidate id. Two calls with one id start two processes that claim the same id.
    */
   candidate(id: string): Promise<Backend<G>>
   /**
@@ -31,24 +31,24 @@ export interface ConformanceWorld<G extends Guarantee = 'linearizable'> {
   advance(ms: number): Promise<void>
   /** Kills the process. It releases nothing, and none of its callbacks is called again. */
   crash?(backend: Backend<G>): void | Promise<void>
-  /** Restarts the arbiter. It keeps only what it had stored durably. */
+  /** Restarts the store. It keeps only what it had stored durably. */
   restartArbiter?(): void | Promise<void>
-  /** Stops all messages between this process and the arbiter, in both directions, until `reconnect`. */
+  /** Stops all messages between this process and the store, in both directions, until `reconnect`. */
   disconnect?(backend: Backend<G>): void | Promise<void>
   reconnect?(backend: Backend<G>): void | Promise<void>
   /** @deprecated Use `disconnect`. */
   cut?(backend: Backend<G>): void | Promise<void>
   /** @deprecated Use `reconnect`. */
   heal?(backend: Backend<G>): void | Promise<void>
-  /** The next request of this process takes effect at the arbiter, and its reply is lost. */
+  /** The next request of this process takes effect at the store, and its reply is lost. */
   loseNextReply?(backend: Backend<G>): void | Promise<void>
   /** From now on every reply to this process arrives `ms` late. Its requests do not. */
   delayReplies?(backend: Backend<G>, ms: number): void | Promise<void>
-  /** Gives the arbiter evidence that the process with this candidate id has died, whether it has or not. */
+  /** Gives the store evidence that the process with this candidate id has died, whether it has or not. */
   evidence?(id: string): void | Promise<void>
-  /** Every timer, socket and worker that living processes keep open, one line each. */
+  /** Every timer, socket and worker that live processes keep open, one line each. */
   openHandles?(): readonly string[]
-  /** Ends the arbiter and everything else. Called once, at the end of every case. */
+  /** Stops the store and everything else. Called once, at the end of every case. */
   close(): Promise<void>
 }
 
@@ -71,18 +71,12 @@ export interface ConformanceSetup<G extends Guarantee = 'linearizable'> extends 
    * @default the larger of 1000 and twice `capabilities.limits.minLeaseMs`
    */
   readonly leaseMs?: number
-  /**
-   * How long an operation may take that does not wait for a lease to run out, in ms of the world's clock.
-   * @default 10000
-   */
+  /** The timeout for operations that do not wait for a lease to expire, in ms of the world's clock. @default 10000 */
   readonly patienceMs?: number
-  /**
-   * How long an election may stay taken after its leader fell silent, in ms.
-   * @default 3 * leaseMs + patienceMs
-   */
+  /** How long an election may stay taken after its leader stops responding, in ms. @default 3 * leaseMs + patienceMs */
   readonly expiryMs?: number
   /**
-   * After this silence a session has surely ended, in ms. Some cases wait for all of it.
+   * How long until an unresponsive session is certain to have ended, in ms. Some cases wait for all of it.
    * @default expiryMs
    */
   readonly silenceMs?: number

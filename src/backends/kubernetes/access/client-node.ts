@@ -4,7 +4,7 @@ import { MandateError, messageOf } from '../../../errors.ts'
 import type { ClusterAccess, Credentials } from './access.ts'
 import { refreshing } from './refreshing.ts'
 
-/** The members of its `KubeConfig` (1.0 and newer) that are used. */
+/** The members that Mandate uses of a `KubeConfig` from `@kubernetes/client-node` 1.0 or newer. */
 export interface KubeConfigLike {
   getCurrentContext(): string
   getContextObject(name: string): { readonly namespace?: string | undefined } | null
