@@ -158,7 +158,7 @@ function build(act: Act): Command {
     })
     .addHelpText(
       'after',
-      `\nEvery setting has a variable: --on-loss is MANDATE_ON_LOSS; --id is MANDATE_CANDIDATE_ID.`,
+      `\nEvery setting has an environment variable: --on-loss is MANDATE_ON_LOSS; --id is MANDATE_CANDIDATE_ID.`,
     )
   for (const spec of commands) addCommand(program, spec, act)
   return program
@@ -168,7 +168,7 @@ function addCommand(program: Command, spec: CommandSpec, act: Act): void {
   const [first = '', second = ''] = spec.usage.split(' ')
   // `config print` is a command in a command. Operands are in brackets.
   const isNested = /^\w/.test(second)
-  const parent = isNested ? program.command(first).description('settings: where they come from') : program
+  const parent = isNested ? program.command(first).description('inspect the configuration') : program
   const command = parent
     .command(isNested ? spec.usage.slice(first.length + 1) : spec.usage)
     .description(spec.summary)

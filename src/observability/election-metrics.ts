@@ -62,7 +62,7 @@ export class ElectionMetrics {
       this.#renewals.family('mandate_renewals_total', 'Renewals of leaderships.', [labels]),
       this.#margin.family(
         'mandate_renewal_margin_ratio',
-        'What was left when a renewal came, as a share of the lease. Near 0: the next loss is near.',
+        'The fraction of the lease that was left at each renewal. Values near 0 warn of a loss.',
         labels,
       ),
     ]

@@ -158,13 +158,13 @@ function instrumentsOf(meter: Meter) {
       unit: '{campaign}',
     }),
     duration: meter.createHistogram('mandate.leadership.duration', {
-      description: 'How long leaderships lasted, by the reason of their end.',
+      description: 'How long leaderships lasted, by the reason they ended.',
       unit: 's',
       advice: { explicitBucketBoundaries: [1, 10, 60, 600, 3600, 86_400, 604_800] },
     }),
     margin: meter.createHistogram('mandate.renewal.margin', {
       description:
-        'What was left of the lease when a renewal came, as a share. Near 0: the next loss is near.',
+        'The fraction of the lease that was left at each renewal. Values near 0 warn of a loss.',
       unit: '1',
       advice: { explicitBucketBoundaries: [0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9] },
     }),

@@ -15,7 +15,7 @@ const { to, wait, ifToken } = operatorSettings
 const optionalHttp = [
   {
     ...settings.http,
-    help: 'answer /livez, /readyz and /metrics there; off loopback a token is needed',
+    help: 'serve /livez, /readyz and /metrics on this address; needs a token unless it is loopback',
     fallback: undefined,
   },
   settings.httpTokenFile,
@@ -66,7 +66,7 @@ const serveSettings = [
 export const commands: readonly CommandSpec[] = [
   {
     usage: 'run <name>',
-    summary: 'run a command for as long as this process leads; one of the replicas does at a time',
+    summary: 'run a command while this process is the leader, so that only one replica runs it at a time',
     takesElection: true,
     campaigns: true,
     settings: [...runSettings, backend, self, data, ...optionalHttp, config],
@@ -79,7 +79,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'serve [name]',
-    summary: 'campaign, and answer over HTTP whether this process leads: a sidecar for any language',
+    summary: 'campaign, and report over HTTP whether this process is the leader (a sidecar for any language)',
     takesElection: true,
     campaigns: true,
     settings: [...serveSettings, backend, self, data, config, json, ...Object.values(oldFlags)],
@@ -101,7 +101,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'observe <name>',
-    summary: 'print who leads, now and at every change',
+    summary: 'print the current leader, and then every change',
     takesElection: true,
     settings: [backend, config, json],
     examples: ['mandate observe billing', 'mandate observe billing --json | jq -r .leader.id'],
@@ -117,7 +117,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'status [name]',
-    summary: 'show the cluster and its elections; exit 1 without a quorum, 69 if nobody answers',
+    summary: 'show the cluster and its elections; exit 1 without a quorum, 69 if the backend is unreachable',
     takesElection: true,
     settings: [statusSettings.wait, backend, config, json],
     examples: ['mandate status', 'mandate status billing --json', 'mandate status --wait 1m'],
@@ -126,7 +126,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'members [change] [peers...]',
     summary:
-      'show which peers of a Raft cluster vote; add <id=host:port…>, remove <id…> or replace <old> <new=host:port>',
+      'list the members of a Raft cluster, or change them: add <id=host:port…>, remove <id…> or replace <old> <new=host:port>',
     settings: [wait, backend, config, json],
     examples: [
       'mandate members',
@@ -137,7 +137,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'bootstrap',
-    summary: 'bootstrap a cluster with the replicas that run, where they find each other (discover=…)',
+    summary: 'bootstrap a cluster from the running replicas (only with discover=…)',
     settings: [backend, config, json],
     examples: ['mandate bootstrap --backend "raft://?discover=dns:billing-peers:7401&expect=3"'],
     load: async () => (await import('./bootstrap.ts')).bootstrap,
@@ -145,7 +145,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'recover',
     summary:
-      'give up the voters that are missing, if too few are left for a quorum; the others bootstrap a new cluster with those that run',
+      'recover from a lost quorum: abandon the missing voters, and bootstrap a new cluster from the rest',
     settings: [recoverSettings.yes, backend, config, json],
     examples: ['mandate recover', 'mandate recover --yes'],
     load: async () => (await import('./recover.ts')).recover,
@@ -153,21 +153,21 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'demo',
     summary:
-      'real peers on this machine: live on a terminal, a measured story elsewhere; exit 1 if a promise was broken',
+      'run real peers on this machine, interactively on a terminal and scripted otherwise; exit 1 if a guarantee is violated',
     settings: [...Object.values(demoSettings), json],
     examples: ['mandate demo', "mandate demo --json | jq '.steps[] | {step, failoverMs}'"],
     load: async () => (await import('./demo/demo.ts')).demo,
   },
   {
     usage: 'playground',
-    summary: 'a page for your browser: watch peers elect a leader, and break what you like',
+    summary: 'watch peers elect a leader in your browser, and inject faults',
     settings: [...Object.values(playgroundSettings), json],
     examples: ['mandate playground', 'mandate playground --port 0'],
     load: async () => (await import('./playground.ts')).playground,
   },
   {
     usage: 'simulate',
-    summary: 'the whole stack under simulated faults, checked at every step; exit 1 on a violation',
+    summary: 'run the whole stack under simulated faults, checking every step; exit 1 on a violation',
     settings: [...Object.values(simulateSettings), json],
     examples: [
       'mandate simulate --wall 8m',
@@ -179,7 +179,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'compare',
-    summary: 'the embedded engines under the same faults, side by side',
+    summary: 'compare the embedded engines under the same faults',
     settings: [...Object.values(compareSettings), json],
     examples: [
       'mandate compare --environment simulator',
@@ -190,7 +190,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'resign <name>',
     summary:
-      'ask the leader to give up: it stops its work, then whoever waits leads; exit 1 if nobody leads, 75 if it takes too long',
+      'ask the leader to stop its work and resign, so that a standby takes over; exit 1 if there is no leader, 75 on timeout',
     takesElection: true,
     settings: [wait, ifToken, backend, config, json],
     examples: ['mandate resign billing', 'mandate resign billing --if-token 42 --wait 1m --json'],
@@ -199,7 +199,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'transfer <name>',
     summary:
-      'ask the leader to hand over to a candidate that waits; exit 1 if that one is not campaigning, 75 if it takes too long',
+      'ask the leader to hand over to a standby; exit 1 if that candidate is not campaigning, 75 on timeout',
     takesElection: true,
     settings: [to, wait, ifToken, backend, config, json],
     examples: [
@@ -211,7 +211,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'doctor [name]',
     summary:
-      'check this machine and the backend, and say what to do; exit 1 for a problem. Without a name it holds a test election',
+      'check this machine and the backend, and suggest fixes; exit 1 on a problem. Without a name, it runs a test election',
     takesElection: true,
     settings: [backend, self, data, config, json],
     examples: [
@@ -223,21 +223,21 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'drain',
     summary:
-      'keep every candidate of this machine from leading, and wait until others do its jobs; exit 75 if that takes too long',
+      'stop all candidates on this machine from leading, and wait until others take over; exit 75 on timeout',
     settings: [...Object.values(drainSettings), config, json],
     examples: ['mandate drain && reboot', 'mandate drain --wait 5m --json'],
     load: async () => (await import('./drain.ts')).drain,
   },
   {
     usage: 'undrain',
-    summary: 'let the candidates of this machine lead again',
+    summary: 'let the candidates on this machine lead again',
     settings: [drainSettings.drainFolder, json],
     examples: ['mandate undrain'],
     load: async () => (await import('./drain.ts')).undrain,
   },
   {
     usage: 'manifests <name>',
-    summary: 'print what an election needs on Kubernetes: service account, role, deployment',
+    summary: 'print the Kubernetes manifests for an election: service account, role and deployment',
     takesElection: true,
     settings: [...Object.values(manifestSettings), json],
     examples: [
@@ -249,7 +249,7 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'key <role>',
     summary:
-      'make a key for a client of an embedded cluster: it may observe, or also lead, or also change leaders',
+      'create a client key for an embedded cluster: an observer can watch, a candidate can also lead, and an operator can also change leaders',
     settings: [...Object.values(keySettings)],
     examples: [
       'mandate key observer --secret-file secret > dashboard.key',

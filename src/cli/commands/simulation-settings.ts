@@ -9,7 +9,7 @@ const PEERS_MAX = 7
 export const simulateSettings = {
   seeds: {
     flag: '--seeds <count>',
-    help: 'how many runs (default: 100, or as many as --wall allows)',
+    help: 'the number of runs (default: 100, or as many as --wall allows)',
     ...wholeNumber(1, Number.MAX_SAFE_INTEGER),
   },
   simulated: {
@@ -21,7 +21,7 @@ export const simulateSettings = {
   },
   wall: {
     flag: '--wall <duration>',
-    help: 'start no run after this much real time',
+    help: 'stop starting new runs after this much real time',
     ...duration,
     parse: parseRunTime,
   },
@@ -48,19 +48,19 @@ export const simulateSettings = {
   },
   level: {
     flag: '--level <level>',
-    help: 'full, or core: the pure cores alone, faster',
+    help: 'full, or core to run only the protocol cores, which is faster',
     fallback: 'full',
     ...oneOf('level', ['full', 'core']),
   },
   explore: {
     flag: '--explore',
-    help: 'instead: every state of the pure cores within bounds',
+    help: 'instead of random runs, explore every state of the protocol cores within bounds',
     variable: null,
     ...toggle,
   },
   mutants: {
     flag: '--mutants',
-    help: 'instead: plant known bugs and see that each is caught (needs a clone)',
+    help: 'instead of random runs, plant known bugs and check that each is caught (needs a clone of the repository)',
     variable: null,
     ...toggle,
   },
@@ -70,12 +70,12 @@ export const simulateSettings = {
     fallback: 'raft',
     ...oneOf('protocol', ['raft', 'paxos', 'bully']),
   },
-  workers: { flag: '--workers <count>', help: 'threads (default: one a core)', ...wholeNumber(1, 256) },
-  record: { flag: '--record <file>', help: 'note totals there; a later run goes on behind them', ...anyText },
+  workers: { flag: '--workers <count>', help: 'the number of threads (default: one per core)', ...wholeNumber(1, 256) },
+  record: { flag: '--record <file>', help: 'record totals in this file, so that a later run continues from them', ...anyText },
 } satisfies SettingTable
 
 export const compareSettings = {
-  peers: { flag: '--peers <count>', help: 'of each cluster, 3 to 9', fallback: 3, ...wholeNumber(3, 9) },
+  peers: { flag: '--peers <count>', help: 'the number of peers in each cluster, 3 to 9', fallback: 3, ...wholeNumber(3, 9) },
   engine: {
     flag: '--engine <name>',
     help: 'raft, paxos, bully or all',
@@ -84,13 +84,13 @@ export const compareSettings = {
   },
   environment: {
     flag: '--environment <name>',
-    help: 'simulator, processes (of this machine) or both, which takes minutes',
+    help: 'simulator, processes (on this machine) or both, which takes minutes',
     fallback: 'both',
     ...oneOf('environment', ['simulator', 'processes', 'both']),
   },
   trials: {
     flag: '--trials <count>',
-    help: 'of each kind of failover (default: 100 simulated, 5 with processes)',
+    help: 'trials for each kind of failover (default: 100 simulated, 5 with processes)',
     ...wholeNumber(1, 10_000),
   },
   seed: {

@@ -6,7 +6,7 @@ import { PORT_MAX } from '../../input/address.ts'
 export const demoSettings = {
   exclusivity: {
     flag: '--exclusivity <mode>',
-    help: 'time, token or both; live, both means time',
+    help: 'time, token or both; the interactive demo treats both as time',
     fallback: 'both',
     ...oneOf('exclusivity', ['both', 'time', 'token']),
   },
@@ -17,23 +17,23 @@ export const demoSettings = {
     ...oneOf('timing', ['fast', 'default']),
   },
   peers: { flag: '--peers <count>', help: '3 or 5', fallback: '3', ...oneOf('peers', ['3', '5']) },
-  raw: { flag: '--raw <file>', help: 'write every event of every process there, as NDJSON', ...anyText },
+  raw: { flag: '--raw <file>', help: 'write the events of all processes to this file, as NDJSON', ...anyText },
 } satisfies SettingTable
 
 export const playgroundSettings = {
   port: {
     flag: '--port <number>',
-    help: 'where it listens on this machine; 0: any free port',
+    help: 'the local port to listen on; 0 picks a free one',
     fallback: playgroundAddress.port,
     ...wholeNumber(0, PORT_MAX),
   },
 } satisfies SettingTable
 
 export const keySettings = {
-  secretFile: { flag: '--secret-file <file>', help: 'the secret of the cluster', ...anyText },
+  secretFile: { flag: '--secret-file <file>', help: "the file that contains the cluster's secret", ...anyText },
   name: {
     flag: '--name <name>',
-    help: 'of the process that gets the key; two names make two keys',
+    help: 'the name of the process that gets the key; each name has a different key',
     ...anyText,
   },
 } satisfies SettingTable

@@ -76,7 +76,7 @@ export class PeerHealth {
   metrics(): readonly MetricFamily[] {
     const failures = this.#failures.family(
       'mandate_background_failures_total',
-      'Failures that belong to no call: lost connections, refused peers.',
+      'Background failures, such as lost connections and rejected peers.',
       [{}],
     )
     return [...this.peerMetrics(), failures]
@@ -118,14 +118,14 @@ function metricsOf(own: PeerStatus): readonly MetricFamily[] {
   ).length
   return [
     gauge('mandate_peers', 'Peers of the cluster.', peers.length),
-    gauge('mandate_peers_reachable', 'Peers that answer this one, and itself.', reachable),
-    gauge('mandate_raft_term', 'The term of Raft; 0 with other engines.', term),
+    gauge('mandate_peers_reachable', 'Reachable peers, including this one.', reachable),
+    gauge('mandate_raft_term', 'The Raft term, or 0 with other engines.', term),
     gauge('mandate_raft_leader', 'Whether this peer leads Raft.', role === 'leader' ? 1 : 0),
     gauge('mandate_log_bytes', 'The size of the log.', logBytes),
     // An engine without a limit says the largest number.
     ...(logBytesMax === Number.MAX_SAFE_INTEGER
       ? []
-      : [gauge('mandate_log_limit_bytes', 'Above it new campaigns are refused.', logBytesMax)]),
+      : [gauge('mandate_log_limit_bytes', 'The log size above which new campaigns are rejected.', logBytesMax)]),
     gauge(
       'mandate_elections',
       'Elections that this peer knows, by state.',

@@ -89,7 +89,7 @@ export async function startHttp(
 
 function serverMetrics(lagMs: number, requests: Counter, connections: number): readonly MetricFamily[] {
   return [
-    gauge('mandate_event_loop_lag_seconds', 'How late the event loop was lately.', lagMs / 1000),
+    gauge('mandate_event_loop_lag_seconds', 'Recent event loop lag.', lagMs / 1000),
     requests.family('mandate_http_requests_total', 'Requests that were answered.'),
     gauge('mandate_http_connections', 'Open connections.', connections),
     gauge('mandate_build_info', 'Always 1.', [

@@ -7,17 +7,17 @@ export const defaultWaitMs = 10_000
 const STATUS_WAIT_MS = 120_000
 
 export const operatorSettings = {
-  to: { flag: '--to <id>', help: 'the candidate that shall lead; it must be waiting', ...anyText },
+  to: { flag: '--to <id>', help: 'the candidate to hand over to, which must be campaigning', ...anyText },
   wait: {
     flag: '--wait <duration>',
-    help: 'give up with exit code 75 when it is not done by then',
+    help: 'exit with code 75 if not done within this time',
     fallback: defaultWaitMs,
     ...duration,
     parse: parseWait,
   },
   ifToken: {
     flag: '--if-token <token>',
-    help: 'only if the leader has this token, as `mandate status` shows it; else exit 1',
+    help: 'act only if the leader has this token, as shown by `mandate status`; otherwise exit 1',
     parse: parseToken,
     show: String,
   },
@@ -36,7 +36,7 @@ export const statusSettings = {
 } satisfies SettingTable
 
 export const drainSettings = {
-  wait: { flag: '--wait <duration>', help: 'how long to wait for the jobs', fallback: 60_000, ...duration },
+  wait: { flag: '--wait <duration>', help: 'how long to wait for the jobs to move', fallback: 60_000, ...duration },
   drainFolder: {
     flag: '--drain-folder <path>',
     help: 'the folder that marks this machine as drained; the candidates need it as MANDATE_DRAIN_FOLDER (default: /var/lib/mandate/drained)',
@@ -45,7 +45,7 @@ export const drainSettings = {
 } satisfies SettingTable
 
 export const recoverSettings = {
-  yes: { flag: '--yes', help: 'do it: the missing voters never return', variable: null, ...toggle },
+  yes: { flag: '--yes', help: 'confirm that the missing voters will never return', variable: null, ...toggle },
 } satisfies SettingTable
 
 function parseWait(text: string): Parsed<number> {

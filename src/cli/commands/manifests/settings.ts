@@ -4,20 +4,20 @@ import { anyText, oneOf, toggle, wholeNumber, type SettingTable } from '../../co
 export const manifestSettings = {
   namespace: {
     flag: '--namespace <namespace>',
-    help: 'where everything goes',
+    help: 'the namespace of all objects',
     fallback: 'default',
     ...anyText,
   },
   image: { flag: '--image <image>', help: 'the program (default: NAME:latest)', ...anyText },
   command: {
     flag: '--command <command>',
-    help: 'what mandate run starts, split at blanks outside of quotes',
+    help: 'the command that mandate run starts, split at unquoted spaces',
     fallback: 'node main.js',
     ...anyText,
   },
   sidecar: {
     flag: '--sidecar',
-    help: 'put mandate serve beside the program, instead of mandate run around it',
+    help: 'add mandate serve as a sidecar, instead of wrapping the program in mandate run',
     ...toggle,
   },
   jobs: {
@@ -28,23 +28,23 @@ export const manifestSettings = {
   },
   mandateImage: {
     flag: '--mandate-image <image>',
-    help: 'of the sidecar: build deploy/Dockerfile',
+    help: "the sidecar's image, built from deploy/Dockerfile",
     ...anyText,
   },
   probes: {
     flag: '--probes',
-    help: 'let mandate run answer a readiness probe, and with metrics; needs a Secret',
+    help: 'have mandate run serve a readiness probe and metrics; needs a Secret',
     ...toggle,
   },
   replicas: {
     flag: '--replicas <count>',
-    help: 'how many pods; a standby needs 2',
+    help: 'the number of pods; at least 2 for a standby',
     fallback: 2,
     ...wholeNumber(1, 1000),
   },
   preset: {
     flag: '--preset <preset>',
-    help: 'fast, default or calm: 1 s, 15 s or 137 s of lease',
+    help: 'fast, default or calm, for a lease of 1 s, 15 s or 137 s',
     fallback: 'default',
     ...oneOf('preset', ['fast', 'default', 'calm']),
   },
@@ -53,11 +53,11 @@ export const manifestSettings = {
     help: "label the leader's pod, and add a Service that selects it",
     ...toggle,
   },
-  events: { flag: '--events', help: 'write events on the Lease', ...toggle },
+  events: { flag: '--events', help: 'record Kubernetes Events on the Lease', ...toggle },
   flowSchema: {
     flag: '--flow-schema',
-    help: "add a FlowSchema: renewals pass through the API server's queue for elections",
+    help: "add a FlowSchema, so that renewals use the API server's leader election queue",
     ...toggle,
   },
-  out: { flag: '--out <folder>', help: 'write one file an object there, and a kustomization', ...anyText },
+  out: { flag: '--out <dir>', help: 'write one file per object to this directory, plus a kustomization', ...anyText },
 } satisfies SettingTable

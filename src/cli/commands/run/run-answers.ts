@@ -117,12 +117,12 @@ export function commandMetrics(
   { starts, isRunning }: CommandCounts,
 ): readonly MetricFamily[] {
   return [
-    gauge('mandate_command_running', 'Whether the command runs in this process.', [
+    gauge('mandate_command_running', 'Whether this process is running the command.', [
       { labels, value: isRunning ? 1 : 0 },
     ]),
     {
       name: 'mandate_command_starts_total',
-      help: 'How often the command was started here.',
+      help: 'Times that this process has started the command.',
       type: 'counter',
       samples: [{ labels, value: starts }],
     },

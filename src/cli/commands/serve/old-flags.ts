@@ -32,7 +32,7 @@ export const oldFlags = {
   },
   useClusterCredentials: {
     flag: '--use-cluster-credentials [bool]',
-    help: 'with --compat leader-elector: no effect, a pod uses its service account anyway',
+    help: 'with --compat leader-elector: ignored, because a pod always uses its service account',
     variable: null,
     ...anyText,
   },

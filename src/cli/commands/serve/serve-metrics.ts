@@ -19,7 +19,7 @@ export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
     ...(candidate === null ? [] : candidateMetrics(candidate, election, labels)),
     gauge(
       'mandate_election_state',
-      'What the backend reports: 1 for the state that holds.',
+      'The state that the backend reports, with 1 for the current one.',
       ['led', 'vacant', 'unknown'].map((state) => ({
         labels: { ...labels, state },
         value: view.observedState === state ? 1 : 0,
@@ -27,7 +27,7 @@ export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
     ),
     failures.family(
       'mandate_background_failures_total',
-      'Failures that belong to no call: lost connections, refused renewals.',
+      'Background failures, such as lost connections and rejected renewals.',
       [{}],
     ),
     gauge('mandate_http_streams', 'Open event streams.', streams),
@@ -43,18 +43,18 @@ function candidateMetrics(
   return [
     gauge(
       'leader_election_master_status',
-      'Whether this candidate leads at the instant of this answer. name is the election.',
+      'Whether this candidate is the leader at scrape time. The name label is the election.',
       [{ labels: { name: labels.election }, value: token === undefined ? 0 : 1 }],
     ),
     ...election.families(),
     gauge(
       'mandate_lease_remaining_seconds',
-      'How long this candidate leads without another renewal; 0: it does not lead.',
+      'How long this candidate leads without another renewal, or 0 if it is not the leader.',
       [{ labels, value: candidate.remainingMs() / 1000 }],
     ),
     gauge(
       'mandate_token',
-      "This candidate's fencing token while it leads. Exact up to 2^53, as every number of Prometheus.",
+      "This candidate's fencing token while it leads. Exact up to 2^53, like every Prometheus value.",
       token === undefined ? [] : [{ labels, value: token }],
     ),
   ]
