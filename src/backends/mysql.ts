@@ -38,7 +38,7 @@ export const mysqlCapabilities: BackendCapabilities = databaseCapabilities
 const [isClient, EXPECTED] = databaseRule(
   /^mysql:\/\//,
   ['promise', 'getConnection', 'threadId'],
-  'a mysql:// URL or a function that returns one, or a pool or a connection of mysql2',
+  'a mysql:// URL or a function that returns one, or a mysql2 pool or connection',
 )
 
 /** The clients of `mariadb` and `mysql` look alike, and answer in another form. So does a pool cluster with callbacks. */

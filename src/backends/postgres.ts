@@ -41,7 +41,7 @@ const RULES = {
   database: databaseRule(
     /^postgres(ql)?:\/\//,
     [['unsafe', 'listen'], 'totalCount', 'processID'],
-    'a postgres:// URL or a function that returns one, a Pool or a Client of pg, or the function of postgres, but not that of reserve() or begin()',
+    'a postgres:// URL or a function that returns one, a pg Pool or Client, or a postgres.js instance, but not that of reserve() or begin()',
   ),
   prefix: SQL_PREFIX,
 }

@@ -40,7 +40,7 @@ const DATABASE = databaseRule(
     ['duplicate', 'defineCommand'],
     ['duplicate', 'evalSha'],
   ],
-  'a redis:// or rediss:// URL or a function that returns one, or a client of ioredis or redis, which is not a pool; createSentinel needs redis 6 or newer',
+  'a redis:// or rediss:// URL or a function that returns one, or an ioredis or redis client (not a pool); createSentinel needs redis 6 or newer',
 )
 
 /**

@@ -35,7 +35,7 @@ it.each([
   () => consul({ tls: { cert: '-----BEGIN CERTIFICATE-----', key: '-----BEGIN PRIVATE KEY-----\\n' } }),
   () => zookeeper({ servers: ['127.0.0.1:2181'], tls: { ca: 'ca.pem' } }),
 ])('refuses a path, or another value that is no usable PEM text (%#)', (create) => {
-  expect(create).toThrow('PEM texts, not paths')
+  expect(create).toThrow('PEM strings, not paths')
 })
 
 it.each([

@@ -51,7 +51,7 @@ function usageError({ message }: CommanderError): UsageError {
     .replace(/^error: /, '')
     .replace(/^(unknown option '[^=']*)=.*'/s, "$1'")
     .replace(/^(unknown option '-[^-']).+'/s, "$1…'")
-  return new UsageError(`${text}\n  fix: see --help of the command`)
+  return new UsageError(`${text}\n  fix: see the command's --help`)
 }
 
 async function dispatch(args: readonly string[], inbox: SignalInbox | undefined): Promise<number> {
@@ -106,7 +106,7 @@ function currentFolder(): string {
   try {
     return process.cwd()
   } catch {
-    throw new UsageError('the current folder was deleted: change to one that exists')
+    throw new UsageError('the current directory was deleted: change to one that exists')
   }
 }
 

@@ -127,7 +127,7 @@ export function checkLease(
     throw invalid(
       'leaseMs',
       leaseMs,
-      `leaseMs is ${shown(leaseMs)}; this backend takes ${expected}`,
+      `leaseMs is ${shown(leaseMs)}; this backend accepts ${expected}`,
       expected,
     )
   }
@@ -154,13 +154,13 @@ export function checkCandidacy(
 }
 
 function nameProblem(name: unknown, maxBytes: number, nested: boolean): string | undefined {
-  if (typeof name !== 'string') return `is of type ${typeof name}; give a string`
+  if (typeof name !== 'string') return `is of type ${typeof name}; pass a string`
   if (name === '') return 'is empty'
-  if (CONTROL.test(name)) return 'holds a control character'
-  if (LONE_SURROGATE.test(name)) return 'holds half of a surrogate pair, which is no text'
+  if (CONTROL.test(name)) return 'contains a control character'
+  if (LONE_SURROGATE.test(name)) return 'contains half of a surrogate pair, which is not valid Unicode'
   const bytes = Buffer.byteLength(name)
   if (bytes > maxBytes) return `has ${bytes} bytes, the longest has ${maxBytes}`
-  if (!nested && name.includes('/')) return `holds '/', which this backend does not take`
+  if (!nested && name.includes('/')) return `contains '/', which this backend does not accept`
   return undefined
 }
 

@@ -97,7 +97,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
   const { prefix = '', layout = 'lock', tokenBase = 0n } = options
   checkLayout(layout, ['lock', 'key'])
   if (/^\/|\/$/.test(prefix))
-    throw invalidOption('prefix', NOT_SHOWN, 'one without slashes at its ends, as that of the backend')
+    throw invalidOption('prefix', NOT_SHOWN, "one without leading or trailing slashes, like the backend's")
   const api = new ConsulApi(transportOf(options))
   const inTurn = atMost(CONCURRENT_MAX)
   let { datacenter } = options
@@ -123,7 +123,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
         )
       const operations = writes.map(operationOf)
       if (writes.length > WRITES_MAX) {
-        const message = `${writes.length} writes; a transaction of Consul takes ${WRITES_MAX}`
+        const message = `${writes.length} writes; a Consul transaction accepts ${WRITES_MAX}`
         const details = { limit: 'writes', value: writes.length, max: WRITES_MAX }
         throw new MandateError('LIMIT_EXCEEDED', message, details)
       }

@@ -284,7 +284,7 @@ class Gateway {
 }
 
 function noGateway(endpoint: string): MandateError<'PROTOCOL_ERROR'> {
-  const reason = `${endpoint} has no JSON gateway of etcd`
+  const reason = `${endpoint} has no etcd JSON gateway`
   const fix = 'check the address, and that the servers do not run with --enable-grpc-gateway=false'
   return new MandateError('PROTOCOL_ERROR', `${reason}: ${fix}`, { reason })
 }

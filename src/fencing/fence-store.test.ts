@@ -22,7 +22,7 @@ const raise = (...fences: Fence[]): Promise<unknown> =>
 
 describe('the file of tokens', () => {
   it('may have a carriage return at the end of its name only if it exists', () => {
-    expect(() => fileFenceStore(`${file}\r`)).toThrow('without a line break')
+    expect(() => fileFenceStore(`${file}\r`)).toThrow('without a trailing line break')
     writeFileSync(`${file}\r`, '')
     expect(() => fileFenceStore(`${file}\r`)).not.toThrow()
   })
@@ -129,7 +129,7 @@ describe('the file of tokens', () => {
   })
 
   it('needs a folder that exists, because a missing volume would hide the tokens', async () => {
-    const refused = { code: 'INVALID_OPTIONS', message: expect.stringMatching(/its folder must exist/) }
+    const refused = { code: 'INVALID_OPTIONS', message: expect.stringMatching(/its directory must exist/) }
     const store = fileFenceStore(join(folder, 'missing', 'tokens.json'))
     await expect(store.raise(fence(1n))).rejects.toMatchObject(refused)
     await expect(fileFenceStore(folder).raise(fence(1n))).rejects.toMatchObject(refused)

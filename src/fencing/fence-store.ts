@@ -133,8 +133,8 @@ function unusable(path: string, error: unknown): unknown {
   if (!['ENOENT', 'ENOTDIR', 'EISDIR', 'EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(code)) return error
   const fix =
     code === 'EBUSY'
-      ? 'it is replaced at each write, so mount its folder and not the file'
-      : 'its folder must exist, and this process must be able to write there'
+      ? 'it is replaced at each write, so mount its directory and not the file'
+      : 'its directory must exist, and this process must be able to write there'
   const message = `the token file ${path} cannot be used (${reason}): ${fix}`
   return new MandateError('INVALID_OPTIONS', message, { option: 'path', value: path }, { cause: error })
 }

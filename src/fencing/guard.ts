@@ -84,9 +84,9 @@ export function checkFence(fence: unknown): Fence {
   if (scope === undefined && 'tokenScope' in fence)
     throw invalidOption('fence', NOT_SHOWN, 'fenceOf(leadership), and not the leadership itself')
   if (typeof scope !== 'string' || scope === '')
-    throw invalidOption('scope', scope, "the token's scope, a text")
+    throw invalidOption('scope', scope, "the token's scope, a string")
   if (typeof election !== 'string' || election === '')
-    throw invalidOption('election', election, "the election's name, a text")
+    throw invalidOption('election', election, "the election's name, a string")
   return fenceWith(token, scope, election)
 }
 
@@ -94,7 +94,7 @@ export function checkFence(fence: unknown): Fence {
 export function tokenOf(given: unknown, end = 1n << 63n): bigint {
   const token = typeof given === 'string' && /^\d{1,20}$/.test(given) ? BigInt(given) : given
   if (typeof token === 'bigint' && token > 0n && token < end) return token
-  throw invalidOption('token', token, "a leadership's token, above 0: a bigint, or decimal text")
+  throw invalidOption('token', token, "a leadership's token, above 0: a bigint, or a decimal string")
 }
 
 /** `JSON.stringify` refuses a bigint, so the fence has a `toJSON`. Copies made by `{ ...fence }` have none. */
@@ -157,7 +157,7 @@ export function checkLayout(layout: string, layouts: readonly string[]): void {
 /** @throws INVALID_OPTIONS */
 export function checkPath(option: string, path: unknown): void {
   if (typeof path === 'string' && !hasStrayLineEnd(path)) return
-  throw invalidOption(option, NOT_SHOWN, 'a path as a string, without a line break at its end')
+  throw invalidOption(option, NOT_SHOWN, 'a path as a string, without a trailing line break')
 }
 
 /** TypeScript programs get this error from the compiler. */

@@ -80,7 +80,7 @@ export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard
 /** Quotes the schema, which may be a keyword such as `user`. @throws INVALID_OPTIONS */
 function sqlName(option: string, name: unknown): string {
   if (typeof name !== 'string' || !/^[a-z_][a-z0-9_]{0,62}(\.[a-z_][a-z0-9_]{0,62})?$/.test(name))
-    throw invalidOption(option, name, 'a lower-case name, with its schema or without')
+    throw invalidOption(option, name, 'a lower-case name, with or without its schema')
   return name.replace(/^(\w+)\./, '"$1".')
 }
 

@@ -119,8 +119,8 @@ async function namesIn(folder: string): Promise<string[]> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (code !== 'ENOENT' && code !== 'ENOTDIR') throw error
-    const why = code === 'ENOENT' ? 'does not exist' : 'is no folder'
-    const message = `the ledger's folder ${folder} ${why}: make it once, before the first leader; a lost one needs its copy`
+    const why = code === 'ENOENT' ? 'does not exist' : 'is not a folder'
+    const message = `the ledger's folder ${folder} ${why}: create it once, before the first leader; restore a lost one from a backup`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'folder', value: folder }, { cause: error })
   }
 }

@@ -84,7 +84,7 @@ export function damageIn(bytes: Buffer, segment: Segment | undefined): Damage | 
   const rest = bytes.subarray(offset)
   const what = segment === undefined ? 'its seal' : `line ${numberBehind(segment)}`
   if (segment === undefined && unframe(bytes, 0) !== undefined)
-    return { offset, reason: 'it begins with something else than the seal of its token' }
+    return { offset, reason: 'it begins with something other than the seal of its token' }
   const whole = wholeLineIn(rest, segment === undefined ? 0 : numberBehind(segment))
   if (whole !== undefined)
     return { offset, reason: `${what} is broken, and line ${whole} behind it is whole` }

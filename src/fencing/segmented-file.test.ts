@@ -59,7 +59,7 @@ describe('a ledger of segments', () => {
     await expect(ledger.open(1n)).rejects.toMatchObject(missing)
     await expect(ledger.read()).rejects.toMatchObject(missing)
     writeFileSync(folder, '')
-    const noFolder = { code: 'INVALID_OPTIONS', message: expect.stringContaining('is no folder') }
+    const noFolder = { code: 'INVALID_OPTIONS', message: expect.stringContaining('is not a folder') }
     await expect(ledger.open(1n)).rejects.toMatchObject(noFolder)
   })
 

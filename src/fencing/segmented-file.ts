@@ -309,7 +309,7 @@ function checkSize(bytes: number): void {
 }
 
 function checkText(text: unknown): void {
-  const expected = `a text of at most ${LINE_BYTES_MAX} bytes without a line break`
+  const expected = `a string of at most ${LINE_BYTES_MAX} bytes without a line break`
   const fits = typeof text === 'string' && !text.includes('\n') && Buffer.byteLength(text) <= LINE_BYTES_MAX
   if (fits) return
   throw new MandateError('INVALID_OPTIONS', `a line of the ledger is ${expected}`, {

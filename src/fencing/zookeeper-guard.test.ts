@@ -29,13 +29,13 @@ it('names the servers that it could not reach', async () => {
   const guard = zookeeperGuard({ servers: ['127.0.0.1:1'], sessionMs: 50 })
   const fence = { token: 1n, scope: 'zookeeper', election: 'billing' }
   await expect(guard.write(fence, [])).rejects.toThrow(
-    'no ZooKeeper server takes a session: tried 127.0.0.1:1',
+    'no ZooKeeper server accepts a session: tried 127.0.0.1:1',
   )
   await guard.close()
 })
 
 it.each([{ cert: 'cert.pem' }, { ca: ['ca.pem'] }])('refuses the path in tls: %j', (tls) => {
-  expect(() => zookeeperGuard({ servers: ['127.0.0.1:1'], tls })).toThrow('PEM texts, not paths')
+  expect(() => zookeeperGuard({ servers: ['127.0.0.1:1'], tls })).toThrow('PEM strings, not paths')
 })
 
 it.each([1n, 2 ** 31, Number.NaN])('refuses the version %s', async (version) => {

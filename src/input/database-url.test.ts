@@ -80,12 +80,12 @@ it.each([
   ['mariadb', { getConnection: true, importFile: true }],
   ['mysql', { getConnection: true, _allConnections: [] }],
 ])('a pool of the package %s is refused at once', (_, database) => {
-  expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
+  expect(() => mysql({ database: database as never })).toThrow('a mysql2 pool or connection')
 })
 
 it('a pool cluster of mysql2 is refused only if it has callbacks', () => {
   for (const database of [createPoolCluster(), createPoolCluster().of('*')])
-    expect(() => mysql({ database: database as never })).toThrow('a pool or a connection of mysql2')
+    expect(() => mysql({ database: database as never })).toThrow('a mysql2 pool or connection')
   expect(() => mysql({ database: createPromiseCluster().of('*') })).not.toThrow()
 })
 

@@ -2,7 +2,7 @@ import { hidden, hideSecrets, isSecretName } from './secrets.ts'
 
 /** Errors never quote a URL that cannot be parsed, so they state the rules instead. */
 export const URL_RULES =
-  'write scheme://user:password@host:port/name?key=value&key=value, without quotes or blanks around it; in its password, write / as %2F, # as %23, ? as %3F and % as %25; in an option, write @ as %40'
+  'write scheme://user:password@host:port/name?key=value&key=value, without quotes or spaces around it; in its password, write / as %2F, # as %23, ? as %3F and % as %25; in an option, write @ as %40'
 
 /**
  * The URL of a database. It hides its secrets however it is printed: in a template, as JSON or by `console.log`.

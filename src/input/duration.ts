@@ -22,7 +22,7 @@ export function parseDuration(text: string): Parsed<number> {
   if (exact === undefined) return { ok: false, problem: durationProblem(text) }
   const value = Math.round(exact)
   if (Math.abs(exact - value) > 1e-6 * exact)
-    return { ok: false, problem: `'${text}' is no whole number of ms: write ${value}ms` }
+    return { ok: false, problem: `'${text}' is not a whole number of ms: write ${value}ms` }
   if (value > maxDurationMs) return { ok: false, problem: `'${text}' is too long: at most 596h` }
   return { ok: true, value }
 }

@@ -13,7 +13,7 @@ export const secretVariables = [
 
 /** The message does not repeat the secret, because it may end in a log. */
 export function refusedSecret(what: string): string {
-  return `${what}, and everybody on this machine can read a command line: set a variable instead (${secretVariables.slice(0, 3).join(', ')}), or for peers write secret-file=PATH`
+  return `${what}, and everybody on this machine can read a command line: set an environment variable instead (${secretVariables.slice(0, 3).join(', ')}), or for peers write secret-file=PATH`
 }
 
 export const hidden = '***'

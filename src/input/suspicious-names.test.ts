@@ -4,8 +4,8 @@ import { oddDataDir } from './suspicious-names.ts'
 it.each([
   ['~/data', ['only a shell']],
   ['$HOME/data', ['only a shell']],
-  ['/var/lib/data ', ['has blanks']],
-  ['"/var/lib/data"', ['has blanks, quotes']],
+  ['/var/lib/data ', ['has spaces']],
+  ['"/var/lib/data"', ['has spaces, quotes']],
   ['\ufeff/data', [String.raw`"\ufeff/data"`]],
   ['~data', []],
   ['/var/lib/my data', []],

@@ -5,7 +5,7 @@ export type Warning = MandateError<'INVALID_OPTIONS'> | undefined
 
 const OTHER_LEADER = 'so other replicas may elect another leader: stop this one, and remove those characters'
 const OTHER_FOLDER =
-  'so the path without them is another folder: stop this peer, move its data, and remove those characters'
+  'so the path without them is another directory: stop this peer, move its data, and remove those characters'
 /** An env file of Docker keeps blanks and quotes. Editors and chat programs add the invisible characters. */
 const unseen = /^\s|\s$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/
 /** Quotes around the whole text, or a single one at an end. */
@@ -27,7 +27,7 @@ function stray(option: string, value: string, what: string): Warning {
     /[\u00a0\u00ad\u200b-\u200f\u2060\ufeff]/g,
     (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
-  const message = `${what} ${shown} has blanks, quotes or invisible characters, ${option === 'dataDir' ? OTHER_FOLDER : OTHER_LEADER}`
+  const message = `${what} ${shown} has spaces, quotes or invisible characters, ${option === 'dataDir' ? OTHER_FOLDER : OTHER_LEADER}`
   return new MandateError('INVALID_OPTIONS', message, { option, value })
 }
 
@@ -39,6 +39,6 @@ export const oddDataDir = (value = ''): readonly Warning[] => [
 /** A path that was written for a shell. The commands have their own warning, and pass on absolute paths. */
 function shellPath(option: string, value: string): Warning {
   if (!/^(~(\/|$)|\$)/.test(value)) return undefined
-  const message = `${option} '${value}' is below the current folder, because only a shell replaces ~ and variables: stop this peer, move its data, and write the whole path`
+  const message = `${option} '${value}' is below the current directory, because only a shell expands ~ and variables: stop this peer, move its data, and write the full path`
   return new MandateError('INVALID_OPTIONS', message, { option, value })
 }

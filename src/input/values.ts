@@ -19,7 +19,7 @@ export function describe(value: unknown): string {
 /** For a value that should be a text. `007` and `1e5` without quotes are numbers in YAML, and would change. */
 export function notText(value: unknown): string {
   const fix = typeof value === 'number' || typeof value === 'boolean' ? ': put it in quotes' : ''
-  return `${describe(value)} where a text is expected${fix}`
+  return `${describe(value)} where a string is expected${fix}`
 }
 
 /** Also as Python, older YAML and shells write it. */

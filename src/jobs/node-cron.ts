@@ -19,7 +19,7 @@ export class NodeCronCoordinator {
 
   readonly shouldRun = async (key: string): Promise<boolean> => {
     const [, job = '', tick = ''] = KEY.exec(key) ?? []
-    check(job !== '', 'key', key, "a key of node-cron, such as 'report:2026-12-24T03:00:00.000Z'")
+    check(job !== '', 'key', key, "a node-cron key, such as 'report:2026-12-24T03:00:00.000Z'")
     const begun = deferred<boolean>()
     const completed = deferred<void>()
     const recorded: Promise<unknown> = this.#ask(job, new Date(tick), () => {

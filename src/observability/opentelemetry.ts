@@ -163,8 +163,7 @@ function instrumentsOf(meter: Meter) {
       advice: { explicitBucketBoundaries: [1, 10, 60, 600, 3600, 86_400, 604_800] },
     }),
     margin: meter.createHistogram('mandate.renewal.margin', {
-      description:
-        'The fraction of the lease that was left at each renewal. Values near 0 warn of a loss.',
+      description: 'The fraction of the lease that was left at each renewal. Values near 0 warn of a loss.',
       unit: '1',
       advice: { explicitBucketBoundaries: [0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9] },
     }),

@@ -270,7 +270,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
 
   async #releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'> {
     if (typeof ticket?.session !== 'string') {
-      const message = 'the ticket names no session: give the object that `session.ticket()` returned'
+      const message = 'the ticket names no session: pass the object that `session.ticket()` returned'
       throw new MandateError('INVALID_OPTIONS', message, { option: 'ticket' })
     }
     const driver = await this.#whileOpen(() => this.#driver.acquire(o))
@@ -310,7 +310,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     const token: unknown = request.token
     // JSON has tokens as text, and text never equals a leader's token.
     if (typeof token !== 'bigint') {
-      const message = `token is of type ${typeof token}: give a bigint`
+      const message = `token is of type ${typeof token}: pass a bigint`
       throw new MandateError('INVALID_OPTIONS', message, {
         option: 'token',
         value: token,

@@ -29,5 +29,5 @@ export class OpenCalls {
 }
 
 export function backendClosed(): MandateError<'CLOSED'> {
-  return new MandateError('CLOSED', 'the backend was closed; make a new one', { what: 'backend' })
+  return new MandateError('CLOSED', 'the backend was closed; create a new one', { what: 'backend' })
 }

@@ -31,7 +31,7 @@ describe.each(Object.entries(backends))('%s', (_, create) => {
       onBackgroundFailure: () => reports.push('a failure'),
     }).close()
     expect(reports).toEqual(
-      Array.from({ length: times }, () => expect.stringContaining(`${path}" has blanks`)),
+      Array.from({ length: times }, () => expect.stringContaining(`${path}" has spaces`)),
     )
   })
 })

@@ -28,7 +28,7 @@ export function damagedAuthority(
   if (damage === undefined && (pem.trim() === '' || pem.includes('-----BEGIN'))) return undefined
   const message =
     damage === undefined
-      ? 'the CAs for TLS hold no certificate, so no server is trusted: give the content of a PEM file, not its path'
+      ? 'the CAs for TLS hold no certificate, so no server is trusted: pass the content of a PEM file, not its path'
       : `in the CAs for TLS, ${damage}: repair or remove that certificate`
   return new MandateError('INVALID_OPTIONS', message, { option })
 }

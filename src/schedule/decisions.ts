@@ -241,7 +241,7 @@ export class Decisions {
         `does not run the tick ${tick}, which is far below the newest one, ${newest}`,
       )
     if (token === undefined || ticks[job]?.tick !== tick || ticks[job].token !== token) return
-    const message = `the tick ${tick} of job '${job}' ran nowhere, because the leadership ended while the tick was being written down: run the job by hand, or use onInterrupted: 'repeat'`
+    const message = `the tick ${tick} of job '${job}' ran nowhere, because the leadership ended while the tick was being recorded: run the job by hand, or use onInterrupted: 'repeat'`
     const { election } = this.#options
     this.#report(
       new MandateError('LEADERSHIP_LOST', message, { election, token, reason: 'ended before the job' }),
@@ -324,7 +324,7 @@ export class Decisions {
   #reportUnit(job: string, tick: number, problem: string): void {
     if (this.#inOtherUnit.has(job)) return
     this.#inOtherUnit.add(job)
-    const message = `job '${job}' ${problem}: give a Date, or ms since 1970`
+    const message = `job '${job}' ${problem}: pass a Date, or ms since 1970`
     this.#report(new MandateError('INVALID_OPTIONS', message, { option: 'tick', value: tick }))
   }
 

@@ -54,7 +54,7 @@ export class OddTicks {
     this.#smallTicks.set(job, tick < before ? REPORTED : tick)
     if (tick >= before) return
     const problem = `follows ${before}, and only ticks above all earlier ones run`
-    this.#report(job, tick, `${problem}: give a Date, or ms since 1970`)
+    this.#report(job, tick, `${problem}: pass a Date, or ms since 1970`)
   }
 
   #report(job: string, tick: number, problem: string): void {

@@ -282,7 +282,7 @@ function parsed(key: unknown): { readonly job: string; readonly tick: number } {
     job !== '' && Number.isFinite(Date.parse(tick)),
     'key',
     key,
-    'what node-cron gives, such as report:2026-12-24T03:00:00.000Z',
+    'a node-cron key, such as report:2026-12-24T03:00:00.000Z',
   )
   checkJob(job)
   return { job, tick: Date.parse(tick) }

@@ -175,7 +175,7 @@ function clockOn(timeline: Timeline, options: ManualClockOptions): ManualClock {
     stall: (ms) => during('stalled', ms),
     stallAsync: (ms) => duringAsync('stalled', ms),
     stepWall: (ms) => {
-      if (!Number.isFinite(ms)) throw new RangeError(`cannot step by ${shown(ms)}: give a number of ms`)
+      if (!Number.isFinite(ms)) throw new RangeError(`cannot step by ${shown(ms)}: pass a number of ms`)
       machine.wallMs += ms
     },
     pendingTimers: () => machine.pending,
@@ -210,7 +210,7 @@ async function advanceAsync(timeline: Timeline, ms: number): Promise<void> {
 
 function enter(timeline: Timeline, ms: number): number {
   if (!Number.isFinite(ms) || ms < 0)
-    throw new RangeError(`cannot advance by ${shown(ms)}: give a number of ms, at least 0`)
+    throw new RangeError(`cannot advance by ${shown(ms)}: pass a number of ms, at least 0`)
   if (timeline.advancing) throw new Error('this clock is already advancing: await advanceAsync, do not nest')
   timeline.advancing = true
   return timeline.trueMs + ms

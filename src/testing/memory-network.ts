@@ -215,7 +215,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
     return {
       async start(events): Promise<void> {
         if (!peers.includes(peer)) {
-          throw new MandateError('NOT_A_PEER', `'${peer}' is none of the peers ${peers.join(', ')}`, {
+          throw new MandateError('NOT_A_PEER', `'${peer}' is not one of the peers ${peers.join(', ')}`, {
             id: peer,
             peers,
           })

@@ -124,7 +124,7 @@ class MemoryCluster implements TestCluster {
     const holds = (): boolean => {
       const answer: unknown = condition()
       if (typeof Reflect.get(Object(answer), 'then') !== 'function') return Boolean(answer)
-      const message = 'the condition gives a promise, which is always true: await it with cluster.run()'
+      const message = 'the condition returns a promise, which is always true: await it with cluster.run()'
       throw new MandateError('INVALID_OPTIONS', message, { option: 'condition' })
     }
     if (await advanceUntil(this.clock, holds, withinMs)) return

@@ -40,7 +40,7 @@ test('takes the paths of certificates from the base', () => {
 
 test.each([
   ['consul://a,b', /one agent/],
-  ['consul://a/team&token=x', /a key is in the path/],
+  ['consul://a/team&token=x', /a query parameter is in the path/],
   ['consul://x@a', /have ids before addresses/],
   ['consul://a?ttl=10', /has no unit/],
   ['consul://a?layout=deep', /use lock or key/],
@@ -70,7 +70,7 @@ test('all problems of an object are reported together', () => {
   expect(fromObject(value).problems).toEqual([
     expect.stringContaining("ttl: '5' has no unit"),
     expect.stringContaining("serfHealth: 'maybe' is neither true nor false"),
-    expect.stringContaining('namespace is 7 where a text is expected: put it in quotes'),
+    expect.stringContaining('namespace is 7 where a string is expected: put it in quotes'),
     expect.stringContaining("no key 'color'"),
   ])
 })

@@ -14,7 +14,7 @@ export const consulKind: BackendKind<ConsulDescription> = {
   schemes: ['consul'],
   fieldsOf: (url, problems) => {
     const [address, ...more] = serversOf(url, problems) ?? []
-    if (more.length > 0) problems.push('name one agent, best the one on this machine: it knows the servers')
+    if (more.length > 0) problems.push('specify one agent, preferably the local one: it knows the servers')
     return { address, prefix: url.path || undefined }
   },
   describe: (fields) => {

@@ -38,7 +38,7 @@ describe('the URL of a database', () => {
     'etcd://h?user=root:s3cr-t',
     'consul://s3cr-t@h',
   ])('%s is refused without its secret', (url) => {
-    expect(() => parse(url)).toThrow(/is not a URL|is refused|a key is in|has an '@'/)
+    expect(() => parse(url)).toThrow(/is not a URL|is refused|a query parameter is in|has an '@'/)
     expect(() => parse(url)).not.toThrow(/s3cr-t/)
   })
 
@@ -54,10 +54,10 @@ describe('the URL of a database', () => {
 
   it('of a local folder has an absolute path, and no host', () => {
     for (const url of ['local://./f', 'local://run/billing', 'local://f'])
-      expect(() => parse(url)).toThrow(`'${url}' names no absolute folder`)
+      expect(() => parse(url)).toThrow(`'${url}' is not an absolute path`)
     for (const url of ['local:///tmp/100%', 'local:///tmp/%E4', 'local:///tmp/a#b'])
       expect(() => parse(url)).toThrow('write # as %23, and % as %25')
-    expect(() => parse('local:///run/f&lease=5s')).toThrow("write '?' before the first key")
+    expect(() => parse('local:///run/f&lease=5s')).toThrow("write '?' before the first parameter")
     for (const url of ['local:///run/f', 'local://localhost/run/f'])
       expect(parse(url)).toEqual({ type: 'local', url })
   })
@@ -66,7 +66,7 @@ describe('the URL of a database', () => {
     const { backend } = await resolveConfig(inVariable)
     expect(backend.value).toEqual({ type: 'postgres', url: withLogin })
     const onCommandLine = resolveConfig({ env: {}, flags: { backend: withLogin }, cwd: '/' })
-    await expect(onCommandLine).rejects.toThrow(/--backend: the URL holds a password.*MANDATE_BACKEND/)
+    await expect(onCommandLine).rejects.toThrow(/--backend: the URL contains a password.*MANDATE_BACKEND/)
     const without = await resolveConfig({ env: {}, flags: { backend: 'postgres://app@h/db' }, cwd: '/' })
     expect(without.backend.value).toEqual({ type: 'postgres', url: 'postgres://app@h/db' })
   })
@@ -93,7 +93,7 @@ describe('the URL of a database', () => {
     expect(await warningsOf(`postgres://h/db?${own}&lease=5s`)).toEqual([])
     expect(await warningsOf('postgres://h/db?tls-name=db&token-base=7')).toEqual([
       expect.stringContaining('for TLS write sslmode='),
-      expect.stringContaining('a key of other backends'),
+      expect.stringContaining('a parameter of other backends'),
     ])
     expect(await warningsOf('postgres://h/db?a=1?prefix=shop')).toEqual([expect.stringContaining('&prefix=')])
     expect(await warningsOf('postgres://h/db?a=1&amp;prefix=shop')).toEqual([

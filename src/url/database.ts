@@ -98,7 +98,7 @@ function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<
 const TLS_HINT = 'for TLS write sslmode=verify-full, and name files with sslrootcert, sslcert and sslkey'
 
 /** The key is not shown, because it may be the rest of a password. */
-const ESCAPED_AMPERSAND = "a key after '&amp;' in the URL of the backend has no effect: write '&'"
+const ESCAPED_AMPERSAND = "a query parameter after '&amp;' in the URL of the backend has no effect: write '&'"
 
 const isOfOtherBackends = (key: string): boolean =>
   /^(tls-.+|secret-file|token-base|ttl)$/.test(key) && !isTlsKey(key)
@@ -118,7 +118,7 @@ export function misspeltKeys(url: string, { hasClient = true } = {}): readonly s
     const meant = OUR_KEYS.find((ours) => word.startsWith(ours)) ?? nearestName(word, OUR_KEYS)
     const text = `'${key}' in the URL of the backend has no effect on the election`
     if (isOfOtherBackends(word))
-      return [`${text}: ${word.startsWith('tls') ? TLS_HINT : 'it is a key of other backends'}`]
+      return [`${text}: ${word.startsWith('tls') ? TLS_HINT : 'it is a parameter of other backends'}`]
     if (word.startsWith('amp;')) return [ESCAPED_AMPERSAND]
     if (meant !== undefined) return [`${text}: did you mean '${meant}'?`]
     return hasClient ? [] : [text]
@@ -149,7 +149,7 @@ export function commandLineProblem(text: string): string | undefined {
   if (databaseObject(text) === undefined || DatabaseUrl.parse(text.trim())?.hasSecret() !== true)
     return undefined
   return (
-    'the URL holds a password, and everybody on this machine can read a command line: put it into the variable ' +
+    'the URL contains a password, and everybody on this machine can read a command line: put it into the environment variable ' +
     "MANDATE_BACKEND, or into a configuration file as 'backend'"
   )
 }

@@ -133,7 +133,7 @@ function discoveryOf(type: EmbeddedEngine, fields: Fields) {
 }
 
 export function notAPeer(self: string, peers: Readonly<Record<string, string>>): string {
-  return `self is '${self}', which is none of the peers. Known: ${Object.keys(peers).join(', ') || 'none'}`
+  return `self is '${self}', which is not one of the peers. Known: ${Object.keys(peers).join(', ') || 'none'}`
 }
 
 function peersOf(type: EmbeddedEngine, fields: Fields): Record<string, string> {
@@ -195,7 +195,7 @@ function checked(description: EmbeddedDescription): EmbeddedDescription {
   if (self !== undefined && dataDir === undefined && discover === undefined) {
     throw new MandateError(
       'INVALID_OPTIONS',
-      `The peer '${self}' needs a data folder of its own: add data=./data/${self} to the URL, or --data ./data/${self}.`,
+      `The peer '${self}' needs a data directory of its own: add data=./data/${self} to the URL, or --data ./data/${self}.`,
       { option: 'data' },
     )
   }

@@ -23,7 +23,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
     const user = fields.text('user')
     // `etcdctl --user` takes this form.
     if (user?.includes(':') === true)
-      fields.problem(`user:password is refused: give the user alone, and set ${passwordVariable}`)
+      fields.problem(`user:password is refused: pass only the user, and set ${passwordVariable}`)
     return {
       type: 'etcd',
       endpoints: fields.addresses('endpoints', 2379, parseEndpoint),
@@ -57,7 +57,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
     cluster: {
       withOnly: (description, endpoint) => ({ ...description, endpoints: [endpoint] }),
       setting: '--initial-cluster',
-      requirement: 'runs and is no learner',
+      requirement: 'is running and is not a learner',
     },
   },
   create: async ({ type: _type, tls, tokenBase, ...options }, { onBackgroundFailure, warn }) => {

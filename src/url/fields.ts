@@ -157,7 +157,8 @@ export class Fields {
   /** `host:port` of each server. `port`: where an address has none. */
   addresses(name: string, port: number, parse = parseServer): string[] {
     const value = this.value(name)
-    if (value === undefined) this.problem(`it names no server: give at least one, such as 127.0.0.1:${port}`)
+    if (value === undefined)
+      this.problem(`it names no server: specify at least one, such as 127.0.0.1:${port}`)
     const list: readonly unknown[] = typeof value === 'string' ? value.split(',') : [value ?? []].flat()
     return list.flatMap((each, index) => {
       const server = this.server(`entry ${index + 1} of ${name}`, each, parse)

@@ -31,7 +31,7 @@ export interface BackendUrlOptions extends Pick<EnvironmentOptions, 'onBackgroun
 
 const RULES: OptionRules<BackendUrlOptions> = {
   self: [isText, 'the id of a peer'],
-  dataDir: [isText, 'the path of a folder'],
+  dataDir: [isText, 'the path of a directory'],
   onBackgroundFailure: ENVIRONMENT_RULES.onBackgroundFailure,
   logger: ENVIRONMENT_RULES.logger,
 }

@@ -70,7 +70,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
     // These are valid names, so they cannot be refused.
     if (/^[\d.]+(?:[hms][a-z\d]*)?$/.test(options.lease ?? ''))
       warn(
-        `lease=${options.lease} names the Lease object, so replicas without that key have another leader; for a duration write --lease 15s`,
+        `lease=${options.lease} names the Lease object, so replicas without that parameter have another leader; for a duration write --lease 15s`,
       )
     const { kubernetes } = await import('../backends/kubernetes.ts')
     return kubernetes({ ...options, tokenBase: bigIntOf(tokenBase), onBackgroundFailure, logger: { warn } })

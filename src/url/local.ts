@@ -44,10 +44,10 @@ function problemOf(url: string): string | undefined {
   if (url === '') return 'url is missing: write local:///run/billing'
   if (DatabaseUrl.parse(url) === undefined) return 'it is not a URL: write local:///run/billing'
   if (!/^local:(\/\/(localhost)?)?\/(?!\/)/i.test(url))
-    return `'${url}' names no absolute folder: write three slashes, as in local:///run/billing`
+    return `'${url}' is not an absolute path: write three slashes, as in local:///run/billing`
   if (url.includes('#') || !isDecodable(url))
     return `'${url}' has a # or % in its folder: write # as %23, and % as %25`
   if (/^[^?]*&[\w-]+=/.test(url))
-    return `'${url}' has a key in its folder: write '?' before the first key, or & as %26`
+    return `'${url}' has a query parameter in its folder: write '?' before the first parameter, or & as %26`
   return undefined
 }

@@ -56,7 +56,10 @@ async function load(
     },
   )
   if (isBackend(backend)) return backend
-  throw wrongModule(module, 'createBackend(options) did not give a backend: return what defineBackend gives')
+  throw wrongModule(
+    module,
+    'createBackend(options) did not return a backend: return the result of defineBackend',
+  )
 }
 
 function isBackend(value: unknown): value is Backend<Guarantee> {

@@ -45,7 +45,9 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
   const [, scheme = '', authority = '', path = '', query, fragment] = match
   // The checks below would quote the value of this key, which may be a secret.
   if (/&[\w-]+=/.test(`${authority}/${path}`)) {
-    problems.push("a key is in the path or among the addresses: write '?' before the first key")
+    problems.push(
+      "a query parameter is in the path or among the addresses: write '?' before the first parameter",
+    )
     return undefined
   }
   // In `h1/app,h2/app` the second server would become a part of the path.
@@ -96,7 +98,8 @@ function splitQuery(query: string, problems: string[]): ReadonlyMap<string, stri
       continue
     }
     const key = part.slice(0, equals)
-    if (/\?[\w-]+=/.test(part)) problems.push(`the value of '${key}' has a second '?': join keys with &`)
+    if (/\?[\w-]+=/.test(part))
+      problems.push(`the value of '${key}' has a second '?': join parameters with &`)
     else if (keys.has(key)) problems.push(`'${key}' is given twice`)
     else keys.set(key, decode(part.slice(equals + 1), `the value of '${key}'`, problems))
   }
@@ -106,7 +109,7 @@ function splitQuery(query: string, problems: string[]): ReadonlyMap<string, stri
 function decode(text: string, what: string, problems: string[]): string {
   try {
     const decoded = decodeURIComponent(text)
-    if (holdsControl(decoded)) problems.push(`${what} holds a control character`)
+    if (holdsControl(decoded)) problems.push(`${what} contains a control character`)
     return decoded
   } catch {
     problems.push(`${what} has a '%' that is not followed by two hexadecimal digits of UTF-8: write % as %25`)

@@ -83,12 +83,14 @@ describe('raft URLs', () => {
   })
 
   test('a key behind a second question mark is not swallowed by the value before it', () => {
-    expect(problemsOf('raft://a@h:1?cluster=x?secret-file=s')).toContain('join keys with &')
+    expect(problemsOf('raft://a@h:1?cluster=x?secret-file=s')).toContain('join parameters with &')
   })
 
   test('self must be one of the peers, not a property that every object has', () => {
-    expect(problemsOf('raft://a@h:1?self=b')).toContain("self is 'b', which is none of the peers. Known: a")
-    expect(problemsOf('raft://a@h:1?self=constructor')).toContain('none of the peers')
+    expect(problemsOf('raft://a@h:1?self=b')).toContain(
+      "self is 'b', which is not one of the peers. Known: a",
+    )
+    expect(problemsOf('raft://a@h:1?self=constructor')).toContain('not one of the peers')
   })
 
   test('one address cannot be two peers, and one id cannot have two addresses', () => {

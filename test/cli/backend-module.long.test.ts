@@ -102,7 +102,7 @@ describe('a backend module', { concurrent: true }, () => {
       '--',
       'true',
     ])
-    expect(chosen.stderr).toContain('a grace above 1600ms')
+    expect(chosen.stderr).toContain('a grace period above 1600ms')
     expect(code).toBe(0)
   })
 })

@@ -230,7 +230,7 @@ describe('a cluster', { concurrent: true }, () => {
     const peer = cluster.peer('a')
     await until(() => peer.stdout.includes('is ready on'), 'the peer')
     const folder = await cluster.ask('peer', '--self', 'a', '--data', './data/a')
-    expect(folder).toMatchObject({ code: 78, stderr: expect.stringContaining('uses the data folder') })
+    expect(folder).toMatchObject({ code: 78, stderr: expect.stringContaining('uses the data directory') })
     const port = await cluster.ask('peer', '--self', 'a', '--data', './data/other')
     expect(port).toMatchObject({ code: 78, stderr: expect.stringContaining('listens on') })
     peer.kill('SIGTERM')

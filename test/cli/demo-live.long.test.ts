@@ -141,7 +141,7 @@ describe.skipIf(!hasTmux && !isRequired)('the demo on a terminal', { timeout: 24
     await terminal.shows(new RegExp(`^ ${fourth} → [abc] .* ms +the resignation of ${fourth}`, 'm'))
 
     terminal.press('?')
-    await terminal.shows(/Any key goes back/)
+    await terminal.shows(/Press any key to go back/)
     terminal.press('Space')
     await terminal.shows(/^ {2}peer pid/m)
     terminal.press('2')

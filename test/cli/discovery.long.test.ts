@@ -79,7 +79,7 @@ it('voters with data folders that never return are given up by hand', async () =
   expect(named).toMatchObject({ code: 1, answer: { recovered: false, left: [expect.any(String)] } })
   expect(named.stderr).toContain('are given up')
   expect(await ask('recover', '--yes')).toMatchObject({ code: 0, answer: { recovered: true } })
-  expect(survivor.stderr).toContain('an operator has given up the missing voters')
+  expect(survivor.stderr).toContain('an operator has abandoned the missing voters')
   expect((await ask('status')).code).toBe(0)
 })
 

@@ -135,7 +135,7 @@ test('undrain names the fix for each failure', async ({ stage }) => {
   writeFileSync(join(folder, 'notes.txt'), '')
   const { code, stderr } = await stage.finish(['undrain', '--drain-folder', folder])
   expect(code).toBe(78)
-  expect(stderr).toContain('it holds files that are not of `mandate drain`')
+  expect(stderr).toContain('it contains files that do not belong to `mandate drain`')
   expect(stderr).not.toContain('root')
 })
 

@@ -36,7 +36,7 @@ async function stands(cluster: Cluster, id: string): Promise<void> {
 async function untilTold(cluster: Cluster) {
   for (const end = performance.now() + 60_000; ;) {
     const late = await cluster.ask('resign', 'job', '--wait', '5s')
-    if (late.stderr.includes('was told') || performance.now() > end) return late
+    if (late.stderr.includes('received the request') || performance.now() > end) return late
   }
 }
 
@@ -80,7 +80,7 @@ describe.each(engines)('an operator of %s', { concurrent: true }, (engine) => {
     const done = await cluster.ask('transfer', 'job', '--to', to, '--wait', '1m')
     expect(done, done.stderr).toMatchObject({
       code: 0,
-      stdout: expect.stringMatching(/ gave up; . \(token \d+\) leads now/),
+      stdout: expect.stringMatching(/ resigned; . \(token \d+\) leads now/),
     })
     const second = await leading([...runs.values()], 2)
     expect(second).toBe(runs.get(to))
@@ -131,7 +131,10 @@ describe('an operator', { concurrent: true }, () => {
     const first = await leading(runs)
     const child = stage.track(await first.commandPid())
     const late = await untilTold(cluster)
-    expect(late, late.stderr).toMatchObject({ code: 75, stderr: expect.stringContaining('was told') })
+    expect(late, late.stderr).toMatchObject({
+      code: 75,
+      stderr: expect.stringContaining('received the request'),
+    })
     expect(isRunning(child)).toBe(true)
     await until(() => first.told('ignored').length > 0, 'the signal')
     process.kill(child, 'SIGKILL')

@@ -21,9 +21,11 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     const run = await stage.finish(['run', 'job', '--log-format', 'json', '--', 'true'], env)
     const told = run.stderr.trimEnd().split('\n')
     expect(told.map((line) => JSON.parse(line) as unknown)).toContainEqual(
-      expect.objectContaining({ level: 'warn', msg: `the variable ${hint}` }),
+      expect.objectContaining({ level: 'warn', msg: `the environment variable ${hint}` }),
     )
-    expect((await stage.finish(['leader', 'job'], env)).stderr).toContain(`mandate: the variable ${hint}\n`)
+    expect((await stage.finish(['leader', 'job'], env)).stderr).toContain(
+      `mandate: the environment variable ${hint}\n`,
+    )
   })
 
   test('a misspelt variable, even if `run` and `serve` fail without its value', async ({ stage }) => {
@@ -35,7 +37,7 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
       const { code, stderr } = await stage.finish(args, env)
       expect(code).toBe(78)
       expect(stderr).toContain('did you mean MANDATE_BACKEND?')
-      expect(stderr).toContain('No backend is named')
+      expect(stderr).toContain('No backend is configured')
     }
   })
 
@@ -79,14 +81,14 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
 
   test('an election name with an invisible character', async ({ stage }) => {
     const { stderr } = await stage.finish(['run', 'job\u200b', '--backend', 'memory://', '--', 'true'])
-    expect(stderr).toContain('the election name "job\\u200b" has blanks, quotes or invisible characters')
+    expect(stderr).toContain('the election name "job\\u200b" has spaces, quotes or invisible characters')
   })
 
   test('a working folder that is deleted before the command starts', async ({ stage }) => {
     writeFileSync(join(stage.folder, 'job.sh'), '#!/bin/sh\nrm -r "$PWD"\nexit 1\n', { mode: 0o755 })
     const args = ['run', 'job', '--backend', 'memory://', '--restart', 'on-failure', '--', './job.sh']
     const { code, stderr } = await stage.finish(args)
-    expect(stderr).toContain('the working folder was deleted or replaced')
+    expect(stderr).toContain('the working directory was deleted or replaced')
     expect(code).toBe(125)
   })
 
@@ -110,7 +112,7 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     const backend = ['--backend', `raft://a@127.0.0.1:${a},b@127.0.0.1:${b}`]
     const run = stage.start(['run', 'job', ...backend, '--data', './data', '--', 'true'])
     await says(run, 'a cluster of 2 peers has no leader while one of them is down: add a third peer')
-    await says(run, 'has no effect, because this process is no peer: to make it a peer, add --self a or b')
+    await says(run, 'has no effect, because this process is not a peer: to make it a peer, add --self a or b')
     await says(run, 'this process is a client, which does not vote')
   })
 

@@ -202,7 +202,7 @@ describe('mandate serve', () => {
     const args = ['serve', 'billing', ...anyPort, '--observe', '--self', 'a', '--data', './data/a']
     const serve = stage.start(args, { MANDATE_BACKEND: cluster.url })
     expect(await serve.ended).toBe(78)
-    expect(serve.stderr).toContain('another process uses the data folder')
+    expect(serve.stderr).toContain('another process uses the data directory')
   })
 
   test('of three, one leads; after SIGTERM the next one does', { timeout: 180_000 }, async () => {
@@ -257,7 +257,7 @@ describe('wrong options', () => {
   }
 
   test('a listener off loopback without a token is refused with 78 and the fix', async () => {
-    await refused(78, /can be reached by others, and no token is set: give --http-token-file/, [
+    await refused(78, /can be reached by others, and no token is set: pass --http-token-file/, [
       'billing',
       '--http',
       '0.0.0.0:0',
@@ -298,7 +298,7 @@ describe('wrong options', () => {
     busy.close()
     await refused(78, /'4040' is not an address: write host:port/, ['billing', '--http', '4040'])
     await refused(78, /valid-for is 0/, ['billing', '--valid-for', '0s'])
-    await refused(78, /'soon' is not a value of compat/, ['billing', '--compat', 'soon'])
+    await refused(78, /'soon' is not a valid value for compat/, ['billing', '--compat', 'soon'])
     await refused(64, /which election\?/, [])
     await refused(64, /add --compat leader-elector/, ['--election', 'billing'])
     await refused(64, /cannot be used/, ['a\u0001b'])

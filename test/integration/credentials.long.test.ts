@@ -74,13 +74,16 @@ describe('with certificates', () => {
     const tls = authority.issue('a')
     const peer = await stage.peer(peers, 'a', { tls })
     await stage.backend({ peers, tls: authority.issue('web', { role: 'Observers' }) }).status({})
-    await told(peer, "its OU 'Observers' is no role, so it may do everything; to limit it, write OU=observer")
+    await told(
+      peer,
+      "its OU 'Observers' is not a role, so it may do everything; to limit it, write OU=observer",
+    )
     expect(() => credentialsOf({ tls: { ...tls, caFile: tls.keyFile } })).toThrow(
-      'is no list of certificates',
+      'is not a list of certificates',
     )
     const swapped = { ...tls, certFile: tls.keyFile, keyFile: tls.certFile }
     expect(() => credentialsOf({ tls: swapped })).toThrow('they may be swapped')
-    expect(() => credentialsOf({ tls: { ...tls, keyFile: tls.certFile } })).toThrow('is no key in PEM')
+    expect(() => credentialsOf({ tls: { ...tls, keyFile: tls.certFile } })).toThrow('is not a PEM key')
     const { keyFile } = authority.issue('b')
     expect(() => credentialsOf({ tls: { ...tls, keyFile } })).toThrow(
       'does not belong to the first certificate',

@@ -38,7 +38,7 @@ test.skipIf(process.platform === 'win32')(
     )
     expect(report.code).toBe('DISK_FULL')
     expect(report.message).toContain(
-      `no room for the log in ${stage.dataDir('a')} (EFBIG); make room and start`,
+      `no room for the log in ${stage.dataDir('a')} (EFBIG); free some space and start`,
     )
 
     const newest = leadershipsOf(all).at(-1)
@@ -70,7 +70,7 @@ test.skipIf(process.platform === 'win32')(
     const full = start(peers, 'a', 'ulimit -f 0')
     expect(await full.ended).toBe(1)
     expect(full.told('failure')).toMatchObject([{ during: 'start', code: 'DISK_FULL' }])
-    expect(full.told('failure')[0]?.message).toContain('make room and start this peer again')
+    expect(full.told('failure')[0]?.message).toContain('free some space and start this peer again')
   },
 )
 

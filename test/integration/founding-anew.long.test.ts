@@ -72,7 +72,7 @@ it('a peer that starts over still waits for the lease of its unhealthy candidate
   await eventually('a new cluster', async () => {
     for (const id of ['b', 'c'])
       await orderReplica(peers[id]!, { connector: tcpConnector({ clock }), clock, question })
-    return c.failures.some(({ error }) => String(error).includes('starts over')) || undefined
+    return c.failures.some(({ error }) => String(error).includes('reinitializes')) || undefined
   })
   await nextToken(c)
   expect(performance.now() - lostAt).toBeGreaterThan(LEASE_MS)

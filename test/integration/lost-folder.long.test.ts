@@ -81,7 +81,7 @@ it('a peer with a restored folder is refused at every start, and one with the ne
     const b = await stage.peer(peers, 'b')
     // Starts below the known number, at it, above it, and so far above it that the known one is not in the handshake.
     if ([2, 3, 4, 20, 40].includes(start)) {
-      const refusal = 'does not go on from start'
+      const refusal = 'does not continue from start'
       await bothSay(refusal, (problem) => problem?.includes(refusal) === true)
     }
     await b.close()

@@ -35,7 +35,12 @@ describe('raft() refuses', () => {
       'peers.b',
       ["'127.0.0.1:7401'", 'an address of its own: a has the same'],
     ],
-    ['self without a folder', { peers, self: 'a' }, 'dataDir', ['dataDir is absent', 'a folder for the log']],
+    [
+      'self without a folder',
+      { peers, self: 'a' },
+      'dataDir',
+      ['dataDir is absent', 'a data directory for this peer'],
+    ],
     [
       'a folder without self',
       { peers, dataDir: './x' },
@@ -105,7 +110,7 @@ describe('createElection() refuses', () => {
     ['an empty name', { name: '' }, 'INVALID_NAME', ['""', 'empty']],
     ['a name with a line break', { name: 'a\nb' }, 'INVALID_NAME', ['control']],
     ['an unknown exclusivity', { exclusivity: 'lease' }, 'INVALID_OPTIONS', ["'lease'", "'time'", "'token'"]],
-    ['a lease below the least', { leaseMs: 10 }, 'INVALID_OPTIONS', ['leaseMs is 10', 'takes 203']],
+    ['a lease below the least', { leaseMs: 10 }, 'INVALID_OPTIONS', ['leaseMs is 10', 'accepts 203']],
     ['a misspelt option', { leaseMS: 1000 }, 'INVALID_OPTIONS', ['leaseMS', 'leaseMs']],
     [
       'a priority that is no integer',

@@ -103,7 +103,7 @@ test('a folder that a running peer uses is DATA_DIR_IN_USE, also under another p
   const dataDir = `${stage.dataDir('a')}/../a`
   const error = await refusal(() => stage.peer(peers, 'b', { dataDir }))
   expect(error).toMatchObject({ code: 'DATA_DIR_IN_USE', details: { dataDir: stage.dataDir('a') } })
-  expect(error.message).toContain('Give each peer a folder of its own')
+  expect(error.message).toContain('Give each peer a directory of its own')
 })
 
 test.runIf(process.platform === 'linux').each(['peers', 'discover'])(
@@ -169,7 +169,7 @@ test('an incomplete end of the log is cut off and reported, and tokens go on gro
   expect(await used(again)).toBeGreaterThan(token)
   const repairs = again.failures.filter(({ during }) => during === 'recovery of the log (repaired)')
   expect(repairs).toMatchObject([{ error: { code: 'DATA_CORRUPT', details: { file: log } } }])
-  expect(String(repairs[0]?.error)).toMatch(/interrupted and never acknowledged; \d+ bytes were cut off/)
+  expect(String(repairs[0]?.error)).toMatch(/interrupted and never acknowledged; \d+ bytes were discarded/)
 })
 
 test('one flipped bit anywhere in the log is DATA_CORRUPT, and the file stays unchanged', async () => {
@@ -251,7 +251,9 @@ test('a folder that cannot be created is named, with the reason', async () => {
   writeFileSync(file, '')
   const error = await refusal(() => stage.peer(peers, 'a', { dataDir: join(file, 'data') }))
   expect(error.code).toBe('INVALID_OPTIONS')
-  expect(error.message).toMatch(/a file\/data cannot be used \(ENOTDIR.*a folder that this user may make/)
+  expect(error.message).toMatch(
+    /a file\/data cannot be used \(ENOTDIR.*a directory that this user may create/,
+  )
 })
 
 test('a peer with a copied folder is refused beside the original, which goes on', async () => {

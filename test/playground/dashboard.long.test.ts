@@ -75,7 +75,7 @@ test('an operator signs in with the token, and the leader that is asked to resig
   await page.getByRole('button', { name: 'Ask web-1 to resign' }).click()
   await page
     .getByRole('status')
-    .getByText(/^web-1 \(token \d+\) gave up/)
+    .getByText(/^web-1 \(token \d+\) resigned/)
     .waitFor()
   await page.reload()
   await page

@@ -103,7 +103,11 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
       }
       if (!isPeerId(self)) add('self', self, 'an id of 1-64 letters, digits, dots, dashes or underscores')
       if (listen === undefined)
-        add('listen', listen, 'host:port of this replica, because `discover` names no port that all have')
+        add(
+          'listen',
+          listen,
+          'host:port of this replica, because `discover` has no port common to all replicas',
+        )
       const { length } = listedIn(discover)
       const hint = length === 1 ? '; write dns: before a name that stands for all' : ''
       if (length > 0 && expect > length)

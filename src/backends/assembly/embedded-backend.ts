@@ -92,6 +92,6 @@ export function embeddedBackend<
 }
 
 function fixedPeers(engine: string): MandateError<'UNSUPPORTED'> {
-  const message = `the peers of ${engine} are a fixed list: give \`peers\` as the cluster began, or begin another cluster`
+  const message = `the peers of ${engine} are a fixed list: pass the original \`peers\`, or bootstrap a new cluster`
   return new MandateError('UNSUPPORTED', message, { feature: 'members' })
 }

@@ -249,7 +249,7 @@ export class ConsulLock {
       return
     }
     this.#acquired = undefined
-    this.#claim.lost(undefined, new Error(`the key ${this.key} is held by this session no more`))
+    this.#claim.lost(undefined, new Error(`the key ${this.key} is no longer held by this session`))
   }
 
   #isTakenUnanswered({ modifyIndex }: KvEntry): boolean {

@@ -99,7 +99,7 @@ const printable: OptionRule = [
 const rules: OptionRules<ConsulOptions> = {
   address: [
     (value: unknown) => parseEndpoint(String(value)).ok,
-    'host:port, with http:// or https:// or without',
+    'host:port, optionally with http:// or https://',
   ],
   prefix: [
     (value: unknown) =>
@@ -114,7 +114,7 @@ const rules: OptionRules<ConsulOptions> = {
   checkMs: [(value: unknown) => typeof value === 'number', 'a number of ms'],
   lockDelayMs: [
     (value: unknown) => isWithin(value, 0, LOCK_DELAY_MAX_MS),
-    `0 to ${LOCK_DELAY_MAX_MS} ms, as Consul takes them`,
+    `0 to ${LOCK_DELAY_MAX_MS} ms, the range that Consul accepts`,
   ],
   serfHealth: oneOf(true, false),
   datacenter: printable,

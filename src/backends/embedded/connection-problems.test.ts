@@ -37,7 +37,7 @@ it('reports a peer that reaches a majority but cannot reach the Raft leader', ()
 })
 
 it.each([
-  ['no answer from h:3 in 1000 ms', [expect.stringContaining('a cannot reach it to let it in')]],
+  ['no answer from h:3 in 1000 ms', [expect.stringContaining('a cannot reach it to admit it')]],
   ["peer 'c' has no data yet, and waits", []],
 ])('names the link to a peer without data only if it is blocked: %s', (problem, expected) => {
   const a = { peer: 'a', quorum: true, peers: [{ id: 'c', reachable: false, problem }] }

@@ -20,7 +20,7 @@ export function unreachedWithoutData(peer: string, { answers, silent }: ClusterV
   for (const other of answers) {
     const problem = other.peers.find(({ id }) => id === peer)?.problem ?? ''
     if (other.quorum && problemKindOf(other, peer) === 'connect-timeout')
-      return `${peer} has no data yet, and ${other.peer} cannot reach it to let it in (${problem}): check the firewall between them`
+      return `${peer} has no data yet, and ${other.peer} cannot reach it to admit it (${problem}): check the firewall between them`
   }
   return undefined
 }

@@ -60,7 +60,7 @@ export const EMBEDDED_RULES: OptionRules<EmbeddedOptions> = {
   peers: [(value: unknown) => isRecord(value) && !(value instanceof Map), 'an object, id → host:port'],
   dataDir: [
     (value: string) => isText(value) && !hasStrayLineEnd(value),
-    'a folder for the log of this peer, without a line break at its end',
+    'a data directory for this peer, without a trailing line break',
   ],
   listen: [isAddress, ADDRESS],
   cluster: [
@@ -96,7 +96,7 @@ export function checkEmbeddedOptions<Options extends EmbeddedOptions>(
       if (listen !== undefined)
         add('listen', listen, 'no address, because self is absent: only a peer listens')
     } else if (dataDir === undefined)
-      add('dataDir', dataDir, 'a folder for the log of this peer (it votes, so it must remember)')
+      add('dataDir', dataDir, 'a data directory for this peer, which must persist its votes')
   })
   const { self } = options
   const ids = Object.keys(options.peers)

@@ -166,8 +166,8 @@ export class PeerMemos implements Memo {
 
 function overtaken(token: bigint, newest: bigint): MandateError {
   const message =
-    `the record of ticks has the token ${newest}, above this leader's ${token}. If this goes on, the cluster has started over ` +
-    "with a clock that was set back: stop all peers and replicas, and delete the file 'memos' in each data folder. The last tick of each job may then run again"
+    `the record of ticks has the token ${newest}, above this leader's ${token}. If this persists, the cluster was reinitialized ` +
+    "with a clock that was set back: stop all peers and replicas, and delete the file 'memos' in each data directory. The last tick of each job may then run again"
   return new MandateError('BACKEND_UNAVAILABLE', message, {})
 }
 

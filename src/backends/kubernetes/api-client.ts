@@ -106,7 +106,10 @@ export class ApiClient {
     const body = request.body === undefined ? undefined : JSON.stringify(request.body)
     const { authorization } = credentials
     if (/[^\t\x20-\x7e\x80-\xff]/.test(authorization ?? ''))
-      throw new ApiFailure(0, 'the token holds a line break or a sign such as …: copy it whole, in one line')
+      throw new ApiFailure(
+        0,
+        'the token contains a line break or a character such as …: copy it whole, on one line',
+      )
     const pool = this.#poolFor(credentials, access.authorities())
     const options = {
       method,

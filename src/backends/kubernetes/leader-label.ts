@@ -19,7 +19,7 @@ export function checkedLabel(text: string): Label {
   const isPrefix = slash === -1 || (slash <= 253 && PREFIX.test(key.slice(0, slash)))
   const isValue = value.length <= 63 && NAME.test(value)
   if (at !== -1 && isPrefix && name.length <= 63 && NAME.test(name) && isValue) return { key, value }
-  const expected = 'key=value as Kubernetes takes labels, such as mandate.dev/leader=billing'
+  const expected = 'a Kubernetes label as key=value, such as mandate.dev/leader=billing'
   const message = `leaderLabel is ${JSON.stringify(text)}: write ${expected}`
   throw new MandateError('INVALID_OPTIONS', message, { option: 'leaderLabel', value: text, expected })
 }

@@ -7,7 +7,7 @@ const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])
 export function checkedLeaseName(name: string): string {
   if (name.length <= 253 && SUBDOMAIN.test(name)) return name
   const reason =
-    'names a Lease, so it is at most 253 small letters, digits, `-` and `.`, beginning and ending with a letter or digit'
+    'names a Lease, so it is at most 253 lowercase letters, digits, `-` and `.`, beginning and ending with a letter or digit'
   const message = `election name ${JSON.stringify(name)} ${reason}: rename the election, or name its Lease with the option \`lease\``
   throw new MandateError('INVALID_NAME', message, { name, reason })
 }

@@ -263,7 +263,7 @@ describe('404', () => {
     const { store } = await scripted((_, response) => response.writeHead(404).end('<h1>Not found</h1>'))
     await expect(store.read('billing', call)).rejects.toMatchObject({
       code: 'BACKEND_UNAVAILABLE',
-      message: expect.stringContaining('not as an API server'),
+      message: expect.stringContaining('not as a Kubernetes API server'),
     })
   })
 })

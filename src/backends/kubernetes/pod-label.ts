@@ -212,7 +212,9 @@ export class PodLabel {
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
       403: lacksRight(why) ? `\nThis Role allows it:\n${labelRoleFor(namespace)}` : '',
-      404: this.#hasWorked ? '' : '. Set POD_NAME and POD_NAMESPACE by the downward API, or the option `pod`',
+      404: this.#hasWorked
+        ? ''
+        : '. Set POD_NAME and POD_NAMESPACE through the downward API, or the option `pod`',
     }
     const hint = cause instanceof ApiFailure ? (hints[cause.status] ?? '') : ''
     const state = wanted === null ? 'may still have the label' : 'cannot be labelled'

@@ -51,7 +51,7 @@ const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
   404: (refused) => {
     const { server, namespace, what, error } = refused
     if (!error.isAbsent) {
-      const reason = `${server} answers, but not as an API server of Kubernetes does: check its address and path`
+      const reason = `${server} answers, but not as a Kubernetes API server: check its address and path`
       const details = { tried: [{ target: server, reason }] }
       return new MandateError('BACKEND_UNAVAILABLE', `${what}: ${reason}`, details, { cause: error })
     }

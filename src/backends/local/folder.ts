@@ -285,7 +285,7 @@ export function folderFailure(error: unknown, folder: string): unknown {
       {},
       { kind: code === 'ENOSPC' ? 'store-full' : 'unusable-folder', cause: error },
     )
-  const expected = 'a folder that this user may read and write, with all that is in it'
+  const expected = 'a folder that this user may read and write, including its contents'
   const details = { option: 'folder', value: folder, expected }
   return new MandateError('INVALID_OPTIONS', `${message}; expected ${expected}`, details, { cause: error })
 }

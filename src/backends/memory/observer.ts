@@ -57,7 +57,9 @@ export class MemoryObservation {
   #loseContact(): void {
     if (this.#told === 'unknown') return
     this.#told = 'unknown'
-    this.#on.unknown(new MandateError('BACKEND_UNAVAILABLE', 'the arbiter did not answer for a lease', {}))
+    this.#on.unknown(
+      new MandateError('BACKEND_UNAVAILABLE', 'the memory space did not answer for a lease', {}),
+    )
   }
 }
 

@@ -59,7 +59,7 @@ export function failureOf(cause: unknown): unknown {
   if (code === INVALID_NAMESPACE || cause.name === 'MongoInvalidArgumentError') return refusedUrl(cause)
   // The shared tiers of Atlas use one code for all refusals, so their texts count too.
   if (code === AUTHENTICATION_FAILED || /requires authentication|^bad auth/.test(message)) {
-    const text = `MongoDB refuses the login, so check the user, the password and authSource: ${message}`
+    const text = `MongoDB rejects the credentials, so check the user, the password and authSource: ${message}`
     return new MandateError('UNAUTHORIZED', text, { reason: message }, { cause })
   }
   if (code === UNAUTHORIZED || message.includes('user is not allowed')) {

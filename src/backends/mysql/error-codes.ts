@@ -16,7 +16,7 @@ export const MYSQL: SqlServer = {
   conflict: /^ER_(LOCK_DEADLOCK|CHECKREAD)$/,
   hints: {
     PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
-      "it takes this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
-      'If the server made its own certificate, also name its ca.pem in NODE_EXTRA_CA_CERTS',
+      "it accepts this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
+      'If the server generated its own certificate, also set NODE_EXTRA_CA_CERTS to its ca.pem',
   },
 }

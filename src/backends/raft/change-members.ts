@@ -97,7 +97,7 @@ export function checkChange(change: MembersChange): void {
   for (const [id, address] of Object.entries(add)) {
     if (!isAddress(address)) throw invalidOption('members', `${id}=${address}`, 'id=host:port')
     if (remove.includes(id)) {
-      const message = `'${id}' cannot replace itself: with an empty folder it takes its place again when it starts at its old address. At another address, give the new peer another id`
+      const message = `'${id}' cannot replace itself: with an empty directory it takes its place again when it starts at its old address. At another address, give the new peer another id`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'members', value: id })
     }
   }

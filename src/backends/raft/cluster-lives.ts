@@ -138,7 +138,7 @@ export class ClusterLives {
   #begin(plan: ClusterPlan): Life {
     const { tokenBase = 0 } = this.#parts.process()?.replica ?? {}
     if (tokenBase > plan.tokenFloor) {
-      const message = `this cluster was bootstrapped with tokens from ${plan.tokenFloor}, and tokenBase=${tokenBase} counts only for a new one: to change it, stop all replicas, and move their data folders away`
+      const message = `this cluster was bootstrapped with tokens from ${plan.tokenFloor}, and tokenBase=${tokenBase} applies only to a new one: to change it, stop all replicas, and move their data directories away`
       this.#parts.report(
         'counting the tokens',
         new MandateError('INVALID_OPTIONS', message, { option: 'tokenBase' }),

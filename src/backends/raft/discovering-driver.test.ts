@@ -104,7 +104,7 @@ it('starts its voter once, although the status is requested meanwhile', async ()
 it('reports a token base that was added later, and applies it to the next cluster', async () => {
   const { driver, reports, replica } = restartedVoter(() => undefined, undefined, 3e15)
   await driver.start()
-  expect(reports).toEqual([expect.stringContaining('tokenBase=3000000000000000 counts only for a new one')])
+  expect(reports).toEqual([expect.stringContaining('tokenBase=3000000000000000 applies only to a new one')])
   replica.leave()
   expect(replica.shown.highestToken).toBe(3e15)
 })

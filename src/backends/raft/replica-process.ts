@@ -62,7 +62,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
         if (proposal !== null && mayActAs(identity, 'peer')) replica.offered(proposal)
         if (bootstrap) replica.found()
         if (recover === true && replica.memory.giveUpMissing()) {
-          const message = `replica '${id}' leaves its cluster, because an operator has given up the missing voters`
+          const message = `replica '${id}' leaves its cluster, because an operator has abandoned the missing voters`
           report({ during: 'mandate recover', error: new MandateError('BACKEND_UNAVAILABLE', message, {}) })
         }
         if (news?.isStopping === true && mayActAs(identity, 'peer')) replica.memory.departed(news.storageId)
@@ -121,7 +121,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
           replica.leave()
           throw new MandateError(
             'BACKEND_UNAVAILABLE',
-            `replica '${id}' has lost its log, and starts over`,
+            `replica '${id}' has lost its log, and reinitializes`,
             {},
           )
         }

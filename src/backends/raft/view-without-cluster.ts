@@ -40,7 +40,7 @@ export function reasonIn(view: View, cluster: string): string {
   const names = replicas.map(({ replica }) => replica.cluster)
   // Without a name, a list and a text of the same addresses name two clusters.
   if (names.length > 0 && !names.includes(cluster))
-    return `this process looks for cluster '${cluster}', and the replicas belong to '${names[0]}': give it cluster=${names[0]}, or the same \`discover\`, letter by letter`
+    return `this process looks for cluster '${cluster}', and the replicas belong to '${names[0]}': give it cluster=${names[0]}, or exactly the same \`discover\``
   const reasons = new Set(replicas.flatMap(({ replica }) => replica.waits ?? []))
   if (reasons.size > 0) return [...reasons].join('; ')
   if (replicas.length > 0) return 'it begins soon'

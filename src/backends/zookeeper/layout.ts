@@ -15,7 +15,7 @@ export function checkZnodeName(election: string): void {
       : election === '.mandate' || election === 'zookeeper'
         ? 'is taken: a znode of that name serves another purpose'
         : refused.test(election)
-          ? 'holds a character that ZooKeeper refuses in paths (above U+FFFF, or private use)'
+          ? 'contains a character that ZooKeeper refuses in paths (above U+FFFF, or private use)'
           : undefined
   if (reason === undefined) return
   throw new MandateError('INVALID_NAME', `election name ${JSON.stringify(election)} ${reason}`, {
@@ -28,10 +28,10 @@ export function checkZnodeName(election: string): void {
 export function chrootProblem(chroot: string): string | undefined {
   if (chroot === '') return undefined
   if (!chroot.startsWith('/') || chroot.endsWith('/'))
-    return "a path such as '/app', without a slash at its end"
+    return "a path such as '/app', without a trailing slash"
   const names = chroot.slice(1).split('/')
   if (names.some((name) => name === '' || name === '.' || name === '..'))
     return "a path without empty, '.' and '..' parts"
-  if (/\p{Cc}/u.test(chroot) || refused.test(chroot)) return 'a path of characters that ZooKeeper takes'
+  if (/\p{Cc}/u.test(chroot) || refused.test(chroot)) return 'a path of characters that ZooKeeper accepts'
   return undefined
 }

@@ -99,5 +99,5 @@ it('a login with a line break at its end is reported', async () => {
   })
   await backend.start().catch(() => undefined)
   await backend.close()
-  expect(told[0]).toMatch(/^(?!.*hunter2).*has a line break or a blank at one end/)
+  expect(told[0]).toMatch(/^(?!.*hunter2).*has a line break or a space at one end/)
 })

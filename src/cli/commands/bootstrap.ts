@@ -46,7 +46,7 @@ export async function found(
   const description = requireBackend(await resolveConfig(context))
   if (!isEmbedded(description) || description.discover === undefined) {
     const message =
-      'only replicas that find each other need it: name them, as in raft://?discover=dns:billing-peers:7401&expect=3'
+      'only a cluster that uses discovery can be bootstrapped, such as raft://?discover=dns:billing-peers:7401&expect=3'
     throw new MandateError('INVALID_OPTIONS', message, { option: 'backend' })
   }
   const clock = systemClock()
@@ -66,7 +66,7 @@ export async function found(
   if (running !== undefined) {
     const known = replicas.find(({ replica }) => replica.plan?.id === running.id)?.replica.known
     const voters = known?.voters ?? idsOf(running)
-    return not(`the cluster of ${voters.join(', ')} runs already`, voters)
+    return not(`the cluster of ${voters.join(', ')} is already running`, voters)
   }
   for (const { address, replica } of replicas) say(`${replica.id} at ${address} is in no cluster`)
   const byAge = replicas.toSorted((a, b) => a.replica.startedAt - b.replica.startedAt)
@@ -87,7 +87,7 @@ export async function found(
     if (plan !== undefined) return { founded: true, members: idsOf(plan), problem: null, replicas }
     const planned = Math.max(0, ...seen.map(({ replica }) => replica.plan?.waitMs ?? 0))
     if (planned > Math.max(waitMs, LIMIT_MS))
-      tell(`the cluster begins in about ${Math.ceil(planned / 1000)} s, when all earlier leases are over`)
+      tell(`the cluster begins in about ${Math.ceil(planned / 1000)} s, when all earlier leases have expired`)
     waitMs = Math.max(waitMs, planned)
   }
   const unable = seen.flatMap(({ replica }) => (replica.isStopping === true ? replica.id : []))
@@ -95,7 +95,7 @@ export async function found(
     unable.length === 0
       ? 'see `mandate status`'
       : (tooFew(seen, expect) ??
-        `${unable.join(' and ')} cannot take a vote. Run this again, which leaves such replicas out`)
+        `${unable.join(' and ')} cannot vote. Run this again, which leaves such replicas out`)
   return not(`no cluster after ${Math.round((LIMIT_MS + waitMs) / 1000)} s: ${next}`)
 }
 

@@ -37,7 +37,7 @@ async function drainUnless(signal: AbortSignal, context: CommandContext): Promis
   const closed = closedParents(folder)
   if (closed.length > 0)
     tell(
-      `candidates of other users may go on leading, because they cannot enter ${closed.join(', ')}: chmod o+x`,
+      `candidates of other users may keep leading, because they cannot enter ${closed.join(', ')}: chmod o+x`,
     )
   const left = await untilNothingLeads(folder, waitMs, signal)
   if (left instanceof Interrupted) {
@@ -94,7 +94,8 @@ const asRoot = `run this as root, or ${otherFolder}`
 const fixes: Readonly<Record<string, string>> = {
   EACCES: asRoot,
   EPERM: asRoot,
-  ENOTEMPTY: 'it holds files that are not of `mandate drain`: move them, or name the folder that it created',
+  ENOTEMPTY:
+    'it contains files that do not belong to `mandate drain`: move them, or pass the folder that it created',
 }
 
 /** @throws INVALID_OPTIONS */

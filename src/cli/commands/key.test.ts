@@ -20,7 +20,7 @@ it.each([
   ['peer', { secretFile: 'secret' }, 'Peers need the secret itself'],
   ['observer', {}, '--secret-file'],
   ['observer', { secretFile: 'nowhere' }, 'ENOENT'],
-  ['observer', { secretFile: 'secret', name: 'two words' }, 'leave out blanks'],
+  ['observer', { secretFile: 'secret', name: 'two words' }, 'leave out spaces'],
 ])('refuses %s with %j', async (role, flags, reason) => {
   await expect(run(role, flags)).rejects.toThrow(reason)
 })
@@ -28,5 +28,5 @@ it.each([
 it('reads MANDATE_SECRET_FILE and MANDATE_NAME', async () => {
   const env = { MANDATE_SECRET_FILE: 'secret', MANDATE_NAME: 'two words' }
   const making = key({ operands: ['observer'], flags: {}, cwd, wrapped: [], env, inbox: undefined })
-  await expect(making).rejects.toThrow('leave out blanks')
+  await expect(making).rejects.toThrow('leave out spaces')
 })

@@ -15,14 +15,14 @@ export async function key(context: CommandContext): Promise<number> {
   const [given = ''] = operands
   const role = roles.find((each) => each === given)
   if (role === undefined || role === 'peer') {
-    const message = `'${given}' is not a role of a client: write observer, candidate or operator. Peers need the secret itself.`
+    const message = `'${given}' is not a client role: use observer, candidate or operator. Peers need the secret itself.`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'role', value: given })
   }
   const { name = '', secretFile } = settingsOf(keySettings, context)
   if (secretFile === undefined) {
     throw new MandateError(
       'INVALID_OPTIONS',
-      'Name the file with the secret of the cluster: --secret-file secret',
+      "Pass the file that contains the cluster's secret: --secret-file secret",
       {
         option: 'secret-file',
       },

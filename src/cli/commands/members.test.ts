@@ -31,7 +31,7 @@ it.each([
   ],
   [
     { add: { d: 'h4:7401' }, remove: ['c'] },
-    ['d takes the place of c as soon as it runs. To take this back: mandate members replace d c=h3:7401'],
+    ['d takes the place of c as soon as it runs. To undo this: mandate members replace d c=h3:7401'],
   ],
   [{ add: { d: 'h4:7401' }, remove: [] }, []],
 ])('says what %j has done', (change, lines) => {

@@ -61,10 +61,10 @@ function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> 
       return undefined
     case 'add':
       if (peers.length > 0) return { add: addressesOf(peers), remove: [] }
-      throw new UsageError('say which peers to add: mandate members add d=10.0.0.4:7401')
+      throw new UsageError('specify which peers to add: mandate members add d=10.0.0.4:7401')
     case 'remove':
       if (peers.length > 0) return { add: {}, remove: peers.map(idOf) }
-      throw new UsageError('say which peers to remove: mandate members remove c')
+      throw new UsageError('specify which peers to remove: mandate members remove c')
     case 'replace': {
       const [old, next, ...more] = peers
       if (old !== undefined && next !== undefined && more.length === 0)
@@ -72,7 +72,7 @@ function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> 
       throw new UsageError('name the old peer and the new one: mandate members replace c d=10.0.0.4:7401')
     }
     default:
-      throw new UsageError(`'${name}' is not a change of members: write add, remove or replace`)
+      throw new UsageError(`'${name}' is not a membership change: use add, remove or replace`)
   }
 }
 
@@ -130,12 +130,12 @@ export function outcomeOf(
     if (address === undefined) return `${id} is not a member: nothing has changed for it`
     if (next === undefined || next === id || (next in voters && next in before))
       return `${id} is not a member any more`
-    return `${next} takes the place of ${id} as soon as it runs. To take this back: mandate members replace ${next} ${id}=${address}`
+    return `${next} takes the place of ${id} as soon as it runs. To undo this: mandate members replace ${next} ${id}=${address}`
   })
   for (const [id, address] of Object.entries(add))
     if (voters[id] !== undefined && (before[id] ?? address) !== address)
       lines.push(
-        `${id} was a voter already, and the peers will look for it at ${address}. If you meant a new peer, take this back before ${id} restarts: mandate members add ${id}=${before[id]}`,
+        `${id} was a voter already, and the peers will look for it at ${address}. If you meant a new peer, undo this before ${id} restarts: mandate members add ${id}=${before[id]}`,
       )
   if (next === undefined && remove.some((id) => id in before && !(id in voters)))
     for (const [id, address] of Object.entries(voters))
@@ -162,8 +162,8 @@ function nextStep(view: ClusterView): string {
   const down = view.silent.flatMap(({ peer }) => (wanted[peer] === undefined ? [] : peer))
   const missing = awaited.length > 0 ? awaited : down
   if (missing.length === 0)
-    return 'see `mandate status`, and repeat the command. A removal waits for peers that are cut off, and for the leases of silent peers and candidates'
-  return `the change waits for ${missing.join(' and ')}. Start what is missing, and the cluster goes on by itself`
+    return 'see `mandate status`, and repeat the command. A removal waits for partitioned peers, and for the leases of unresponsive peers and candidates'
+  return `the change waits for ${missing.join(' and ')}. Start what is missing, and the cluster continues automatically`
 }
 
 function canChange(backend: Backend<Guarantee>): backend is RaftBackend {
@@ -197,7 +197,7 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
   }
   if (clusterId !== null && !isJson)
     print(
-      `\nto start a process with another list of peers, add ?cluster=${clusterId} to its URL (with & after other keys)`,
+      `\nto start a process with another list of peers, add ?cluster=${clusterId} to its URL (with & after other parameters)`,
     )
   if (quorum) return exitCode.done
   tell(missingQuorum(view, backend.engine === 'raft') ?? 'no peer answers')
@@ -225,13 +225,13 @@ function reportsOf(
 }
 
 function notEmbedded(type: string): MandateError<'UNSUPPORTED'> {
-  const message = `${type} decides without peers of yours, so there are no members. This command is for raft://`
+  const message = `${type} is not an embedded cluster, so there are no members. This command is for raft://`
   return new MandateError('UNSUPPORTED', message, { feature: 'members' })
 }
 
 function fixedMembers(engine: string): MandateError<'UNSUPPORTED'> {
   const message =
     `the peers of ${engine} are a fixed list. To change it safely, stop all peers and clients, wait for the longest lease, ` +
-    'move the data folders away, and start them with another list. With raft:// the members can change while it runs'
+    'move the data directories away, and start them with another list. With raft:// the members can change while it runs'
   return new MandateError('UNSUPPORTED', message, { feature: 'members' })
 }

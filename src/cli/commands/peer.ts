@@ -112,7 +112,7 @@ function identityOf(description: BackendDescription): Identity {
     throw new MandateError('INVALID_OPTIONS', message, { option: 'expect' })
   }
   if (self === undefined) {
-    const message = `Which peer is this one? Give --self ${Object.keys(peers).join(' or ')}.`
+    const message = `Which peer is this one? Pass --self ${Object.keys(peers).join(' or ')}.`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'self' })
   }
   return { id: self, address: listen ?? peers[self] ?? '', dataDir: dataDir ?? '' }

@@ -71,7 +71,7 @@ async function recoverWith(
     if (!isConfirmed)
       return end(
         false,
-        `${loss}, and ${left.join(' and ') || 'the other replicas'} ${left.length === 1 ? 'begins' : 'begin'} anew, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}${more}`,
+        `${loss}, and ${left.join(' and ') || 'the other replicas'} ${left.length === 1 ? 'bootstraps' : 'bootstrap'} a new cluster, if you add --yes. Make sure that ${gone} never ${lost.length === 1 ? 'returns' : 'return'} with the old data${unseen}${more}`,
       )
     const clock = systemClock()
     const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
@@ -101,7 +101,7 @@ async function recoverWith(
         tellOfAbsent(view, lost, description.type === 'raft')
         return end(true, founded, exitCode.done)
       }
-      const next = `The others will start a new cluster once a majority of the first peers runs: see \`mandate status\``
+      const next = `The others will start a new cluster once a majority of the initial peers runs: see \`mandate status\``
       if (isLast) return end(true, `${loss}. ${next}${more}`, exitCode.done)
       // Peers without data waited for a member until now. Those of a new cluster must not leave it.
       if (description.type === 'raft')
@@ -120,7 +120,7 @@ function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemov
   if (absent.length === 0) return
   const remove = canRemove ? `, or run: mandate members remove ${absent.join(' ')}` : ''
   tell(
-    `the list of peers still has ${absent.join(' and ')}: start ${absent.length === 1 ? 'it' : 'each'} with an empty folder${remove}`,
+    `the list of peers still has ${absent.join(' and ')}: start ${absent.length === 1 ? 'it' : 'each'} with an empty directory${remove}`,
   )
 }
 
@@ -145,12 +145,12 @@ export function tooFewLeft(description: Listed, lost: readonly string[]): string
   const first = idOf(description).firstAmong(listed)
   if (first === undefined)
     return (
-      '. This list lacks a peer with which the cluster began, or has more than 12. Peers with such a list begin no new one: ' +
-      'if a first peer was removed, add it to all lists, start it with an empty folder, and run this again. See "Adding and removing peers" in docs/backends/raft.md'
+      '. This list lacks a peer with which the cluster began, or has more than 12. Peers with such a list cannot bootstrap a new one: ' +
+      'if an initial peer was removed, add it to all lists, start it with an empty directory, and run this again. See "Adding and removing peers" in docs/backends/raft.md'
     )
   const missing = lost.filter((peer) => first.includes(peer))
   if (first.length > 2 * missing.length) return ''
   // With a longer list, a peer without data waits for all peers until it is told to give them up.
   const again = first.length < listed.length ? ` of ${first.join(', ')} runs. Then run this again` : ' runs'
-  return `. Too few are left to begin: start ${missing.join(' or ')} with an empty folder, until a majority${again}`
+  return `. Too few are left to bootstrap: start ${missing.join(' or ')} with an empty directory, until a majority${again}`
 }

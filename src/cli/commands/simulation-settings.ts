@@ -34,14 +34,14 @@ export const simulateSettings = {
   },
   peers: {
     flag: '--peers <range>',
-    help: 'such as 5 or 3-7',
+    help: 'the number of peers, such as 5 or 3-7',
     fallback: [3, PEERS_MAX],
     parse: parsePeers,
     show: (range: readonly number[]) => range.join('-'),
   },
   faults: {
     flag: '--faults <list>',
-    help: 'none, network, disk, process, clock, api, all, storm',
+    help: 'the faults to inject: none, network, disk, process, clock, api, all, storm',
     fallback: ['all'],
     parse: parseFaults,
     show: String,
@@ -70,12 +70,25 @@ export const simulateSettings = {
     fallback: 'raft',
     ...oneOf('protocol', ['raft', 'paxos', 'bully']),
   },
-  workers: { flag: '--workers <count>', help: 'the number of threads (default: one per core)', ...wholeNumber(1, 256) },
-  record: { flag: '--record <file>', help: 'record totals in this file, so that a later run continues from them', ...anyText },
+  workers: {
+    flag: '--workers <count>',
+    help: 'the number of threads (default: one per core)',
+    ...wholeNumber(1, 256),
+  },
+  record: {
+    flag: '--record <file>',
+    help: 'record totals in this file, so that a later run continues from them',
+    ...anyText,
+  },
 } satisfies SettingTable
 
 export const compareSettings = {
-  peers: { flag: '--peers <count>', help: 'the number of peers in each cluster, 3 to 9', fallback: 3, ...wholeNumber(3, 9) },
+  peers: {
+    flag: '--peers <count>',
+    help: 'the number of peers in each cluster, 3 to 9',
+    fallback: 3,
+    ...wholeNumber(3, 9),
+  },
   engine: {
     flag: '--engine <name>',
     help: 'raft, paxos, bully or all',
@@ -101,7 +114,7 @@ export const compareSettings = {
   },
   timing: {
     flag: '--timing <preset>',
-    help: 'fast or default',
+    help: 'the timing preset: fast or default',
     fallback: 'fast',
     ...oneOf('timing', ['fast', 'default']),
   },

@@ -62,7 +62,7 @@ export async function status(given: CommandContext): Promise<number> {
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
     if (noQuorum !== undefined && !isShown) tell(noQuorum)
     if (found.isCut === true)
-      tell('no more elections fit this list: ask for another one by `mandate status NAME`')
+      tell('the list of elections is truncated: use `mandate status NAME` to see one that is missing')
     tellIfDrained(context)
     if (waitMs !== undefined && found.missing.length > 0) {
       tell(`not complete after ${formatDuration(waitMs)}: ${found.missing.join('; ')}`)
@@ -279,14 +279,13 @@ function printReport({ cluster, elections, spreads, backend }: StatusWithSpreads
   }
   if (elections.length === 0 && cluster === null) {
     if (backend.reachable)
-      print(canList ? 'no elections' : 'it lists no elections: name one, as in `mandate status billing`')
+      print(
+        canList
+          ? 'no elections'
+          : 'this backend cannot list its elections: pass a name, as in `mandate status billing`',
+      )
   } else if (elections.length > 0) print(electionTable(elections))
-  else
-    print(
-      cluster?.quorum.ok === true
-        ? 'no elections'
-        : 'without a quorum nobody can say which elections there are',
-    )
+  else print(cluster?.quorum.ok === true ? 'no elections' : 'elections cannot be listed without a quorum')
 }
 
 /** Only peers of Raft have a role and an index. */

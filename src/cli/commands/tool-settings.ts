@@ -12,12 +12,21 @@ export const demoSettings = {
   },
   timing: {
     flag: '--timing <preset>',
-    help: 'fast or default',
+    help: 'the timing preset: fast or default',
     fallback: 'fast',
     ...oneOf('timing', ['fast', 'default']),
   },
-  peers: { flag: '--peers <count>', help: '3 or 5', fallback: '3', ...oneOf('peers', ['3', '5']) },
-  raw: { flag: '--raw <file>', help: 'write the events of all processes to this file, as NDJSON', ...anyText },
+  peers: {
+    flag: '--peers <count>',
+    help: 'the number of peers: 3 or 5',
+    fallback: '3',
+    ...oneOf('peers', ['3', '5']),
+  },
+  raw: {
+    flag: '--raw <file>',
+    help: 'write the events of all processes to this file, as NDJSON',
+    ...anyText,
+  },
 } satisfies SettingTable
 
 export const playgroundSettings = {
@@ -30,7 +39,11 @@ export const playgroundSettings = {
 } satisfies SettingTable
 
 export const keySettings = {
-  secretFile: { flag: '--secret-file <file>', help: "the file that contains the cluster's secret", ...anyText },
+  secretFile: {
+    flag: '--secret-file <file>',
+    help: "the file that contains the cluster's secret",
+    ...anyText,
+  },
   name: {
     flag: '--name <name>',
     help: 'the name of the process that gets the key; each name has a different key',

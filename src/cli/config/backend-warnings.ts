@@ -17,7 +17,7 @@ export function backendWarnings(backend: unknown, read: BackendDescription | und
   const isEmpty = backend['tls'] === undefined || backend['tls'] === null || isRecord(backend['tls'])
   return backendKind(read)?.takesTls === true && namesTls && isEmpty && !usesTls
     ? [
-        `tls is empty, so it does not turn TLS on: name its files, or write ${'peers' in read ? 'false' : 'true or false'}`,
+        `tls is empty, so it does not turn TLS on: set its files, or write ${'peers' in read ? 'false' : 'true or false'}`,
       ]
     : []
 }

@@ -55,7 +55,7 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
       for (const [inner, each] of Object.entries(value)) flat.set(`${name}.${inner}`, each)
     // The command may hold a password.
     else if (name === 'health' && typeof value === 'string')
-      problems.push('health is a text where a map is expected: write it under health.command')
+      problems.push('health is a string where a map is expected: write it under health.command')
     else if (value !== null) problems.push(`${name} is ${describe(value)} where a map is expected`)
   }
   for (const name of flat.keys()) {
@@ -79,7 +79,7 @@ function parseSetting(key: SettingKey, value: unknown, written: string | undefin
   if (setting.parseFileValue !== undefined) return setting.parseFileValue(value)
   if (typeof value === 'string') return setting.parse(value)
   if (typeof value === 'number' || typeof value === 'boolean') return setting.parse(written ?? String(value))
-  return { ok: false, problem: `${describe(value)} is not a text` } as const
+  return { ok: false, problem: `${describe(value)} is not a string` } as const
 }
 
 function readBackend(value: unknown, baseDir: string, problems: string[]): BackendDescription | undefined {

@@ -17,7 +17,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
   const nothing: Structured = { content: {}, written: () => undefined }
   const extension = extname(path).toLowerCase()
   if (extension !== '.yaml' && extension !== '.yml' && extension !== '.json') {
-    problems.push(`'${extension}' is no known extension: name the file .yaml, .yml or .json`)
+    problems.push(`'${extension}' is not a known extension: name the file .yaml, .yml or .json`)
     return nothing
   }
   try {
@@ -52,7 +52,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
     if (content === null || content === undefined) return nothing
     if (!isRecord(content)) {
       const what = Array.isArray(content) ? 'a list' : 'a single value'
-      throw new Error(`it holds ${what} where a map is expected`)
+      throw new Error(`it contains ${what} where a map is expected`)
     }
     const written = (place: readonly string[]): string | undefined => {
       const node = document.getIn(place, true)

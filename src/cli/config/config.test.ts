@@ -56,7 +56,9 @@ test('all problems of flags, variables and file are reported together', async ()
   )
   const message = await messageOf(resolve({ config, priority: 'high' }, { MANDATE_EXCLUSIVITY: 'both' }))
   expect(message).toContain("--priority: 'high' is not a whole number")
-  expect(message).toContain("MANDATE_EXCLUSIVITY: 'both' is not a value of exclusivity: write time or token")
+  expect(message).toContain(
+    "MANDATE_EXCLUSIVITY: 'both' is not a valid value for exclusivity: use time or token",
+  )
   expect(message).toContain("lease: '3' has no unit")
   expect(message).toContain(
     "no key 'run.grase' (known: grace, wait, oncePer, onLoss, restart, shell, killSignal)",
@@ -106,7 +108,7 @@ test('the object form of a backend lists its problems too', async () => {
 })
 
 test.each([
-  ['m.toml', 'a = 1', "'.toml' is no known extension"],
+  ['m.toml', 'a = 1', "'.toml' is not a known extension"],
   ['m.json', '{', 'JSON'],
   ['m.yaml', 'a: 1\na: 2\n', 'unique'],
   ['m.yaml', '- a\n', 'a list where a map is expected'],
@@ -250,7 +252,7 @@ test('a value of metadata may hold a comma when it is given as a flag', async ()
 
 test('an empty data folder is refused: it would be the working directory', async () => {
   const backend = 'raft://a@h:1?self=a'
-  expect(await messageOf(resolve({ backend, data: '' }))).toContain('--data is empty: name a folder')
+  expect(await messageOf(resolve({ backend, data: '' }))).toContain('--data is empty: specify a directory')
 })
 
 test.each([

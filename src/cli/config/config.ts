@@ -80,7 +80,7 @@ export async function fileOf(input: ConfigInput): Promise<ReadFile> {
   const problems: string[] = []
   const path = givenText(commonSettings.config, input)
   if (path?.value === '')
-    return { file: undefined, problems: [`${sourceName(path.source)} is empty: name a file`] }
+    return { file: undefined, problems: [`${sourceName(path.source)} is empty: specify a file`] }
   return { file: path && (await readConfigFile(path.value, input.cwd, problems)), problems }
 }
 
@@ -153,7 +153,7 @@ function withIdentity(
     problems.push(`${sourceName(self.source)}: ${notAPeer(self.value, peers)}`)
   }
   // An empty path would be the working directory.
-  if (data?.value === '') problems.push(`${sourceName(data.source)} is empty: name a folder`)
+  if (data?.value === '') problems.push(`${sourceName(data.source)} is empty: specify a directory`)
   const value = {
     ...backend.value,
     ...(self === undefined ? {} : { self: self.value }),
@@ -172,10 +172,10 @@ export function requireBackend(resolved: Resolved): BackendDescription {
   if (value !== undefined) return value
   throw new MandateError(
     'INVALID_OPTIONS',
-    `No backend is named${missingIn === undefined ? '' : `, and ${missingIn} has no key 'backend'`}. ` +
-      'Give --backend or set MANDATE_BACKEND, for example\n' +
+    `No backend is configured${missingIn === undefined ? '' : `, and ${missingIn} has no key 'backend'`}. ` +
+      'Pass --backend or set MANDATE_BACKEND, for example\n' +
       '  --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403\n' +
-      'or name a file with --config.',
+      'or pass a file with --config.',
     { option: 'backend' },
   )
 }

@@ -17,12 +17,14 @@ export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): rea
     found.push(expect === undefined ? TWO_PEERS : TWO_VOTERS)
   if (!isPeer(backend) && dataDir !== undefined)
     found.push(
-      `the data folder ${dataDir} has no effect, because this process is no peer: ${howToBePeer(backend)}`,
+      `the data directory ${dataDir} has no effect, because this process is not a peer: ${howToBePeer(backend)}`,
     )
   if (dataDir?.includes('/~/') === true)
-    found.push(`the data folder is ${dataDir}, because only a shell replaces ~: write the whole path`)
+    found.push(`the data directory is ${dataDir}, because only a shell expands ~: write the full path`)
   if (dataDir?.includes('/$') === true)
-    found.push(`the data folder is ${dataDir}, because only a shell replaces variables: write the whole path`)
+    found.push(
+      `the data directory is ${dataDir}, because only a shell expands variables: write the full path`,
+    )
   const { heartbeatMs } = timingIn(backend)
   if (!isPeer(backend) && leaseMs < 10 * heartbeatMs)
     found.push(
@@ -52,5 +54,5 @@ const isPeer = ({ discover, expect, self }: EmbeddedDescription): boolean =>
 function howToBePeer({ peers, discover }: EmbeddedDescription): string {
   if (discover !== undefined)
     return 'to make it a peer, add the number of voters to the URL, such as expect=3'
-  return `to make it a peer, add --self ${Object.keys(peers).join(' or ')}, and --data FOLDER`
+  return `to make it a peer, add --self ${Object.keys(peers).join(' or ')}, and --data DIR`
 }

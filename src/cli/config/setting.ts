@@ -40,7 +40,7 @@ export function oneOf<const Value extends string>(name: string, known: readonly 
     parse: (text: string): Parsed<Value> => {
       const value = known.find((candidate) => candidate.toLowerCase() === text.trim().toLowerCase())
       if (value !== undefined) return { ok: true, value }
-      return { ok: false, problem: `'${text}' is not a value of ${name}: write ${known.join(' or ')}` }
+      return { ok: false, problem: `'${text}' is not a valid value for ${name}: use ${known.join(' or ')}` }
     },
     show: (value: Value): string => value,
   }
@@ -58,7 +58,7 @@ export function wholeNumber(least: number, most: number) {
 }
 
 export function parseId(text: string): Parsed<string> {
-  if (holdsControl(text)) return { ok: false, problem: 'the id holds a control character' }
+  if (holdsControl(text)) return { ok: false, problem: 'the id contains a control character' }
   const bytes = Buffer.byteLength(text)
   if (bytes < 1 || bytes > 253) return { ok: false, problem: `the id has ${bytes} bytes: write 1 to 253` }
   return { ok: true, value: text }
@@ -97,7 +97,7 @@ export function parsePairs(pairs: readonly string[]): Parsed<Metadata> {
 }
 
 export function readMetadata(value: unknown): Parsed<Metadata> {
-  if (!isRecord(value)) return { ok: false, problem: `${describe(value)} is not a map of texts` }
+  if (!isRecord(value)) return { ok: false, problem: `${describe(value)} is not a map of strings` }
   const [key, wrong] = Object.entries(value).find(([, entry]) => typeof entry !== 'string') ?? []
   if (key === undefined) return { ok: true, value: value as Metadata }
   const problem =

@@ -13,12 +13,14 @@ describe('a variable that is not a setting is reported', () => {
     ['MANDATE_FOO', 'see mandate config print'],
     ['MANDATE_DATA_FOLDER', 'see mandate config print'],
   ])('%s', (name, hint) => {
-    expect(misspelt(name)).toEqual([`the variable ${name} has no effect, there is no such setting: ${hint}`])
+    expect(misspelt(name)).toEqual([
+      `the environment variable ${name} has no effect, there is no such setting: ${hint}`,
+    ])
   })
 
   test('MANDATE_ID, unless it is inherited from `run`: it does not name the candidate', () => {
     expect(misspelt('MANDATE_ID')).toEqual([
-      'the variable MANDATE_ID has no effect: to name this candidate, set MANDATE_CANDIDATE_ID',
+      'the environment variable MANDATE_ID has no effect: to name this candidate, set MANDATE_CANDIDATE_ID',
     ])
     expect(misspelt('MANDATE_ID', 'MANDATE_ELECTION')).toHaveLength(1)
     expect(misspelt('MANDATE_ID', 'MANDATE_ELECTION', 'MANDATE_TOKEN', 'MANDATE_TOKEN_SCOPE')).toEqual([])
@@ -58,12 +60,12 @@ test('line breaks of a Secret or a Windows file do not belong to a setting; othe
 test('quotes that an env file left around a value are reported, if no shell removes them', () => {
   const env = { MANDATE_DATA: '"/data"\r', MANDATE_HEALTH: '"/a b/c"', MANDATE_SELF: 'a', OTHER: '"x"' }
   expect(quotedVariables(env, ['MANDATE_DATA', 'MANDATE_HEALTH', 'MANDATE_SELF', 'MANDATE_LEASE'])).toEqual([
-    'the quotes around the value of MANDATE_DATA belong to it: leave them out',
+    'the quotes around the value of MANDATE_DATA are part of the value: remove them',
   ])
 })
 
 test('the first variable of a file with a BOM is reported', () => {
   expect(markedVariables({ '\uFEFFMANDATE_HEALTH': 'x', '\uFEFFHOME': 'x', MANDATE_DATA: 'x' })).toEqual([
-    'the variable MANDATE_HEALTH has no effect: save its file as UTF-8 without a BOM',
+    'the environment variable MANDATE_HEALTH has no effect: save its file as UTF-8 without a BOM',
   ])
 })

@@ -67,10 +67,10 @@ export function misspeltVariables(env: Environment, settings: readonly string[])
         name.startsWith(prefix) && !known.includes(name) && !ofKubernetes.test(`${name}=${env[name]}`),
     )
     .map((name) => {
-      if (name in mistakenFor) return `the variable ${name} has no effect: ${mistakenFor[name]}`
+      if (name in mistakenFor) return `the environment variable ${name} has no effect: ${mistakenFor[name]}`
       const meant = nearestName(name, meantOnes)
       const hint = meant === undefined ? 'see mandate config print' : `did you mean ${meant}?`
-      return `the variable ${name} has no effect, there is no such setting: ${hint}`
+      return `the environment variable ${name} has no effect, there is no such setting: ${hint}`
     })
 }
 
@@ -78,7 +78,10 @@ export function misspeltVariables(env: Environment, settings: readonly string[])
 export function markedVariables(env: Environment): readonly string[] {
   return Object.keys(env)
     .filter((name) => name.startsWith(`\uFEFF${prefix}`))
-    .map((name) => `the variable ${name.slice(1)} has no effect: save its file as UTF-8 without a BOM`)
+    .map(
+      (name) =>
+        `the environment variable ${name.slice(1)} has no effect: save its file as UTF-8 without a BOM`,
+    )
 }
 
 /** Docker and Kubernetes keep the quotes of an env file, and shells remove them. */
@@ -89,13 +92,13 @@ export function quotedVariables(env: Environment, settings: readonly string[]): 
   // A shell reads this variable, and removes its quotes.
   return [...settings, ...secretVariables]
     .filter((name) => name !== 'MANDATE_HEALTH' && isQuoted(env[name]?.trim() ?? ''))
-    .map((name) => `the quotes around the value of ${name} belong to it: leave them out`)
+    .map((name) => `the quotes around the value of ${name} are part of the value: remove them`)
 }
 
 /** Only `mandate key` reads this variable. Other commands would run without protection. */
 export function unusedSecretFile(env: Environment): readonly string[] {
   if ((env['MANDATE_SECRET_FILE'] ?? '') === '') return []
   return [
-    'the variable MANDATE_SECRET_FILE protects no connection: only secret-file=PATH in the URL of the backend does',
+    'the environment variable MANDATE_SECRET_FILE protects no connection: only secret-file=PATH in the URL of the backend does',
   ]
 }

@@ -247,7 +247,7 @@ test.each([
 
 test.each([
   [['a', 'b'], true, ['a is being removed, and still votes']],
-  [['b'], false, ['the change of the members is not committed yet']],
+  [['b'], false, ['the membership change is not committed yet']],
   [['b'], true, []],
 ])(
   'a replaced peer is needed until its removal is committed: voters %j, committed %s',

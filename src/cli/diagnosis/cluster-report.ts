@@ -178,7 +178,7 @@ function missingPeers(
 function unfinishedChange(best: PeerStatus | undefined): readonly string[] {
   const members = membersOf(best)
   if (members === undefined || best?.quorum !== true) return []
-  if (!members.isCommitted) return ['the change of the members is not committed yet']
+  if (!members.isCommitted) return ['the membership change is not committed yet']
   // A replica that restarts has given up its vote, so it is not among the silent voters.
   if (members.voters.length < (members.expect ?? 0))
     return [`only ${members.voters.length} of ${members.expect} replicas vote`]
@@ -243,7 +243,7 @@ export function rivalryIn({ cluster }: StatusReport): string | undefined {
   if (newest === undefined || others.length === 0) return undefined
   return (
     `${others.length + 1} clusters have the name '${cluster?.id}'. Guards accept the tokens of the one that ` +
-    `${newest.join(', ')} founded. Stop the voters of the ${others.map((each) => `one of ${each.join(', ')}`).join(' and the ')}, ` +
+    `${newest.join(', ')} bootstrapped. Stop the voters of the ${others.map((each) => `one of ${each.join(', ')}`).join(' and the ')}, ` +
     'unless they leave it within 10 s: start all replicas with the same `expect`, and name all of them in `discover`'
   )
 }

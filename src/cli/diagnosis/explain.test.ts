@@ -54,7 +54,7 @@ test('a failure of the machine is not called a defect', () => {
   const slow = new MandateError('INTERNAL', 'The guard process did not start within 10 s.', {
     reason: 'guard',
   })
-  expect(explain(slow)).toMatch(/ {2}fix: if the lines above name a problem of this machine, solve it/)
+  expect(explain(slow)).toMatch(/ {2}fix: if the lines above show a problem with this machine, fix it/)
 })
 
 test('passwords within addresses are not repeated', () => {

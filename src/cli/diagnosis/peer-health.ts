@@ -125,7 +125,13 @@ function metricsOf(own: PeerStatus): readonly MetricFamily[] {
     // An engine without a limit says the largest number.
     ...(logBytesMax === Number.MAX_SAFE_INTEGER
       ? []
-      : [gauge('mandate_log_limit_bytes', 'The log size above which new campaigns are rejected.', logBytesMax)]),
+      : [
+          gauge(
+            'mandate_log_limit_bytes',
+            'The log size above which new campaigns are rejected.',
+            logBytesMax,
+          ),
+        ]),
     gauge(
       'mandate_elections',
       'Elections that this peer knows, by state.',

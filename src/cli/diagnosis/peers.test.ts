@@ -39,7 +39,7 @@ it('for another list of peers, the fix is the list', () => {
   const { silent } = view({}, { a: 'other-peer-list', b: 'unreachable' })
   const { found, fix } = peersCheck({ answers: [], silent: silent.map((peer) => ({ ...peer, difference })) })
   expect(found).toBe('another list of peers on a: b is b:7401 there and b:7402 here')
-  expect(fix).toMatch(/^give all processes the same list/)
+  expect(fix).toMatch(/^give all processes exactly the same list/)
 })
 
 it.each(['invalid-certificate', 'peer-identity', 'blank-peer', 'removed-peer'] as const)(

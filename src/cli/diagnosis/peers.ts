@@ -25,7 +25,7 @@ export function peersCheck({ answers, silent, noCluster }: ComparedView): Check 
     const difference = strangers[0]?.difference === undefined ? '' : `: ${strangers[0].difference}`
     const orBase = difference === '' ? ' or token base' : ''
     const found = `another list of peers${orBase} on ${strangers.map(({ peer }) => peer).join(', ')}${difference}`
-    const fix = `give all processes the same list of peers, letter by letter${orBase && ', and the same token base'}`
+    const fix = `give all processes exactly the same list of peers${orBase && ', and the same token base'}`
     return bad('peers', found, fix)
   }
   const missing = [...outages(silent), ...lostConnections(answers, silent)]
@@ -62,8 +62,8 @@ function fixOfMissing({ answers, silent }: ClusterView): string {
   if (silent.some(({ kind }) => kind === 'removed-peer')) return advice['removed-peer']
   if (all(isBlank)) return advice['blank-peer']
   const isStuck = silent.length > 0 && answers.length > 0 && !answers.some(({ quorum }) => quorum)
-  const lastResort = isStuck ? '; if peers of Raft never return, see `mandate recover`' : ''
-  return `start them and read what they print, or check the network between them${lastResort}`
+  const lastResort = isStuck ? '; if Raft peers never return, see `mandate recover`' : ''
+  return `start them and check their logs, or check the network between them${lastResort}`
 }
 
 /** One sentence for all peers with the same reason. */

@@ -9,5 +9,5 @@ it.each([
 ])('with a lease of %i ms a command waits %i s for an answer, and says so', (leaseMs, seconds) => {
   const cancelled = new MandateError('CANCELLED', 'cancelled', {})
   const error = silence(cancelled, answerLimitOf({ timing: { leaseMs } }), 'db:5432')
-  expect(String(error)).toContain(`no answer of db:5432 within ${seconds} s`)
+  expect(String(error)).toContain(`no answer from db:5432 within ${seconds} s`)
 })

@@ -83,7 +83,7 @@ export function silence(error: unknown, afterMs: number, servers = 'the servers'
   if (!isMandateError(error, 'CANCELLED')) return error
   const { message } = error.cause instanceof Error ? error.cause : error
   // Our own limit was over while the client still tried.
-  return new MandateError('TIMEOUT', `no answer of ${servers} within ${afterMs / 1000} s (${message})`, {
+  return new MandateError('TIMEOUT', `no answer from ${servers} within ${afterMs / 1000} s (${message})`, {
     afterMs,
   })
 }

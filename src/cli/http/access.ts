@@ -43,8 +43,8 @@ export function httpAccess(
     return { address: http.value, bearer, operator }
   const address = showListenAddress(http.value)
   const message =
-    `${address} (${http.source}) can be reached by others, and no token is set: give --http-token-file FILE, ` +
-    `set ${tokenVariable}, or spell out --http-insecure. A program in the same pod reaches 127.0.0.1 as well.`
+    `${address} (${http.source}) can be reached by others, and no token is set: pass --http-token-file FILE, ` +
+    `set ${tokenVariable}, or opt out with --http-insecure. A program in the same pod reaches 127.0.0.1 as well.`
   throw new MandateError('INSECURE_LISTENER', message, { address })
 }
 

@@ -83,7 +83,7 @@ describe('the token', () => {
     })
     writeFileSync(join(folder, 'token'), token)
     expect(refused('token', { MANDATE_HTTP_TOKEN: token })).toMatchObject({
-      message: expect.stringContaining('give one'),
+      message: expect.stringContaining('set only one'),
     })
   })
 })

@@ -35,14 +35,14 @@ type KnownToken = BearerCheck & { readonly firstDigest: string }
 export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): KnownToken | undefined {
   const fromEnv = env[tokenVariable] ?? ''
   if (file !== undefined && fromEnv !== '') {
-    throw invalid(`the token is in --http-token-file and in ${tokenVariable}: give one of them`, file)
+    throw invalid(`the token is in --http-token-file and in ${tokenVariable}: set only one of them`, file)
   }
   if (file === undefined) {
     if (fromEnv === '') return undefined
     const wanted = digestOf(checked(fromEnv.trim(), tokenVariable))
     return known(wanted, (authorization) => brings(authorization, wanted))
   }
-  if (file === '') throw invalid('the path of the token file is empty: name a file', file)
+  if (file === '') throw invalid('the path of the token file is empty: specify a file', file)
   if (isContent(file, cwd)) throw invalid(`the setting for the token file ${NOT_A_PATH}`, '…')
   const path = resolve(cwd, file)
   let wanted = digestOf(tokenIn(path))
@@ -89,7 +89,7 @@ function tokenIn(path: string): string {
 
 function checked(token: string, where: string): string {
   if (!/^[\x21-\x7e]+$/.test(token) || token.length < minLength || token.length > maxLength) {
-    const what = `${minLength} to ${maxLength} printable ASCII characters without blanks`
+    const what = `${minLength} to ${maxLength} printable ASCII characters without spaces`
     throw invalid(
       `${where} holds no token: write ${what}, such as the output of: openssl rand -hex 32`,
       where,

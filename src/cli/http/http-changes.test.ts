@@ -54,7 +54,7 @@ test('a leader that is asked to resign gives up, and the next candidate leads', 
   const { status, body } = await post(`/v1/resign?election=billing&if-token=${leadership.token}`)
   expect(status).toBe(200)
   expect(body).toMatchObject({ command: 'resign', outcome: 'done', from: { id: 'a' }, to: { id: 'b' } })
-  expect(body['message']).toMatch(/^a \(token \d+\) gave up; b \(token \d+\) leads now$/)
+  expect(body['message']).toMatch(/^a \(token \d+\) resigned; b \(token \d+\) leads now$/)
   expect(leadership.isValid()).toBe(false)
   expect((await next).isValid()).toBe(true)
 })
@@ -92,8 +92,8 @@ test('a backend that forbids the request is not reported as an outage', async ()
 })
 
 test.each([
-  ['/v1/resign', 400, 'say which election'],
-  ['/v1/transfer?election=billing', 400, 'say who shall lead'],
+  ['/v1/resign', 400, 'specify the election'],
+  ['/v1/transfer?election=billing', 400, 'specify the next leader'],
   ['/v1/resign?election=billing&if-token=first', 400, "'first'"],
   ['/v1/resign?election=billing&if-token=', 400, 'if-token'],
   ['/v1/resign?election=billing&if-tokne=7', 400, "did you mean 'if-token'"],

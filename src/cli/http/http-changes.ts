@@ -102,18 +102,18 @@ async function conditionInBody(request: IncomingMessage): Promise<string | undef
   const hasCondition =
     Object.keys(fields).some((key) => /^(if[-_]?token|to)$/i.test(key)) ||
     /^\d+$/.test(String(fields['token']))
-  return hasCondition ? 'the body is not read: put if-token and to into the address' : undefined
+  return hasCondition ? 'the body is not read: put if-token and to in the query string' : undefined
 }
 
 /** A text says what is wrong. */
 function commandOf(name: OperatorCommand['command'], query: URLSearchParams): OperatorCommand | string {
   const example = `/v1/${name}?election=billing${name === 'transfer' ? '&to=web-2' : ''}`
   const [election, wanted, token] = ['election', 'to', 'if-token'].map((key) => query.get(key) ?? '')
-  if (!election) return `say which election, such as POST ${example}`
-  if (name === 'transfer' && !wanted) return `say who shall lead, such as POST ${example}`
+  if (!election) return `specify the election, such as POST ${example}`
+  if (name === 'transfer' && !wanted) return `specify the next leader, such as POST ${example}`
   if (name === 'resign' && wanted) return 'resign names no successor: use /v1/transfer'
   const misspelt = [...query.keys()].find((key) => key !== 'if-token' && nearestName(key, ['if-token']))
-  if (misspelt !== undefined) return `there is no key '${misspelt}': did you mean 'if-token'?`
+  if (misspelt !== undefined) return `there is no query parameter '${misspelt}': did you mean 'if-token'?`
   const ifToken = query.has('if-token') ? parseToken(token ?? '') : null
   if (ifToken?.ok === false) return `if-token: ${ifToken.problem}`
   return {

@@ -84,7 +84,7 @@ function orDefect<Result>(answer: () => Result, options: RouterOptions): Result 
 
 function defect(error: unknown, { command, failed }: RouterOptions): Answer {
   failed(error)
-  return problem(command, 500, 'a defect of mandate: see its log')
+  return problem(command, 500, 'a bug in mandate: see its log')
 }
 
 /** The reason is only for clients that have the token, or are on this machine if there is none. */
@@ -114,9 +114,9 @@ function refusal(
   }
   // The token of a leadership is not a secret.
   if ([...query.keys()].some((key) => key !== 'if-token' && /token|secret|auth|password/i.test(key))) {
-    const advice = 'addresses end in logs. Send the token as a header: Authorization: Bearer …'
+    const advice = 'URLs end up in logs. Send the token as a header: Authorization: Bearer …'
     const other = isChange ? '. The token of a leadership is named if-token' : ''
-    return problem(command, 400, `a secret does not belong in an address: ${advice}${other}`)
+    return problem(command, 400, `a secret does not belong in a URL: ${advice}${other}`)
   }
   if (open.has(pathname)) return undefined
   if (isChange && operator === undefined) {
@@ -138,7 +138,7 @@ function refusal(
     return problem(command, 403, 'this token may only read: send that of --http-operator-token-file')
   const { 'content-type': type = '', 'content-length': length = '0' } = request.headers
   if (isChange && type.includes('x-www-form-urlencoded') && Number(length) > '{}'.length)
-    return problem(command, 400, 'a form is not read: put its fields into the address')
+    return problem(command, 400, 'a form is not read: put its fields in the query string')
   const foreign = isChange ? crossSiteProblem(request.headers) : undefined
   return foreign === undefined ? undefined : problem(command, 403, foreign)
 }

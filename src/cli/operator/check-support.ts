@@ -23,8 +23,8 @@ function noWay(command: OperatorCommand['command'], type: string): MandateError<
       : 'A program that leads can call `leadership.transfer(to)`, where its backend can hand over. '
   return new MandateError(
     'UNSUPPORTED',
-    `'mandate ${command}' has no way to the leader of an election in ${type}: whoever campaigns there may be any program. ` +
-      `${instead}Deleting what it holds would end it while it still believes that it leads.`,
+    `'mandate ${command}' cannot contact the leader of an election in ${type}, because any program may campaign there. ` +
+      `${instead}Deleting its record would free the election while it still acts as the leader.`,
     { feature: command },
   )
 }
@@ -32,13 +32,13 @@ function noWay(command: OperatorCommand['command'], type: string): MandateError<
 function noToken(command: OperatorCommand['command']): MandateError<'UNSUPPORTED'> {
   return new MandateError(
     'UNSUPPORTED',
-    `'mandate ${command}' has to name the leadership that it means by its token, and a bully without a quorum has none. ` +
+    `'mandate ${command}' identifies a leadership by its token, and a bully without a quorum has none. ` +
       "Send SIGTERM to the leader's `mandate run`: it stops its work, then resigns.",
     { feature: command },
   )
 }
 
 function noTransfer(type: string): MandateError<'UNSUPPORTED'> {
-  const message = `Nobody can be named as successor in ${type}. Let the leader resign instead, and the next candidate leads.`
+  const message = `A successor cannot be chosen in ${type}. Let the leader resign instead, and the next candidate leads.`
   return new MandateError('UNSUPPORTED', message, { feature: 'transfer' })
 }

@@ -52,26 +52,26 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
   const before = from === null ? '' : described(from)
   switch (outcome) {
     case 'done':
-      return `${before} gave up; ${present(result)}`
+      return `${before} resigned; ${present(result)}`
     case 'leads-already':
       return `${before} leads '${election}' already`
     case 'vacant':
       return `nobody leads '${election}'`
     case 'changed':
-      if (from === null) return `not asked, for token ${ifToken} does not lead: ${present(result)}`
-      return `not asked, for ${before} had ended: ${present(result)}`
+      if (from === null) return `not asked, because token ${ifToken} does not lead: ${present(result)}`
+      return `not asked, because ${before} had ended: ${present(result)}`
     case 'no-such-candidate':
       if (waiting?.some((id) => id === wanted) === true)
-        return `'${wanted}' was waiting in '${election}', but was not found, so ${before} leads on; check that it runs and reaches the leader`
-      return `'${wanted}' is not campaigning in '${election}', so ${before} leads on; ${waiters(waiting)}`
+        return `'${wanted}' was waiting in '${election}', but was not found, so ${before} still leads; check that it runs and reaches the leader`
+      return `'${wanted}' is not campaigning in '${election}', so ${before} still leads; ${waiters(waiting)}`
     case 'another':
       if (to === null)
-        return `${before} gave up, but '${wanted}' was not seen to take over; ask \`mandate leader\``
-      return `${before} gave up, but '${wanted}' did not take over; ${present(result)}`
+        return `${before} resigned, but '${wanted}' was not seen to take over; ask \`mandate leader\``
+      return `${before} resigned, but '${wanted}' did not take over; ${present(result)}`
     case 'late': {
       const waited = formatDuration(waitMs)
       if (told)
-        return `${before} was told, and has not stopped within ${waited}; it gives up as soon as it has`
+        return `${before} received the request, but has not stopped within ${waited}; it resigns as soon as it has`
       return (
         `${before} did not answer within ${waited}, and was not seen to end. ` +
         'A request that is still on its way ends no other leadership than this one'
@@ -87,12 +87,12 @@ function described({ id, token }: LeaderJson): string {
 }
 
 function present({ from, to, waiting }: HandOver): string {
-  const alone = waiting?.length === 0 ? ': nobody else stood' : ''
+  const alone = waiting?.length === 0 ? ': no other candidate was campaigning' : ''
   if (to === null) return `nobody leads yet${alone}`
   return to.id === from?.id ? `it leads again, token ${to.token}${alone}` : `${described(to)} leads now`
 }
 
 function waiters(waiting: readonly string[] | null): string {
-  if (waiting === null) return 'the id must be that of a candidate that waits'
+  if (waiting === null) return 'the id must be that of a waiting candidate'
   return waiting.length === 0 ? 'nobody else waits' : `these wait: ${waiting.join(', ')}`
 }

@@ -28,7 +28,7 @@ export function operatorCommand(
   const problems: string[] = []
   const { to = '', ifToken = null } = readSettings(others, context, problems)
   const wanted = command === 'resign' ? null : to
-  if (wanted === '') problems.push(`say who shall lead: mandate transfer ${election} --to <id>`)
+  if (wanted === '') problems.push(`specify the next leader: mandate transfer ${election} --to <id>`)
   if (problems.length > 0) throw new UsageError(problems.join('\n'))
   return { command, election, wanted, ifToken, waitMs }
 }

@@ -36,7 +36,12 @@ export const statusSettings = {
 } satisfies SettingTable
 
 export const drainSettings = {
-  wait: { flag: '--wait <duration>', help: 'how long to wait for the jobs to move', fallback: 60_000, ...duration },
+  wait: {
+    flag: '--wait <duration>',
+    help: 'how long to wait for the jobs to move',
+    fallback: 60_000,
+    ...duration,
+  },
   drainFolder: {
     flag: '--drain-folder <path>',
     help: 'the folder that marks this machine as drained; the candidates need it as MANDATE_DRAIN_FOLDER (default: /var/lib/mandate/drained)',
@@ -45,17 +50,22 @@ export const drainSettings = {
 } satisfies SettingTable
 
 export const recoverSettings = {
-  yes: { flag: '--yes', help: 'confirm that the missing voters will never return', variable: null, ...toggle },
+  yes: {
+    flag: '--yes',
+    help: 'confirm that the missing voters will never return',
+    variable: null,
+    ...toggle,
+  },
 } satisfies SettingTable
 
 function parseWait(text: string): Parsed<number> {
   const parsed = duration.parse(text)
   return parsed.ok && parsed.value === 0
-    ? { ok: false, problem: 'it would always give up: write at least 1s' }
+    ? { ok: false, problem: 'it would always time out: write at least 1s' }
     : parsed
 }
 
 export function parseToken(text: string): Parsed<bigint> {
   if (/^\d{1,39}$/.test(text)) return { ok: true, value: BigInt(text) }
-  return { ok: false, problem: `'${text}' is no token: write it as \`mandate status\` shows it` }
+  return { ok: false, problem: `'${text}' is not a token: write it as \`mandate status\` shows it` }
 }

@@ -31,6 +31,6 @@ test('an error is printed with its cause first, then the fix, without a stack', 
     'mandate: No peer answers.',
     '  because: connection refused',
     '  b 127.0.0.1:7402: ECONNREFUSED',
-    expect.stringContaining('  fix: check that what --backend names runs'),
+    expect.stringContaining('  fix: check that the backend is running'),
   ])
 })

@@ -79,7 +79,7 @@ export function sessionsIn(text: string): readonly SessionInfo[] {
 export function datacenterIn(text: string): string {
   const name = textOf(fieldsOf(fieldsOf(parseExact(text))['Config'])['Datacenter'])
   if (name !== '') return name
-  throw malformed('the agent told no datacentre; give the scope')
+  throw malformed('the agent reported no datacenter; set the scope')
 }
 
 /** The Raft address of an agent. Undefined if it is not a server. */

@@ -75,7 +75,7 @@ it("a session for another datacentre than the agent's is refused with both names
 
 it('the page of a proxy is no applied transaction', async () => {
   const { api } = apiWith(() => [200, '<html>maintenance</html>'])
-  await expect(api.transact([{ Verb: 'delete', Key: 'a' }], call)).rejects.toThrow('is no JSON')
+  await expect(api.transact([{ Verb: 'delete', Key: 'a' }], call)).rejects.toThrow('is not JSON')
 })
 
 it('a token that has worked is unknown only after 45 s, because a server may have restarted', async () => {

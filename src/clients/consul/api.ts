@@ -101,7 +101,7 @@ export class ConsulApi {
     const rule = 'agent_prefix "" { policy = "read" }, or the option `datacenter`'
     const { text } = await this.#requests.get(
       '/v1/agent/self',
-      { what: "the agent's datacentre", rule },
+      { what: "the agent's datacenter", rule },
       call,
     )
     return datacenterIn(text)
@@ -153,7 +153,7 @@ export class ConsulApi {
     const { datacenter: value, target } = this.#agent
     const expected = value === undefined ? '' : await this.datacenter(call)
     if (value === undefined || value === expected) return
-    const message = `datacenter is '${value}', but the agent at ${target} is in '${expected}', and can elect nobody elsewhere: give the address of an agent in '${value}'`
+    const message = `datacenter is '${value}', but the agent at ${target} is in '${expected}', and can elect nobody elsewhere: use the address of an agent in '${value}'`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'datacenter', value, expected })
   }
 
@@ -244,7 +244,7 @@ export class ConsulApi {
     const { status, text } = await this.#requests.put('/v1/txn', asked, call, body, how)
     // A proxy may answer 200 with a page of its own.
     if (status === 200 && !text.trimStart().startsWith('{'))
-      throw malformed('the answer to a transaction is no JSON')
+      throw malformed('the answer to a transaction is not JSON')
     if (status === 200) return { is: 'applied', index: () => lastIndexIn(text) }
     const errors = txnErrorsIn(text)
     const what = errors.map((each) => each.what).join('; ')

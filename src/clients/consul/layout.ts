@@ -32,8 +32,8 @@ export function pathProblem(path: string): string | undefined {
   const part = path.split('/').find((each) => each === '' || each === '.' || each === '..')
   if (part === undefined) return undefined
   return part === ''
-    ? "begins or ends with '/', or holds '//', which Consul takes out of a key's path"
-    : `holds the part '${part}', which Consul takes out of a key's path`
+    ? "begins or ends with '/', or contains '//', which Consul strips from a key's path"
+    : `contains the part '${part}', which Consul strips from a key's path`
 }
 
 /** Encodes a key for a URL, without its slashes. */

@@ -97,11 +97,11 @@ const table: readonly (readonly [status: RegExp, words: RegExp, meaning: Meaning
     /(?:)/,
     invalid(
       'request',
-      '; write less at once, or raise `limits.txn_max_req_len` and `limits.kv_max_value_size` of the agents',
+      '; write less per transaction, or raise `limits.txn_max_req_len` and `limits.kv_max_value_size` of the agents',
     ),
   ],
   [/500/, /invalid session ttl/i, invalid('ttlMs', '; the servers set that limit by `session_ttl_min`')],
-  [/500/, /cross datacenter/i, invalid('datacenter', '; give the address of an agent of that datacentre')],
+  [/500/, /cross datacenter/i, invalid('datacenter', '; use the address of an agent in that datacenter')],
   [/429/, /(?:)/, limited],
   [/^(?!409)/, /rate limit exceeded/i, limited],
   [/^(?!409)/, /(?:)/, unavailable('')],

@@ -85,11 +85,11 @@ export function endError(end: SessionEnd): MandateError {
     case 'closed':
       return new MandateError('CLOSED', 'the ZooKeeper session is closed', { what: 'session' })
     case 'auth-failed': {
-      const reason = 'ZooKeeper takes no digest credentials, or not these'
+      const reason = 'ZooKeeper rejects these digest credentials, or accepts none at all'
       return new MandateError('UNAUTHORIZED', reason, { reason })
     }
     case 'auth-required':
-      return unauthorized('ZooKeeper takes only clients that authenticate, and SASL is not supported')
+      return unauthorized('ZooKeeper accepts only clients that authenticate, and SASL is not supported')
     case 'unreachable': {
       const { tried } = end
       // The servers are tried in random order, and a failure with another text would be reported again.
@@ -98,7 +98,7 @@ export function endError(end: SessionEnd): MandateError {
         .toSorted()
         .join(', ')
       const hint = /EPIPE|ECONNRESET|server closed/.test(list) ? CLOSED_AT_ONCE : ''
-      const message = `no ZooKeeper server takes a session: tried ${list}${hint}`
+      const message = `no ZooKeeper server accepts a session: tried ${list}${hint}`
       const kind = connectionKind(...tried.map(({ reason }) => reason))
       return new MandateError('BACKEND_UNAVAILABLE', message, { tried }, { kind })
     }
@@ -111,7 +111,7 @@ const CLOSED_AT_ONCE =
   "; check the servers' quorum, the TLS settings, and maxClientCnxns: each candidate id takes a connection"
 
 function unauthorized(reason: string): MandateError<'UNAUTHORIZED'> {
-  const message = `${reason}; give \`auth\` as user:password (for the commands: MANDATE_ZOOKEEPER_AUTH)`
+  const message = `${reason}; set \`auth\` to user:password (for the CLI: MANDATE_ZOOKEEPER_AUTH)`
   return new MandateError('UNAUTHORIZED', message, { reason })
 }
 

@@ -351,7 +351,7 @@ describe('heartbeats', () => {
     const stage = attached()
     for (let ms = 1; ms < 700 && stage.all('detached').length === 0; ms += 10)
       stage.do((m) => m.wake(now(ms)))
-    expect(stage.all('detached')).toEqual([{ is: 'detached', reason: 'it fell silent' }])
+    expect(stage.all('detached')).toEqual([{ is: 'detached', reason: 'it stopped responding' }])
   })
 
   it('renew the session only after several answers', () => {

@@ -172,7 +172,8 @@ export class SessionMachine {
         if (now.ms >= phase.untilMs) this.lost(phase.connection, 'no answer in time', now)
         return
       case 'attached':
-        if (now.ms >= this.#silentMs(phase.heardMs)) return this.lost(phase.connection, 'it fell silent', now)
+        if (now.ms >= this.#silentMs(phase.heardMs))
+          return this.lost(phase.connection, 'it stopped responding', now)
         if (now.ms >= phase.beatMs) this.#beat(phase, now)
         return
       case 'idle':

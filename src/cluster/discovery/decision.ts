@@ -36,14 +36,16 @@ export function decide(
     ({ replica }, index) => blank.findIndex((other) => other.replica.id === replica.id) !== index,
   )
   if (twin !== undefined) return wait(duplicateId(twin.replica.id))
-  if (self.isStopping === true) return wait('it stops, or cannot write to its data folder')
+  if (self.isStopping === true) return wait('it stops, or cannot write to its data directory')
   const lack = tooFew(blank, foundersNeeded(self))
   if (lack !== undefined) return wait(lack)
   const ready = blank.filter(isReady)
   const names = ready.map(({ replica }) => replica.id).join(', ')
   const members = ready.slice(0, self.expect)
   const rank = members.findIndex(({ replica }) => replica.storageId === self.storageId)
-  return rank === -1 ? wait(`the older replicas found the cluster: ${names}`) : { is: 'found', members, rank }
+  return rank === -1
+    ? wait(`the older replicas bootstrap the cluster: ${names}`)
+    : { is: 'found', members, rank }
 }
 
 /**
@@ -56,7 +58,7 @@ export function foundersNeeded({ expect, known }: ShownReplica): number {
 }
 
 export const duplicateId = (id: string): string =>
-  `two replicas have the id '${id}': give each an id of its own, and a folder that is not a copy`
+  `two replicas have the id '${id}': give each an id of its own, and a directory that is not a copy`
 
 /** True for a replica that can be a founder. */
 export const isReady = ({ replica }: Located): boolean => replica.plan === null && replica.isStopping !== true
@@ -94,7 +96,7 @@ function isStranger(self: ShownReplica, { cluster, expect }: ShownReplica): bool
 
 function strangeness(self: ShownReplica, { address, replica }: Located): string {
   const shown = ({ cluster, expect }: ShownReplica): string => `cluster=${cluster} and expect=${expect}`
-  return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options. A cluster without a name is named after \`discover\`, letter by letter`
+  return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options. A cluster without a name is named after the exact value of \`discover\``
 }
 
 /** By the wall clocks of the replicas, so that all see the same order. */

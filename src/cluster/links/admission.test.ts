@@ -153,7 +153,7 @@ describe('PeerIdentities', () => {
       }
       const told = identities.admit('b', identity, 1e9, false)
       expect(told).toMatchObject({ message: expect.stringContaining('restored or copied') })
-      expect(told).toMatchObject({ message: expect.stringContaining('Give it back its own folder') })
+      expect(told).toMatchObject({ message: expect.stringContaining('Give it back its own directory') })
     }
     // Its own folder is accepted all the while.
     expect(identities.admit('b', folder.open(), 1e9, false).is).toBe('new')

@@ -22,7 +22,7 @@ const CONNECTED_LIVE_HEARTBEATS = 5
 /** After a network cut or a power failure, the connection of a dead process is still open. */
 const OR_RAN = ', or ran until a moment ago. If this message keeps coming'
 
-const WAY_OUT = 'Give it back its own folder, or delete this one: a peer without data is let in'
+const WAY_OUT = 'Give it back its own directory, or delete this one: a peer without data is admitted'
 
 interface Known extends Start {
   readonly storageId: string
@@ -98,7 +98,7 @@ function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: b
   // connections.
   if (isLive) {
     return (
-      `another process runs as peer '${peer}' on the same data${OR_RAN}, one of the two folders is a copy; ` +
+      `another process runs as peer '${peer}' on the same data${OR_RAN}, one of the two directories is a copy; ` +
       'stop the copy, and never start a peer on it'
     )
   }
@@ -107,11 +107,11 @@ function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: b
   if (then === undefined && shown.incarnation > known.incarnation) {
     return (
       `peer '${peer}' is at start ${shown.incarnation}, but was seen at start ${known.incarnation}, which it has not ` +
-      'shown among its own; it is asked for it, and let in once it shows that one'
+      'shown among its own; it is asked for it, and admitted once it shows that one'
     )
   }
   return (
-    `the data of peer '${peer}' does not go on from start ${known.incarnation}, at which it was seen: ` +
-    `its folder was restored or copied, and may have forgotten votes. ${WAY_OUT}`
+    `the data of peer '${peer}' does not continue from start ${known.incarnation}, at which it was seen: ` +
+    `its directory was restored or copied, and may have forgotten votes. ${WAY_OUT}`
   )
 }

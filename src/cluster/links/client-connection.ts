@@ -70,7 +70,7 @@ function sendable(payload: Uint8Array): Uint8Array {
   if (payload.length <= maxClientBytes) return payload
   throw new MandateError(
     'LIMIT_EXCEEDED',
-    `a request of ${payload.length} bytes is too large, at most ${maxClientBytes} can be sent; send fewer at once`,
+    `a request of ${payload.length} bytes is too large, at most ${maxClientBytes} can be sent; send fewer at a time`,
     { limit: 'frame bytes', value: payload.length, max: maxClientBytes },
   )
 }

@@ -162,7 +162,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     dialled.then(
       (made) => {
         if (this.#ended.signal.aborted) return made.close()
-        if (over) return this.#failed(address, new Error('the connection closed at once'))
+        if (over) return this.#failed(address, new Error('the connection closed immediately'))
         connection = made
         this.#connection = made
         this.#connectedMs = this.#options.clock.monotonicMs()

@@ -72,7 +72,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
     const { self, cluster, peers, clock, connector, maxClients = DEFAULT_MAX_CLIENTS } = options
     const ids = Object.keys(peers)
     if (!ids.includes(self)) {
-      throw new MandateError('NOT_A_PEER', `'${self}' is none of the peers ${ids.join(', ')}`, {
+      throw new MandateError('NOT_A_PEER', `'${self}' is not one of the peers ${ids.join(', ')}`, {
         id: self,
         peers: ids,
       })

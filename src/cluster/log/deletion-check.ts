@@ -6,7 +6,7 @@ const LOOK_MS = 2000
 
 const FIXES = {
   deleted: 'restart this peer',
-  emptied: 'exclude the file from log rotation, restart this peer with an empty folder',
+  emptied: 'exclude the file from log rotation, restart this peer with an empty directory',
 }
 
 /** Looks in the background, and calls `deleted` once when the file or its content has gone. The result ends that. */

@@ -22,11 +22,11 @@ for (const [what, found, wanted] of [
   ['a name instead of none', one, 'billing~01234567'],
 ] as const)
   test(`a cluster with ${what} is not said to have changed`, () => {
-    expect(message(found, wanted, 'b')).toMatch(/give each peer of each cluster a folder of its own\.$/)
+    expect(message(found, wanted, 'b')).toMatch(/give each peer of each cluster a directory of its own\.$/)
   })
 
 test('a folder of another peer of the same cluster names the id that it needs', () => {
-  expect(message(one, one, 'b')).toMatch(/a folder of its own\. If .+ set self to 'a'$/)
+  expect(message(one, one, 'b')).toMatch(/a directory of its own\. If .+ set self to 'a'$/)
 })
 
 test('names the cluster to set if only its name differs', () => {

@@ -19,11 +19,11 @@ export function foreignFolder(
   const expected = nameOf(wanted)
   return new MandateError(
     'CLUSTER_MISMATCH',
-    `${dataDir} holds the data of ${actual}, not of ${expected}; give each peer of each cluster a folder of its own.` +
+    `${dataDir} holds the data of ${actual}, not of ${expected}; give each peer of each cluster a directory of its own.` +
       (isBlank
-        ? ' This one never took part in a cluster: if it is of this peer, delete it, and start again'
+        ? ' This one never took part in a cluster: if it belongs to this peer, delete it, and start again'
         : found.cluster === wanted.cluster
-          ? ` If the folder is its own and its host name has changed, set self to '${found.peer}'`
+          ? ` If the directory is its own and its host name has changed, set self to '${found.peer}'`
           : changeOf(found.cluster, wanted.cluster)),
     { expected, actual },
   )
@@ -41,7 +41,7 @@ function changeOf(found: string, wanted: string): string {
   if (name !== wantedName || hash === undefined || wantedHash === undefined) return ''
   const facts = name === '' ? 'peer list (an id or an address)' : 'peer ids'
   return (
-    ` If it is the same cluster, its ${facts}, token base or engine differs from before: set that back. ` +
+    ` If it is the same cluster, its ${facts}, token base or engine differs from before: revert that. ` +
     'If `mandate members` has changed the peers, keep the new list, and add the ?cluster= that it prints. For other changes, see "Changing the peers" in docs/backends/raft.md'
   )
 }

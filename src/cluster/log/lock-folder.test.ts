@@ -136,7 +136,7 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
     const held = await lockFolder(folder, system)
     const link = `${folder}-link`
     symlinkSync(folder, link)
-    await expect(lockFolder(link, system)).rejects.toThrow(`another process uses the data folder ${link}`)
+    await expect(lockFolder(link, system)).rejects.toThrow(`another process uses the data directory ${link}`)
     await held.release()
   })
 

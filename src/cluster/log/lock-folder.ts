@@ -48,7 +48,7 @@ export async function lockFolder(folder: string, system: NodeJS.Platform = platf
     // Some mounted file systems have no sockets, and some folders accept no new file. Then the name alone decides.
     weakness = new Error(
       `${folder} accepts no lock socket (${messageOf(error)}), so a process in another container is not kept out: ` +
-        'use a local folder that belongs to this user, or never start two containers on it',
+        'use a local directory that belongs to this user, or never start two containers on it',
     )
     return undefined
   })
@@ -209,7 +209,7 @@ async function withShortPath<T>(path: string, use: (path: string) => Promise<T>)
 function inUse(folder: string): MandateError<'DATA_DIR_IN_USE'> {
   return new MandateError(
     'DATA_DIR_IN_USE',
-    `another process uses the data folder ${folder}; is this peer running already? Stop it before its replacement starts (pm2 restart, not reload). Give each peer a folder of its own. If it is this process, make one backend for all elections`,
+    `another process uses the data directory ${folder}; is this peer running already? Stop it before its replacement starts (pm2 restart, not reload). Give each peer a directory of its own. If it is this process, create one backend for all elections`,
     { dataDir: folder },
   )
 }

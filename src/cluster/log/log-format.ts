@@ -32,7 +32,7 @@ export function encodeHeader(): Buffer {
 
 /** Why the file cannot be read; undefined if it can. `bytes` holds a whole header. */
 export function headerProblem(bytes: Buffer): string | undefined {
-  if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) return 'this is no log of Mandate'
+  if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) return 'this is not a Mandate log'
   if (bytes.readUInt32BE(12) !== crc32(bytes.subarray(0, 12))) return 'the header is damaged'
   const version = bytes.readUInt32BE(8)
   return version === VERSION

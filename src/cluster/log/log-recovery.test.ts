@@ -188,7 +188,7 @@ describe('readLog', () => {
 
   it('refuses other files and other versions with the reason', async () => {
     await expect(readBack(Buffer.from('#!/bin/sh\necho hello world'))).rejects.toThrow(
-      'this is no log of Mandate',
+      'this is not a Mandate log',
     )
     const unknown = Buffer.concat([encodeHeader(), encodeGroup(0, Buffer.from([0, 0, 0, 2, 9, 123, 125]))])
     await expect(readBack(unknown)).rejects.toThrow('not of a kind that this version knows')

@@ -130,7 +130,7 @@ export function corrupt(
   return new MandateError(
     'DATA_CORRUPT',
     `${file} is damaged at byte ${offset}: ${reason}. This peer must not vote with it. Check the disk, keep the file, ` +
-      'move the folder away and start the peer without data; see docs/reference/errors.md',
+      'move the directory away and start the peer without data; see docs/reference/errors.md',
     { file, offset, reason },
     { cause },
   )

@@ -102,7 +102,7 @@ describe('logStorage', () => {
     await expect(storage.renew?.()).rejects.toMatchObject({
       code: 'INVALID_OPTIONS',
       message: expect.stringMatching(
-        /^the data folder .*data cannot be used \(EISDIR.*\); give a folder that only this peer uses$/,
+        /^the data directory .*data cannot be used \(EISDIR.*\); use a directory that only this peer uses$/,
       ),
     })
   })
@@ -170,7 +170,7 @@ describe('logStorage', () => {
     })
     await expect(storageIn(dataDir, { peer: 'b' }).open()).rejects.toMatchObject({
       code: 'CLUSTER_MISMATCH',
-      message: expect.stringContaining('a folder of its own'),
+      message: expect.stringContaining('a directory of its own'),
     })
     // A refusal writes nothing.
     expect((await storageIn(dataDir).open()).incarnation).toBe(2)
@@ -189,7 +189,7 @@ describe('logStorage', () => {
     const second = storageIn(dataDir)
     expect((await second.open()).records).toEqual([vote(1)])
     expect(second.reports).toEqual([
-      expect.stringMatching(/interrupted and never acknowledged; \d+ bytes were cut off/),
+      expect.stringMatching(/interrupted and never acknowledged; \d+ bytes were discarded/),
     ])
     await append(second, vote(3))
     await second.close()
@@ -355,7 +355,7 @@ describe('logStorage', () => {
     for (const wrong of [file, join(file, 'below')]) {
       await expect(storageIn(wrong).open()).rejects.toMatchObject({
         code: 'INVALID_OPTIONS',
-        message: expect.stringContaining(`the data folder ${wrong} cannot be used`),
+        message: expect.stringContaining(`the data directory ${wrong} cannot be used`),
         details: { option: 'dataDir', value: wrong },
       })
     }
@@ -468,7 +468,7 @@ describe('LogWriter', () => {
     const full = {
       code: 'DISK_FULL',
       details: { dataDir: '/data' },
-      message: expect.stringContaining('make room'),
+      message: expect.stringContaining('free some space'),
     }
     expect(await appendTo(log, vote(1))).toMatchObject(full)
     expect(await appendTo(log, vote(2))).toMatchObject(full)

@@ -220,9 +220,9 @@ class LogStorage implements Storage<LogRecord> {
 
   /** To the other peers this is one more lost folder. */
   #startOver(file: string, offset: number, missing: number): Promise<Recovered<LogRecord>> {
-    const reason = `it was cut back, its last ${missing} bytes are lost, and votes may be forgotten with them`
+    const reason = `it was truncated, its last ${missing} bytes are lost, and votes may be forgotten with them`
     const message =
-      `${file} is not whole: ${reason}. This peer renames it to ${file}.old, starts over without data, and takes ` +
+      `${file} is incomplete: ${reason}. This peer renames it to ${file}.old, reinitializes without data, and takes ` +
       'part again when that is safe. Check the disk; see "A lost disk" in docs/backends/raft.md'
     const error = new MandateError('DATA_CORRUPT', message, { file, offset, reason })
     this.#options.report({ during: 'recovery of the log', error })
@@ -268,7 +268,7 @@ class LogStorage implements Storage<LogRecord> {
   #cutOff(fd: number, path: string, { end, tornBytes }: LogContents): void {
     ftruncateSync(fd, end)
     fdatasyncSync(fd)
-    const reason = `the last write was interrupted and never acknowledged; ${tornBytes} bytes were cut off`
+    const reason = `the last write was interrupted and never acknowledged; ${tornBytes} bytes were discarded`
     const error = new MandateError('DATA_CORRUPT', `${path}: ${reason}`, { file: path, offset: end, reason })
     this.#options.report({ during: 'recovery of the log (repaired)', error })
   }

@@ -154,17 +154,19 @@ export function diskError(dataDir: string, error: unknown): unknown {
   if (code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG') {
     return new MandateError(
       'DISK_FULL',
-      `no room for the log in ${dataDir} (${code}); make room and start this peer again`,
+      `no room for the log in ${dataDir} (${code}); free some space and start this peer again`,
       { dataDir },
       { cause: error },
     )
   }
   if (wrongFolder.includes(code)) {
     const expected =
-      code === 'EISDIR' ? 'a folder that only this peer uses' : 'a folder that this user may make and write'
+      code === 'EISDIR'
+        ? 'a directory that only this peer uses'
+        : 'a directory that this user may create and write to'
     return new MandateError(
       'INVALID_OPTIONS',
-      `the data folder ${dataDir} cannot be used (${message}); give ${expected}`,
+      `the data directory ${dataDir} cannot be used (${message}); use ${expected}`,
       { option: 'dataDir', value: dataDir, expected },
       { cause: error },
     )

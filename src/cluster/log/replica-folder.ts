@@ -124,7 +124,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
 /** @throws CLUSTER_MISMATCH if a peer with a fixed list would begin its log in the folder of a replica */
 export function checkNoReplicaIn(folder: string): void {
   if (existsSync(join(folder, 'log')) || !existsSync(join(folder, FILE_NAME))) return
-  const message = `${folder} holds the data of a replica with \`discover\`. Peers with a fixed list are another cluster: stop all replicas first, and give each peer an empty folder`
+  const message = `${folder} holds the data of a replica with \`discover\`. Peers with a fixed list are another cluster: stop all replicas first, and give each peer an empty directory`
   throw new MandateError('CLUSTER_MISMATCH', message, {
     expected: 'a fixed list',
     actual: 'a replica with discover',
@@ -141,7 +141,7 @@ export function readReplicaFile(folder: string): Content | null {
     // A file that cannot be opened may be sound.
     if ('syscall' in Object(cause)) throw diskError(folder, cause)
     const reason = messageOf(cause)
-    const fix = 'remove the data folder: a replica without data is let in'
+    const fix = 'remove the data directory: a replica without data is admitted'
     throw new MandateError(
       'DATA_CORRUPT',
       `${file}: ${reason}; ${fix}`,
@@ -152,7 +152,7 @@ export function readReplicaFile(folder: string): Content | null {
 }
 
 function hasFixedList(folder: string): MandateError<'CLUSTER_MISMATCH'> {
-  const message = `${folder} holds the data of a peer with a fixed list of peers; give a replica with \`discover\` a folder of its own`
+  const message = `${folder} holds the data of a peer with a fixed list of peers; give a replica with \`discover\` a directory of its own`
   return new MandateError('CLUSTER_MISMATCH', message, {
     expected: 'a replica with discover',
     actual: 'a fixed list',

@@ -20,7 +20,7 @@ export function readRecords<Record>(
       const reason = `record ${offset} cannot be read by the engine ${engine}: ${String(cause)}`
       throw new MandateError(
         'DATA_CORRUPT',
-        `${reason}; give each engine a folder of its own`,
+        `${reason}; give each engine a directory of its own`,
         { file: 'log', offset, reason },
         { cause },
       )

@@ -231,7 +231,7 @@ export class BlankMembership {
       const reason = `${blank} from its start for the longest lease (${this.#awaitedLeaseMs / 1000} s), because an earlier leader may still be valid`
       return { kind: 'blank-peer-awaits-lease', reason }
     }
-    const voters = this.#isLaterList ? `the first peers: ${this.#first.join(', ')}` : 'the peers'
+    const voters = this.#isLaterList ? `the initial peers: ${this.#first.join(', ')}` : 'the peers'
     return { kind: 'blank-peer', reason: `${blank} ${obstacle ?? `for a majority of ${voters}`}` }
   }
 
@@ -239,14 +239,14 @@ export class BlankMembership {
   get #obstacle(): string | undefined {
     const hasMoved = this.#isRecent(this.#movedAt)
     if (this.#seen.hasOldVersion)
-      return `until the others let it in. A peer of version 0.1.0 can prevent that: upgrade it`
+      return `until the others admit it. A peer of version 0.1.0 can prevent that: upgrade it`
     if (this.#seen.hasMember)
-      return `until the others let it in or start over with it${hasMoved ? '. A removed peer that still runs can prevent that' : ''}`
+      return `until the others admit it or reinitialize with it${hasMoved ? '. A removed peer that still runs can prevent that' : ''}`
     if (this.#hasMetOtherCluster) return `for a minute after it met another cluster at the address of a peer`
     if (this.hasRival)
       return `for up to a minute after it met peer '${this.#rival.id}' of another cluster: give all processes the same peers`
     if (this.#first.length === 0)
-      return `for a member of its cluster. If no member has its folder any more, add the first peers to the list again, or begin a new cluster: see "Adding and removing peers" in docs/backends/raft.md`
+      return `for a member of its cluster. If no member has its directory any more, add the initial peers to the list again, or bootstrap a new cluster: see "Adding and removing peers" in docs/backends/raft.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)
       return `for all peers of its list. If some never return, run \`mandate recover\``
     if (this.#mayHaveMoved)

@@ -298,7 +298,7 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual([])
     list.connected.clear()
     list.peers.get('a')?.recover()
-    expect(list.reasons).toEqual(new Set(['an operator has given up b and c']))
+    expect(list.reasons).toEqual(new Set(['an operator has abandoned b and c']))
   })
 
   it('does not count a replaced folder before it gives up missing peers', () => {
@@ -449,7 +449,7 @@ describe('Membership', () => {
     list.meet('a', 'b', 'c')
     expect([list.foundingsOf('c'), list.startedOver]).toEqual([[undefined], []])
     expect(list.peers.get('c')?.problem.reason).toMatch(
-      /waits until the others let it in or start over with it$/,
+      /waits until the others admit it or reinitialize with it$/,
     )
     list.clock.advance(60_000)
     list.meet('a', 'c')
@@ -553,7 +553,7 @@ describe('Membership', () => {
     for (const id of ['b', 'c']) list.start(id, { founding: { id: 'second', tokenFloor: 1, members: {} } })
     list.meet('a', 'b', 'c')
     expect(new Set(list.startedOver)).toEqual(new Set(['a']))
-    expect([...list.reasons]).toEqual([expect.stringContaining('a slow first start can found it twice')])
+    expect([...list.reasons]).toEqual([expect.stringContaining('a slow first start can bootstrap it twice')])
   })
 
   it.each([
@@ -569,7 +569,9 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual([])
     for (const id of ['b', 'c']) list.dial('a', id)
     expect(list.startedOver).toEqual(['b', 'c'])
-    expect([...list.reasons][0]).toContain(`peer 'b' has a folder from before the cluster was last founded`)
+    expect([...list.reasons][0]).toContain(
+      `peer 'b' has a directory from before the cluster was last bootstrapped`,
+    )
   })
 
   it.each([
@@ -725,7 +727,7 @@ describe('Membership', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'f', tokenFloor: 0, members: {} } })
     for (const id of ['b', 'c']) list.start(id, { firstPeers: [] })
-    expect(list.peers.get('b')?.problem.reason).toContain('begin a new cluster')
+    expect(list.peers.get('b')?.problem.reason).toContain('bootstrap a new cluster')
     list.meet('a', 'b', 'c')
     expect(list.foundingsOf('b', 'c')).toEqual(['f', 'f'])
   })

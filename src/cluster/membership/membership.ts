@@ -28,7 +28,7 @@ const START_OVER_PAUSE_MS = 60_000
 const STUCK_MS = 10_000
 /** `mandate recover` repeats its request to peers that had no data a moment ago. They may have founded a cluster since. */
 const REPEATED_RECOVERY_MS = 5000
-const EARLIER_FOLDER = 'has a folder from before the cluster was last founded'
+const EARLIER_FOLDER = 'has a directory from before the cluster was last bootstrapped'
 
 export class Membership {
   /** What this peer does while it has no data. */
@@ -192,7 +192,7 @@ export class Membership {
       (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#isOutdated(peer)),
     )
     if (!hasMajorityWithout(missing, configuration))
-      this.#events.startOver(`an operator has given up ${missing.join(' and ')}`)
+      this.#events.startOver(`an operator has abandoned ${missing.join(' and ')}`)
   }
 
   /**
@@ -208,7 +208,7 @@ export class Membership {
         now - (this.#seen.get(peer)?.at ?? now) >= STUCK_MS,
     )
     if (!hasMajorityWithout(outdated, this.#configuration))
-      this.#startOver(`${outdated.join(' and ')} came back with folders that were replaced`)
+      this.#startOver(`${outdated.join(' and ')} came back with directories that were replaced`)
   }
 
   /** True if the log names another folder of this peer than the one that it showed. */
@@ -229,7 +229,7 @@ export class Membership {
 
   #metAsMember(peer: PeerId, seen: Seen, remembered: string | undefined): string | undefined {
     const mine = this.#founding as Founding
-    if (this.#isStuck(seen)) this.#startOver('too few members are left to let another peer in')
+    if (this.#isStuck(seen)) this.#startOver('too few members are left to admit another peer')
     if (supersedes(seen.founding, mine)) {
       const reason = `peer '${this.#options.self}' ${EARLIER_FOLDER}`
       // Also a peer that has left: it may be a voter of the later cluster.
@@ -253,8 +253,8 @@ export class Membership {
     if (seen.isOldVersion) return `peer '${peer}' is of a version that cannot join this cluster: upgrade it`
     const next =
       seen.founding === null
-        ? 'To let it in, all peers start over within a minute, which ends every leadership for a moment'
-        : 'Peers whose founding has no majority start over'
+        ? 'To admit it, all peers reinitialize within a minute, which ends every leadership for a moment'
+        : 'Peers whose bootstrap has no majority reinitialize'
     return `${startOverReason(`peer '${peer}'`, seen.founding === null)}. ${next}`
   }
 

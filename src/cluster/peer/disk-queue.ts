@@ -13,7 +13,7 @@ const allRooms = ['raft', 'support', 'engine'] as const
 export const LATE_MS = 4000
 /** After a stall of this process, the answer of the disk may only be unread. */
 export const CONFIRM_MS = 1000
-const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data folder`
+const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data directory`
 
 /** With the default timing, elections begin to fail a little above this. */
 const SLOW_MS = 400

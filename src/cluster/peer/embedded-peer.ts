@@ -180,7 +180,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     const led = this.#engine?.leaderships?.()
     if (led === undefined || this.#options.storage.renew === undefined || this.#closing !== null) return
     const { report } = this.#options
-    const error = new MandateError('BACKEND_UNAVAILABLE', `this peer starts over: ${reason}`, {})
+    const error = new MandateError('BACKEND_UNAVAILABLE', `this peer reinitializes: ${reason}`, {})
     report({ during: 'looking for the other peers', error })
     const left = { ...led, hasOtherMembers: this.#engine?.members?.mayHaveOtherVoters() === true }
     this.#soon(() => this.#holders.gone(error, false))

@@ -11,7 +11,7 @@ export async function openStorage<Record>(options: {
   report(failure: { readonly during: string; readonly error: unknown }): void
 }): Promise<Recovered<Record>> {
   const report = (): void => {
-    const message = `the peer's log is not open after ${(LATE_MS + CONFIRM_MS) / 1000} s: check the disk of its data folder`
+    const message = `the peer's log is not open after ${(LATE_MS + CONFIRM_MS) / 1000} s: check the disk of its data directory`
     const error = new MandateError('BACKEND_UNAVAILABLE', message, {})
     options.report({ during: `starting peer '${options.self}'`, error })
   }

@@ -65,8 +65,8 @@ function overwrite(entries: Entry<Command>[], next: readonly Entry<Command>[], b
   if (place < 1 || place > entries.length + 1) {
     throw new MandateError(
       'DATA_CORRUPT',
-      `the log has entry ${first.index} right behind entry ${base + entries.length}, so entries are missing: ` +
-        'a peer that lost votes must not vote again; move its folder away, and start it without data',
+      `the log has entry ${first.index} right after entry ${base + entries.length}, so entries are missing: ` +
+        'a peer that lost votes must not vote again; move its directory away, and start it without data',
       { file: 'log', offset: 0, reason: `gap before entry ${first.index}` },
     )
   }

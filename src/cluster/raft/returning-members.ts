@@ -30,7 +30,8 @@ const STUCK_ELECTIONS = 4
 
 const NOT_LET_IN =
   'it has no data, and no leader has let it vote. A leader first waits for the lease of its earlier process. If it takes longer, check that the others can reach the address that `mandate members` shows for it'
-const REPLACED = 'its folder is no longer valid, because the peer was removed, or ran with another folder'
+const REPLACED =
+  'its directory is no longer valid, because the peer was removed, or ran with another directory'
 
 interface ReturningMembersParts {
   readonly self: PeerId

@@ -169,7 +169,7 @@ describe('a shared secret', () => {
       `${'a'.repeat(64)}\r\n${'b'.repeat(24)}\r\n`,
       'has a secret of 24 characters in line 2; each line is a whole',
     ],
-    ['correct horse battery staple and some more words', 'has blanks in line 1'],
+    ['correct horse battery staple and some more words', 'has spaces in line 1'],
     [`# production\n${SECRET}`, 'has a comment in line 1'],
     [`${SECRET}\n\n${'#'.repeat(40)}`, 'has a comment in line 3'],
   ])('is refused with the line that is no secret: %j', (text, problem) => {

@@ -66,7 +66,7 @@ function certificates(
   const parse = (files: readonly string[]) => {
     const [cert = '', key, ca = ''] = files.map(pemOf)
     if (!beginsWithCertificate(ca))
-      throw unusable(caFile, 'is no list of certificates; write those of the CAs as PEM')
+      throw unusable(caFile, 'is not a list of certificates; write those of the CAs as PEM')
     const damage = damageIn(ca)
     if (damage !== undefined)
       report({
@@ -100,7 +100,7 @@ function certificates(
     if (unit === undefined || misspelt.has(unit)) return
     misspelt.add(unit)
     const meant = unit.trim().toLowerCase().replace(/s$/, '')
-    const problem = `its OU '${unit}' is no role, so it may do everything; to limit it, write OU=${meant}`
+    const problem = `its OU '${unit}' is not a role, so it may do everything; to limit it, write OU=${meant}`
     report({
       during: 'checking a certificate',
       error: unusable(`the certificate of '${String(CN)}'`, problem),
@@ -119,7 +119,7 @@ function certificates(
     identityOf(socket) {
       const certificate = socket.getPeerCertificate()
       if (Object.keys(certificate).length === 0)
-        return 'it shows no certificate; give it `tls` with files of its own'
+        return 'it presents no certificate; give it `tls` with files of its own'
       if (!socket.authorized) return refusalOf(certificate, String(socket.authorizationError))
       const identity = identityIn(certificate)
       if (identity.role === 'peer') checkRole(certificate)
@@ -247,7 +247,7 @@ function lineProblem(line: string, index: number): string | undefined {
   if (words.some((word) => !/[\p{L}\d]/u.test(word))) return `has a comment ${where}`
   const short = words.find((word) => word.length < SECRET_LENGTH_MIN)
   if (short === undefined) return undefined
-  return words.length > 1 ? `has blanks ${where}` : `has a secret of ${short.length} characters ${where}`
+  return words.length > 1 ? `has spaces ${where}` : `has a secret of ${short.length} characters ${where}`
 }
 
 /** Each line is a secret. The first one is shown, and all are accepted, so that a secret can be replaced. */
@@ -261,7 +261,7 @@ function keysIn(text: string, file: string): Keys {
   }
   const problem = first === '' ? 'is empty' : text.split('\n').map(lineProblem).find(Boolean)
   if (problem !== undefined) {
-    const rule = `each line is a whole secret of at least ${SECRET_LENGTH_MIN} characters, without blanks or comments`
+    const rule = `each line is a whole secret of at least ${SECRET_LENGTH_MIN} characters, without spaces or comments`
     throw unusable(file, `${problem}; ${rule}: write one with \`openssl rand -base64 32\``)
   }
   const secrets = new Map(lines.map((line) => [idOf(line), line]))
@@ -283,10 +283,10 @@ function keysIn(text: string, file: string): Keys {
  */
 export function limitedKey(secretFile: string, role: Exclude<Role, 'peer'>, name = ''): string {
   if (!/^[^#\s]{0,64}$/.test(name))
-    throw unusable(JSON.stringify(name), 'is not a name: leave out blanks and #')
+    throw unusable(JSON.stringify(name), 'is not a name: leave out spaces and #')
   const keys = fresh([secretFile], ([text = '']) => keysIn(text, secretFile))()
   if (keys.isLimited)
-    throw unusable(secretFile, 'holds a limited key; other keys are made of the secret itself')
+    throw unusable(secretFile, 'holds a limited key; other keys are derived from the secret itself')
   const { psk, identity } = keys.own({ role, name })
   return `mandate-key/${identity}/${psk.toString('base64url')}`
 }

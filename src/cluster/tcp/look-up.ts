@@ -87,7 +87,11 @@ function checked(addresses: unknown): readonly string[] {
     throw invalidOption('discover', addresses, 'a list with the address of each replica, as host:port')
   for (const address of addresses as readonly unknown[])
     if (parseAddress(String(address)).host.includes('@'))
-      throw invalidOption('discover', address, 'host:port without an id, because each replica tells its own')
+      throw invalidOption(
+        'discover',
+        address,
+        'host:port without an id, because each replica reports its own',
+      )
   return addresses as readonly string[]
 }
 

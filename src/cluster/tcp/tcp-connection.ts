@@ -198,7 +198,7 @@ function closedProblem({ bytesRead, bytesWritten }: Socket): Problem {
     ? {
         kind: 'handshake-closed',
         reason:
-          'connection closed at once; perhaps only that side has `tls` or a secret, or it has too many open files',
+          'connection closed immediately; perhaps only that side has `tls` or a secret, or it has too many open files',
       }
     : { kind: 'unreachable', reason: 'connection closed' }
 }

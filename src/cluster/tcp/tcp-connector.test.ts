@@ -15,7 +15,7 @@ it.each(['nonsense', '', '127.0.0.1:99999'])(
     })
     expect(failures).toEqual([])
     clock.advance(1)
-    expect(failures).toEqual([`unreachable: '${address}' is no address`])
+    expect(failures).toEqual([`unreachable: '${address}' is not an address`])
   },
 )
 

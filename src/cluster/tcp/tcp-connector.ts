@@ -40,7 +40,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
     dial(address, maxQueuedBytes, { connecting, accepted, connected, failed }) {
       const parsed = addressIn(address)
       if (parsed === undefined)
-        return clock.setTimer(0, () => failed(`'${address}' is no address`, 'unreachable'))
+        return clock.setTimer(0, () => failed(`'${address}' is not an address`, 'unreachable'))
       const { host, port } = parsed
       let cancelled = false
       let cancel = (): void => undefined

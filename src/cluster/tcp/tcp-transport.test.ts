@@ -206,7 +206,7 @@ describe('tcpTransport handshakes', () => {
     await until(() => a.reports.length > 0 && b.reports.length > 0, 'reports')
     await until(() => a.problem('b')?.includes('cluster') === true, 'the problem')
     expect(a.problem('b')).toBe(
-      "peer 'b' belongs to cluster 'other', not to 'test'; every process needs the same peers, letter by letter, and the same token base if any",
+      "peer 'b' belongs to cluster 'other', not to 'test'; every process needs exactly the same peers, and the same token base if any",
     )
     expect(a.seen).toEqual([])
     expect(b.seen).toEqual([])
@@ -350,7 +350,7 @@ describe('tcpTransport start', () => {
       })
     expect(() => make({ peers: { a: 'localhost' } })).toThrow(refusalOf('address'))
     expect(() => make({ peers: { a: '127.0.0.1:99999' } })).toThrow(refusalOf('address'))
-    expect(() => make({ self: 'z' })).toThrow("'z' is none of the peers a")
+    expect(() => make({ self: 'z' })).toThrow("'z' is not one of the peers a")
   })
 
   it('can be closed before and during its start', async () => {
@@ -583,7 +583,7 @@ describe('connectClient', () => {
       election: 'e'.repeat(250),
     }))
     expect(() => client.send({ type: 'batch', session: 's', number: 1, requests })).toThrow(
-      'send fewer at once',
+      'send fewer at a time',
     )
   })
 

@@ -77,7 +77,7 @@ export class Memos {
       for (const { election: name, memo } of readMemos(file)) this.#memos.set(name, memo)
     } catch (error) {
       const reason = messageOf(error)
-      const message = `the file 'memos' in the data folder cannot be read (${reason}), so this peer has forgotten which ticks of schedules ran. Unless a majority of the peers knows them, a tick may run again. The next tick replaces the file`
+      const message = `the file 'memos' in the data directory cannot be read (${reason}), so this peer has forgotten which ticks of schedules ran. Unless a majority of the peers knows them, a tick may run again. The next tick replaces the file`
       const details = { file: 'memos', offset: 0, reason }
       host.report({
         during: 'reading the memos of elections',

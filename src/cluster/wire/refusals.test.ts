@@ -4,7 +4,7 @@ import { wrongCluster } from './refusals.ts'
 it.each([
   ['x~be785465', 'x~e6993186561aa648', 'only the side there has `discover`'],
   ['x~e6993186561aa648', '2de72d969fb1f033', 'only the side here has `discover`'],
-  ['x~2de72d969fb1f033', 'x~e6993186561aa648', 'it was founded again'],
+  ['x~2de72d969fb1f033', 'x~e6993186561aa648', 'it was bootstrapped again'],
   ['y~2de72d969fb1f033', 'x~e6993186561aa648', "it is 'x' there, and 'y' here"],
   ['y~be785465', 'x~be785465', "it is 'x' there, and 'y' here"],
   ['2de72d969fb1f033~be785465', '2de72d969fb1f033', 'write ?cluster=~2de72d969fb1f033'],

@@ -62,8 +62,7 @@ export function wrongCluster(
   const added = isUnnamed ? `; a peer that was added needs ?cluster=~${ours} in its URL` : ''
   const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : added
   const names = differentNames(ours, theirs)
-  const agree =
-    names ?? `every process needs the same peers, letter by letter, and the same token base if any${fix}`
+  const agree = names ?? `every process needs exactly the same peers, and the same token base if any${fix}`
   const both = runs && isTheirMember ? '. Both have begun, so each may have a leader: stop the wrong one' : ''
   const message = `peer '${self}' belongs to cluster '${ours}', not to '${theirs}'; ${agree}${both}`
   const kind = names === undefined ? 'other-peer-list' : 'other-cluster-name'
@@ -77,7 +76,7 @@ function differentNames(ours: string, theirs: string): string | undefined {
     return `only the side ${isFoundThere ? 'there' : 'here'} has \`discover\`: every process needs the same \`cluster\`, and the same \`discover\` or list`
   const [there, here] = [ours, theirs].map((id) => /^(.+)~[0-9a-f]{8,16}$/.exec(id)?.[1])
   if (there === here && isFoundHere === true)
-    return 'both have the same `cluster`, so it was founded again: see "When most voters are gone" in docs/backends/discovery.md'
+    return 'both have the same `cluster`, so it was bootstrapped again: see "When most voters are gone" in docs/backends/discovery.md'
   if (there === here) return undefined
   // `status` shows the id of an unnamed cluster without its ~. In a URL, that text counts as a name.
   if (here === ours) return `write ?cluster=~${ours} in the URL, with the ~`

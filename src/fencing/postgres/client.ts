@@ -36,12 +36,12 @@ export async function assertInside(
     throw invalidOption(
       'client',
       NOT_SHOWN,
-      'a connection with query(text, values), as a client of pg has it. With an ORM, execute guard.sql(fence)',
+      'a connection with query(text, values), such as a pg client. With an ORM, execute guard.sql(fence)',
     )
   // An idle pool lends the same connection each time, so the server sees a transaction.
   if ('totalCount' in client)
     warnOfClient(
-      'the client is a pool, so a write may miss the checked transaction: use a client of pool.connect()',
+      'the client is a pool, so a write may miss the checked transaction: use a client from pool.connect()',
     )
   try {
     const locked = client.query(`LOCK TABLE ${table} IN ACCESS SHARE MODE`, []) as

@@ -11,7 +11,7 @@ export function commitUpTo<Data>(raft: Raft<Data>, out: Outbox<Data>, index: num
   if (index <= raft.commitIndex) return
   invariant(
     index <= lastIndex(raft.log),
-    `the leader says that '${raft.self}' acknowledged entry ${index}, but its log ends at ${lastIndex(raft.log)}: the disk lost what it had confirmed. If its folder was restored from a backup, delete the folder, and start the peer again`,
+    `the leader says that '${raft.self}' acknowledged entry ${index}, but its log ends at ${lastIndex(raft.log)}: the disk lost what it had confirmed. If its directory was restored from a backup, delete the directory, and start the peer again`,
   )
   const entries = entriesBetween(raft.log, raft.commitIndex + 1, index)
   raft.commitIndex = index

@@ -7,7 +7,7 @@ import type { RecordStoreOptions } from './define-record-store.ts'
 const store = { scope: 'memory', read: () => Promise.resolve(null), write: () => Promise.resolve(null) }
 
 it.each<readonly [object, string]>([
-  [{ leaseMs: 999 }, 'leaseMs is 999; this backend takes 1000 to'],
+  [{ leaseMs: 999 }, 'leaseMs is 999; this backend accepts 1000 to'],
   [{ pollMs: 0 }, 'pollMs is 0'],
   [{ maxClockDrift: 10 }, 'maxClockDrift'],
   [{ lease: 5000 }, 'no such option; the options are leaseMs,'],

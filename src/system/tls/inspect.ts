@@ -9,7 +9,7 @@ const WRONG_KEY = 'the key does not belong to the first certificate; CA certific
 const OPENSSL_FIXES = [
   ['bad decrypt', 'the key has a passphrase; remove it with `openssl pkey`'],
   ['no start line', 'the first must be a certificate in PEM, and the second its key; they may be swapped'],
-  ['DECODER routines', 'the second is no key in PEM; if it is base64, as in a Secret, decode it'],
+  ['DECODER routines', 'the second is not a PEM key; if it is base64, as in a Secret, decode it'],
   ['key values mismatch', WRONG_KEY],
 ] as const
 

@@ -3,7 +3,7 @@ import type { Pem } from './pem.ts'
 import { keyPairProblem } from './inspect.ts'
 
 export const PEM_TEXTS =
-  'the first three are PEM texts, not paths, and key is that of the first certificate in cert, without a passphrase'
+  'the first three are PEM strings, not paths, and key is that of the first certificate in cert, without a passphrase'
 
 export function hasPemTexts(tls: object): boolean {
   const { ca, cert, key } = tls as Readonly<Record<string, Pem | undefined>>

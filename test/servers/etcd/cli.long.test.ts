@@ -101,7 +101,7 @@ it('unreachable servers are reported, and awaited for the time of --wait', async
 it('a nested name is refused with the reason', async () => {
   const { code, stderr } = await ask('run', 'a/b', '--', 'true')
   expect(code).toBe(64)
-  expect(stderr).toContain("holds '/'")
+  expect(stderr).toContain("contains '/'")
 })
 
 it('doctor finds no problem, and prints the version', async () => {

@@ -93,7 +93,7 @@ it('takes redirections of a cluster client for an outage', async () => {
 
 it('refuses a pool of redis, which cannot be duplicated', () => {
   const database = createClientPool({ url: server.url }) as never
-  expect(() => redis({ database })).toThrow('which is not a pool')
+  expect(() => redis({ database })).toThrow('(not a pool)')
 })
 
 it('does not keep `mandate doctor` waiting while it is silent', async () => {

@@ -5,7 +5,7 @@ import { keyPairProblem } from '../../../system/tls/inspect.ts'
 export function unusableCertificate({ certificate, key }: Credentials): string | undefined {
   const problem = keyPairProblem(certificate, key)
   if (problem === undefined) return undefined
-  return `the client certificate or its key cannot be used (${problem}): give a matching pair without a passphrase, as \`kubectl config view --raw\` writes it`
+  return `the client certificate or its key cannot be used (${problem}): provide a matching pair without a passphrase, as \`kubectl config view --raw\` writes it`
 }
 
 /** TLS silently uses neither a certificate without its key, nor a key alone. */

@@ -76,7 +76,8 @@ async function applied(config: KubeConfigLike): Promise<RequestOptions> {
   // An agent that uses a proxy has this member.
   if (typeof options.agent === 'object' && 'proxy' in options.agent) throw proxied()
   if (options.pfx === undefined && options.passphrase === undefined) return options
-  const message = 'the KubeConfig has its key in a PKCS #12 file or behind a passphrase: give it as plain PEM'
+  const message =
+    'the KubeConfig has its key in a PKCS #12 file or behind a passphrase: provide it as plain PEM'
   throw new MandateError('UNSUPPORTED', message, { feature: 'encrypted client keys' })
 }
 
@@ -89,7 +90,7 @@ function withoutLogin(config: KubeConfigLike, error: unknown): MandateError<'BAC
 }
 
 function proxied(): MandateError<'UNSUPPORTED'> {
-  const message = 'the KubeConfig goes through a proxy: give a way to the server that needs none'
+  const message = 'the KubeConfig goes through a proxy: use a direct connection to the server'
   return new MandateError('UNSUPPORTED', message, { feature: 'proxies' })
 }
 

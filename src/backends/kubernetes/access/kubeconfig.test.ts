@@ -62,7 +62,7 @@ describe('a kubeconfig', () => {
     [config('{}').replace(btoa('PEM'), 'DATA+OMITTED'), 'kubectl config view --raw'],
     [config('{ client-key-data: DATA+OMITTED }'), 'kubectl has left out client-key-data'],
     [config('{ token: REDACTED }'), 'kubectl has left out token'],
-    [config('{ token: {{hunter2}} }'), 'token is not a text'],
+    [config('{ token: {{hunter2}} }'), 'token is not a string'],
     [config(String.raw`{ password: "\Uhunter2" }`), 'Invalid escape sequence at line'],
   ])('names a credential that cannot be one, and does not show it (%#)', async (text, words) => {
     const warned = vi.spyOn(process, 'emitWarning')
@@ -311,9 +311,9 @@ clusters: [{ name: c, cluster: { server: '${server}'${more} } }]`
   })
 
   it.each([
-    ['cluster', 'proxy-url: "http://proxy"', /'proxy-url': give a way/],
+    ['cluster', 'proxy-url: "http://proxy"', /'proxy-url': use a direct connection/],
     ['user', 'auth-provider: { name: gcp }', /'auth-provider'.*exec program/],
-    ['user', 'as: admin', /'as': use credentials/],
+    ['user', 'as: admin', /'as': use that user's own credentials/],
   ])('whose %s has %s is refused', async (of, entry, message) => {
     const [clusterEntry, userEntry] = of === 'cluster' ? [`, ${entry}`, ''] : ['', `, ${entry}`]
     const text = `

@@ -55,7 +55,7 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
     throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', value, expected: 'a file' })
   }
   const name = o.context ?? merged.currentContext
-  if (name === undefined) throw wrong(merged, 'it has no current-context: name a context')
+  if (name === undefined) throw wrong(merged, 'it has no current-context: specify a context')
   const { fields: context } = entryOf(merged, 'contexts', name)
   const cluster = entryOf(merged, 'clusters', textIn(context, 'cluster') ?? '')
   const userName = textIn(context, 'user')
@@ -135,7 +135,7 @@ function placeholderIn(fields: Fields): string | undefined {
     if (/^(DATA\+OMITTED|REDACTED)$/.test(textIn(fields, key) ?? ''))
       return `kubectl has left out ${key}: save the file with \`kubectl config view --raw\``
     if (typeof fields[key] === 'object' && isSet(fields[key]))
-      return `${key} is not a text: remove the braces or brackets around it`
+      return `${key} is not a string: remove the braces or brackets around it`
   }
   return undefined
 }
@@ -143,10 +143,10 @@ function placeholderIn(fields: Fields): string | undefined {
 /** Templates write empty texts, lists and maps. */
 const isSet = (value: unknown): boolean => Object.keys(value ?? {}).length > 0
 
-const IMPERSONATION = 'use credentials of the one who is meant'
+const IMPERSONATION = "use that user's own credentials"
 /** Without these fields, requests would go to another server, or act as another user. */
 const UNSUPPORTED = {
-  'proxy-url': 'give a way to the server that needs no proxy',
+  'proxy-url': 'use a direct connection to the server',
   'auth-provider': 'kubectl dropped it in 1.26, use an exec program',
   as: IMPERSONATION,
   'as-uid': IMPERSONATION,

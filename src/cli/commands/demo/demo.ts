@@ -80,7 +80,7 @@ function printSummary(
 
 /** @throws Interrupted, after every process has ended */
 async function playLive({ timing: preset, ...options }: DemoOptions, log: EventLog, onClosed: () => void) {
-  print(`Starting ${options.peers} peers, each a process of its own`)
+  print(`Starting ${options.peers} peers, each in its own process`)
   const timing = resolveTiming(preset)
   // The screen shows one election, in the library's default mode.
   const exclusivity = options.exclusivity === 'both' ? 'time' : options.exclusivity
@@ -110,7 +110,7 @@ async function playScenarios(
   const modes = exclusivity === 'both' ? (['time', 'token'] as const) : [exclusivity]
   try {
     const addresses = Object.entries(cluster.peers).map((peer) => peer.join(' '))
-    say(`${peers} peers, each a process of its own: ${addresses.join(', ')}`)
+    say(`${peers} peers, each in its own process: ${addresses.join(', ')}`)
     say(`timing ${preset}: heartbeat ${timing.heartbeatMs} ms, lease ${timing.leaseMs} ms`)
     for (const mode of modes) {
       say(`\n${palette.bold(`exclusivity ${mode}`)}: ${promises[mode]}`)

@@ -93,7 +93,7 @@ export class PeerProcesses {
 
 function noFolder(command: string, reason: string): MandateError<'INVALID_OPTIONS'> {
   const message =
-    `mandate ${command} cannot make its temporary folder: ${reason}.\n` +
-    '  fix: set TMPDIR to a folder that can be written, such as TMPDIR=$PWD'
+    `mandate ${command} cannot create its temporary directory: ${reason}.\n` +
+    '  fix: set TMPDIR to a writable directory, such as TMPDIR=$PWD'
   return new MandateError('INVALID_OPTIONS', message, { option: 'TMPDIR', value: process.env['TMPDIR'] })
 }

@@ -28,7 +28,7 @@ const names: Readonly<Record<StepName, string>> = {
 
 export const promises: Readonly<Record<Exclusivity, string>> = {
   time: 'no peer leads before every older lease has run out',
-  token: 'a dead leader is replaced at once; the ledger refuses old tokens',
+  token: 'a dead leader is replaced immediately; the ledger refuses old tokens',
 }
 
 export function inMs(ms: number): string {

@@ -44,7 +44,7 @@ export function brokenPromises(result: Omit<DemoResult, 'ok'>): string[] {
   if (ledger.lines === 0) broken.push('the ledger is empty')
   if (ledger.duplicates > 0) broken.push(`${ledger.duplicates} lines are in the ledger twice`)
   if (ledger.gaps > 0) broken.push(`${ledger.gaps} lines are missing from the ledger`)
-  if (overlapMs > 0) broken.push(`two processes led at once for ${overlapMs.toFixed(3)} ms`)
+  if (overlapMs > 0) broken.push(`two processes led simultaneously for ${overlapMs.toFixed(3)} ms`)
   if (!result.staleWriteRefused) broken.push('no stale write was refused')
   if (leftover > 0) broken.push(`${leftover} processes or files are left`)
   return broken

@@ -69,7 +69,7 @@ export async function elects(
 /** The job may have rights that the test lacks. */
 function forbiddenTest(error: MandateError<'FORBIDDEN'>): Check {
   const subject = `the test election '${TEST_ELECTION}' is forbidden`
-  const fix = 'with permissions for some elections only, name one: mandate doctor NAME'
+  const fix = 'if your permissions cover only some elections, pass one: mandate doctor NAME'
   // Later lines show how to grant the rights for the test election, which the job does not need.
   const [found] = error.message.split('\n')
   return bad('backend', `${subject}: ${found}`, fix)

@@ -29,7 +29,7 @@ export async function endpoints(description: BackendDescription): Promise<Check 
   return bad(
     'endpoints',
     `they belong to different clusters, and each elects a leader: ${found.join(', ')}`,
-    `give the endpoints of one cluster; check ${cluster.setting} of the servers`,
+    `use the endpoints of one cluster; check ${cluster.setting} of the servers`,
   )
 }
 

@@ -68,7 +68,7 @@ it('a log is a problem if it belongs to another peer or cluster, was cut back, o
   })
   const log = join(dataDir, 'log')
   truncateSync(log, statSync(log).size - 5)
-  expect((await storedLog(dataDir, owner))?.found).toContain('was cut back')
+  expect((await storedLog(dataDir, owner))?.found).toContain('was truncated')
   rmSync(log)
   expect((await storedLog(dataDir, owner))?.found).toContain('was deleted')
 })

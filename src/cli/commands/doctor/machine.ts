@@ -34,7 +34,7 @@ export async function clock(): Promise<Check> {
   const movedMs = Math.round(clockOffsetMs() - before)
   if (Math.abs(movedMs) <= CLOCK_STEP_MS) return good('clock', 'it runs evenly')
   const fix = 'let one time service set the clock, in small steps: a jump forward ends leaderships'
-  return bad('clock', `it was set by ${movedMs} ms within a second`, fix)
+  return bad('clock', `it jumped by ${movedMs} ms within a second`, fix)
 }
 
 /** By how much the wall clock is ahead of the steady one. A pause between two readings must not look like a step. */
@@ -106,12 +106,12 @@ export async function storedLog(
   )
   const path = logs.find((each) => existsSync(each) || readMark(each) !== undefined) ?? ''
   if (path === '' && owner !== undefined && running.includes(owner.peer)) {
-    const fix = 'give the folder with which that peer was started; if it was deleted, restart the peer'
+    const fix = 'pass the directory with which that peer was started; if it was deleted, restart the peer'
     return bad('data', `${dataDir} has no log, although peer '${owner.peer}' runs`, fix)
   }
   if (path === '' && hadLog) return bad('data', `the log in ${dataDir} was deleted`, lostDisk)
   if (path === '')
-    return good('data', `${dataDir} has no log: that is right only before the first start of its peer`)
+    return good('data', `${dataDir} has no log: that is expected only before the first start of its peer`)
   const mark = readMark(path)
   if (mark !== undefined && !existsSync(path)) return bad('data', `${path} was deleted`, lostDisk)
   const file = await open(path).catch(() => undefined)
@@ -120,7 +120,7 @@ export async function storedLog(
     const contents = await readLog(file.fd, path)
     // A peer that runs may have compacted its log since the mark was read.
     const missing = Math.min(missingBytes(mark, contents), missingBytes(readMark(path), contents))
-    if (missing > 0) return bad('data', `${path} was cut back: its last ${missing} bytes are lost`, lostDisk)
+    if (missing > 0) return bad('data', `${path} was truncated: its last ${missing} bytes are lost`, lostDisk)
     const [first] = contents.records
     if (first?.type !== 'identity') return bad('data', `${path} is not the log of a peer`, lostDisk)
     const isOfCluster = first.cluster === owner?.cluster || owner?.mayBe?.(first.cluster) === true

@@ -29,7 +29,7 @@ export async function manifests(context: CommandContext): Promise<number> {
     printError('mandate: --command has no effect with --sidecar: the image starts its own command')
   else if (isForShell(plan.command))
     printError(
-      `mandate: --command is split at blanks, and started without a shell: if it is a line for one, write "sh -c '…'"`,
+      `mandate: --command is split at spaces, and started without a shell: if it is a shell command, write "sh -c '…'"`,
     )
   for (const flag of DEFAULT_IF_EMPTY)
     if (context.flags[flagKey(flag)] === '') printError(`mandate: --${flag} is empty, so its default is used`)

@@ -37,7 +37,7 @@ const nameMax = 50
 /** @throws INVALID_NAME */
 export function checkedName(name: string): string {
   if (name.length <= nameMax && LABEL.test(name)) return name
-  const reason = `names objects of Kubernetes: at most ${nameMax} small letters, digits and '-', beginning with a letter`
+  const reason = `names Kubernetes objects: at most ${nameMax} lowercase letters, digits and '-', beginning with a letter`
   throw new MandateError('INVALID_NAME', `the election's name ${JSON.stringify(name)} ${reason}`, {
     name,
     reason,
@@ -47,7 +47,7 @@ export function checkedName(name: string): string {
 /** @throws INVALID_OPTIONS */
 export function checkedNamespace(namespace: string): string {
   if (namespace.length <= 63 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(namespace)) return namespace
-  throw invalidOption('--namespace', namespace, "at most 63 small letters, digits and '-'")
+  throw invalidOption('--namespace', namespace, "at most 63 lowercase letters, digits and '-'")
 }
 
 /** It is written into YAML without quotes. @throws INVALID_OPTIONS */

@@ -59,5 +59,9 @@ export const manifestSettings = {
     help: "add a FlowSchema, so that renewals use the API server's leader election queue",
     ...toggle,
   },
-  out: { flag: '--out <dir>', help: 'write one file per object to this directory, plus a kustomization', ...anyText },
+  out: {
+    flag: '--out <dir>',
+    help: 'write one file per object to this directory, plus a kustomization',
+    ...anyText,
+  },
 } satisfies SettingTable

@@ -187,7 +187,9 @@ export class CommandRun {
     const { graceEnd } = this.#kill
     const isGraceOver = graceEnd !== undefined && remainingUntil(graceEnd) <= 0
     const reason = isGraceOver ? 'grace' : 'deadline'
-    const afterGrace = this.#hasGrace ? 'it did not stop within its grace' : 'there was no time for a grace'
+    const afterGrace = this.#hasGrace
+      ? 'it did not stop within its grace period'
+      : 'there was no time for a grace period'
     const why = isGraceOver ? afterGrace : 'no new deadline came in time'
     const { log, leadership } = this.#options
     const msg =

@@ -6,7 +6,7 @@ const LOGIN_WARNING =
   'and may run twice: change the user with setpriv, or with runuser -u USER --'
 
 export const unkillableWarning = (pid: number): string =>
-  `\`run\` has no permission to signal process ${pid}, which could keep running beside the next leader: ` +
+  `\`run\` has no permission to signal process ${pid}, which could keep running alongside the next leader: ` +
   'start `run` as the same user, or give it the capability KILL'
 
 /** For `--shell`, which joins the words. The user's own shell has removed their quotes before. */
@@ -14,7 +14,7 @@ export function lostQuotes(words: readonly string[]): readonly string[] {
   return words.some(
     (word, place) => /^[^|&;<>"'].*\s/s.test(word) && /^-[\w-]+$/.test(words[place - 1] ?? ''),
   )
-    ? ['with --shell a word with blanks becomes several: leave --shell out, or quote the whole command']
+    ? ['with --shell a word with spaces becomes several: leave --shell out, or quote the whole command']
     : []
 }
 

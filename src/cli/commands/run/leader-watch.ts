@@ -69,7 +69,7 @@ export async function whyNotElected(
   } catch (error) {
     if (isMandateError(error, 'BACKEND_UNAVAILABLE')) return readable(error.cause ?? error)
     if (!limit.aborted) return ''
-    return `no server has answered a last request within ${formatDuration(ANSWER_LIMIT_MS)}; \`mandate doctor\` checks the address, TLS and the login`
+    return `no server has answered a last request within ${formatDuration(ANSWER_LIMIT_MS)}; \`mandate doctor\` checks the address, TLS and the credentials`
   } finally {
     void election.close()
   }

@@ -44,7 +44,7 @@ export function moduleWarnings(
   const graceMaxMs = Math.floor(LEFT_IN_A_STORE * leaseMs - marginMs)
   if (graceMs > graceMaxMs && graceMaxMs > 0)
     warnings.push(
-      `with most stores, a grace above ${formatDuration(graceMaxMs)} stops the command before each renewal of a lease of ${lease}`,
+      `with most stores, a grace period above ${formatDuration(graceMaxMs)} stops the command before each renewal of a lease of ${lease}`,
     )
   return warnings
 }

@@ -91,7 +91,7 @@ export class RunLog {
     this.#hasToldFlapping = true
     this.warn(
       'settings',
-      'this leader is taken for dead again and again: use time mode, or give all peers and clients of a cluster the same `timing`',
+      'this leader is repeatedly presumed dead: use time mode, or give all peers and clients of a cluster the same `timing`',
     )
   }
 

@@ -34,16 +34,16 @@ import { checkTimes, refusalOfGrant } from './times.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
 const advisoryWarning =
-  'quorum=false: while the network is split, each part runs the command, so that two may run at once. There is no fencing ' +
+  'quorum=false: while the network is split, each part runs the command, so that two may run at the same time. There is no fencing ' +
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
 const shortWaitWarning =
   'wait is not longer than the lease, so this process cannot replace a dead leader: it must see nothing renewed for that long. To run or skip, use --wait 0s'
 const leavingVoterWarning =
-  'with wait this peer ends if it is not elected, and the leader stops its command when too few peers are left: ' +
-  'for a job of cron, let `mandate peer` vote, and run this as a client'
+  'with wait this peer exits if it is not elected, and the leader stops its command when too few peers are left: ' +
+  'for a cron job, let `mandate peer` vote, and run this as a client'
 const firstProcessWarning =
-  'this is the first process of its container, and before Node 22.15 it cannot collect orphans: ' +
-  'they stay as zombies until it ends. Put an init before it, such as docker run --init or tini'
+  'this is the first process of its container, and before Node 22.15 it cannot reap orphans: ' +
+  'they stay as zombies until it ends. Use an init process, such as docker run --init or tini'
 
 export async function run(context: CommandContext): Promise<number> {
   const [name = ''] = context.operands
@@ -74,7 +74,7 @@ async function start(
   const misplaced = context.wrapped.find((word) => /^--(backend|config)(=|$)/.test(word))
   if (resolved.backend.value === undefined && misplaced !== undefined)
     throw new UsageError(
-      `No backend is named. What follows '--' belongs to the command: write ${misplaced} before it.`,
+      `No backend is configured. What follows '--' belongs to the command: write ${misplaced} before it.`,
     )
   const description = requireBackend(resolved)
   const times = checkTimes(resolved, description)
@@ -238,14 +238,18 @@ function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
   if (files.length > 0)
     return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is not an executable file` }
   if (file.includes('/') && holds(() => statSync(file).isDirectory()))
-    return { code: exitCode.cannotRun, whose: 'mandate', why: `'${file}' is a folder: name a program in it` }
+    return {
+      code: exitCode.cannotRun,
+      whose: 'mandate',
+      why: `'${file}' is a directory: name a program in it`,
+    }
   const [variable] = /^\w+=/.exec(file) ?? []
   if (variable !== undefined) {
     const why = `there is no command '${variable}…': to set a variable, write env before it, or add --shell`
     return { code: exitCode.notFound, whose: 'mandate', why }
   }
   const where = file.includes('/') ? '' : ' in PATH'
-  const shell = /[\s;&|<>$`]/.test(file) ? '; if it is a line for a shell, add --shell' : ''
+  const shell = /[\s;&|<>$`]/.test(file) ? '; if it is a shell command, add --shell' : ''
   // The options of a whole command line may hold a password.
   const shown = file.replace(/ -\S.*/s, ' …')
   return { code: exitCode.notFound, whose: 'mandate', why: `there is no command '${shown}'${where}${shell}` }

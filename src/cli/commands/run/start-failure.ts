@@ -18,7 +18,7 @@ export function startFailure(
   if (statSync('.', { throwIfNoEntry: false })?.nlink === 0)
     return {
       exitCode: exitCode.internal,
-      why: 'the working folder was deleted or replaced: start this process again',
+      why: 'the working directory was deleted or replaced: start this process again',
     }
   // The kernel gives the same error for a script whose interpreter is missing.
   const why =

@@ -17,7 +17,7 @@ test('a leader is healthy until its lease has been over for longer than the tole
   expect(liveness.problem({ ...named, nowMs: 1000, leads: true })).toBeUndefined()
   expect(liveness.problem({ ...named, nowMs: 16_000 })).toBeUndefined()
   expect(liveness.problem({ ...named, nowMs: 36_000 })).toBeUndefined()
-  expect(liveness.problem({ ...named, nowMs: 36_001 })).toContain('whose lease was over 20001 ms ago')
+  expect(liveness.problem({ ...named, nowMs: 36_001 })).toContain('whose lease expired 20001 ms ago')
   // Another candidate leads, or the backend does not answer: a restart would not help.
   expect(liveness.problem({ ...facts, nowMs: 40_000 })).toBeUndefined()
 })

@@ -47,6 +47,6 @@ export class Liveness {
       return undefined
     const overMs = facts.nowMs - this.#leaseEndMs
     if (overMs <= toleranceMs) return undefined
-    return `the backend names this candidate, whose lease was over ${Math.round(overMs)} ms ago`
+    return `the backend names this candidate, whose lease expired ${Math.round(overMs)} ms ago`
   }
 }

@@ -51,7 +51,7 @@ describe('the old command line', () => {
   it.each([
     ['no election', {}, [], /which election/],
     ['an old flag alone', { election: 'x' }, [], /--election is a flag of the old sidecar: add --compat/],
-    ['two names', { compat: 'leader-elector', election: 'x' }, ['y'], /named twice/],
+    ['two names', { compat: 'leader-elector', election: 'x' }, ['y'], /specified twice/],
     [
       'two namespaces',
       { compat: 'leader-elector', election: 'x', electionNamespace: 'a', backend: 'k8s://b' },

@@ -54,7 +54,7 @@ export function translateOldFlags(
   }
   const { election = operands[0], electionNamespace, ttl } = settingsOf(oldFlags, context)
   if (operands[0] !== undefined && election !== operands[0])
-    throw new UsageError(`the election is named twice: ${operands[0]}, and --election ${election}`)
+    throw new UsageError(`the election is specified twice: ${operands[0]}, and --election ${election}`)
   const hasBackend = isSet(commonSettings.backend) || isSet(commonSettings.config)
   if (hasBackend && electionNamespace !== undefined)
     throw new UsageError(

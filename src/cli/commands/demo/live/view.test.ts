@@ -152,7 +152,9 @@ describe('every screen', () => {
 
   it('shows the whole help in both modes', () => {
     for (const exclusivity of ['time', 'token'] as const)
-      expect(screen(models[1]!, { exclusivity, showsHelp: true }).join('\n')).toContain('Any key goes back')
+      expect(screen(models[1]!, { exclusivity, showsHelp: true }).join('\n')).toContain(
+        'Press any key to go back',
+      )
   })
 
   it('shows the role without colour and without UTF-8', () => {

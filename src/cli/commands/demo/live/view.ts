@@ -256,6 +256,6 @@ function help({ peers }: DemoModel, { exclusivity, palette }: Frame): readonly s
     palette.dim(' Deadline: what is left of the lease. --timing default is slow enough to watch.'),
     palette.dim(' The pids are real: kill -9 from another terminal works as well.'),
     '',
-    palette.bold(' Any key goes back.'),
+    palette.bold(' Press any key to go back.'),
   ]
 }
