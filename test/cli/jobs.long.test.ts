@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { local } from '../../src/backends/local.ts'
+import { createElection } from '../../src/index.ts'
 import { createJobs } from '../../src/jobs/index.ts'
 import { peerTable } from '../integration/loopback.ts'
 import { Stage, until } from './processes.ts'
@@ -68,4 +69,24 @@ it("status shows a program's jobs, and an error cannot forge a line", async () =
   const { stdout } = await stage.finish(['status', 'shop'], env)
   expect(stdout).toMatch(/^report +1970-01-01T00:00:00Z +failed .*no paper.*forged$/m)
   expect(stdout).not.toContain('\u001b')
+})
+
+it('status shows the election named like a group of jobs only while it is in use', async () => {
+  const jobs = createJobs({ name: 'shop', backend: local({ folder }) })
+  await jobs.run('report', 0, () => Promise.resolve())
+  await jobs.close()
+  expect(await stage.finish(['status', 'shop'], env)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^backend: .*\nJOB .*\nreport .*\n$/),
+  })
+  const json = await stage.finish(['status', 'shop', '--json'], env)
+  expect(JSON.parse(json.stdout)).toMatchObject({ elections: [{ name: 'shop', state: 'vacant' }] })
+
+  const election = createElection({ name: 'shop', backend: local({ folder }) })
+  try {
+    await election.campaign()
+    expect((await stage.finish(['status', 'shop'], env)).stdout).toMatch(/^shop .* led .*\n\nJOB /m)
+  } finally {
+    await election.close()
+  }
 })

@@ -2,6 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { createElection, isMandateError } from '../../index.ts'
+import type { JobRecord } from '../../jobs/record.ts'
 import { version } from '../../version.ts'
 import { refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-report.ts'
 import type { PeerReport, StatusReport } from '../diagnosis/cluster-report.ts'
@@ -53,10 +54,7 @@ export async function status(given: CommandContext): Promise<number> {
     const report = await withSpreads(found.report, backend, name)
     const jobs = await jobsInStatus(report, backend, name)
     if (wantsJson(context)) printJson('status', version, { ...report, jobs })
-    else {
-      printReport(report, backend.listElections !== undefined)
-      if (jobs !== undefined) print(`\n${jobTable(jobs, report.at)}`)
-    }
+    else printReport(report, jobs, backend.listElections !== undefined)
     // The table shows the reasons of single peers in its column PROBLEM.
     const isShown =
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
@@ -252,7 +250,12 @@ function reasonOf(problem: unknown): string {
   return readable(error)
 }
 
-function printReport({ cluster, elections, spreads, backend }: StatusWithSpreads, canList: boolean): void {
+function printReport(
+  report: StatusWithSpreads,
+  jobs: readonly JobRecord[] | undefined,
+  canList: boolean,
+): void {
+  const { cluster, spreads, backend } = report
   const palette = paletteFor(1, process.env)
   if (cluster === null)
     print(
@@ -272,20 +275,25 @@ function printReport({ cluster, elections, spreads, backend }: StatusWithSpreads
     print(peerTable(cluster.peers, isRaft))
     print('')
   }
-  if (spreads !== undefined) {
-    print(spreadTable(spreads))
-    if (elections.length === 0) return
-    print('')
-  }
-  if (elections.length === 0 && cluster === null) {
-    if (backend.reachable)
-      print(
-        canList
-          ? 'no elections'
-          : 'this backend cannot list its elections: pass a name, as in `mandate status billing`',
-      )
-  } else if (elections.length > 0) print(electionTable(elections))
-  else print(cluster?.quorum.ok === true ? 'no elections' : 'elections cannot be listed without a quorum')
+  // Each job has its own election, so the one that is named like the group is normally unused.
+  const elections = jobs === undefined ? report.elections : report.elections.filter(isInUse)
+  const tables: string[] = []
+  if (spreads !== undefined) tables.push(spreadTable(spreads))
+  if (elections.length > 0) tables.push(electionTable(elections))
+  if (jobs !== undefined) tables.push(jobTable(jobs, report.at))
+  if (tables.length > 0) print(tables.join('\n\n'))
+  else if (cluster !== null)
+    print(cluster.quorum.ok ? 'no elections' : 'elections cannot be listed without a quorum')
+  else if (backend.reachable)
+    print(
+      canList
+        ? 'no elections'
+        : 'this backend cannot list its elections: pass a name, as in `mandate status billing`',
+    )
+}
+
+function isInUse({ state, waiting }: ElectionReport): boolean {
+  return state !== 'vacant' || waiting.length > 0
 }
 
 /** Only peers of Raft have a role and an index. */
