@@ -1,14 +1,23 @@
-/** Durations such as `3s`, `500 ms`, `1.5s` and `1h30m`. A number without a unit is refused. */
+/** Durations such as `3s`, `500 ms`, `1.5s`, `1h30m` and `7d`. A number without a unit is refused. */
 import type { Parsed } from './values.ts'
 
-const unitMs = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const
+const unitMs = {
+  ns: 1e-6,
+  us: 1e-3,
+  µs: 1e-3,
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+} as const
 
 /** A timer of Node.js with a longer delay fires at once. */
 const maxDurationMs = 2 ** 31 - 1
 
-/** Reads a duration as Go writes it: `1m0.5s` is 60500. Returns undefined for any other text. */
+/** Reads a duration in Go's format, plus `d` for 24 hours: `1m0.5s` is 60500. Undefined for any other text. */
 export function durationMs(text: string): number | undefined {
-  if (!/^(?:\d+(?:\.\d+)? ?(?:h|ms|m|s|us|µs|ns))+$/.test(text)) return undefined
+  if (!/^(?:\d+(?:\.\d+)? ?(?:d|h|ms|m|s|us|µs|ns))+$/.test(text)) return undefined
   const parts = [...text.matchAll(/([\d.]+) ?(\D+)/g)]
   return parts.reduce(
     (sum, [, digits, unit]) => sum + Number(digits) * unitMs[unit as keyof typeof unitMs],
@@ -23,7 +32,7 @@ export function parseDuration(text: string): Parsed<number> {
   const value = Math.round(exact)
   if (Math.abs(exact - value) > 1e-6 * exact)
     return { ok: false, problem: `'${text}' is not a whole number of ms: write ${value}ms` }
-  if (value > maxDurationMs) return { ok: false, problem: `'${text}' is too long: at most 596h` }
+  if (value > maxDurationMs) return { ok: false, problem: `'${text}' is too long: at most 596h (24d20h)` }
   return { ok: true, value }
 }
 

@@ -56,7 +56,7 @@ describe('{ type: kubernetes }', () => {
   })
 })
 
-test.each(['15', '15sec', '2min', '1m30s'])(
+test.each(['15', '15sec', '2min', '1m30s', '7d'])(
   'lease=%s gives a warning, because it is a name',
   async (name) => {
     const warnings: string[] = []

@@ -68,7 +68,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
   },
   create: async ({ type: _type, tokenBase, ...options }, { onBackgroundFailure, warn }) => {
     // These are valid names, so they cannot be refused.
-    if (/^[\d.]+(?:[hms][a-z\d]*)?$/.test(options.lease ?? ''))
+    if (/^[\d.]+(?:d|[hms][a-z\d]*)?$/.test(options.lease ?? ''))
       warn(
         `lease=${options.lease} names the Lease object, so replicas without that parameter have another leader; for a duration write --lease 15s`,
       )
