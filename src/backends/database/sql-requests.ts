@@ -8,6 +8,8 @@ import type { Row } from './sql-rows.ts'
 export interface SqlConnection {
   /** `$1` in the text stands for the first value. */
   query(text: string, values?: readonly unknown[]): Promise<readonly Row[]>
+  /** Like `query`, but the server keeps the statement for its next use. Absent if others may share the session. */
+  readonly queryPrepared?: ((text: string, values: readonly unknown[]) => Promise<readonly Row[]>) | undefined
   /** Writes a statement to the socket before it returns, even while another one is running. Only for the exit. */
   queryNow?(text: string, values: readonly unknown[]): void
   close(): Promise<void>
@@ -18,6 +20,13 @@ export interface SqlRequestsOptions extends TableEnv {
   readonly server: SqlServer
   /** The statements that create the tables, for error messages. */
   readonly schema: readonly string[]
+}
+
+export interface SqlCall extends Call {
+  /** Names a request without which the process cannot lead or observe at all. */
+  readonly vital?: string | undefined
+  /** Prepares the statement if the connection can. */
+  readonly prepare?: boolean
 }
 
 const CONFLICT_ATTEMPTS = 10
@@ -35,16 +44,17 @@ export class SqlRequests {
     this.#options = options
   }
 
-  /** `vital` names a request without which the process cannot lead or observe at all. */
   async ask(
     text: string,
     values: readonly unknown[],
-    { signal, vital }: Call & { readonly vital?: string },
+    { signal, vital, prepare = false }: SqlCall,
   ): Promise<readonly Row[]> {
     const { link, server, schema, suspect } = this.#options
     const send = async (open: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {
       try {
-        const rows = await open.query(text, values)
+        const rows = await (prepare && open.queryPrepared
+          ? open.queryPrepared(text, values)
+          : open.query(text, values))
         if (vital !== undefined) this.#failingSinceMs.delete(vital)
         return rows
       } catch (error) {

@@ -11,6 +11,7 @@ import { codeOf } from '../database/sql-failure.ts'
 import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
 import { withValues } from './lock-timeout.ts'
 import { copierOf } from './pool.ts'
+import { preparing } from './prepared.ts'
 
 /** A connected client of `pg`. */
 export interface PgClient {
@@ -83,6 +84,10 @@ export function sourceOf(database: PostgresDatabase, connectMs: number): Connect
   const client = { client: database, isShared: true, close: () => Promise.resolve() }
   const hint = 'perhaps connect() was not called on the Client, or it is busy'
   return { connect: (channel, on) => listenBy(client, channel, on), hasSessions: true, hint }
+}
+
+interface PreparingClient {
+  query(statement: { name: string; text: string }, values: unknown[]): ReturnType<PgClient['query']>
 }
 
 interface OpenClient {
@@ -186,15 +191,25 @@ function withColumnNames(row: unknown): Row {
 }
 
 function connectionOf({ client, close, isShared = false }: OpenClient): SqlConnection {
+  const query = async (
+    text: string,
+    values: readonly unknown[] = [],
+    name?: string,
+  ): Promise<readonly Row[]> => {
+    if (isShared) assertNoTransaction(client)
+    const answer =
+      name === undefined
+        ? client.query(text, [...values])
+        : (client as PgClient & PreparingClient).query({ name, text }, [...values])
+    // A text with several statements has several results.
+    const result = [await answer].flat().at(-1)
+    // A transaction may have begun while the statement waited in the queue of the client.
+    if (isShared) assertNoTransaction(client)
+    return (result?.rows ?? []).map(withColumnNames)
+  }
   return {
-    query: async (text, values = []) => {
-      if (isShared) assertNoTransaction(client)
-      // A text with several statements has several results.
-      const result = [await client.query(text, [...values])].flat().at(-1)
-      // A transaction may have begun while the statement waited in the queue of the client.
-      if (isShared) assertNoTransaction(client)
-      return (result?.rows ?? []).map(withColumnNames)
-    },
+    query,
+    queryPrepared: isShared ? undefined : preparing(query),
     queryNow: (text, values) => {
       const { connection } = client as { readonly connection?: { query(text: string): void } }
       if (isShared) assertNoTransaction(client)

@@ -11,6 +11,7 @@ import type { SqlConnection } from '../database/sql-requests.ts'
 export function withLockTimeout(connection: SqlConnection, timeoutMs: number): SqlConnection {
   return {
     ...connection,
+    queryPrepared: undefined,
     query: (text, values = []) =>
       connection.query(`SET LOCAL lock_timeout = ${timeoutMs}; ${withValues(text, values)}`),
   }

@@ -16,7 +16,7 @@ import type {
   View,
 } from '../database/election-table.ts'
 import { LOCK_WAIT_S, LockWait, type WatchedLeader } from '../database/lock-wait.ts'
-import { SqlRequests, type SqlConnection } from '../database/sql-requests.ts'
+import { SqlRequests, type SqlCall, type SqlConnection } from '../database/sql-requests.ts'
 import { isTrue, pageOf, viewOf, type Row } from '../database/sql-rows.ts'
 import type { ConnectionSource } from './clients.ts'
 import { POSTGRES } from './error-codes.ts'
@@ -26,6 +26,9 @@ import { graceMsFor, LOCK, succession, UNLOCK } from './locks.ts'
 import { channelOf, migrationFor } from './schema.ts'
 import { PostgresSetup } from './setup.ts'
 import { statementsFor, type Statements } from './statements.ts'
+
+/** Larger requests are planned each time, because a plan from when the table was small would scan it for each row. */
+const PREPARED_ROWS_MAX = 8
 
 const json = (value: unknown): string =>
   JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? String(each) : each))
@@ -84,19 +87,16 @@ export class PostgresTable implements ElectionTable {
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {
-    await this.#ask('join', [candidateId, id, forMs, leaseMs], o)
+    await this.#ask('join', [candidateId, id, forMs, leaseMs], { ...o, vital: 'join' })
   }
 
-  async sync({ names, session, renewal }: SyncRequest, o: Call): Promise<View | undefined> {
-    const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
-    const statement = renewal === undefined ? 'read' : renewal.bids.length === 0 ? 'renew' : 'bid'
-    if (renewal !== undefined) values.push(session?.id, renewal.fromUs, renewal.forMs)
-    if (statement === 'bid') values.push(json(renewal?.bids))
-    const view = viewOf(await this.#ask(statement, values, o), (named, row) => this.#watch(named, row))
-    if (statement === 'bid' && session !== undefined) {
+  async sync(request: SyncRequest, o: Call): Promise<View | undefined> {
+    const { session, renewal } = request
+    const view = viewOf(await this.#exchange(request, o), (named, row) => this.#watch(named, row))
+    if (session !== undefined && renewal !== undefined) {
       // A bid that neither won nor lost has found its row locked.
       const tokens = new Map(view?.rows.map(({ name, token }) => [name, token]))
-      const locked = renewal?.bids.filter(({ name, token }) => tokens.get(name) === token) ?? []
+      const locked = renewal.bids.filter(({ name, token }) => tokens.get(name) === token)
       await this.#frozen.end(locked, session.id, o)
     }
     return view
@@ -164,10 +164,21 @@ export class PostgresTable implements ElectionTable {
     await Promise.all([this.#link.close(), this.#lockWait?.close()])
   }
 
+  #exchange({ names, session, renewal }: SyncRequest, o: Call): Promise<readonly Row[]> {
+    const { fromUs = 0, forMs = 0, bids = [] } = renewal ?? {}
+    const prepare = names.length <= PREPARED_ROWS_MAX && this.#link.current?.queryPrepared !== undefined
+    const purpose = renewal === undefined ? 'read' : bids.length === 0 ? 'renew' : 'bid'
+    // `bid` can also just read or renew. That way its plan is ready when the leader leaves.
+    const statement = prepare && session !== undefined ? 'bid' : purpose
+    const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
+    if (statement !== 'read') values.push(session?.id, fromUs, forMs)
+    if (statement === 'bid') values.push(json(bids))
+    return this.#ask(statement, values, { ...o, prepare, vital: purpose === 'bid' ? undefined : purpose })
+  }
+
   /** Dropped tables behave like empty ones. The next `sync` ends the session, and a new one creates them again. */
-  async #ask(name: keyof Statements, values: readonly unknown[], o: Call): Promise<readonly Row[]> {
-    const call = ['join', 'read', 'renew'].includes(name) ? { ...o, vital: name } : o
-    return (await this.#sql.unlessMissing(this.#sql.ask(this.#statements[name], values, call))) ?? []
+  async #ask(name: keyof Statements, values: readonly unknown[], o: SqlCall): Promise<readonly Row[]> {
+    return (await this.#sql.unlessMissing(this.#sql.ask(this.#statements[name], values, o))) ?? []
   }
 
   #watch({ name, token, lease, exclusivity }: NamedRow, row: Row): number | undefined {

@@ -1,0 +1,34 @@
+/** PostgreSQL needs longer to parse and plan a small request than to run it, unless the statement is prepared. */
+import { createHash } from 'node:crypto'
+import { codeOf } from '../database/sql-failure.ts'
+import type { Row } from '../database/sql-rows.ts'
+
+type Query = (text: string, values: readonly unknown[], name?: string) => Promise<readonly Row[]>
+
+/** The statement is unknown or exists already, or names are not supported. In each case it has not run. */
+const NOT_KEPT = /^(26000|42P05|0A000)$/
+
+/**
+ * Makes `query` prepare each statement at its first use. It stops doing so if a proxy does not keep them, or if the
+ * application has wrapped the client's `query` in a function that accepts only strings.
+ */
+export function preparing(query: Query): Query {
+  const names = new Map<string, string>()
+  let isSupported = true
+  return async (text, values) => {
+    if (!isSupported) return query(text, values)
+    if (!names.has(text)) names.set(text, nameOf(text))
+    try {
+      return await query(text, values, names.get(text))
+    } catch (error) {
+      if (!NOT_KEPT.test(codeOf(error)) && !(error instanceof TypeError)) throw error
+      isSupported = false
+      return query(text, values)
+    }
+  }
+}
+
+/** If a proxy mixes up server sessions, a name must still never stand for another statement. */
+function nameOf(text: string): string {
+  return `mandate_${createHash('sha256').update(text).digest('hex').slice(0, 16)}`
+}
