@@ -138,7 +138,8 @@ export class Campaign {
     const { election: name, exclusivity, metadata, signal } = this.claim
     const { highest } = this.#host.history
     const above = highest > token ? highest : token
-    const bid = { name, token, above, exclusivity, metadata: JSON.stringify(metadata) }
+    const isBlocked = this.#vacancy?.token === token && this.#vacancy.bids > 1
+    const bid = { name, token, above, exclusivity, isBlocked, metadata: JSON.stringify(metadata) }
     this.#hold(undefined, this.#openBid?.token === token ? this.#openBid : bid)
     return this.#session.exchange(name, bid, signal)
   }

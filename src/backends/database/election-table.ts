@@ -73,6 +73,8 @@ export interface Bid extends RowVersion {
   readonly above: bigint
   readonly metadata: string
   readonly exclusivity: Exclusivity
+  /** The election has stayed vacant after an earlier bid and a pause, so more than a rival's bid is in the way. */
+  readonly isBlocked?: boolean
 }
 
 /** Moves the session's expiry to `forMs` from now, if it still is `fromUs` and has not passed. Durable. */

@@ -96,7 +96,9 @@ export class PostgresTable implements ElectionTable {
     if (session !== undefined && renewal !== undefined) {
       // A bid that neither won nor lost has found its row locked.
       const tokens = new Map(view?.rows.map(({ name, token }) => [name, token]))
-      const locked = renewal.bids.filter(({ name, token }) => tokens.get(name) === token)
+      const locked = renewal.bids.filter(
+        ({ name, token, isBlocked }) => isBlocked && tokens.get(name) === token,
+      )
       await this.#frozen.end(locked, session.id, o)
     }
     return view
