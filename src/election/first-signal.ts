@@ -11,7 +11,7 @@ export function onFirstSignal(
 ): void {
   const first = (signal: NodeJS.Signals): void => {
     if (isRepeated) ignoreBriefly(signal)
-    else stayListed(signal)
+    else if (process.listenerCount(signal) > 1) stayListed(signal)
     for (const each of signals) process.off(each, first)
     stop(signal)
   }
