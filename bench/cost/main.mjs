@@ -10,8 +10,8 @@ import { etcdGrants } from './grants.mjs'
 
 const section = openSection('cost', ['raft', 'etcd'])
 const size = section.quick
-  ? { rounds: 1, grantMs: 100, held: 100, settleMs: 100, idleMs: 500 }
-  : { rounds: 5, grantMs: 400, held: 10_000, settleMs: 2000, idleMs: 2000 }
+  ? { rounds: 1, grantMs: 100, warmUpMs: 100, held: 100, settleMs: 100, idleMs: 500 }
+  : { rounds: 11, grantMs: 400, warmUpMs: 8000, held: 10_000, settleMs: 2000, idleMs: 2000 }
 const CONCURRENCIES = [1, 16, 256]
 
 /** The cells of the table, by row and column. */
@@ -48,6 +48,8 @@ function importMs({ release }) {
 }
 
 async function measureGrants(contenders) {
+  // The rate doubles during the first seconds, while V8 optimizes the code.
+  for (const { grants } of contenders) await grants({ concurrency: 1, ms: size.warmUpMs })
   for (const concurrency of CONCURRENCIES) {
     const load = { concurrency, ms: size.grantMs }
     await inTurns(

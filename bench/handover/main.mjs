@@ -16,7 +16,7 @@ const section = openSection(
 /** Trials repeat for a fixed time, so a slower machine takes fewer samples instead of longer. */
 const size = section.quick
   ? { promptMsPerCell: 0, leasedMs: 0, renewalMs: 0 }
-  : { promptMsPerCell: section.stores.length > 1 ? 7500 : 20_000, leasedMs: 30_000, renewalMs: 3400 }
+  : { promptMsPerCell: 20_000, leasedMs: 30_000, renewalMs: 3400 }
 /** Spreads the signals over the phases of those who poll or send heartbeats. */
 const JITTER_MS = 50
 
