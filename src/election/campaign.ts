@@ -34,7 +34,7 @@ export interface CampaignOptions extends Cancellable {
   /**
    * Called at most once, when an operator asks the leader to give up (`mandate resign`, `mandate transfer`). Stop the work,
    * and then call `resign()`, or `transfer(to)` if `to` is not null.
-   * @default the leadership ends at once, as by these calls
+   * @default the leadership ends immediately, as by these calls
    */
   readonly onHandoverRequest?: ((request: HandoverRequest) => void) | undefined
   /** @deprecated Use `onHandoverRequest`. */

@@ -93,7 +93,7 @@ describe('lead()', () => {
     finish()
     await win(2n)
     expect(await result).toBe(2n)
-    expect(String(arbiter.reports[0]?.error)).toContain('the event loop stood still')
+    expect(String(arbiter.reports[0]?.error)).toContain('the event loop was blocked')
   })
 
   it.each([
@@ -106,7 +106,7 @@ describe('lead()', () => {
     clock[passTime](5000)
     await win(2n)
     await result
-    expect(arbiter.reports.some(({ error }) => String(error).includes('stood still'))).toBe(isBlamed)
+    expect(arbiter.reports.some(({ error }) => String(error).includes('was blocked'))).toBe(isBlamed)
   })
 
   it.each([
@@ -127,7 +127,7 @@ describe('lead()', () => {
     finish()
     await win(2n)
     expect(await result).toBe(2n)
-    expect(arbiter.reports.some(({ error }) => String(error).includes('stood still'))).toBe(isBlamed)
+    expect(arbiter.reports.some(({ error }) => String(error).includes('was blocked'))).toBe(isBlamed)
   })
 
   it('passes work that blocks past its lease to onError, which can stop it', async () => {

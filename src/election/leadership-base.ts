@@ -20,7 +20,7 @@ const abort = Symbol('abort')
 
 type HandOverResult = 'done' | 'refused' | 'unknown'
 
-/** The common part of all leaderships. The methods can be used without the object: `const { isValid } = leadership`. */
+/** The common part of all leaderships. The methods are bound, so you can destructure them: `const { isValid } = leadership`. */
 export interface LeadershipBase {
   readonly candidateId: string
   readonly electionName: string
@@ -29,7 +29,7 @@ export interface LeadershipBase {
   /** Resolves with the reason after `signal` has aborted. Never rejects. */
   readonly lost: Promise<LossReason>
   /**
-   * Whether this process leads now, by its own clocks. Takes about 100 ns and allocates nothing. In time mode no other
+   * Whether this process leads now, by its own clocks. It sends no request and allocates nothing. In time mode no other
    * candidate leads while this is true. In token mode another one may lead, and in an advisory election one in another
    * part of a split network.
    */
@@ -39,7 +39,7 @@ export interface LeadershipBase {
   /** How long `isValid()` stays true without another renewal, in ms. 0 if it is false. */
   remainingMs(): number
   /**
-   * Gives up the leadership: aborts `signal`, and then releases, so that the next candidate leads at once. Resolves after the
+   * Gives up the leadership: aborts `signal`, and then releases, so that the next candidate leads immediately. Resolves after the
    * release. In the work of `lead()` it resolves before, because the release waits for the work.
    * Idempotent. Also resolves if the leadership was lost before.
    */
@@ -66,7 +66,7 @@ export interface Win {
   readonly candidacy: Candidacy
   /** All leaderships of a session may share one. */
   readonly deadline: LiveDeadline
-  /** Undefined: a handover request ends the leadership at once. */
+  /** Undefined: a handover request ends the leadership immediately. */
   readonly onHandoverRequest: ((wish: HandoverRequest) => unknown) | undefined
 }
 

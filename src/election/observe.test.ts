@@ -97,7 +97,7 @@ describe('observe()', () => {
     expect((await states.next()).value).toMatchObject({ type: 'unknown', cause: { code: 'PROTOCOL_ERROR' } })
   })
 
-  it('yields unknown with a new cause if the store comes back and refuses the login', async () => {
+  it('yields unknown with a new cause if the store comes back and rejects the credentials', async () => {
     const { states, first, on } = await scripted().begin()
     const news = new LeaderNews(on)
     news.unknown('cut')

@@ -97,6 +97,6 @@ export function isAbort(error: unknown, signal: AbortSignal): boolean {
 function blockedTooLong(leadership: HeldLeadershipBase): MandateError<'LEADERSHIP_LOST'> {
   const { message, details } = leadership.signal.reason as MandateError<'LEADERSHIP_LOST'>
   const advice =
-    'The lease ran out while the event loop stood still. Unless the process was paused, avoid long synchronous calls such as execSync, or choose a longer leaseMs'
+    'The lease expired while the event loop was blocked. Unless the process was paused, avoid long synchronous calls such as execSync, or choose a longer leaseMs'
   return new MandateError('LEADERSHIP_LOST', `${message}. ${advice}`, details)
 }

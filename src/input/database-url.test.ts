@@ -45,8 +45,8 @@ it('reports the keys of the commands, unless the options say the same', async ()
   await backend.start().catch(() => undefined)
   await backend.close()
   expect(reports.slice(0, 2)).toEqual([
-    expect.stringContaining('prefix=shop counts only'),
-    expect.stringContaining('lease= counts only'),
+    expect.stringContaining('prefix=shop applies only'),
+    expect.stringContaining('lease= applies only'),
   ])
   expect(ignoredKeys({ database, prefix: 'shop', leaseMs: 5000 })).toEqual([])
   expect(ignoredKeys({ database: 'redis://h?prefix=mandate' })).toEqual([])

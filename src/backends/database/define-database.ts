@@ -15,7 +15,7 @@ import { backendOptions, storeTiming } from '../../runtime/common-options.ts'
 import { ignoredKeys } from './url-warnings.ts'
 
 export interface DatabaseOptions extends CommonOptions {
-  /** In ms, 500 to 1 h. @default 10000 */
+  /** The lease duration in ms, from 500 ms to 1 h. @default 10000 */
   readonly leaseMs?: number | undefined
 }
 
@@ -115,5 +115,8 @@ export function defineDatabase(
 
 /** Accepts any text, because a migration tool may replace a placeholder in it. @throws INVALID_OPTIONS */
 export function checkSchemaPrefix(prefix: string): void {
-  checkOptions({ prefix }, { prefix: [(value) => typeof value === 'string', "a text such as 'ops.mandate'"] })
+  checkOptions(
+    { prefix },
+    { prefix: [(value) => typeof value === 'string', "a string such as 'ops.mandate'"] },
+  )
 }

@@ -43,14 +43,14 @@ export function sqlFailure(
   if (is('login')) {
     const hidden = withoutPassword(reason)
     if (hidden !== reason) {
-      const message = `${name} refuses the login: ${hidden}. If *** is the password, write user:password@ with a plain colon`
+      const message = `${name} rejects the credentials: ${hidden}. If *** is the password, write user:password@ with a plain colon`
       return new MandateError('UNAUTHORIZED', message, { reason: hidden })
     }
-    return failure('UNAUTHORIZED', `${name} refuses the login: ${reason}`, { reason })
+    return failure('UNAUTHORIZED', `${name} rejects the credentials: ${reason}`, { reason })
   }
   // `pg` gives this error no code.
   if (/^SASL: .*password must be/.test(reason))
-    return failure('UNAUTHORIZED', `${name} wants a password: give it in the URL, or in PGPASSWORD`, {
+    return failure('UNAUTHORIZED', `${name} requires a password: set it in the URL, or in PGPASSWORD`, {
       reason,
     })
   if (is('rights') && reason.includes('row-level security'))
@@ -82,7 +82,7 @@ export function sqlFailure(
       `${name} refuses it: a table whose name begins with \`prefix\` has other columns. Repair it, or give all processes another prefix at once`,
     )
   if (is('readOnly') && !reason.includes('accepting connections'))
-    return unavailable('read-only', 'this server only reads, as a replica does')
+    return unavailable('read-only', 'this server is read-only, like a replica')
   if (Reflect.get(error, 'syscall') === 'open') {
     const problem = 'a file that the URL names cannot be read'
     // The path may be a private key, perhaps in base64.

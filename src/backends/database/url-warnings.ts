@@ -20,11 +20,11 @@ export function ignoredKeys({ database, prefix = 'mandate', leaseMs }: Options):
   const warnings: string[] = []
   if ((keys.get('prefix') ?? prefix) !== prefix)
     warnings.push(
-      `prefix=${keys.get('prefix')} counts only for the commands, so they and this program elect a leader each: open the URL with backendFromUrl() from 'mandate/url', or pass the option \`prefix\` too`,
+      `prefix=${keys.get('prefix')} applies only to the CLI, so the CLI and this program elect separate leaders: open the URL with backendFromUrl() from 'mandate/url', or pass the option \`prefix\` too`,
     )
   if (keys.has('lease') && leaseMs === undefined)
     warnings.push(
-      "lease= counts only for the commands: open the URL with backendFromUrl() from 'mandate/url', or pass the option `leaseMs` too",
+      "lease= applies only to the CLI: open the URL with backendFromUrl() from 'mandate/url', or pass the option `leaseMs` too",
     )
   if (url.scheme.startsWith('redis') && !/^\d*\/?$/.test(url.path()))
     warnings.push(

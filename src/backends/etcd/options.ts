@@ -5,7 +5,7 @@ import { STORE_RULES, type StoreOptions } from '../../contract/common-options.ts
 import { TLS_RULE } from '../../runtime/tls-option.ts'
 import { joinAddress, parseEndpoint } from '../../input/address.ts'
 
-/** PEM texts, as Node's `tls.connect` takes them. They are read for each new connection, so assign renewed ones. */
+/** PEM strings, as Node's `tls.connect` takes them. They are read for each new connection, so assign renewed ones. */
 export interface EtcdTls {
   /** The certificate authorities for the servers. @default those that Node trusts */
   readonly ca?: string | Uint8Array | undefined

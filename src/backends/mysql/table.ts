@@ -206,7 +206,7 @@ export class MysqlTable implements ElectionTable {
     if (rows[0]?.['count'] !== 0 || rows.at(-1)?.['is_writable'] !== '0') return rows
     this.#options.suspect()
     await this.#abandon(o)
-    const message = 'this server only reads, as a replica does: read_only is set'
+    const message = 'this server is read-only, like a replica: read_only is set'
     throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { kind: 'read-only' })
   }
 

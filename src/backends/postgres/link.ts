@@ -140,7 +140,7 @@ export class PostgresLink {
     if (stage === 'sending' && !isForbidden && Number(own?.['pid']) === connection.loginPid) return true
     const [cause, fix] = causeAndFix(stage, refusal)
     const effect =
-      'elections are read at short intervals instead, and a dead leader is followed when its lease is over, in token mode too'
+      'elections are read at short intervals instead, and a dead leader is replaced when its lease expires, in token mode too'
     env.report({ during: 'listening to PostgreSQL', error: new Error(`${cause}: ${effect}. ${fix}`) })
     return false
   }

@@ -113,7 +113,7 @@ export class PostgresSetup {
     const [own, ...others] = found.map((row) => String(row['answer']))
     if (others.length === 0) return
     const message =
-      `this login elects in the schema ${own}, by the search_path of its connection, and the tables in ${others.join(', ')} have other leaders: ` +
+      `this role elects in the schema ${own}, by the search_path of its connection, and the tables in ${others.join(', ')} have other leaders: ` +
       'if they belong together, stop all processes and name one schema in their prefix; ' +
       `otherwise write prefix=${own}.${this.#prefix}`
     const error = new MandateError('INVALID_OPTIONS', message, { option: 'prefix', value: this.#prefix })

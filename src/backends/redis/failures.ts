@@ -49,12 +49,17 @@ export function failureOf(error: unknown, prefix: string): unknown {
   Reflect.deleteProperty(error, 'command')
   const cause = { cause: error }
   if (isRedisError(message, 'wrong-login'))
-    return new MandateError('UNAUTHORIZED', `Redis refuses the login: ${message}`, { reason: message }, cause)
+    return new MandateError(
+      'UNAUTHORIZED',
+      `Redis rejects the credentials: ${message}`,
+      { reason: message },
+      cause,
+    )
   if (isRedisError(message, 'no-permission')) {
     const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
     const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
     const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
-      ? '. If this is a sentinel, see "Rights" in docs/backends/redis.md'
+      ? '. If this is a sentinel, see "Permissions" in docs/backends/redis.md'
       : ''
     return new MandateError(
       'FORBIDDEN',
@@ -67,7 +72,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
     return wrong('a client whose keyPrefix has no braces: they decide where keys are', error)
   if (isRedisError(message, 'redirected'))
     return wrong(
-      'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one. The commands take it from a module: see "Redis Cluster" in docs/backends/redis.md',
+      'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one. The CLI loads it from a module: see "Redis Cluster" in docs/backends/redis.md',
       error,
     )
   const { kind, reason } = meaningOf(message)

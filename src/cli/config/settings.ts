@@ -91,7 +91,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   lease: {
     flag: '--lease <duration>',
-    help: 'how long to wait for an unresponsive leader (run: 3s; databases, local, calm clients: 10s; longer if --grace needs it)',
+    help: 'how long to wait for an unresponsive leader (default: depends on the backend; longer if --grace needs it)',
     path: 'lease',
     ...duration,
   },

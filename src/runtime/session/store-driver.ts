@@ -47,7 +47,7 @@ export interface SessionEvents {
    */
   renewed(renewal: Renewal): void
   /**
-   * The store ended the session, and frees everything that it held, at once or within a lease.
+   * The store ended the session, and frees everything that it held, immediately or within a lease.
    * @default 'revoked' while the lease is surely alive, else 'session-lost'
    */
   ended(reason?: LossReason, cause?: unknown): void
@@ -130,7 +130,7 @@ export interface SessionDriver {
    * An exception is ignored. Without this method, successors wait for the lease.
    */
   releaseAtExit?: (() => void) | undefined
-  /** True if `close` does not free the session's elections at once. Each claim is then released before. */
+  /** True if `close` does not free the session's elections immediately. Each claim is then released before. */
   readonly releasesFirst?: boolean
   /** Ends the session at the store. Settles soon after `signal` aborts, and leaves no timer and no socket. */
   close(o: { readonly signal: AbortSignal }): Promise<void>

@@ -85,7 +85,7 @@ describe('mysql()', () => {
     const election = candidate(url, 'replica')
     await operator.query('SET GLOBAL read_only = 1')
     try {
-      await expect(election.campaign()).rejects.toThrow('this server only reads')
+      await expect(election.campaign()).rejects.toThrow('this server is read-only')
     } finally {
       await operator.query('SET GLOBAL read_only = 0')
     }

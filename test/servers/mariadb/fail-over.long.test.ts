@@ -125,7 +125,7 @@ it('waits a lease at a server that was read-only, because another one may have e
   const operator = await primary.client()
   await operator.query('SET GLOBAL read_only = 1')
   const next = new Promise((resolve) => void second.lead(async () => resolve(1)).catch(() => undefined))
-  await expect.poll(() => told.join()).toContain('only reads')
+  await expect.poll(() => told.join()).toContain('is read-only')
   const promotedAt = performance.now()
   await operator.query('SET GLOBAL read_only = 0')
   await next

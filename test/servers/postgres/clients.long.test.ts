@@ -87,7 +87,7 @@ describe('postgres()', () => {
     // An observer keeps the connection in use.
     const states = election.observe()[Symbol.asyncIterator]()
     await states.next()
-    await expect(election.campaign()).rejects.toThrow('this server only reads')
+    await expect(election.campaign()).rejects.toThrow('this server is read-only')
     await server.run('ALTER ROLE reader RESET default_transaction_read_only')
     expect(await election.lead(() => 'led')).toBe('led')
     await election.close()
@@ -117,7 +117,7 @@ describe('postgres()', () => {
     const election = candidate({
       database: `postgres://app@127.0.0.1:${(strict.address() as AddressInfo).port}/shop`,
     })
-    await expect(election.lead(() => 'led')).rejects.toThrow('PostgreSQL wants a password')
+    await expect(election.lead(() => 'led')).rejects.toThrow('PostgreSQL requires a password')
     // It waits for all connections.
     await once(strict.close(), 'close')
     await election.close()

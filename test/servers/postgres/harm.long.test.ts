@@ -40,7 +40,7 @@ describe('postgres()', () => {
     const standby = await server.standby()
     const pool = new Pool({ connectionString: standby.url, max: 3 })
     const election = candidate({ database: pool, prefix: 'on_standby' })
-    await expect(election.campaign()).rejects.toThrow(/only reads|does not answer/)
+    await expect(election.campaign()).rejects.toThrow(/is read-only|does not answer/)
     await eventually('all connections to be back', () =>
       pool.totalCount - pool.idleCount === 0 ? true : undefined,
     )

@@ -137,7 +137,7 @@ it.each<[string, (port: number) => RedisDatabase]>([
   await election.close()
 })
 
-it('a cluster of redis tells that the master refuses the login which its root node accepts', async () => {
+it('a cluster of redis tells that the master rejects the credentials which its root node accepts', async () => {
   await node.operator.call('ACL', 'SETUSER', 'rooted', 'on', '>pw', '+@all')
   const database = createCluster({
     rootNodes: [{ url: `redis://rooted:pw@${node.address}` }],

@@ -292,8 +292,8 @@ it('a sentinel of redis leaves the old master if its own sentinel is silent duri
 
 const login = { username: 'app', password: 'wrong' }
 it.each([
-  [{ nodeClientOptions: login }, 'refuses the login: WRONGPASS'],
-  [{ sentinelClientOptions: login }, 'refuses the login: All sentinels'],
+  [{ nodeClientOptions: login }, 'rejects the credentials: WRONGPASS'],
+  [{ sentinelClientOptions: login }, 'rejects the credentials: All sentinels'],
   [{ name: 'other' }, 'check the name'],
 ])('a sentinel of redis with %j does not blame a dead sentinel', async (more, said) => {
   const election = await amongDeadSentinels(await sentinelOf(await keep(RedisServer.start())), more)
