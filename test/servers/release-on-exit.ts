@@ -6,7 +6,7 @@ import type { Backend } from '../../src/contract/backend.ts'
 
 const program = fileURLToPath(new URL('fixtures/exiting-leader.mjs', import.meta.url))
 
-/** A leader exits while its connection is `idle`, or `busy` with a request. */
+/** A leader exits while its connection is `idle`, `writing` a request, or `waiting` for the answer. */
 export async function playExits(
   store: string,
   url: string,

@@ -50,7 +50,7 @@ it('a reader creates nothing, and sees the leader once there is one', async () =
   expect(await reader.listElections!({})).toMatchObject({ elections: [{ exclusivity: 'token' }] })
 })
 
-it('a process that exits releases its elections over TLS', async () => {
+it('a process that exits releases its elections, also over TLS and during a request', async () => {
   const server = await rented()
   const { cert, key } = selfSigned(server.folder, 'server')
   giveAway(server.folder)
@@ -58,7 +58,8 @@ it('a process that exits releases its elections over TLS', async () => {
     await server.run(`ALTER SYSTEM SET ${setting}`)
   await server.restart()
   const database = `${server.url}?sslmode=no-verify`
-  await playExits('postgres', database, postgres({ database }))
+  await playExits('postgres', database, postgres({ database }), ['idle', 'waiting'])
+  await playExits('postgres', server.url, postgres({ database }), ['writing'])
 })
 
 it('a server that scales to zero elects immediately when it is back', async () => {

@@ -26,5 +26,5 @@ it('a process that exits releases its elections', async () => {
   const server = await RedisServer.start()
   onTestFinished(() => server.close())
   await server.age('mandate')
-  await playExits('redis', server.url, redis({ database: server.url }), ['idle', 'busy'])
+  await playExits('redis', server.url, redis({ database: server.url }), ['idle', 'writing', 'waiting'])
 })
