@@ -101,4 +101,4 @@ export function awaitsExpiry(
 
 /** The message of a `turn-away` after which the candidate campaigns again. The format of the log has no code for it. */
 export const AWAITS_EXPIRY =
-  'the election has unresponsive candidates of another exclusivity, and admits this one when their leases have expired'
+  'the election has silent candidates of another exclusivity, and admits this one when their leases are over'
