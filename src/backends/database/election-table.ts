@@ -91,6 +91,8 @@ export interface SyncRequest {
   readonly session?: SessionIdentity
   /** Only with `session`. Without a renewal, the request writes nothing. */
   readonly renewal?: RenewalRequest | undefined
+  /** The session leads nothing, so its next urgent request will be a bid. */
+  readonly isStandby?: boolean
 }
 
 /** The state after the writes of a request. */

@@ -183,10 +183,11 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {
     const names = exchanges.map(({ name }) => name)
     const bids = exchanges.flatMap(({ bid }) => bid ?? [])
+    const isStandby = this.holding.size === 0
     // After an unanswered bid, a read may find the win. It counts only together with a renewal.
-    const dueShare = this.holding.size === 0 ? RENEW_WITH_READ : 1
+    const dueShare = isStandby ? RENEW_WITH_READ : 1
     const isDue = bids.length > 0 || this.#witness.usedShare >= dueShare
-    return this.#witness.sync({ names, bids, forMs: isDue ? this.#lifeMs : undefined }, call)
+    return this.#witness.sync({ names, bids, isStandby, forMs: isDue ? this.#lifeMs : undefined }, call)
   }
 
   async #renew(elections: readonly string[], { signal }: Cancellable): Promise<Snapshot> {

@@ -20,6 +20,8 @@ export interface WitnessedRequest {
   readonly bids: readonly Bid[]
   /** Renews the session for this time. Required with bids. */
   readonly forMs: number | undefined
+  /** As in `SyncRequest`. */
+  readonly isStandby?: boolean
 }
 
 interface Written extends Sent {
@@ -68,14 +70,19 @@ export class Witness {
   }
 
   /** Sends a request whose turn has come. @throws BACKEND_UNAVAILABLE if the session has ended */
-  async sync({ names, bids, forMs }: WitnessedRequest, call: Call): Promise<Snapshot> {
+  async sync({ names, bids, forMs, isStandby = false }: WitnessedRequest, call: Call): Promise<Snapshot> {
     const { env, history, table } = this.#host
     for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
       const sentAtMs = env.clock.monotonicMs()
       const earlier = this.#unanswered
       const renewal = forMs === undefined ? undefined : { fromUs: this.#written.expiresAtUs, forMs, bids }
       if (renewal !== undefined) this.#unanswered ??= { sentAtMs, forMs: this.#leaseMs }
-      const request = { session: this.#session, renewal, names: [HISTORY_NOTE, TOKEN_FLOOR, ...names] }
+      const request = {
+        session: this.#session,
+        renewal,
+        isStandby,
+        names: [HISTORY_NOTE, TOKEN_FLOOR, ...names],
+      }
       const snapshot = await this.#host.sync(request, call)
       const { view } = snapshot
       // A table may have repeated this renewal itself, after a conflict.

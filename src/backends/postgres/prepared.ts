@@ -5,12 +5,13 @@ import type { Row } from '../database/sql-rows.ts'
 
 type Query = (text: string, values: readonly unknown[], name?: string) => Promise<readonly Row[]>
 
-/** The statement is unknown or exists already, or names are not supported. In each case it has not run. */
-const NOT_KEPT = /^(26000|42P05|0A000)$/
+/** The statement is unknown or exists already, names are not supported, or a wrapper has garbled it. */
+const NOT_PREPARED = /^(26000|42P05|0A000|42601)$/
 
 /**
  * Makes `query` prepare each statement at its first use. It stops doing so if a proxy does not keep them, or if the
- * application has wrapped the client's `query` in a function that accepts only strings.
+ * application has wrapped the client's `query` in a function that accepts only strings. The statements must be safe to
+ * repeat.
  */
 export function preparing(query: Query): Query {
   const names = new Map<string, string>()
@@ -21,9 +22,13 @@ export function preparing(query: Query): Query {
     try {
       return await query(text, values, names.get(text))
     } catch (error) {
-      if (!NOT_KEPT.test(codeOf(error)) && !(error instanceof TypeError)) throw error
+      const isFromServer = error instanceof Error && 'severity' in error
+      if (isFromServer && !NOT_PREPARED.test(codeOf(error))) throw error
       isSupported = false
-      return query(text, values)
+      // If the connection has broken, only the first error says why.
+      return query(text, values).catch((next: unknown) => {
+        throw codeOf(next) === '' ? error : next
+      })
     }
   }
 }

@@ -166,12 +166,12 @@ export class PostgresTable implements ElectionTable {
     await Promise.all([this.#link.close(), this.#lockWait?.close()])
   }
 
-  #exchange({ names, session, renewal }: SyncRequest, o: Call): Promise<readonly Row[]> {
+  #exchange({ names, session, renewal, isStandby }: SyncRequest, o: Call): Promise<readonly Row[]> {
     const { fromUs = 0, forMs = 0, bids = [] } = renewal ?? {}
     const prepare = names.length <= PREPARED_ROWS_MAX && this.#link.current?.queryPrepared !== undefined
     const purpose = renewal === undefined ? 'read' : bids.length === 0 ? 'renew' : 'bid'
-    // `bid` can also just read or renew. That way its plan is ready when the leader leaves.
-    const statement = prepare && session !== undefined ? 'bid' : purpose
+    // A standby reads with an empty bid, which prepares the real one. A leader must not depend on its locks and privileges.
+    const statement = prepare && isStandby ? 'bid' : purpose
     const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
     if (statement !== 'read') values.push(session?.id, fromUs, forMs)
     if (statement === 'bid') values.push(json(bids))

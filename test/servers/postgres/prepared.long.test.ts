@@ -12,7 +12,7 @@ async function candidate(hook: (client: pg.PoolClient) => void = () => undefined
   const failures: unknown[] = []
   const database = new pg.Pool({ connectionString: server.url })
   database.on('connect', hook).on('connect', (client) => clients.push(client))
-  const backend = postgres({ database, leaseMs: 60_000, onBackgroundFailure: (each) => failures.push(each) })
+  const backend = postgres({ database, onBackgroundFailure: (each) => failures.push(each) })
   onTestFinished(() => backend.close())
   const election = createElection({ name: 'billing', backend })
   const run = async (text: string): Promise<unknown[]> => (await clients[0]!.query(text)).rows
@@ -39,11 +39,26 @@ it('stops preparing when the server has forgotten a statement', async () => {
   expect(failures).toEqual([])
 })
 
-it('elects through a wrapper of `query` that accepts only strings', async () => {
+it.each<[string, (text: string) => string]>([
+  ['trims', (text) => text.trim()],
+  ['tags', (text) => `/* shop */ ${text}`],
+])('elects through a wrapper of `query` that %s its text', async (_, rewrite) => {
   const { election, failures, preparedBids } = await candidate((client) => {
     const query = client.query.bind(client)
-    Object.assign(client, { query: (text: string, values?: unknown[]) => query(text.trim(), values) })
+    Object.assign(client, { query: (text: string, values?: unknown[]) => query(rewrite(text), values) })
   })
   expect(await election.lead(preparedBids)).toEqual([])
   expect(failures).toEqual([])
+})
+
+it('a leader renews while a migration blocks writes to the elections', async () => {
+  const { server, election } = await candidate()
+  await election.campaign()
+  const migration = await server.client()
+  await migration.query('BEGIN; LOCK mandate_election IN SHARE MODE')
+  const expiries = async () => (await server.run('SELECT expires_at FROM mandate_session')).rows
+  const before = await expiries()
+  await expect.poll(expiries, { timeout: 20_000 }).not.toEqual(before)
+  expect(election.isLeader).toBe(true)
+  await migration.query('COMMIT')
 })
