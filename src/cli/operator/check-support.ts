@@ -24,7 +24,7 @@ function noWay(command: OperatorCommand['command'], type: string): MandateError<
   return new MandateError(
     'UNSUPPORTED',
     `'mandate ${command}' cannot contact the leader of an election in ${type}, because any program may campaign there. ` +
-      `${instead}Deleting its record would free the election while it still acts as the leader.`,
+      `${instead}Deleting the record would free the election while its leader is still working.`,
     { feature: command },
   )
 }
