@@ -8,6 +8,8 @@ type Query = (text: string, values: readonly unknown[], name?: string) => Promis
 /** The statement is unknown or exists already, names are not supported, or a wrapper has garbled it. */
 const NOT_PREPARED = /^(26000|42P05|0A000|42601)$/
 
+const isFromServer = (error: unknown): boolean => 'severity' in Object(error)
+
 /**
  * Makes `query` prepare each statement at its first use. It stops doing so if a proxy does not keep them, or if the
  * application has wrapped the client's `query` in a function that accepts only strings. The statements must be safe to
@@ -22,12 +24,11 @@ export function preparing(query: Query): Query {
     try {
       return await query(text, values, names.get(text))
     } catch (error) {
-      const isFromServer = error instanceof Error && 'severity' in error
-      if (isFromServer && !NOT_PREPARED.test(codeOf(error))) throw error
+      if (isFromServer(error) && !NOT_PREPARED.test(codeOf(error))) throw error
       isSupported = false
       // If the connection has broken, only the first error says why.
       return query(text, values).catch((next: unknown) => {
-        throw codeOf(next) === '' ? error : next
+        throw isFromServer(next) ? next : error
       })
     }
   }
