@@ -97,5 +97,5 @@ it.each(['c\r', 'c=h:1', 'c'.repeat(129)])(
 
 it('the schema functions refuse options in place of their prefix', () => {
   for (const schema of [mysqlSchema, postgresSchema])
-    expect(() => schema({ prefix: 'ops' } as never)).toThrow('expected a text')
+    expect(() => schema({ prefix: 'ops' } as never)).toThrow('expected a string')
 })
