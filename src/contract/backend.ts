@@ -277,7 +277,7 @@ export interface BackendDriver<G extends Guarantee = 'linearizable'> extends Has
   readonly memo?: Memo
   /** For observers without a candidate. */
   openObserver(o: Cancellable): Promise<Observer & { close(): Promise<void> }>
-  /** Releases the session of another process that is known to be dead. Safe to repeat, with either result. */
+  /** Releases the session of another process that is known to be dead. Idempotent, and both results mean success. */
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
   /**
    * Carries an operator's request to the session that leads with this token, and repeats it until the session answers.

@@ -32,8 +32,8 @@ export interface HttpGuard {
    */
   around(request: Request, handle: (fence: Fence) => Promise<Response>): Promise<Response>
   /**
-   * Resolves with undefined if the request is accepted, otherwise with the error response. A newer leader does not wait
-   * for such a request, because its end is unknown. Use it for handlers whose write is one step.
+   * Resolves with undefined if the request is accepted, otherwise with the error response. The guard cannot tell when
+   * the handler ends, so a newer leader does not wait for it. Use this only if the handler writes in a single step.
    */
   check(request: Request): Promise<Response | undefined>
   /**
@@ -52,7 +52,7 @@ export interface HttpGuard {
 
 /**
  * Returns the headers that carry a fence in a client's requests.
- * @throws INVALID_OPTIONS for anything but a fence, such as an advisory leadership
+ * @throws INVALID_OPTIONS if the argument is not a fence. An advisory leadership has none.
  */
 export function fenceHeaders(fence: Fence | FenceJson): Record<string, string> {
   const { token, scope, election } = checkFence(fence)

@@ -170,7 +170,8 @@ export class PostgresTable implements ElectionTable {
     const { fromUs = 0, forMs = 0, bids = [] } = renewal ?? {}
     const prepare = names.length <= PREPARED_ROWS_MAX && this.#link.current?.queryPrepared !== undefined
     const purpose = renewal === undefined ? 'read' : bids.length === 0 ? 'renew' : 'bid'
-    // A standby reads with an empty bid, which prepares the real one. A leader must not depend on its locks and privileges.
+    // A standby reads with an empty bid, which prepares the real one. A leader does not, because a table lock
+    // that blocks bids would then block its renewals, too.
     const statement = prepare && isStandby ? 'bid' : purpose
     const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
     if (statement !== 'read') values.push(session?.id, fromUs, forMs)
