@@ -58,7 +58,7 @@ describe.each(kinds)('%s detector', (_name, make) => {
 })
 
 describe.each(estimating)('%s detector', (_name, make) => {
-  it('waits the longest until it has measured some gaps', () => {
+  it('uses the upper bound until it has enough samples', () => {
     const detector = make(bounds)
     expect(detector.silenceMs).toBe(bounds.mostMs)
     hear(detector, every(50, 7))
@@ -102,7 +102,7 @@ describe.each(estimating)('%s detector', (_name, make) => {
     expect(other.silenceMs).toBeCloseTo(one.silenceMs, 6)
   })
 
-  it('starts again for another peer', () => {
+  it('discards its samples when it is reset for another peer', () => {
     const detector = make(bounds)
     const now = hear(detector, every(50, 100))
     detector.reset()
@@ -115,7 +115,7 @@ describe.each(estimating)('%s detector', (_name, make) => {
 
 describe.each([
   ['phi', 1000],
-  // It forgets fast, so it knows the deviation less well.
+  // EWMA forgets quickly, so its estimate of the deviation is less accurate.
   ['ewma', 100],
 ] as const)('%s detector, with the gaps of a normal distribution', (name, oneIn) => {
   it(`suspects a live peer less than once in ${oneIn} heartbeats`, () => {

@@ -31,7 +31,7 @@ export class Ewma {
       this.#deviation = sample / 2
       return
     }
-    // From the mean before this sample (RFC 6298 (2.3)).
+    // The deviation uses the mean from before this sample (RFC 6298 (2.3)).
     this.#deviation += deviationWeight * (Math.abs(sample - this.#mean) - this.#deviation)
     this.#mean += meanWeight * (sample - this.#mean)
   }
@@ -44,13 +44,13 @@ export class Ewma {
 }
 
 export interface EwmaOptions extends SilenceBounds {
-  /** Deviations above the mean gap. @default 4, as TCP's retransmission timer */
+  /** How many deviations to add to the mean gap. @default 4, as in TCP's retransmission timer */
   readonly deviations?: number
-  /** With fewer gaps the upper bound counts. @default 8 */
+  /** Until this many gaps have been measured, the timeout is `mostMs`. @default 8 */
   readonly minSamples?: number
 }
 
-/** Suspects a silence that is some deviations longer than the mean gap. Follows a change within about ten messages. */
+/** Suspects a peer whose silence exceeds the mean gap by several deviations. Adapts within about ten messages. */
 export function ewmaDetector(options: EwmaOptions): Detector {
   const { deviations = 4, minSamples = 8 } = options
   const gaps = new Gaps()

@@ -59,14 +59,14 @@ class Stage {
 const lan: Weather = { roundTripMs: () => 1 }
 
 describe('the heartbeats of a tuned leader', () => {
-  it('have the usual interval until enough is measured', () => {
+  it('use the configured interval until there are enough samples', () => {
     const stage = new Stage()
     const pulse = stage.beats(10, lan)
     expect(pulse.intervalMs).toBe(options.beatMs)
     expect(pulse.promises.size).toBe(0)
   })
 
-  it('on a LAN are so frequent that three fit into the shortest silence', () => {
+  it('are frequent enough on a LAN that three fit into the shortest timeout', () => {
     const pulse = new Stage().beats(100, lan)
     expect(pulse.intervalMs).toBeCloseTo(options.beatMs / 3, 9)
     for (const peer of options.followers) {
@@ -88,12 +88,12 @@ describe('the heartbeats of a tuned leader', () => {
     const chance = chanceOf(3)
     const pulse = new Stage().beats(2000, { roundTripMs: () => 1, lost: () => chance() < 0.1 })
     const { intervalMs, silenceMs } = pulse.promises.get('b') ?? { intervalMs: 0, silenceMs: 0 }
-    // So many must fit into a silence that all are lost once in a million: six at a loss of 10 %.
+    // Enough must fit into a timeout that all are lost only once in a million times. At 10% loss that is six.
     expect(Math.floor(silenceMs / intervalMs)).toBeGreaterThanOrEqual(5)
     expect(pulse.intervalMs).toBeLessThan(options.beatMs / 3)
   })
 
-  it('carry a longer silence while the leader itself is late', () => {
+  it("announce a longer timeout while the leader's own timers lag", () => {
     const stage = new Stage()
     const calm = stage.beats(100, lan).promises.get('b')?.silenceMs ?? 0
     const late = stage.beats(1, { ...lan, lagMs: () => 80 }).promises.get('b')?.silenceMs ?? 0
@@ -110,20 +110,20 @@ describe('the heartbeats of a tuned leader', () => {
     expect([...links.keys()]).toEqual(['c'])
   })
 
-  it('slow down only after the followers received the longer silence', () => {
+  it('slow down only after the followers received the longer timeout', () => {
     const stage = new Stage()
     stage.beats(100, lan)
-    // b receives nothing more. c's link becomes slow, so longer silences would be possible.
+    // b receives nothing more. c's link becomes slow, so longer timeouts would be possible.
     const fast = stage.pulse.intervalMs
     let beats = 0
     const slow: Weather = { roundTripMs: (peer) => (peer === 'c' ? 300 : 1), lost: (peer) => peer === 'b' }
     while (stage.beat(slow).intervalMs === fast && beats < 100) beats += 1
-    // Only when b counts as gone, because it then relies on no promise.
+    // The leader slows down only once b has been silent for so long that its promise has lapsed.
     expect(beats * fast).toBeGreaterThan(options.mostSilenceMs - fast)
     expect(beats).toBeLessThan(100)
   })
 
-  it('stay within their bounds, with as many in a silence as promised, on any network', () => {
+  it('stay within their bounds and fit three times into each promised timeout, on any network', () => {
     const weather = fc.record({
       base: fc.double({ min: 0.1, max: 400, noNaN: true }),
       jitter: fc.double({ min: 0, max: 200, noNaN: true }),
@@ -144,7 +144,7 @@ describe('the heartbeats of a tuned leader', () => {
             })
             expect(pulse.intervalMs).toBeLessThanOrEqual(options.beatMs)
             expect(pulse.intervalMs).toBeGreaterThanOrEqual(options.beatMs / 8)
-            // A whole part of the usual interval, because other messages travel with every usual heartbeat.
+            // The interval divides the configured one evenly, because other messages share the regular heartbeats.
             expect(options.beatMs / pulse.intervalMs).toBeCloseTo(
               Math.round(options.beatMs / pulse.intervalMs),
               9,
@@ -176,7 +176,7 @@ describe('the heartbeats of a tuned leader', () => {
         for (const { base, loss, beats } of days) {
           for (let beat = 0; beat < beats; beat++) {
             stage.beat({ roundTripMs: () => base, lost: () => chance() < loss })
-            // Three heartbeats fit into the silence that the follower relies on, whichever promise it received last.
+            // Three heartbeats fit into the timeout that the follower relies on, whichever promise it received last.
             for (const silenceMs of stage.reliedOn)
               expect(3 * stage.pulse.intervalMs).toBeLessThanOrEqual(silenceMs + 1e-9)
           }
@@ -225,14 +225,14 @@ describe('the quality of a link', () => {
     link.answered(1, 1.5)
     link.answered(200, 200.5)
     expect(link.loss).toBe(0)
-    // Only the round that brought it back counts.
+    // Only the round with which the peer came back is measured.
     expect(link.samples).toBe(1)
     expect(link.answeredRound).toBe(200)
   })
 })
 
 describe('beatsNeeded', () => {
-  it('is the smallest number of which all are lost rarely enough', () => {
+  it('is the smallest count for which losing all heartbeats is unlikely enough', () => {
     fc.assert(
       fc.property(fc.double({ min: 0.001, max: 0.99, noNaN: true }), (loss) => {
         const beats = beatsNeeded(loss, 1e-6, 1, 1e6)

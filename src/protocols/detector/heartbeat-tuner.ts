@@ -1,58 +1,56 @@
 /**
- * Decides how often a Raft leader sends heartbeats, and which silence its followers find suspicious (Dynatune, arXiv
- * 2507.15154). The silence follows from the round trip and its deviation. The interval follows from the loss, so that
- * enough heartbeats fit into it.
+ * Chooses a Raft leader's heartbeat interval, and the timeout after which its followers suspect it (Dynatune, arXiv
+ * 2507.15154). The timeout is derived from the round-trip time and its deviation. The interval is derived from the loss
+ * rate, so that enough heartbeats fit into one timeout.
  *
- * A follower relies on the interval that belongs to its silence. So a leader sends heartbeats more often at once, and
- * less often only after each follower that answers knows the longer silence. Safety does not depend on this: a wrong
- * figure costs an election.
+ * A follower's timeout assumes a particular interval. The leader may therefore speed up immediately, but slows down
+ * only after every responsive follower has received the longer timeout. Safety does not depend on any of this: a wrong
+ * value only causes an unnecessary election.
  */
 import type { PeerId } from '../quorum/types.ts'
 import { beatsNeeded, LinkQuality } from './link-quality.ts'
 
 export interface HeartbeatTunerOptions {
   readonly followers: readonly PeerId[]
-  /**
-   * The interval without tuning. A tuned interval divides it, so that messages which travel with heartbeats still do.
-   */
+  /** The configured interval. A tuned interval divides it evenly, so other messages can still share a heartbeat. */
   readonly beatMs: number
-  /** No follower gets a shorter silence. */
+  /** The shortest timeout that a follower is given. */
   readonly leastSilenceMs: number
-  /** The silence without tuning. Longer ones are not sent. */
+  /** The configured timeout. A tuned timeout is sent only if it is shorter. */
   readonly mostSilenceMs: number
 }
 
-/** To one follower: the next heartbeat comes within `intervalMs`, and a silence of `silenceMs` is suspicious. */
+/** Tells a follower that the next heartbeat comes within `intervalMs`, and to suspect the leader after `silenceMs`. */
 export interface HeartbeatPromise {
   readonly intervalMs: number
   readonly silenceMs: number
 }
 
 export interface HeartbeatTuning {
-  /** Until the next heartbeat. */
+  /** The time until the next heartbeat. */
   readonly intervalMs: number
-  /** By follower. The others use their own timeouts. */
+  /** The promise for each follower. Followers without one use their configured timeouts. */
   readonly promises: ReadonlyMap<PeerId, HeartbeatPromise>
 }
 
-/** A follower gets a promise after so many measured round trips. */
+/** How many round trips must be measured before a follower gets a promise. */
 const SAMPLES_MIN = 10
-/** Deviations above the mean round trip, as in TCP's retransmission timer. */
+/** How many deviations to add to the mean round-trip time, as in TCP's retransmission timer. */
 const DEVIATIONS = 4
-/** The probability that all heartbeats of a silence are lost by chance. */
+/** The accepted probability that all heartbeats within one timeout are lost by chance. */
 const MISSED = 1e-6
 /** Even on a good link one heartbeat may be late, and another one lost. */
 const BEATS_MIN = 3
 const BEATS_MAX = 10
-/** The shortest interval is this part of the one without tuning, so that its cost is bounded. */
+/** The most heartbeats per configured interval, which bounds the cost of tuning. */
 const PARTS_MAX = 8
 
 export class HeartbeatTuner {
   readonly #options: HeartbeatTunerOptions
   readonly #links: ReadonlyMap<PeerId, LinkQuality>
-  /** Heartbeats in an interval without tuning. */
+  /** The current number of heartbeats per configured interval. */
   #parts = 1
-  /** The next, slower rate. It begins when this round, which carries the longer silence, is answered. */
+  /** A pending slower rate. It takes effect once `round`, which carries the longer timeout, has been answered. */
   #slowing: { readonly parts: number; readonly round: number } | null = null
 
   constructor(options: HeartbeatTunerOptions) {
@@ -68,11 +66,11 @@ export class HeartbeatTuner {
     this.#links.get(peer)?.answered(round, now)
   }
 
-  /** Before each broadcast. `lagMs`: how late this process has been lately (`LocalHealth.marginMs`). */
+  /** Called before each broadcast. `lagMs` is this process's recent timer lag (`LocalHealth.marginMs`). */
   next(round: number, now: number, lagMs: number): HeartbeatTuning {
     const wanted = this.#wantedParts(now, lagMs)
     this.#adopt(wanted, round, now)
-    // Before a slower rate begins, the promises fit it already.
+    // The promises announce a slower rate before it takes effect.
     const told = this.#slowing?.parts ?? this.#parts
     const promises = new Map<PeerId, HeartbeatPromise>()
     for (const [peer, link] of this.#links) {
@@ -107,7 +105,7 @@ export class HeartbeatTuner {
     this.#slowing = null
   }
 
-  /** A follower that was silent for longer than any promise relies on none. */
+  /** Whether all followers have answered `round`, except those silent for so long that their promise has lapsed. */
   #isHeard(round: number, now: number): boolean {
     for (const link of this.#links.values()) {
       if (now - link.answeredAt <= this.#options.mostSilenceMs && link.answeredRound < round) return false
@@ -126,7 +124,7 @@ export class HeartbeatTuner {
     return Math.max(this.#options.leastSilenceMs, roundTripMs + DEVIATIONS * deviationMs)
   }
 
-  /** Null: no promise, because it would not be shorter than without tuning, or too little is measured. */
+  /** Returns the tuned timeout, or null if there are too few samples or it is no shorter than the configured one. */
   #silenceMs(link: LinkQuality, parts: number, now: number, lagMs: number): number | null {
     if (!this.#isKnown(link, now)) return null
     const beatsMs = beatsOf(link) * this.#interval(parts) + DEVIATIONS * link.deviationMs

@@ -1,17 +1,17 @@
-/** Something goes down after some failed checks in a row, and comes up after some successful ones. */
+/** A state goes down after several consecutive failed checks, and up after several successful ones. */
 export interface HysteresisOptions {
-  /** Failures in a row until it is down; a whole number, at least 1. */
+  /** How many consecutive failures change the state to `down`. An integer, at least 1. */
   readonly failures: number
-  /** Successes in a row until it is up; a whole number, at least 1. */
+  /** How many consecutive successes change the state to `up`. An integer, at least 1. */
   readonly successes: number
 }
 
-/** `unknown`: not checked yet. The first check decides alone. */
+/** The state is `unknown` until the first check, which alone decides between `up` and `down`. */
 export type Soundness = 'unknown' | 'up' | 'down'
 
 export interface Hysteresis {
   readonly is: Soundness
-  /** Checks in a row that contradict `is`. */
+  /** The number of consecutive checks that contradict `is`. */
   readonly against: number
 }
 

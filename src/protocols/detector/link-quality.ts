@@ -2,15 +2,12 @@ import { Ewma } from './ewma.ts'
 
 /** The largest number of unanswered rounds to remember. */
 const ROUNDS_MAX = 64
-/** The loss is estimated from about so many rounds. */
+/** The loss rate is averaged over about this many rounds. */
 const LOSS_ROUNDS = 128
-/** If a peer misses more rounds in a row, it was away. That says nothing about the link. */
+/** A peer that misses more consecutive rounds than this is treated as having been down, rather than as lossy. */
 const AWAY_ROUNDS = 16
 
-/**
- * Round trip, deviation and loss, measured by the heartbeats to one peer and their answers (Dynatune, arXiv
- * 2507.15154).
- */
+/** Measures round-trip time, deviation and loss from the heartbeats to one peer (Dynatune, arXiv 2507.15154). */
 export class LinkQuality {
   readonly #sentAt = new Map<number, number>()
   readonly #roundTrip = new Ewma()
@@ -18,7 +15,7 @@ export class LinkQuality {
   #answeredRound = 0
   #answeredAt = -Infinity
 
-  /** The newest round that was answered; 0: none. */
+  /** The newest round that was answered, or 0 if none was. */
   get answeredRound(): number {
     return this.#answeredRound
   }
@@ -75,8 +72,8 @@ export class LinkQuality {
 }
 
 /**
- * How many heartbeats k must fit into a silence, so that all of them are lost at most with probability `missed`: loss^k
- * <= missed.
+ * Returns the smallest number of heartbeats k for which the probability of losing them all, loss^k, is at most
+ * `missed`.
  */
 export function beatsNeeded(loss: number, missed: number, atLeast: number, atMost: number): number {
   if (!(loss > 0)) return atLeast

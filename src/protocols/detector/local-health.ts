@@ -1,13 +1,13 @@
 /**
- * How late the timers of this process have been. A slow process takes others for slow, so its lag is added to its
- * timeouts (Lifeguard).
+ * Tracks how late this process's timers have fired. To a slow process, other peers look slow, so it adds its own lag to
+ * its timeouts (Lifeguard).
  */
 export interface LocalHealthOptions {
-  /** A longer lag counts as this one. */
+  /** Lags are capped at this value. */
   readonly mostMs: number
-  /** After so long a lag counts half. @default 2000 */
+  /** The time after which a recorded lag has decayed by half. @default 2000 */
   readonly halfLifeMs?: number
-  /** A shorter lag is usual, and is ignored. @default 5 */
+  /** Lags up to this value are normal, and are ignored. @default 5 */
   readonly usualMs?: number
 }
 
@@ -32,18 +32,18 @@ export class LocalHealth {
     this.#at = now
   }
 
-  /** Must be added to a timeout that begins now. */
+  /** Returns the margin to add to a timeout that starts now. */
   marginMs(now: number): number {
     const faded = this.#worstMs * 0.5 ** (Math.max(0, now - this.#at) / this.#halfLifeMs)
     return faded > this.#usualMs ? faded : 0
   }
 
-  /** How long to wait after a timer fired late, before it may count as another peer's silence. */
+  /** Returns how long to wait after a timer fired late, before concluding that another peer is silent. */
   graceMs(lateMs: number): number {
     return lateMs > this.#usualMs ? Math.min(lateMs, this.#mostMs) : 0
   }
 
-  /** This process was late after `since`, so what it saw then says nothing about others. */
+  /** Whether this process lagged after `since`, in which case its observations of other peers are unreliable. */
   lateSince(since: number): boolean {
     return this.#at > since
   }

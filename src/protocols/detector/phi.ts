@@ -3,29 +3,29 @@
  * normally distributed with the mean and deviation of the newest ones. At phi 8, one suspicion in a hundred million
  * would be wrong. Real gaps are not normally distributed, so there are four limits:
  *
- * - **A smallest deviation.** On a quiet network the deviation tends to 0, and a heartbeat that is a millisecond late
+ * - **A minimum deviation.** On a quiet network the deviation tends to 0, and a heartbeat that is a millisecond late
  *   would be suspicious (Akka: `min-std-deviation`).
  * - **An acceptable pause**, which is added to the mean, for example for garbage collection.
- * - **A first phase.** Until there are enough gaps, the upper bound counts.
- * - **A bounded window**, so that a long calm time does not hide a change.
+ * - **A warm-up.** Until there are enough samples, the timeout is the upper bound.
+ * - **A bounded window**, so that a long calm period does not hide a change.
  */
 import { Gaps, withinBounds, type Detector, type SilenceBounds } from './detector.ts'
 
 export interface PhiOptions extends SilenceBounds {
   /** @default 8 */
   readonly threshold?: number
-  /** A smaller deviation counts as this one. Above 0. */
+  /** The lower bound for the deviation. Must be positive. */
   readonly minDeviationMs: number
   /** @default 0 */
   readonly acceptablePauseMs?: number
-  /** How many gaps count. @default 100 */
+  /** How many of the most recent gaps are used. @default 100 */
   readonly windowSize?: number
-  /** With fewer gaps the upper bound counts. @default 8 */
+  /** Until this many gaps have been measured, the timeout is `mostMs`. @default 8 */
   readonly minSamples?: number
 }
 
 export interface PhiDetector extends Detector {
-  /** How suspicious a silence is. 0 while too little is known. */
+  /** Returns the suspicion level for a silence of this length, or 0 until there are enough samples. */
   phi(silenceMs: number): number
 }
 
@@ -36,7 +36,7 @@ export function phiDetector(options: PhiOptions): PhiDetector {
   const window: number[] = []
   let next = 0
   const model = (): { readonly mean: number; readonly deviation: number } => {
-    // Not running sums, because they lose precision.
+    // Recomputed each time, because running sums lose precision.
     const mean = window.reduce((sum, gap) => sum + gap, 0) / window.length
     const variance = window.reduce((sum, gap) => sum + (gap - mean) ** 2, 0) / window.length
     return { mean: mean + acceptablePauseMs, deviation: Math.max(minDeviationMs, Math.sqrt(variance)) }
@@ -68,8 +68,8 @@ export function phiDetector(options: PhiOptions): PhiDetector {
 }
 
 /**
- * -log10 of the tail of the normal distribution, by the logistic approximation of Akka, which is within 0.0002 of the
- * probability.
+ * Returns -log10 of the normal distribution's tail. Uses Akka's logistic approximation, whose error in the probability
+ * is below 0.0002.
  */
 export function phiOf(deviations: number): number {
   const exponent = slope(deviations)

@@ -9,7 +9,7 @@ export function majoritySize(count: number): number {
   return Math.floor(count / 2) + 1
 }
 
-/** All present voters, each once and sorted, so that all peers use the same order. */
+/** Returns all current voters, each once and sorted, so that all peers use the same order. */
 export function voters(configuration: Configuration): PeerId[] {
   return [...new Set([...configuration.voters, ...(configuration.outgoing ?? [])])].toSorted(byCodeUnits)
 }
@@ -22,7 +22,7 @@ export function voteResult(configuration: Configuration, votes: ReadonlyMap<Peer
   let result: VoteResult = 'won'
   for (const set of voterSets(configuration)) {
     const ofSet = voteResultOfSet(set, votes)
-    // A set that can no longer agree decides for both.
+    // Both sets must agree, so a loss in either one is final.
     if (ofSet === 'lost') return 'lost'
     if (ofSet === 'pending') result = 'pending'
   }
@@ -36,8 +36,8 @@ export function hasMajorityWithout(missing: readonly PeerId[], configuration: Co
 }
 
 /**
- * The highest value that a majority of each set of voters has reached. With two sets the lower one counts, because both
- * must reach it. A set without voters has reached nothing (`-Infinity`).
+ * The highest value that a majority of each set of voters has reached. With two sets the lower value applies, because
+ * both must reach it. A set without voters has reached nothing (`-Infinity`).
  */
 export function quorumIndex(configuration: Configuration, indexOf: (peer: PeerId) => number): number {
   let lowest = Infinity
@@ -60,7 +60,7 @@ function indexOfMajority(set: readonly PeerId[], indexOf: (peer: PeerId) => numb
   return descending[majoritySize(set.length) - 1] ?? -Infinity
 }
 
-/** Configurations never change, and their sets are needed many times a second. */
+/** Cached, because configurations are immutable and their voter sets are needed many times a second. */
 const setsOf = new WeakMap<Configuration, readonly (readonly PeerId[])[]>()
 
 function voterSets(configuration: Configuration): readonly (readonly PeerId[])[] {
@@ -83,11 +83,11 @@ function voteResultOfSet(set: readonly PeerId[], votes: ReadonlyMap<PeerId, bool
   }
   const needed = majoritySize(set.length)
   if (yes >= needed) return 'won'
-  // With an even number of voters, half of them can refuse: the rest is not a majority.
+  // With an even number of voters, refusals from half of them are enough, because the rest is not a majority.
   return set.length > 0 && set.length - no < needed ? 'lost' : 'pending'
 }
 
-/** Not `localeCompare`: its answer depends on the machine. */
+/** Avoids `localeCompare`, whose result depends on the machine's locale. */
 function byCodeUnits(left: string, right: string): number {
   return left < right ? -1 : left > right ? 1 : 0
 }

@@ -1,23 +1,25 @@
-/** Peers and their majorities. */
+/** The types for peers and their majorities. */
 
 export type PeerId = string
 
-/** The present voters. `outgoing` exists during a joint change (Dissertation §4.3), in which both sets must agree. */
+/**
+ * The current voters. `outgoing` is set only during a joint change (Dissertation §4.3), in which both sets must agree.
+ */
 export interface Configuration {
   readonly voters: readonly PeerId[]
   readonly outgoing?: readonly PeerId[]
 }
 
 /**
- * A configuration as the log has it. `term` and `index` are those of the entry that last changed the voters. Both are 0 for the
- * configuration that the cluster began with.
+ * A configuration as recorded in the log. `term` and `index` identify the entry that last changed the voters, and are
+ * both 0 for the initial configuration.
  */
 export interface LoggedConfiguration extends Configuration {
   readonly term: number
   readonly index: number
-  /** Storage ids of the members that joined a running cluster. An earlier folder of such a peer may have been lost. */
+  /** The storage ids of members that joined a running cluster, possibly after losing an earlier data directory. */
   readonly disks?: Readonly<Record<PeerId, string>>
 }
 
-/** A vote may also be undecided. */
+/** A vote is `pending` as long as the missing answers could still decide it either way. */
 export type VoteResult = 'pending' | 'won' | 'lost'

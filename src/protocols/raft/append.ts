@@ -40,8 +40,8 @@ export function onAppend<Data>(
 }
 
 /**
- * Keeps entries that agree. A late, short append must not remove what a newer one brought (Raft Figure 2,
- * step 3).
+ * Keeps entries that already match, so that a delayed, shorter append cannot truncate what a newer one added (Raft
+ * Figure 2, step 3).
  */
 function copyEntries<Data>(raft: Raft<Data>, out: Outbox<Data>, entries: readonly Entry<Data>[]): void {
   const fresh = entries.findIndex((entry) => termAt(raft.log, entry.index) !== entry.term)
@@ -52,7 +52,7 @@ function copyEntries<Data>(raft: Raft<Data>, out: Outbox<Data>, entries: readonl
   persistEntries(raft, out, first.index)
 }
 
-/** A snapshot of what is committed here already changes nothing. */
+/** Installs the leader's snapshot, unless everything in it is already committed here. */
 export function onSnapshot<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -67,12 +67,12 @@ export function onSnapshot<Data>(
     persistSnapshot(raft, out)
     out.effects.push({ type: 'restore', base })
   }
-  // Also after an old snapshot, because committed entries agree with the leader.
+  // An outdated snapshot is acknowledged too, because committed entries always match the leader's.
   const { term, commitIndex: matchIndex } = raft
   sendAfterLog(raft, out, from, { type: 'append-reply', term, accepted: true, matchIndex })
 }
 
-/** The answer waits for the disk only if the term is not durable yet. */
+/** Handles a heartbeat. The reply waits for the disk only if the term is not durable yet. */
 export function onHeartbeat<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -91,7 +91,7 @@ export function onHeartbeat<Data>(
   commitUpTo(raft, out, message.commit)
 }
 
-/** A late heartbeat is ignored, because its leader may send them more slowly since. */
+/** Adopts the heartbeat's promise. A delayed one is ignored, because the leader may have slowed down since. */
 function takePromise<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,

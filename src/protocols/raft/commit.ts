@@ -29,7 +29,7 @@ export function advanceCommit<Data>(raft: Raft<Data>, out: Outbox<Data>, leader:
   if (index > raft.commitIndex && termAt(raft.log, index) === raft.term) commitUpTo(raft, out, index)
 }
 
-/** Tells followers at once, because the winner of an election may wait at one of them. */
+/** Announces a new commit index immediately, because the winner of an election may be waiting at a follower. */
 export function pushCommit<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: Leader): void {
   for (const [peer, progress] of leader.progress) {
     if (Math.min(raft.commitIndex, progress.match) <= progress.toldCommit) continue

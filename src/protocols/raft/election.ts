@@ -1,4 +1,4 @@
-/** An election begins by the timer, by evidence of the leader's death, or because the leader asks for it. */
+/** An election starts after a timeout, on evidence of the leader's death, or at the leader's request. */
 import { voteResult } from '../quorum/majority.ts'
 import type { PeerId } from '../quorum/types.ts'
 import { commitEarlierChanges, mayCampaign, otherVoters } from './members.ts'
@@ -36,7 +36,7 @@ export function onElectionTimer<Data>(raft: Raft<Data>, out: Outbox<Data>): void
       becomePreCandidate(raft, out)
       return
     case 'candidate':
-      // Until its own vote is durable nobody was asked, and another term would wait for the same disk.
+      // No vote request is sent until its own vote is durable, and a new term would wait for the same disk.
       if (raft.durableSequence < raft.role.voteSequence) armElectionTimer(raft, out)
       else becomePreCandidate(raft, out)
       return
@@ -49,9 +49,9 @@ export function onElectionTimer<Data>(raft: Raft<Data>, out: Outbox<Data>): void
 }
 
 /**
- * The minimum timeout passed in silence. This peer votes for others from now on, and campaigns itself within
- * the random rest. The leader's order of succession gives each follower a part of that rest, so two of them
- * seldom campaign at once. Without an order all draw from the whole rest (Raft §5.2).
+ * Called when the leader has been silent for the minimum timeout. This peer now grants votes, and campaigns itself at a
+ * random point in the rest of the timeout. The leader's order of succession gives each follower its own slice of that
+ * range, so that two rarely campaign at once. Without an order, all use the whole range (Raft §5.2).
  */
 function endOfStickiness<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   const [min, max] = leaderTimeoutMs(raft)
@@ -79,7 +79,7 @@ function checkQuorum<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: Leader):
   else becomeFollower(raft, out, raft.term, null)
 }
 
-/** Evidence about the leader starts the succession. About other peers it is only noted. */
+/** Evidence of the leader's death starts the succession. For any other peer, it is only recorded. */
 export function onEvidence<Data>(raft: Raft<Data>, out: Outbox<Data>, peer: PeerId): void {
   if (peer === raft.self || raft.suspects.has(peer)) return
   raft.suspects.add(peer)
@@ -96,7 +96,7 @@ export function onEvidence<Data>(raft: Raft<Data>, out: Outbox<Data>, peer: Peer
   armTimer(out, 'succession', waitMs, waitMs)
 }
 
-/** How many live peers come first, in the leader's order or else by id. */
+/** Returns how many live peers rank before this one, in the leader's order or, if there is none, by id. */
 function rankOf(raft: Raft<unknown>, leader: PeerId): number {
   const order =
     raft.successors.length > 0
@@ -117,7 +117,7 @@ export function onSuccessionTimer<Data>(raft: Raft<Data>, out: Outbox<Data>): vo
     becomePreCandidate(raft, out)
 }
 
-/** The peer is alive. */
+/** Clears any suspicion of a peer that has shown itself to be alive. */
 export function onContact<Data>(raft: Raft<Data>, out: Outbox<Data>, peer: PeerId): void {
   if (!raft.suspects.delete(peer)) return
   if (leaderOf(raft) === peer) cancelSuccession(raft, out)

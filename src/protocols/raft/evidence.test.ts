@@ -1,4 +1,4 @@
-/** Which peer asks first when the leader seems dead, and how the others answer. */
+/** Tests which peer campaigns first when the leader seems dead, and how the others answer. */
 import { describe, expect, it } from 'vitest'
 import { isSticky } from './state.ts'
 import { step } from './step.ts'
@@ -20,7 +20,7 @@ describe('death evidence', () => {
     return raft
   }
 
-  it('lets rank 0 ask at once', () => {
+  it('lets the first successor campaign immediately', () => {
     const effects = step(following(['a', 'c', 'd', 'e']), { type: 'evidence', peer: 'b' })
     expect(effects).toContainEqual({ type: 'became', role: 'pre-candidate', term: 1, leader: null })
     expect(sentTo(effects, 'c')).toMatchObject([{ type: 'pre-vote', term: 2 }])
@@ -35,7 +35,7 @@ describe('death evidence', () => {
     [['c', 'd'], 0, 20],
   ]
   for (const [order, paceMs, waitMs] of waits) {
-    it(`lets ${order.join(' ')} wait ${waitMs} ms in place of a, at a pace of ${paceMs} ms`, () => {
+    it(`makes a wait ${waitMs} ms in the order ${order.join(' ')}, at a pace of ${paceMs} ms`, () => {
       const raft = following(order)
       step(raft, { type: 'pace', roundTripMs: paceMs })
       expect(step(raft, { type: 'evidence', peer: 'b' })).toEqual([
@@ -45,13 +45,13 @@ describe('death evidence', () => {
     })
   }
 
-  it('about those before us shortens the wait', () => {
+  it('about a higher-ranked successor shortens the wait', () => {
     const raft = following(['c', 'd', 'a', 'e'])
     expect(step(raft, { type: 'evidence', peer: 'c' })).toEqual([])
     expect(step(raft, { type: 'evidence', peer: 'b' })).toMatchObject([{ timer: 'succession', minMs: 10 }])
   })
 
-  it('without an order the lowest id among the living is first', () => {
+  it('lets the live peer with the lowest id go first if there is no order of succession', () => {
     const raft = follower({ term: 1 })
     receive(raft, 'b', { type: 'append', term: 1, previousIndex: 0, previousTerm: 0, entries: [], commit: 0 })
     expect(step(raft, { type: 'evidence', peer: 'b' })).toContainEqual(
@@ -67,7 +67,7 @@ describe('death evidence', () => {
     expect(raft).toMatchObject({ term: 1, votedFor: null })
   })
 
-  it('about others, strangers and ourselves starts nothing', () => {
+  it('starts nothing if it concerns a follower, an unknown peer or this peer itself', () => {
     const raft = following(['a', 'c', 'd', 'e'])
     for (const peer of ['c', 'x', 'a']) expect(step(raft, { type: 'evidence', peer })).toEqual([])
     expect(isSticky(raft)).toBe(true)
@@ -104,8 +104,8 @@ describe('death evidence', () => {
   })
 })
 
-describe('the random rest of the timeout', () => {
-  /** The rest of the timeout at a, whose leader b has named this order. */
+describe('the random part of the election timeout', () => {
+  /** Returns the random part of a's timeout, after its leader b has announced this order. */
   const restOf = (order: readonly string[], suspects: readonly string[] = []) => {
     const raft = follower({ term: 1, voters: ['a', 'b', 'c', 'd', 'e'] })
     receive(raft, 'b', heartbeatOf(1, order))
@@ -114,17 +114,17 @@ describe('the random rest of the timeout', () => {
   }
   const rest = (minMs: number, maxMs: number) => [{ type: 'arm-timer', timer: 'election', minMs, maxMs }]
 
-  it('is divided by the order of succession, so that two seldom stand at once', () => {
+  it('is split by the order of succession, so that two peers rarely campaign at once', () => {
     expect(restOf(['a', 'c', 'd'])).toEqual(rest(0, 50))
     expect(restOf(['c', 'a', 'd'])).toEqual(rest(50, 100))
     expect(restOf(['c', 'd', 'a'])).toEqual(rest(100, 150))
   })
 
-  it('leaves no part to the dead', () => {
+  it('reserves no slice for suspected peers', () => {
     expect(restOf(['c', 'a', 'd'], ['c'])).toEqual(rest(0, 75))
   })
 
-  it('is the whole timeout for a follower that the leader did not name', () => {
+  it('is the whole range for a follower that the leader did not name', () => {
     expect(restOf([])).toEqual(rest(0, 150))
     expect(restOf(['c', 'd'])).toEqual(rest(0, 150))
   })
@@ -158,7 +158,7 @@ describe('parked pre-votes', () => {
   }
   const answer = { type: 'send', to: 'c', message: { type: 'pre-vote-reply', term: 2, granted: true } }
 
-  it('are answered when own evidence about the leader comes', () => {
+  it("are answered when this peer gets its own evidence of the leader's death", () => {
     expect(step(parked(), { type: 'evidence', peer: 'b' })).toContainEqual(answer)
   })
 
@@ -166,14 +166,14 @@ describe('parked pre-votes', () => {
     expect(fire(parked(), 'election')).toContainEqual(answer)
   })
 
-  it('are answered once, the newest of each peer', () => {
+  it('are answered once, and only the newest from each peer', () => {
     const raft = parked()
     receive(raft, 'c', { ...question, term: 3 })
     expect(sentTo(fire(raft, 'election'), 'c')).toEqual([{ type: 'pre-vote-reply', term: 3, granted: true }])
     expect(sentTo(fire(raft, 'election'), 'c')).toMatchObject([{ type: 'pre-vote' }])
   })
 
-  it('do not end stickiness, and are forgotten when the leader sends again', () => {
+  it('stay parked while the leader keeps sending heartbeats', () => {
     const raft = parked()
     receive(raft, 'b', heartbeatOf(1, ['c', 'a']))
     expect(raft.parked.size).toBe(1)

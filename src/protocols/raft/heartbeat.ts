@@ -17,14 +17,14 @@ export function onHeartbeatTimer<Data>(raft: Raft<Data>, out: Outbox<Data>): voi
   armTimer(out, 'heartbeat', intervalMs, intervalMs)
 }
 
-/** Starts a new round. A peer that answers it followed this leader after this moment. */
+/** Starts a new round. A reply proves that its sender still followed this leader after the round began. */
 export function broadcastHeartbeat<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: Leader): void {
   leader.round += 1
   leader.successors = successorsOf(raft, leader)
   for (const [peer, progress] of leader.progress) sendHeartbeat(raft, out, leader, peer, progress)
 }
 
-/** One more message in the present round. */
+/** Sends one peer a heartbeat without starting a new round. */
 export function sendHeartbeat<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -32,7 +32,7 @@ export function sendHeartbeat<Data>(
   peer: PeerId,
   progress: Progress,
 ): void {
-  // The follower's log may differ behind `match` (etcd raft.go, sendHeartbeat).
+  // The follower's log may differ after `match` (etcd raft.go, sendHeartbeat).
   const commit = Math.min(raft.commitIndex, progress.match)
   progress.toldCommit = commit
   const promise = raft.tuning?.promises.get(peer)
@@ -48,8 +48,9 @@ export function sendHeartbeat<Data>(
 }
 
 /**
- * Best first: not suspected, then most up to date, then lowest id (after ESCAPE). Learners and voters that leave
- * come last. A peer that has not answered for the longest election timeout is left out, and so learns that its answers do not arrive.
+ * Ranks the followers, preferring unsuspected peers, then the longest log, then the lowest id (as in ESCAPE). Learners
+ * and outgoing voters come last. A peer that has not answered for the longest election timeout is left out, and so
+ * learns that its answers do not arrive.
  */
 export function successorsOf(raft: Raft<unknown>, leader: Leader): readonly PeerId[] {
   const beatsMax = raft.options.electionTimeoutMs[1] / heartbeatIntervalMs(raft)
@@ -66,7 +67,7 @@ export function successorsOf(raft: Raft<unknown>, leader: Leader): readonly Peer
     .map(([peer]) => peer)
 }
 
-/** The newest round that a majority answered. When it began, no later leader had been elected. */
+/** Returns the newest round that a majority has answered. No later leader had been elected when it began. */
 export function confirmedRound(raft: Raft<unknown>, leader: Leader): number {
   return quorumIndex(membersOf(raft), (peer) =>
     peer === raft.self ? leader.round : (leader.progress.get(peer)?.round ?? 0),

@@ -1,4 +1,4 @@
-/** The duties of a leader besides replication: repetition, reads and handover. */
+/** Tests a leader's duties besides replication: retransmission, reads and transfer. */
 import { describe, expect, it } from 'vitest'
 import { step } from './step.ts'
 import {
@@ -79,13 +79,13 @@ describe('reads', () => {
     ])
   })
 
-  it('anywhere but at the leader fail', () => {
+  it('fail on a follower', () => {
     expect(step(follower(), { type: 'read', id: 1 })).toEqual([{ type: 'read-failed', id: 1 }])
   })
 })
 
 describe('transfer', () => {
-  it('to ourselves, to a stranger, or by a follower fails', () => {
+  it('fails if it targets the leader itself or an unknown peer, or is requested on a follower', () => {
     const failed = [{ type: 'transfer-ended', outcome: 'failed' }]
     expect(step(leader(), { type: 'transfer', to: 'a' })).toEqual(failed)
     expect(step(leader(), { type: 'transfer', to: 'x' })).toEqual(failed)

@@ -1,6 +1,6 @@
 /**
- * The log in memory: the entries after a snapshot. Without a snapshot it begins at index 0 and term 0, the place before
- * the first entry (Raft Figure 2).
+ * The log in memory: the entries after a snapshot. Without a snapshot it begins at index 0 and term 0, the position
+ * before the first entry (Raft Figure 2).
  */
 import { MandateError } from '../../errors.ts'
 import type { Configuration } from '../quorum/types.ts'
@@ -12,16 +12,16 @@ export const EMPTY_BASE: LogBase = { index: 0, term: 0 }
 export interface Log<Data> {
   base: LogBase
   entries: Entry<Data>[]
-  /** The members at the base, and those of each entry that changes them. The last ones apply (Dissertation §4.1). */
+  /** The membership at the base, then one for each entry that changes it. The last applies (Dissertation §4.1). */
   members: LoggedMembers[]
 }
 
-/** Until the log names others. */
+/** The initial members, which apply until the log names others. */
 export function firstMembers(configuration: Configuration): LoggedMembers {
   return { ...configuration, ...EMPTY_BASE, learners: [], since: EMPTY_BASE }
 }
 
-/** @throws DATA_CORRUPT if the entries are not a log: gaps, falling terms, or terms above `newestTerm`. */
+/** @throws DATA_CORRUPT if the entries have gaps, decreasing terms, or terms above `newestTerm`. */
 export function recoverLog<Data>(
   entries: readonly Entry<Data>[],
   newestTerm: number,
@@ -80,12 +80,12 @@ export function lastTerm(log: Log<unknown>): number {
   return log.entries.at(-1)?.term ?? log.base.term
 }
 
-/** The term of the entry at `index`; undefined behind the end, and before the base. */
+/** Returns the term of the entry at `index`, or undefined if that is before the base or past the end. */
 export function termAt(log: Log<unknown>, index: number): number | undefined {
   return index === log.base.index ? log.base.term : log.entries[index - log.base.index - 1]?.term
 }
 
-/** For a snapshot of what was applied up to `index`; undefined: the log does not have that entry any more. */
+/** Returns the base for a snapshot taken at `index`, or undefined if the log no longer has that entry. */
 export function snapshotBase(log: Log<unknown>, index: number): SnapshotBase | undefined {
   const term = termAt(log, index)
   const members = log.members.findLast(({ since }) => since.index <= index)
@@ -93,7 +93,7 @@ export function snapshotBase(log: Log<unknown>, index: number): SnapshotBase | u
   return { index, term, ...(members.since.index === 0 ? {} : { members }) }
 }
 
-/** Entries `from` to `to`, both included, as far as they are behind the base. */
+/** Returns the entries from `from` to `to` inclusive, leaving out those that the snapshot covers. */
 export function entriesBetween<Data>(log: Log<Data>, from: number, to: number): readonly Entry<Data>[] {
   const { index } = log.base
   return log.entries.slice(Math.max(0, from - index - 1), Math.max(0, to - index))
@@ -125,7 +125,7 @@ export function dropThrough(log: Log<unknown>, index: number): void {
   while ((log.members[1]?.since.index ?? Infinity) <= index) log.members.shift()
 }
 
-/** Takes a snapshot of the leader as the base, and keeps the entries behind it if they agree (Raft §7). */
+/** Makes the leader's snapshot the new base, and keeps the entries after it if they match (Raft §7). */
 export function restart(log: Log<unknown>, base: LogBase, members: LoggedMembers): void {
   if (termAt(log, base.index) === base.term) return dropThrough(log, base.index)
   log.base = base
@@ -133,13 +133,13 @@ export function restart(log: Log<unknown>, base: LogBase, members: LoggedMembers
   log.members = [members]
 }
 
-/** A log that ends in (`index`, `term`) is at least as complete as this one (Raft §5.4.1). */
+/** Whether a log that ends at (`index`, `term`) is at least as up to date as this one (Raft §5.4.1). */
 export function isUpToDate(log: Log<unknown>, index: number, term: number): boolean {
   return term > lastTerm(log) || (term === lastTerm(log) && index >= lastIndex(log))
 }
 
 /**
- * After a mismatch at (`index`, `term`), the highest place below it where the logs may agree. Skips the whole
+ * After a mismatch at (`index`, `term`), returns the highest earlier index at which the logs may match. Skips the whole
  * conflicting term at once (Raft §5.3, end), and terms that the leader cannot have before `index`.
  */
 export function backUp(log: Log<unknown>, index: number, term: number): number {

@@ -15,7 +15,7 @@ function ledByA(voters: readonly string[] = ['a', 'b', 'c']): ScriptedCluster {
   return cluster
 }
 
-/** No other peer has had a leader for a long time. */
+/** Elects `id`, after letting the other peers' leader timeouts expire. */
 function elect(cluster: ScriptedCluster, id: string): void {
   for (const peer of cluster.peers.values()) if (peer.alive) cluster.timeout(peer.id)
   cluster.timeout(id)
@@ -93,7 +93,7 @@ describe('a change of the voters', () => {
     expect(votersOf(cluster, 'a')).toEqual([['a', 'b', 'c', 'd'], undefined])
   })
 
-  it('is void once its entry is replaced by that of another leader', () => {
+  it('is undone once its entry is replaced by that of another leader', () => {
     const cluster = ledByA()
     change(cluster, { voters: ['a', 'd', 'e'] })
     cluster.persist('a')
@@ -149,7 +149,7 @@ describe('a change of the voters', () => {
 })
 
 describe('learners', () => {
-  it('receive the log, and count in no majority', () => {
+  it('receive the log, but do not count towards majorities', () => {
     const cluster = ledByA()
     change(cluster, { voters: ['a', 'b', 'c'], learners: ['d', 'e'] })
     cluster.stabilize()
@@ -163,7 +163,7 @@ describe('learners', () => {
     expect(cluster.peer('a').raft.commitIndex).toBe(before)
   })
 
-  it('leave the number of the configuration as it is', () => {
+  it('do not change the term and index of the configuration', () => {
     const cluster = ledByA()
     change(cluster, { voters: ['a', 'b', 'c'], learners: ['d'] })
     cluster.stabilize()
@@ -243,7 +243,7 @@ it('a peer that starts knows that everything before the last change is committed
   expect(cluster.peer('b').applied.at(-1)?.index).toBe(since.index - 1)
 })
 
-it('the answers of a disk that another one replaced do not count', () => {
+it('replies from a disk that has been replaced do not count', () => {
   const cluster = ledByA()
   const disks = { c: 'new' }
   const steps: readonly Members[] = [
@@ -267,7 +267,7 @@ it('the answers of a disk that another one replaced do not count', () => {
   expect(raft.role.name).toBe('candidate')
 })
 
-it('a peer whose log names its earlier folder as the only voter may not elect itself', () => {
+it('a peer whose log names its earlier data directory as the only voter may not elect itself', () => {
   const { raft } = new ScriptedCluster(['a'], { voters: ['a'] }).peer('a')
   expect(mayCampaign(raft)).toBe(true)
   expect(mayCampaign({ ...raft, options: { ...raft.options, disk: 'new' } })).toBe(false)

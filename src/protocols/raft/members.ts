@@ -1,8 +1,8 @@
 /**
- * The members of the cluster, and their changes by the leader (Dissertation §4). Voters change in two entries. The
- * first one needs a majority of the old set and of the new one, the second one only of the new set (§4.3). The newest
- * entry of the log applies, committed or not. A change begins only after the one before it, and an entry of the
- * leader's own term, are committed.
+ * Membership changes, which the leader makes by joint consensus (Dissertation §4). Changing the voters takes two
+ * entries: the first needs majorities of both the old and the new set, and the second only of the new set (§4.3). The
+ * newest membership in the log applies, whether it is committed or not. A change may begin only after the previous
+ * change and an entry of the leader's own term have been committed.
  */
 import { voteResult, voters } from '../quorum/majority.ts'
 import type { PeerId } from '../quorum/types.ts'
@@ -14,10 +14,10 @@ import { membersOf, newProgress } from './state.ts'
 import type { Leader, Progress, Raft } from './state.ts'
 import type { LogBase, LoggedMembers, Members } from './types.ts'
 
-/** Heartbeats without an answer, after which a peer does not count as reachable. */
+/** A peer that leaves more heartbeats than this unanswered is considered unreachable. */
 const SILENT_BEATS = 2
 
-/** Why the leader does not make this change. All but the last two would break a promise. */
+/** The reasons why a leader refuses a change. The last two protect availability, and the others safety. */
 export type ChangeObstacle =
   | 'not-the-leader'
   /** The leadership is being handed over. */
@@ -29,7 +29,7 @@ export type ChangeObstacle =
   | 'removes-leader'
   /** A member came back with another disk. The lost one has to be removed first. */
   | 'other-disk'
-  /** A new voter is not a learner with nearly the whole log. */
+  /** A new voter is not yet a learner that has nearly caught up. */
   | 'not-caught-up'
   /** A majority of the old voters or of the new ones does not answer, so the change could not be completed. */
   | 'no-majority'
@@ -60,19 +60,19 @@ function safetyObstacle(raft: Raft<unknown>, change: Members): ChangeObstacle | 
     change.voters.includes(peer) || change.learners?.includes(peer) === true
   const isSame = otherMembers(raft).every((peer) => !stays(peer) || present[peer] === change.disks?.[peer])
   if (!isSame) return 'other-disk'
-  // Until its log names its disk, a voter is silent, and an election could need its vote.
+  // A peer stays silent until its own log names its disk, so promoting it earlier could block an election.
   const isSilent = (peer: PeerId): boolean =>
     change.disks?.[peer] !== undefined &&
     (present[peer] === undefined || (role.progress.get(peer)?.match ?? 0) < since.index)
   return change.voters.some((peer) => !isVoter(peer) && isSilent(peer)) ? 'not-caught-up' : null
 }
 
-/** A new leader has counted no silence yet, so a peer must also have answered in this term. */
+/** A new leader has not counted any missed heartbeats yet, so the peer must also have replied in this term. */
 export function isAnswering({ round, match, unheardBeats }: Progress): boolean {
   return (round > 0 || match > 0) && unheardBeats <= SILENT_BEATS
 }
 
-/** One message would bring it up to date. */
+/** Whether a single append would bring the follower up to date. */
 export function hasCaughtUp({ log, options }: Raft<unknown>, progress: Progress | undefined): boolean {
   if (progress === undefined || !isAnswering(progress)) return false
   return progress.match + options.maxEntriesPerAppend >= lastIndex(log)
@@ -83,12 +83,12 @@ export function onChangeMembers<Data>(raft: Raft<Data>, out: Outbox<Data>, chang
   const { voters: present, disks } = membersOf(raft)
   const { voters: wanted } = change
   const isSame = wanted.length === present.length && wanted.every((peer) => present.includes(peer))
-  // Voters that leave still count, with their disks.
+  // Outgoing voters still count during the joint change, so their disks stay listed.
   const joint = { ...change, outgoing: present, disks: { ...disks, ...change.disks } }
   appendMembers(raft, out, isSame ? change : joint)
 }
 
-/** The second half of a change, perhaps of an earlier leader. */
+/** Appends the second entry of a joint change, which an earlier leader may have begun. */
 export function completeChange<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: Leader): void {
   const { since, voters: wanted, outgoing, learners, disks } = membersOf(raft)
   if (outgoing === undefined || Math.max(since.index, leader.firstIndex) > raft.commitIndex) return
@@ -117,12 +117,12 @@ function appendMembers<Data>(
   persistEntries(raft, out, index)
 }
 
-/** The newest change of the members was appended after the one before it was committed. */
+/** Commits up to the second-newest membership, since a change is appended only after the previous one commits. */
 export function commitEarlierChanges<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   commitUpTo(raft, out, raft.log.members.at(-2)?.since.index ?? 0)
 }
 
-/** The driver reaches other peers from now on, and so does the leader. */
+/** Tells the driver about a new membership, and adjusts the leader's followers to it. */
 export function followMembers<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   const members = membersOf(raft)
   if (raft.members === members) return
@@ -138,8 +138,8 @@ export function followMembers<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
 }
 
 /**
- * The next change by which the disk `storageId` of `peer` becomes a voter's; undefined: it is one. A lost disk is removed first:
- * what it promised counts until then.
+ * Returns the next change towards making `peer` a voter with the disk `storageId`, or undefined if it already is one. A
+ * lost disk is removed first, because its promises stay binding until then.
  */
 export function admission(raft: Raft<unknown>, peer: PeerId, storageId: string): Members | undefined {
   const { voters: present, learners, disks = {} } = membersOf(raft)
@@ -167,39 +167,43 @@ export function otherVoters(raft: Raft<unknown>): readonly PeerId[] {
   return voters(membersOf(raft)).filter((peer) => peer !== raft.self)
 }
 
-/** The members that this peer knows to be committed, and all later ones. */
+/** Returns the newest membership that this peer knows to be committed, followed by all later ones. */
 function undecidedMembers({ log, commitIndex }: Raft<unknown>): readonly LoggedMembers[] {
   const committed = log.members.findLastIndex(({ since }) => since.index <= commitIndex)
   return log.members.slice(Math.max(0, committed))
 }
 
 /**
- * A voter may start elections until its removal is committed. Before that, the others may need its log (Dissertation §4.2.2).
- * The log of a joining peer may still name an earlier folder as the only voter, which would win alone.
+ * A voter may start elections until its removal is committed. Before that, the others may need its log (Dissertation
+ * §4.2.2). A joining peer may not campaign: its log may still name its earlier data directory as the only voter, and it
+ * would then elect itself.
  */
 export function mayCampaign(raft: Raft<unknown>): boolean {
   if (isRemoved(raft) || isJoining(raft)) return false
   return undecidedMembers(raft).some((members) => voters(members).includes(raft.self))
 }
 
-/** Another peer said so, and the log of this one knows nothing newer. */
+/** Whether another peer has reported this one's removal, and the local log has no newer membership. */
 export function isRemoved(raft: Raft<unknown>): boolean {
   const { removedBy } = raft
   return removedBy !== null && !isNewer(membersOf(raft).since, removedBy)
 }
 
-/** The log names another disk of `peer` than this one, whose answers count for nothing. Undefined: unknown. */
+/** Whether the log names a different disk for `peer`, whose replies then don't count. False if either is unknown. */
 export function isOtherDisk(raft: Raft<unknown>, peer: PeerId, disk: string | undefined): boolean {
   const named = membersOf(raft).disks?.[peer]
   return named !== undefined && disk !== undefined && named !== disk
 }
 
-/** This peer joined a running cluster, and its log does not name its disk yet. It must not vote or acknowledge. */
+/**
+ * Whether this peer has joined a running cluster but its log does not name its disk yet. It must not vote or
+ * acknowledge until then.
+ */
 export function isJoining({ log, options, self }: Raft<unknown>): boolean {
   return options.disk !== undefined && !log.members.some(({ disks }) => disks?.[self] === options.disk)
 }
 
-/** The committed entry by which `peer` is not a member any more; undefined: it is one. */
+/** Returns the committed entry that excludes `peer` from the members, or undefined if it is still one. */
 export function removalOf(raft: Raft<unknown>, peer: PeerId): LogBase | undefined {
   const [committed] = undecidedMembers(raft)
   if (committed === undefined || committed.since.index === 0) return undefined

@@ -2,7 +2,7 @@ import { MandateError } from '../../errors.ts'
 import type { PeerId } from '../quorum/types.ts'
 import type { RaftMessage } from './types.ts'
 
-/** The wire checks each field. This checks that the entries can stand in one log. @throws PROTOCOL_ERROR */
+/** Checks that a message's entries form a valid log. The decoder has checked each field. @throws PROTOCOL_ERROR */
 export function checkMessage(from: PeerId, message: RaftMessage<unknown>): void {
   if (message.type === 'snapshot' && message.lastTerm > message.term)
     throw refusal(from, message, `its last term ${message.lastTerm} is above its term ${message.term}`)

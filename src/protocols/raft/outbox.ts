@@ -13,7 +13,7 @@ export interface Outbox<Data> {
   write: {
     readonly sequence: number
     hardState: boolean
-    /** Before the entries. */
+    /** The snapshot is written before the entries. */
     snapshot: boolean
     firstIndex: number | null
   } | null
@@ -23,20 +23,20 @@ export function emptyOutbox<Data>(): Outbox<Data> {
   return { effects: [], write: null }
 }
 
-/** Term or vote changed. */
+/** Schedules a write of the term and the vote. */
 export function persistHardState<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   const write = writeOfThisStep(raft, out)
   write.hardState = true
   raft.hardSequence = write.sequence
 }
 
-/** The log has a new base. Its entries are written again behind it. */
+/** Schedules a write of the log's new base, followed by all entries after it. */
 export function persistSnapshot<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   persistEntries(raft, out, raft.log.base.index + 1)
   writeOfThisStep(raft, out).snapshot = true
 }
 
-/** The log changed from `firstIndex` on. */
+/** Schedules a write of the entries from `firstIndex` onwards. */
 export function persistEntries<Data>(raft: Raft<Data>, out: Outbox<Data>, firstIndex: number): void {
   const write = writeOfThisStep(raft, out)
   write.firstIndex = Math.min(write.firstIndex ?? firstIndex, firstIndex)
@@ -53,7 +53,7 @@ function writeOfThisStep<Data>(raft: Raft<Data>, out: Outbox<Data>): NonNullable
   return out.write
 }
 
-/** The effects in order, the persist of this step first. */
+/** Returns the step's effects in order, beginning with its write. */
 export function sealed<Data>(raft: Raft<Data>, out: Outbox<Data>): RaftEffect<Data>[] {
   const { effects, write } = out
   if (write === null) return effects
@@ -69,12 +69,12 @@ export function sealed<Data>(raft: Raft<Data>, out: Outbox<Data>): RaftEffect<Da
   return [persist, ...effects]
 }
 
-/** For messages that promise nothing. */
+/** Sends without waiting for the disk. Only for messages that promise nothing. */
 export function sendUnbound<Data>(out: Outbox<Data>, to: PeerId, message: RaftMessage<Data>): void {
   out.effects.push({ type: 'send', to, message })
 }
 
-/** Leaves once the term and the vote are durable. */
+/** Sends once the term and the vote are durable. */
 export function send<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -84,7 +84,7 @@ export function send<Data>(
   sendAfter(raft, out, to, message, raft.hardSequence)
 }
 
-/** Leaves once all entries, the term and the vote are durable. */
+/** Sends once all entries, the term and the vote are durable. */
 export function sendAfterLog<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -109,7 +109,7 @@ export function announce<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   out.effects.push({ type: 'became', role: raft.role.name, term: raft.term, leader: leaderOf(raft) })
 }
 
-/** Replaces what the same step did to the timer before. */
+/** Arms a timer, overriding any earlier effect on it in the same step. */
 export function armTimer<Data>(out: Outbox<Data>, timer: RaftTimer, minMs: number, maxMs: number): void {
   forgetTimer(out, timer)
   out.effects.push({ type: 'arm-timer', timer, minMs, maxMs })

@@ -1,7 +1,6 @@
 /**
- * One test for each claim of "In Search of an Understandable Consensus Algorithm" (Raft) and of Ongaro's
- * dissertation that this core makes its own. Where elections begin with a pre-vote, the claim is about what
- * follows it.
+ * One test for each claim of "In Search of an Understandable Consensus Algorithm" (Raft) and of Ongaro's dissertation
+ * that this core implements. Where elections begin with a pre-vote, the claim is about what follows it.
  */
 import { describe, expect, it } from 'vitest'
 import { otherVoters } from './members.ts'
@@ -54,7 +53,7 @@ const vote = (term: number, lastIndex = 0, lastTerm = 0): RaftMessage<string> =>
 })
 
 describe('Raft §5.1: terms', () => {
-  it('a server whose term is smaller than the other’s takes over the larger one', () => {
+  it('a server adopts a higher term from another server', () => {
     const raft = follower({ term: 1 })
     receive(raft, 'b', heartbeat(5))
     expect(raft.term).toBe(5)
@@ -71,7 +70,7 @@ describe('Raft §5.1: terms', () => {
     })
   }
 
-  it('a request with a stale term is rejected with the present term', () => {
+  it('a request with a stale term is rejected with the current term', () => {
     const raft = follower({ term: 3 })
     expect(receive(raft, 'b', vote(2))).toEqual([
       { type: 'send', to: 'b', message: { type: 'vote-reply', term: 3, granted: false } },
@@ -94,7 +93,7 @@ describe('Raft §5.2: leader election', () => {
     expect(stickyFollower().role.name).toBe('follower')
   })
 
-  it('a leader sends heartbeats to all followers, again and again', () => {
+  it('a leader sends heartbeats to all followers, periodically', () => {
     const raft = leader()
     for (const round of [1, 2]) {
       const effects = fire(raft, 'heartbeat')
@@ -111,7 +110,7 @@ describe('Raft §5.2: leader election', () => {
     for (const peer of ['b', 'c']) expect(sentTo(effects, peer)).toMatchObject([{ type: 'vote', term: 5 }])
   })
 
-  /** Size of the cluster, answers of others, and what becomes of the candidate. */
+  /** Each case lists the cluster's size, the other voters' answers and the candidate's resulting role. */
   const elections: readonly [size: number, grants: number, refusals: number, role: string][] = [
     [2, 0, 1, 'candidate'],
     [2, 1, 0, 'leader'],
@@ -276,7 +275,7 @@ describe('Raft §5.3: log replication', () => {
     [[1, 1, 2], [1, 1], [], [1, 1, 2]],
   ]
   for (const [log, previous, entries, result] of conflicts) {
-    it(`entries ${entries.join()} after ${previous.join('/')} make ${log.join()} into ${result.join()}: conflicts go, agreement stays`, () => {
+    it(`entries ${entries.join()} after ${previous.join('/')} make ${log.join()} into ${result.join()}: only conflicting entries are removed`, () => {
       const raft = follower({ terms: log, term: 3 })
       receive(raft, 'b', append(3, previous, entries))
       expect(termsOf(raft)).toEqual(result)
@@ -312,13 +311,13 @@ describe('Raft §5.3: log replication', () => {
     })
   }
 
-  it('a follower acknowledges what the append proves to agree, not a longer tail of its own', () => {
+  it('a follower acknowledges only what the append has verified, not the rest of its own log', () => {
     const raft = follower({ terms: [1, 1, 1], term: 2 })
     const [reply] = sentTo(receive(raft, 'b', append(2, [1, 1])), 'b')
     expect(reply).toMatchObject({ type: 'append-reply', accepted: true, matchIndex: 1 })
   })
 
-  it('what a follower knows to be committed is never overwritten: better to stop', () => {
+  it('a follower stops rather than overwrite a committed entry', () => {
     const raft = follower({ terms: [1, 1] })
     receive(raft, 'b', append(1, [2, 1], [], 2))
     expect(() => receive(raft, 'c', append(2, [0, 0], [2]))).toThrow(/committed/)
@@ -385,7 +384,7 @@ describe('Raft §5.5: crashes and repeats', () => {
 })
 
 describe('Raft Figure 2: persistent state is updated before responding', () => {
-  it('a vote leaves after it is durable', () => {
+  it('a vote is sent only once it is durable', () => {
     const raft = follower()
     const effects = receive(raft, 'b', vote(1))
     expect(effects).toContainEqual({
@@ -396,7 +395,7 @@ describe('Raft Figure 2: persistent state is updated before responding', () => {
     })
   })
 
-  it('so does its repetition, as long as the first is not durable', () => {
+  it('a repeated vote also waits until the first one is durable', () => {
     const raft = follower()
     receive(raft, 'b', vote(1))
     expect(receive(raft, 'b', vote(1))).toMatchObject([{ type: 'arm-timer' }, { type: 'send', after: 1 }])
@@ -405,7 +404,7 @@ describe('Raft Figure 2: persistent state is updated before responding', () => {
     expect(receive(raft, 'b', vote(1))[1]).not.toHaveProperty('after')
   })
 
-  it('an acknowledgement leaves after the entries are durable', () => {
+  it('an acknowledgement is sent only once the entries are durable', () => {
     const raft = follower({ term: 1 })
     const effects = receive(raft, 'b', append(1, [0, 0], [1]))
     expect(effects).toContainEqual({
@@ -443,7 +442,7 @@ describe('Raft Figure 2, while the disk is busy with an earlier write', () => {
 })
 
 describe('Raft §8: clients', () => {
-  it('a new leader begins with a no-op, and knows what is committed only when that is', () => {
+  it('a new leader appends a no-op, and serves reads only once that is committed', () => {
     const raft = leader({ terms: [1, 1] })
     expect(raft.log.entries.at(-1)).toEqual({ index: 3, term: 2, data: null })
     step(raft, { type: 'read', id: 1 })
@@ -473,7 +472,7 @@ describe('Dissertation §3.10: leadership transfer', () => {
     ])
   })
 
-  it('only the leader may ask for that', () => {
+  it('timeout-now is ignored unless it comes from the leader', () => {
     const raft = follower({ term: 1 })
     receive(raft, 'b', heartbeat(1))
     receive(raft, 'c', { type: 'timeout-now', term: 1 })
@@ -508,7 +507,7 @@ describe('Dissertation §4.2.3: disruptive servers', () => {
     expect(raft.role.name).toBe('leader')
   })
 
-  it('unless the leader asked for the election', () => {
+  it('a vote request is granted anyway if the leader asked for the election', () => {
     const raft = follower({ term: 1 })
     receive(raft, 'b', heartbeat(1))
     const asked: RaftMessage<string> = { type: 'vote', term: 2, lastIndex: 0, lastTerm: 0, transfer: true }
@@ -561,7 +560,7 @@ describe('Dissertation §9.6: pre-vote', () => {
     expect(raft).toMatchObject({ term: 1, role: { name: 'pre-candidate' } })
   })
 
-  it('an older term is answered with ours, so that the asker catches up instead of asking forever', () => {
+  it('a pre-vote from an older term is answered with the current term, so that its sender catches up', () => {
     const raft = follower({ term: 5 })
     expect(sentTo(receive(raft, 'b', { type: 'pre-vote', term: 3, lastIndex: 0, lastTerm: 0 }), 'b')).toEqual(
       [{ type: 'pre-vote-reply', term: 5, granted: false }],

@@ -1,4 +1,4 @@
-/** Promises of the leader about its heartbeats, at the follower and at the leader (`tuning: 'adaptive'`). */
+/** Tests the promises that a leader makes about its heartbeats with `tuning: 'adaptive'`, on both sides. */
 import { describe, expect, it } from 'vitest'
 import type { Raft } from './state.ts'
 import { step } from './step.ts'
@@ -24,7 +24,7 @@ const heartbeat = (round: number, silenceMs?: number, term = 1): RaftMessage<str
   ...(silenceMs === undefined ? {} : { pulse: { intervalMs: 30, silenceMs } }),
 })
 
-/** Follows b. */
+/** Returns a follower of b. */
 const following = (options: object = timing): Raft<string> => stickyFollower({ term: 1, options })
 
 /** The range of the election timer after these effects. */
@@ -34,7 +34,7 @@ function timerOf(effects: Effects): readonly [number, number] | undefined {
 }
 
 describe('a follower', () => {
-  it('with tuning relies on a promise from its heartbeat on, as long as the leader leads', () => {
+  it('with tuning uses a promised timeout from the heartbeat that carries it until the leader changes', () => {
     const raft = following()
     expect(timerOf(receive(raft, 'b', heartbeat(1)))).toEqual([500, 500])
     expect(timerOf(receive(raft, 'b', heartbeat(2, 200)))).toEqual([200, 200])
@@ -48,12 +48,12 @@ describe('a follower', () => {
       commit: 0,
     }
     expect(timerOf(receive(raft, 'b', append))).toEqual([200, 200])
-    // The random rest keeps its proportion; of two successors the first has its first half.
+    // The random part shrinks in proportion, and the first of two successors gets its first half.
     expect(timerOf(fire(raft, 'election'))).toEqual([0, 100])
     expect(timerOf(receive(raft, 'c', heartbeat(1, undefined, 2)))).toEqual([500, 500])
   })
 
-  it('without tuning relies on no promise', () => {
+  it('without tuning ignores promises', () => {
     const raft = following({ ...timing, leastSilenceMs: undefined })
     expect(timerOf(receive(raft, 'b', heartbeat(1, 200)))).toEqual([500, 500])
   })
@@ -70,7 +70,7 @@ describe('a follower', () => {
     expect(timerOf(receive(raft, 'b', heartbeat(1, silenceMs)))).toEqual([expected, expected])
   })
 
-  it('does not rely on a promise that was overtaken or taken back', () => {
+  it('ignores a promise that has been superseded or revoked', () => {
     const raft = following()
     receive(raft, 'b', heartbeat(5, 200))
     expect(timerOf(receive(raft, 'b', heartbeat(6, 400)))).toEqual([400, 400])
@@ -122,7 +122,7 @@ describe('a leader', () => {
     expect(raft.tuning).toBeNull()
   })
 
-  it('waits for an answer to an append as long as ever before it sends again', () => {
+  it('waits just as long with tuning as without before it resends an append', () => {
     const resent = (tuned: boolean): number => {
       const raft = leader({ options: timing })
       acknowledge(raft, 'b')

@@ -1,4 +1,4 @@
-/** Random schedules against Raft's promises, and planted bugs that the same checks must find. */
+/** Checks Raft's guarantees under random schedules, and that the same checks find planted bugs. */
 import { describe, expect, it } from 'vitest'
 import { membersOf } from './state.ts'
 import { step } from './step.ts'
@@ -16,7 +16,7 @@ interface Outcome {
   readonly readsAnswered: number
 }
 
-/** Safety phase, then a healed cluster that must elect and commit (the second is skipped for mutants). */
+/** Checks safety under faults, and then that the healed cluster elects and commits. Mutants skip the second phase. */
 function runSeed(seed: number, stepOf: Step, phases: 'safety' | 'safety and liveness'): Outcome {
   const checks = new SafetyChecks<string>()
   const world = new RandomWorld(seed, checks, stepOf)
@@ -86,7 +86,7 @@ describe('random schedules', () => {
         )
       }
     }
-    // A run nothing happened would prove nothing.
+    // A run in which nothing happened would prove nothing.
     expect(total.leaders).toBeGreaterThan(seeds)
     expect(total.committed).toBeGreaterThan(5 * seeds)
     expect(total.readsAnswered).toBeGreaterThan(0)

@@ -3,7 +3,7 @@ import { broadcastHeartbeat, confirmedRound } from './heartbeat.ts'
 import type { Outbox } from './outbox.ts'
 import type { Leader, Raft } from './state.ts'
 
-/** With more of them a read fails, and its caller tries again. */
+/** Reads beyond this limit fail, and their callers retry. */
 export const maxPendingReads = 16_384
 
 export function onRead<Data>(raft: Raft<Data>, out: Outbox<Data>, id: number): void {
@@ -12,9 +12,9 @@ export function onRead<Data>(raft: Raft<Data>, out: Outbox<Data>, id: number): v
     out.effects.push({ type: 'read-failed', id })
     return
   }
-  // A new leader knows what is committed only once its no-op is.
+  // A new leader knows what is committed only once its own no-op has been committed.
   const index = Math.max(raft.commitIndex, leader.firstIndex)
-  // A round proves what was true when it began, so reads that come later share the next one.
+  // A round confirms only the reads that arrived before it began, so later reads share the next round.
   const roundIsOut =
     leader.reads.some((read) => read.round <= leader.round) && confirmedRound(raft, leader) < leader.round
   leader.reads.push({ id, index, round: leader.round + 1 })

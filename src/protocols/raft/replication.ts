@@ -58,7 +58,7 @@ function onAccepted(progress: Progress, matchIndex: number): void {
 }
 
 function onRefused(progress: Progress, hint: number): void {
-  // A late refusal: later answers have shown more.
+  // Ignore a delayed refusal that newer replies have made obsolete.
   if (hint < progress.match || hint + 1 >= progress.next) return
   probeFrom(progress, hint + 1)
 }
@@ -77,9 +77,9 @@ export function onHeartbeatReply(raft: Raft<unknown>, from: PeerId, reply: Messa
   progress.active = true
   progress.unheardBeats = 0
   progress.round = Math.max(progress.round, reply.round)
-  // Heartbeats may overtake appends, and disks may be slow. So an append counts as lost only after a whole
-  // interval as configured, however often heartbeats are sent. Entries that the follower has are not sent
-  // again.
+  // Heartbeats may overtake appends, and disks may be slow. An append is therefore considered lost only after a full
+  // configured interval, even if tuning has made heartbeats more frequent. Entries that the follower already has are
+  // not resent.
   const beats = Math.round(raft.options.heartbeatMs / heartbeatIntervalMs(raft))
   if (progress.silentBeats >= 2 * beats) probeFrom(progress, Math.min(progress.next, reply.lastIndex + 1))
 }
@@ -98,7 +98,7 @@ export function resumeFollower<Data>(
   sendHeartbeat(raft, out, leader, peer, progress)
 }
 
-/** A follower that never answered is not sent the whole log, but asked where its own ends. */
+/** A follower that has never replied is probed for the end of its log, instead of being sent all of it. */
 function resendFrom(progress: Progress, leader: Leader): number {
   return progress.match === 0 ? leader.firstIndex : progress.match + 1
 }
@@ -107,7 +107,7 @@ function resendFrom(progress: Progress, leader: Leader): number {
 export function replicate<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: Leader): void {
   for (const [peer, progress] of leader.progress) {
     if (progress.next <= raft.log.base.index) {
-      // Unanswered for too long, it is sent again like an append.
+      // Like an append, a snapshot is resent if it stays unanswered for too long.
       if (progress.inflight.length === 0) sendSnapshot(raft, out, peer, progress)
       continue
     }

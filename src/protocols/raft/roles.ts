@@ -21,7 +21,7 @@ import { leaderTimeoutMs, heartbeatIntervalMs, leaderOf, membersOf, newProgress 
 import type { Progress, Raft } from './state.ts'
 import { settleTransfer } from './transfer-outcome.ts'
 
-/** `leader` null: it is not known yet. The vote stays unless the term is new. */
+/** Pass null for `leader` if it is not known yet. The vote is cleared only when the term changes. */
 export function becomeFollower<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -52,7 +52,7 @@ export function becomeFollower<Data>(
     for (const read of was.reads) out.effects.push({ type: 'read-failed', id: read.id })
 }
 
-/** A message of the leader of this term came. */
+/** Called for every message from the leader of the current term. */
 export function followLeader<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: PeerId): void {
   invariant(raft.role.name !== 'leader', `'${leader}' and '${raft.self}' both lead term ${raft.term}`)
   const known = leaderOf(raft)
@@ -63,7 +63,10 @@ export function followLeader<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: 
   hearLeader(raft, out)
 }
 
-/** Sticky from now on for the minimum election timeout, or for as long as the leader promised. */
+/**
+ * Makes this peer sticky (see `isSticky`) for the minimum election timeout, or for the timeout that the leader
+ * promised.
+ */
 export function hearLeader<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   const [min] = leaderTimeoutMs(raft)
   raft.heardLeader = true
@@ -104,8 +107,8 @@ export function askPreVote<Data>(raft: Raft<Data>, out: Outbox<Data>, peer: Peer
 }
 
 /**
- * Campaigns in the next term. The requests leave once the own vote and the whole log are durable. Otherwise a
- * candidate could lose the end of its log in a crash, and win because of it.
+ * Campaigns in the next term. Vote requests are sent only once the candidate's own vote and its whole log are durable.
+ * Otherwise a candidate could lose the end of its log in a crash, and win because of it.
  */
 export function becomeCandidate<Data>(
   raft: Raft<Data>,
@@ -134,7 +137,7 @@ export function becomeCandidate<Data>(
   }
 }
 
-/** Appends a no-op, by which the leader learns what is committed (Raft §8). */
+/** Takes over as leader, and appends a no-op in order to learn what is committed (Raft §8). */
 export function becomeLeader<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   invariant(raft.role.name === 'candidate', `a ${raft.role.name} cannot become leader`)
   const firstIndex = lastIndex(raft.log) + 1
@@ -152,7 +155,7 @@ export function becomeLeader<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   armCheckQuorum(raft, out)
 }
 
-/** A fresh random timeout (Raft §5.2), drawn by the driver. */
+/** Restarts the election timer. The driver picks a new random timeout (Raft §5.2). */
 export function armElectionTimer<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   const [min, max] = raft.options.electionTimeoutMs
   raft.electionStage = 'spread'

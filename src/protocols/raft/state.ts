@@ -8,7 +8,7 @@ import type { Entry, HardState, LogBase, LoggedMembers, RaftMessage, RaftOptions
 
 /** The progress of one follower, as the leader knows it. */
 export interface Progress {
-  /** Up to here the follower's log is durable, and equal to the leader's. */
+  /** The highest index up to which the follower's log is durable and matches the leader's. */
   match: number
   /** The next entry to send. */
   next: number
@@ -16,15 +16,15 @@ export interface Progress {
   mode: 'probe' | 'replicate'
   /** The last index of each unanswered append, oldest first. */
   inflight: number[]
-  /** Heartbeats since the last answer to an append, while some were unanswered. */
+  /** How many heartbeats have passed without a reply to an append, while appends were in flight. */
   silentBeats: number
-  /** Heartbeats since the last answer of any kind. */
+  /** How many heartbeats have passed without a reply of any kind. */
   unheardBeats: number
-  /** The commit index that was sent to it. */
+  /** The commit index that was last sent to the follower. */
   toldCommit: number
   /** The newest heartbeat round that it answered. */
   round: number
-  /** It answered since the last quorum check. */
+  /** Whether the follower has replied since the last quorum check. */
   active: boolean
 }
 
@@ -43,14 +43,14 @@ export interface Follower {
 export interface PreCandidate {
   readonly name: 'pre-candidate'
   readonly votes: Map<PeerId, boolean>
-  /** How often it has asked for pre-votes. */
+  /** How many rounds of pre-votes this peer has started. */
   readonly rounds: number
 }
 
 export interface Candidate {
   readonly name: 'candidate'
   readonly votes: Map<PeerId, boolean>
-  /** The write that makes the own vote durable. Until then it does not count. */
+  /** The write that makes the candidate's own vote durable. The vote does not count before that. */
   readonly voteSequence: number
 }
 
@@ -62,8 +62,8 @@ export interface Leader {
   readonly firstIndex: number
   round: number
   /**
-   * Changes only with a round, so that all followers get the same order. Otherwise two of them could both be
-   * first, and split the vote.
+   * The order of succession. It changes only between rounds, so that all followers get the same order. Otherwise two of
+   * them could both rank first and split the vote.
    */
   successors: readonly PeerId[]
   reads: PendingRead[]
@@ -94,54 +94,54 @@ export interface Raft<Data> {
   commitIndex: number
   role: RoleState
 
-  /** The newest write, and the newest one known to be durable. */
+  /** The sequence numbers of the newest write, and of the newest write known to be durable. */
   sequence: number
   durableSequence: number
-  /** The newest write of term and vote. */
+  /** The sequence number of the newest write of the term and the vote. */
   hardSequence: number
   pendingWrites: PendingWrite[]
 
   /**
-   * A message of a leader came within the minimum election timeout, so votes are withheld (Dissertation
-   * §4.2.3). Also true after the start, because a restarted voter has forgotten its leader (as in braft).
+   * Whether a leader was heard within the minimum election timeout, in which case this peer withholds its vote
+   * (Dissertation §4.2.3). Also true at startup, because a restarted voter has forgotten its leader (as in braft).
    */
   heardLeader: boolean
   /**
-   * A follower's election timer has two parts. The minimum ends the stickiness, and the random rest starts an
-   * election. So all voters can answer the first candidate.
+   * A follower's election timer runs in two stages. The end of the minimum timeout ends its stickiness, and the end of
+   * the random remainder starts an election. All voters are thus free to answer the first candidate.
    */
   electionStage: 'minimum' | 'spread'
-  /** Peers that are said to be dead. */
+  /** Peers for which there is evidence of death. */
   readonly suspects: Set<PeerId>
   /** The leader's order of succession, best first. */
   successors: readonly PeerId[]
   successionArmed: boolean
-  /** The last pre-vote of each peer that came during stickiness. They are answered at its end. */
+  /** Each peer's latest pre-vote that arrived while this one was sticky, to be answered when it no longer is. */
   readonly parked: Map<PeerId, PreVote>
   paceMs: number
-  /** How often this leader sends heartbeats; null: as configured. */
+  /** This leader's tuned heartbeats, or null if the configured interval applies. */
   tuning: HeartbeatTuning | null
   /** The promise in the leader's newest heartbeat. */
   promise: HeartbeatPromise | null
   /** The heartbeat round of that promise. */
   promiseRound: number
-  /** The shortest silence that the driver finds suspicious, by its own measurements. */
+  /** A lower bound for the leader timeout, which the driver derives from its own measurements. */
   patienceMs: number
-  /** Stays after this peer stepped down, to learn how the transfer ends. */
+  /** The transfer in progress. It is kept after this peer steps down, so that the outcome can be reported. */
   transfer: { readonly to: PeerId; asked: boolean } | null
 }
 
 export interface Recovered<Data> {
   readonly hardState: HardState
-  /** The end of the snapshot. Absent: the log is whole. */
+  /** The last entry that the snapshot covers. Absent if there is no snapshot. */
   readonly base?: LogBase | undefined
-  /** The members in the snapshot. Absent: the cluster began with them. */
+  /** The members in the snapshot. Absent if they are still the initial ones. */
   readonly members?: LoggedMembers | undefined
   readonly entries: readonly Entry<Data>[]
 }
 
 /**
- * A peer with what is on its disk. It does nothing before the input `start`.
+ * Creates a peer from its recovered state. It does nothing before the input `start`.
  *
  * @throws DATA_CORRUPT
  */
@@ -180,7 +180,7 @@ export function createRaft<Data>(options: RaftOptions, recovered: Recovered<Data
   }
 }
 
-/** An independent copy, but for entries and messages, which never change. */
+/** Returns a deep copy. Entries and messages are shared, because they are immutable. */
 export function cloneRaft<Data>(raft: Raft<Data>): Raft<Data> {
   return {
     ...raft,
@@ -210,18 +210,18 @@ function cloneRole(role: RoleState): RoleState {
   }
 }
 
-/** The members in force: those of the newest entry that names any, committed or not. */
+/** Returns the current members, which are the newest ones in the log, whether committed or not. */
 export function membersOf({ log, members }: Raft<unknown>): LoggedMembers {
   return log.members.at(-1) ?? members
 }
 
-/** For messages to `peer`: a peer that joins follows only a leader that knows its disk. */
+/** Returns the `disk` field for a message to `peer`. A joining peer follows only a leader that names its disk. */
 export function diskOf(raft: Raft<unknown>, peer: PeerId): { readonly disk?: string } {
   const disk = membersOf(raft).disks?.[peer]
   return disk === undefined ? {} : { disk }
 }
 
-/** `replicate`: the follower most likely has the same log, so entries follow at once. A refusal or silence ends that. */
+/** `replicate` mode assumes that the follower has the same log, until it refuses an append or stays silent. */
 export function newProgress(mode: Progress['mode'], next: number): Progress {
   return {
     mode,
@@ -246,8 +246,9 @@ export function heartbeatIntervalMs(raft: Raft<unknown>): number {
 }
 
 /**
- * How long a follower waits for a silent leader. The time is never longer than configured, and never shorter than
- * promised, measured or allowed. Nothing else is tuned, and no lease depends on it.
+ * Returns how long a follower waits for a silent leader. This is the longest of the promised timeout, the locally
+ * measured one and `leastSilenceMs`, but never more than the configured timeout. No other timeout is tuned, and no
+ * lease depends on this one.
  */
 export function leaderTimeoutMs(raft: Raft<unknown>): readonly [min: number, max: number] {
   const { electionTimeoutMs, leastSilenceMs } = raft.options
@@ -257,9 +258,9 @@ export function leaderTimeoutMs(raft: Raft<unknown>): readonly [min: number, max
   return [tunedMs, (tunedMs * max) / min]
 }
 
-/** Votes are withheld, because a leader seems to be alive (Dissertation §4.2.3, §6.2). */
+/** A peer is sticky while a leader seems to be alive, and withholds its vote then (Dissertation §4.2.3, §6.2). */
 export function isSticky(raft: Raft<unknown>): boolean {
-  // The quorum check ends a leadership that the others no longer follow.
+  // A leader is always sticky. If the others no longer follow it, the quorum check makes it step down.
   if (raft.role.name === 'leader') return true
   const leader = leaderOf(raft)
   return raft.heardLeader && !(leader !== null && raft.suspects.has(leader))

@@ -1,4 +1,4 @@
-/** The exact effects of the key steps, and what is refused. */
+/** Tests the exact effects of the main steps, and the inputs that are refused. */
 import { describe, expect, it } from 'vitest'
 import { cloneRaft, createRaft, durableIndex } from './state.ts'
 import { step } from './step.ts'
@@ -184,7 +184,7 @@ it('a finished write makes nothing durable that was written after it', () => {
   expect(durableIndex(raft)).toBe(raft.log.entries.length - 1)
 })
 
-describe('what does not belong here', () => {
+describe('invalid input', () => {
   it('messages from the peer itself are ignored', () => {
     const raft = follower()
     expect(receive(raft, 'a', heartbeatOf(9))).toEqual([])
@@ -195,7 +195,7 @@ describe('what does not belong here', () => {
     expect(() => fire(follower({ term: Number.MAX_SAFE_INTEGER }), 'election')).toThrow(/safe integer/)
   })
 
-  it('entries that cannot stand in a log are refused before anything changes', () => {
+  it('entries that do not form a valid log are refused before anything changes', () => {
     for (const entries of [
       entriesOf([1], 2),
       entriesOf([2, 1]),
@@ -220,13 +220,13 @@ describe('what does not belong here', () => {
     expect(() => receive(leader(), 'b', heartbeatOf(1))).toThrow(/both lead term 1/)
   })
 
-  it('a commit beyond our log stops us: the disk lost what we had acknowledged', () => {
+  it('a commit index past the end of the log stops the peer, whose disk must have lost acknowledged entries', () => {
     expect(() => receive(follower({ term: 1 }), 'b', { ...heartbeatOf(1), commit: 3 } as never)).toThrow(
       /disk lost/,
     )
   })
 
-  it('a recovered log with gaps, falling terms or a term from the future is refused', () => {
+  it('a recovered log with gaps, decreasing terms or a term from the future is refused', () => {
     const hardState = { term: 2, votedFor: null }
     for (const entries of [entriesOf([1], 2), entriesOf([2, 1]), entriesOf([3]), entriesOf([0])]) {
       expect(() => createRaft<string>(options, { hardState, entries })).toThrow(/not a log/)
@@ -235,7 +235,7 @@ describe('what does not belong here', () => {
 })
 
 describe('a clone', () => {
-  it('goes its own way', () => {
+  it('is independent of the original', () => {
     const original = leader()
     const copy = cloneRaft(original)
     expect(copy).toEqual(original)

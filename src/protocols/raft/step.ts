@@ -1,4 +1,4 @@
-/** One step of one peer. Terms are compared here for all messages, before the roles handle them. */
+/** The entry point of the core. Every message's term is checked here, before it is passed to a handler. */
 import type { PeerId } from '../quorum/types.ts'
 import { onAppend, onHeartbeat, onSnapshot } from './append.ts'
 import { invariant } from './assert.ts'
@@ -29,7 +29,7 @@ import { answerParked, onOwnVoteDurable, onPreVote, onPreVoteReply, onVote, onVo
 /**
  * Changes `raft` in place and returns what to do, in order.
  *
- * @throws PROTOCOL_ERROR for a message that no peer sends. Nothing has changed; close the connection.
+ * @throws PROTOCOL_ERROR for a message that no correct peer sends. Nothing has changed; close the connection.
  * @throws INTERNAL, LIMIT_EXCEEDED if an invariant broke. This peer must stop, because `raft` may be wrong.
  */
 export function step<Data>(raft: Raft<Data>, input: RaftInput<Data>): RaftEffect<Data>[] {
@@ -89,7 +89,7 @@ function take<Data>(raft: Raft<Data>, out: Outbox<Data>, input: RaftInput<Data>)
   }
 }
 
-/** Adjusts the rest of the state, whichever input has changed it. */
+/** Runs after every input, and does whatever the changed state now allows. */
 function settle<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   if (raft.role.name === 'leader') {
     advanceCommit(raft, out, raft.role)
@@ -141,27 +141,28 @@ function onMessage<Data>(
   out: Outbox<Data>,
   { from, disk, message }: Extract<RaftInput<Data>, { type: 'message' }>,
 ): void {
-  // A message from this peer itself must not count as that of a second voter. Others may know newer members than this peer.
+  // A message from this peer itself must not count as a second vote. Unknown senders are accepted, because they may
+  // know of a newer membership.
   if (from === raft.self) return
   if (isJoining(raft) && !('disk' in message && message.disk === raft.options.disk)) return
   checkMessage(from, message)
   if (message.term < raft.term) answerOldTerm(raft, out, from, message)
   else if (joinTerm(raft, out, from, message) && !(isReply(message) && isOtherDisk(raft, from, disk)))
     dispatch(raft, out, from, message)
-  // Last, because the message may have ended the leadership of this peer.
+  // This comes last, because the message may have ended this peer's leadership.
   onContact(raft, out, from)
 }
 
 /**
- * True for a message that may count for a majority. Requests of every disk are answered, because this log may be behind
- * the sender's.
+ * Whether the message could count towards a majority. Requests, unlike replies, are handled whichever disk they come
+ * from, because this peer's log may be behind the sender's.
  */
 function isReply({ type }: RaftMessage<unknown>): boolean {
   return type.endsWith('-reply')
 }
 
 /**
- * The sender learns the newer term. So an old leader steps down, and a peer that reached a high term alone
+ * Tells the sender about the newer term, so that an old leader steps down, and a peer that reached a high term alone
  * gets back into the cluster (etcd TestFreeStuckCandidateWithCheckQuorum; etcd#9333).
  */
 function answerOldTerm<Data>(
@@ -184,7 +185,7 @@ function answerOldTerm<Data>(
       send(raft, out, from, { type: 'append-reply', term, accepted: false, matchIndex: raft.commitIndex })
       return
     case 'heartbeat':
-      // Round 0: the sender may lead this term by now, and would take its old round for one of this term.
+      // Reply with round 0. The sender may lead the current term by now, and would mistake its old round for a new one.
       send(raft, out, from, { type: 'heartbeat-reply', term, round: 0, lastIndex: lastIndex(raft.log) })
       return
     case 'pre-vote-reply':
@@ -198,7 +199,7 @@ function answerOldTerm<Data>(
   }
 }
 
-/** Enters a later term, if it exists. Returns false if the message must be ignored. */
+/** Adopts the message's higher term where Raft requires it. Returns false if the message must be ignored. */
 function joinTerm<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -214,7 +215,7 @@ function joinTerm<Data>(
       if (!message.granted) becomeFollower(raft, out, message.term, null)
       return true
     case 'vote':
-      // A sticky voter does not even take over the term (Dissertation §4.2.3).
+      // A sticky voter does not even adopt the term (Dissertation §4.2.3).
       if (isSticky(raft) && !message.transfer) return false
       becomeFollower(raft, out, message.term, null)
       return true

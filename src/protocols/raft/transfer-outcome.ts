@@ -1,10 +1,10 @@
-/** How a transfer ends. Each change of the leader may end one. */
+/** Reports the outcome of a leadership transfer, which any change of leader can decide. */
 import type { PeerId } from '../quorum/types.ts'
 import { cancelTimer } from './outbox.ts'
 import type { Outbox } from './outbox.ts'
 import type { Raft } from './state.ts'
 
-/** A leader is known. */
+/** Called when a leader becomes known. The transfer has succeeded if that leader is its target. */
 export function settleTransfer<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: PeerId): void {
   if (raft.transfer === null) return
   endTransfer(raft, out, leader === raft.transfer.to ? 'done' : 'failed')

@@ -8,7 +8,7 @@ import { membersOf } from './state.ts'
 import type { Leader, Raft } from './state.ts'
 import { endTransfer } from './transfer-outcome.ts'
 
-/** Another target replaces the first one, whose transfer has failed. */
+/** Starts a transfer. Naming another target while one is in progress fails the earlier transfer. */
 export function onTransfer<Data>(raft: Raft<Data>, out: Outbox<Data>, wanted: PeerId | null): void {
   if (raft.role.name !== 'leader') {
     out.effects.push({ type: 'transfer-ended', outcome: 'failed' })
@@ -44,7 +44,7 @@ export function leaveIfRemoved<Data>(raft: Raft<Data>, out: Outbox<Data>, leader
   if (raft.transfer === null && best !== undefined && voters.includes(best)) onTransfer(raft, out, best)
 }
 
-/** Proposals are accepted again. If the target was asked, it may still campaign. */
+/** Abandons the transfer and accepts proposals again. A target that was already asked may still campaign. */
 export function onTransferTimer<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   if (raft.transfer !== null) endTransfer(raft, out, 'failed')
 }

@@ -5,14 +5,14 @@
 import type { HeartbeatTuning, HeartbeatPromise } from '../detector/heartbeat-tuner.ts'
 import type { Configuration, LoggedConfiguration, PeerId } from '../quorum/types.ts'
 
-/** `data` null: the no-op that a new leader appends (Raft §8). */
+/** A log entry. Its `data` is null for the no-op that a new leader appends (Raft §8). */
 export interface Entry<Data> {
   readonly index: number
   readonly term: number
   readonly data: Data | MembersChange | null
 }
 
-/** The place of an entry. */
+/** The position of an entry in the log. */
 export interface LogBase {
   readonly index: number
   readonly term: number
@@ -25,7 +25,7 @@ export interface RosterEntry {
   readonly storageId: string
   readonly address: string
   readonly hasDisk: boolean
-  /** The number of voters that it asks for. */
+  /** The number of voters that this replica wants the cluster to have. */
   readonly expect: number
   /** The longest lease that it asks the cluster to grant. */
   readonly leaseMs: number
@@ -39,45 +39,45 @@ export interface Handover {
   readonly voters: readonly PeerId[]
 }
 
-/** What the log of a discovered cluster records about its members. Raft replicates it, and does not interpret it. */
+/** The replicas of a discovered cluster, as recorded in the log. Raft replicates this without interpreting it. */
 export interface Roster {
-  /** In the order in which they joined. */
+  /** The replicas in the order in which they joined. */
   readonly replicas: readonly RosterEntry[]
   readonly handover?: Handover
 }
 
 export interface Members extends Configuration {
-  /** They receive the log, and count in no majority (Dissertation §4.2.1). */
+  /** Learners receive the log, but do not count towards majorities (Dissertation §4.2.1). */
   readonly learners?: readonly PeerId[]
-  /** Storage ids of the members that joined a running cluster. An earlier folder of such a peer may have been lost. */
+  /** The storage ids of members that joined a running cluster, possibly after losing an earlier data directory. */
   readonly disks?: Readonly<Record<PeerId, string>>
-  /** Those that are to vote, with their addresses, as operators want it. Absent in a change: as before. */
+  /** The voters that the operator wants, with their addresses. A change that omits this keeps the previous value. */
   readonly wanted?: Readonly<Record<PeerId, string>>
-  /** The list of peers that was adopted last, as sorted ids. Goes with `wanted`. */
+  /** The sorted ids of the most recently adopted peer list. Always set together with `wanted`. */
   readonly list?: readonly PeerId[]
-  /** Absent in a change: as before. */
+  /** A change that omits this keeps the previous roster. */
   readonly roster?: Roster
 }
 
-/** The members from this entry of the log on. */
+/** A log entry that sets the members from its own index onwards. */
 export interface MembersChange extends Members {
   readonly type: 'members'
 }
 
-/** The members as the log has them. `term` and `index` are those of the entry that last changed the voters. */
+/** The members as recorded in the log. `term` and `index` identify the entry that last changed the voters. */
 export interface LoggedMembers extends LoggedConfiguration {
   readonly learners: readonly PeerId[]
-  /** As in `Members`. Absent: nobody asked for a change. */
+  /** See `Members`. Absent if no change has ever been requested. */
   readonly wanted?: Readonly<Record<PeerId, string>>
   readonly list?: readonly PeerId[]
   readonly roster?: Roster
-  /** The entry that last changed any of this. */
+  /** The entry that last changed any of these fields. */
   readonly since: LogBase
 }
 
-/** The last entry that a snapshot covers, and the members up to there. */
+/** The last entry that a snapshot covers, and the members as of that entry. */
 export interface SnapshotBase extends LogBase {
-  /** Absent: those with which the cluster began. */
+  /** Absent if the cluster still has its initial members. */
   readonly members?: LoggedMembers
 }
 
@@ -89,50 +89,47 @@ export interface HardState {
 
 export interface RaftOptions {
   readonly self: PeerId
-  /** In force until the log names other members. No voters: this peer joins a cluster that runs. */
+  /** The initial voters, which apply until the log names others. Empty if this peer joins a running cluster. */
   readonly configuration: Configuration
   /**
-   * The storage id of a peer that joined a running cluster. It takes part once its log names this disk: an earlier folder under
-   * the same peer id may have made promises, which count until the removal of that one is committed.
+   * This peer's storage id, if it joined a running cluster. The peer takes part only once its log names this disk,
+   * because an earlier data directory with the same peer id may have made promises, and those stay binding until its
+   * removal is committed.
    */
   readonly disk?: string | undefined
   readonly heartbeatMs: number
-  /** The driver draws a random time at each reset. */
+  /** The driver picks a random timeout from this range at each reset. */
   readonly electionTimeoutMs: readonly [min: number, max: number]
-  /** A follower relies on the promises of its leader down to this silence. Absent: it ignores them. */
+  /** The shortest timeout that a follower accepts from its leader's promises. If absent, it ignores promises. */
   readonly leastSilenceMs?: number | undefined
-  /** After the leader's death each follower waits at least so much longer than the one before it. */
+  /** The minimum delay between one successor's campaign and the next one's, after the leader has died. */
   readonly rankStepMs: number
-  /** In one append message. */
   readonly maxEntriesPerAppend: number
-  /** Unanswered appends to one follower. */
+  /** The maximum number of unanswered appends to each follower. */
   readonly maxInflightAppends: number
-  /** False: the cluster is new, so votes need not protect a leader. @default true */
+  /** Set to false for a new cluster, where voters need not withhold votes to protect a leader. @default true */
   readonly mayHaveLeader?: boolean
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
 export type RaftMessage<Data> =
-  /** `term`: the one that the candidate would campaign in. The request raises no term (Dissertation §9.6). */
+  /** `term` is the term in which the sender would campaign. No peer's term changes (Dissertation §9.6). */
   | {
       readonly type: 'pre-vote'
       readonly term: number
       readonly lastIndex: number
       readonly lastTerm: number
     }
-  /** `term`: of the request if it is granted, or else the voter's own. */
+  /** `term` is the request's term if the pre-vote is granted, and the voter's own term otherwise. */
   | {
       readonly type: 'pre-vote-reply'
       readonly term: number
       readonly granted: boolean
-      /** The committed entry by which the candidate is not a member any more. */
+      /** The committed entry that removed the candidate from the cluster. */
       readonly removedBy?: LogBase
     }
-  /**
-   * `transfer`: the leader asked for this election (TimeoutNow), so sticky voters agree (Dissertation
-   * §4.2.3).
-   */
+  /** `transfer` means that the leader asked for this election, so sticky voters may vote (Dissertation §4.2.3). */
   | {
       readonly type: 'vote'
       readonly term: number
@@ -148,34 +145,31 @@ export type RaftMessage<Data> =
       readonly previousTerm: number
       readonly entries: readonly Entry<Data>[]
       readonly commit: number
-      /** The storage id of the receiver, if the members name it. */
+      /** The receiver's storage id, if the membership records one. */
       readonly disk?: string
     }
   | {
       readonly type: 'append-reply'
       readonly term: number
       /**
-       * If accepted, everything up to here is durable and equal. If refused, the leader tries again at
-       * `matchIndex` + 1.
+       * If true, the follower's log is durable and matches the leader's up to `matchIndex`. If false, the leader
+       * retries from `matchIndex` + 1.
        */
       readonly accepted: boolean
       readonly matchIndex: number
     }
   /**
-   * `round` grows with each broadcast. The reply repeats it, which proves that the follower followed this
-   * leader then.
+   * `round` increases with each broadcast. By echoing it, a follower proves that it still followed this leader after
+   * the broadcast began.
    */
   | {
       readonly type: 'heartbeat'
       readonly term: number
       readonly commit: number
       readonly round: number
-      /**
-       * The order of succession, best first. A peer whose answers do not arrive is not in it, and so learns
-       * that.
-       */
+      /** The order of succession, best first. A peer that is missing from it learns that its replies do not arrive. */
       readonly successors: readonly PeerId[]
-      /** When the next one comes, and which silence is suspicious. Absent: as configured. */
+      /** The tuned heartbeat interval and timeout. If absent, the configured values apply. */
       readonly pulse?: HeartbeatPromise
       /** As in `append`. */
       readonly disk?: string
@@ -183,12 +177,12 @@ export type RaftMessage<Data> =
   | {
       readonly type: 'heartbeat-reply'
       readonly term: number
-      /** 0 in answer to an older term. */
+      /** The heartbeat's round, or 0 if the heartbeat came from an older term. */
       readonly round: number
       readonly lastIndex: number
     }
   | { readonly type: 'timeout-now'; readonly term: number }
-  /** The snapshot up to (`index`, `lastTerm`) has arrived whole (Raft §7). */
+  /** The snapshot up to (`index`, `lastTerm`) has been received completely (Raft §7). */
   | {
       readonly type: 'snapshot'
       readonly term: number
@@ -211,13 +205,13 @@ export type RaftTimer =
   | 'transfer'
 
 export type RaftInput<Data> =
-  /** Sent once, after the recovery. */
+  /** Sent once, after the state has been recovered from disk. */
   | { readonly type: 'start' }
   | { readonly type: 'timer'; readonly timer: RaftTimer }
   | {
       readonly type: 'message'
       readonly from: PeerId
-      /** The storage id of the sender. Absent: unknown. */
+      /** The sender's storage id, if known. */
       readonly disk?: string | undefined
       readonly message: RaftMessage<Data>
     }
@@ -232,29 +226,29 @@ export type RaftInput<Data> =
    * A linearizable read. `read-ready` follows once a majority has confirmed this leader (Dissertation §6.4).
    */
   | { readonly type: 'read'; readonly id: number }
-  /** Leader: change the members, if `changeObstacle` finds nothing against it. */
+  /** Leader: change the members, if `changeObstacle` allows it. */
   | { readonly type: 'change-members'; readonly members: Members }
   /** Leader: hand over to `to`, or to the best successor. */
   | { readonly type: 'transfer'; readonly to: PeerId | null }
-  /** A snapshot covers the log up to `index`, which is applied here. */
+  /** Drops the log up to `index`, which this peer has applied and saved in a snapshot. */
   | { readonly type: 'compact'; readonly index: number }
   /**
-   * A round trip and an fsync, as measured. Successors wait three times as long for each other, if that is
-   * more than `rankStepMs`.
+   * The measured time for a round trip plus an fsync. Successors campaign three times this far apart, or `rankStepMs`
+   * apart if that is longer.
    */
   | { readonly type: 'pace'; readonly roundTripMs: number }
   /** Leader: how often to send heartbeats, from the next one on. */
   | { readonly type: 'tuning'; readonly tuning: HeartbeatTuning }
-  /** For followers: no shorter silence of the leader is suspicious, whatever it promises. */
+  /** Follower: wait at least `leastMs` for a silent leader, even if it promises a shorter timeout. */
   | { readonly type: 'patience'; readonly leastMs: number }
 
 /**
- * The driver carries these out in order:
- * 1. `persist`: it writes at once, and feeds `persisted` when this and all earlier writes are durable.
- * 2. `send`: with `after`, the message leaves only once that write is durable.
- * 3. `arm-timer`: it replaces the timer of that name, and draws the delay from the range. `election` and
- *    `succession` fire only after one poll phase, because messages of the leader may wait in a socket.
- * 4. `commit`: it applies the entries in order, each once.
+ * The driver must carry out these effects in order:
+ * 1. `persist`: start the write immediately, and feed back `persisted` when it and all earlier writes are durable.
+ * 2. `send`: if `after` is set, hold the message until that write is durable.
+ * 3. `arm-timer`: replace the timer of that name, with a random delay from the range. `election` and `succession` must
+ *    wait for one poll phase before they fire, because the leader's messages may be waiting in a socket.
+ * 4. `commit`: apply the entries in order, exactly once.
  */
 export type RaftEffect<Data> =
   | {
@@ -268,25 +262,25 @@ export type RaftEffect<Data> =
       readonly type: 'persist'
       readonly sequence: number
       readonly hardState?: HardState
-      /** Replaces all entries up to its index, and those behind it unless they follow in `entries`. */
+      /** Replaces all entries up to its index. Later entries are dropped too, unless `entries` repeats them. */
       readonly snapshot?: SnapshotBase
       readonly entries?: readonly Entry<Data>[]
     }
   | { readonly type: 'arm-timer'; readonly timer: RaftTimer; readonly minMs: number; readonly maxMs: number }
   | { readonly type: 'cancel-timer'; readonly timer: RaftTimer }
   | { readonly type: 'commit'; readonly entries: readonly Entry<Data>[] }
-  /** `to` lacks entries that are not in this log any more: it needs a snapshot, then a message of that type. */
+  /** `to` needs entries that have been compacted. The driver sends it a snapshot, then a `snapshot` message. */
   | { readonly type: 'send-snapshot'; readonly to: PeerId }
-  /** The snapshot that has arrived takes the place of all that was applied. */
+  /** Replace the applied state with the snapshot that was just received. */
   | { readonly type: 'restore'; readonly base: LogBase }
-  /** Others are the members, from an entry in this log on. */
+  /** The membership in this peer's log has changed. */
   | { readonly type: 'members'; readonly members: LoggedMembers }
   /** This peer is not a member any more, and starts no more elections. */
   | { readonly type: 'removed' }
-  /** The places of the proposed entries. They may still be lost with the leadership. */
+  /** The proposals are now in the log at these positions. They can still be lost if the leader changes. */
   | { readonly type: 'appended'; readonly entries: readonly Entry<Data>[] }
   | { readonly type: 'proposal-refused'; readonly data: readonly Data[]; readonly leader: PeerId | null }
-  /** On every change of role, term or known leader. */
+  /** Emitted whenever the role, the term or the known leader changes. */
   | { readonly type: 'became'; readonly role: Role; readonly term: number; readonly leader: PeerId | null }
   | { readonly type: 'read-ready'; readonly id: number; readonly index: number }
   | { readonly type: 'read-failed'; readonly id: number }

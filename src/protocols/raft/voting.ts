@@ -19,17 +19,19 @@ import type { RaftMessage } from './types.ts'
 
 type Message<Type extends RaftMessage<never>['type']> = Extract<RaftMessage<never>, { type: Type }>
 
-/** A request of this term or a later one. A sticky voter answers it once it is not sticky any more. */
+/**
+ * Handles a pre-vote for the current term or a later one. A sticky voter defers its reply until it is no longer sticky.
+ */
 export function onPreVote<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
   from: PeerId,
   request: Message<'pre-vote'>,
 ): void {
-  // A leader that asks for votes has stepped down. Its late requests name older terms.
+  // A leader that asks for votes has stepped down. The term check rules out a delayed request from before it won.
   if (leaderOf(raft) === from && request.term > raft.term) becomeFollower(raft, out, raft.term, null)
   const removedBy = removalOf(raft, from)
-  // The sender may know newer members, so it gets its answer, too.
+  // The sender may know of a newer membership, so it also gets the normal reply below.
   if (removedBy !== undefined)
     sendUnbound(out, from, { type: 'pre-vote-reply', term: raft.term, granted: false, removedBy })
   if (isSticky(raft)) {
@@ -52,15 +54,15 @@ function settleRivalry<Data>(
   role: PreCandidate,
 ): void {
   if (outranks(raft, rival, request)) becomeFollower(raft, out, raft.term, null)
-  // The rival may have answered before it became one, so it is asked again. Only in the first round: after
-  // that another candidate must get its chance.
+  // The rival may have refused while it was still sticky, so ask it again. Do that only in the first round, so that
+  // another candidate gets a chance afterwards.
   else if (role.rounds === 1) askPreVote(raft, out, rival)
 }
 
-/** Answers the requests that waited for the end of the stickiness. */
+/** Answers the pre-votes that were deferred while this peer was sticky. */
 export function answerParked<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   if (raft.parked.size === 0 || isSticky(raft)) return
-  // This peer does not withdraw for a request that may be old.
+  // A deferred request may be stale, so this peer does not give up its own candidacy for it.
   for (const [peer, request] of raft.parked) answerPreVote(raft, out, peer, request)
   raft.parked.clear()
 }
@@ -84,7 +86,7 @@ function outranks(raft: Raft<unknown>, peer: PeerId, request: Message<'pre-vote'
   return !sameLog || peer < raft.self
 }
 
-/** A request of a later term has already made this peer a follower of that term. */
+/** Handles a vote request. If it came from a later term, this peer is already a follower in that term. */
 export function onVote<Data>(
   raft: Raft<Data>,
   out: Outbox<Data>,
@@ -101,7 +103,7 @@ export function onVote<Data>(
       raft.votedFor = from
       persistHardState(raft, out)
     }
-    // The candidate gets the time to win (Raft §5.2).
+    // Give the candidate time to win (Raft §5.2).
     armElectionTimer(raft, out)
     cancelSuccession(raft, out)
   }
@@ -139,8 +141,8 @@ export function countPreVotes<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
 }
 
 /**
- * Votes are counted by voter. A refusal after a grant answers a request of an older term, and a vote is never
- * taken back.
+ * Counts each voter once. A refusal after a grant is ignored: votes are never revoked, so it must answer a request from
+ * an older term.
  */
 export function onVoteReply<Data>(
   raft: Raft<Data>,
@@ -153,7 +155,7 @@ export function onVoteReply<Data>(
   countVotes(raft, out)
 }
 
-/** The own vote counts once it is on disk, like any other. */
+/** The candidate's own vote counts once it is on disk, like any other. */
 export function onOwnVoteDurable<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   if (raft.role.name !== 'candidate' || raft.durableSequence < raft.role.voteSequence) return
   if (raft.role.votes.has(raft.self)) return

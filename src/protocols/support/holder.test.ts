@@ -15,7 +15,7 @@ import {
 import type { KeepaliveAck } from './types.ts'
 import { createWithdrawals, forgetWithdrawals, withdrawalResult, withdrew } from './withdrawals.ts'
 
-/** Instants are words here: the holder must not compare them. */
+/** These tests use words as instants, which shows that the holder never compares them. */
 function holderOf(voters: string[], outgoing?: string[]): Holder<string> {
   const configuration = outgoing === undefined ? { voters } : { voters, outgoing }
   return createHolder<string>({ configuration, epoch: 1 })
@@ -89,7 +89,7 @@ describe('supportedSince (A3)', () => {
     expect(ack(holder, 'a', 1)).toBe(true)
   })
 
-  it('counts the answer to the newest keepalive, whichever life of the voter gave it', () => {
+  it('counts the answer to the newest keepalive, whichever incarnation of the voter gave it', () => {
     const holder = holderOf(['a', 'b', 'c'])
     send(holder, 'one', 'two')
     ack(holder, 'a', 1, { life: 2 })
@@ -112,7 +112,7 @@ describe('supportedSince (A3)', () => {
     expect(holder.sent.size).toBe(1)
   })
 
-  it.each([0, 1, 1.5, Number.NaN])('refuses number %d behind 1', (sequence) => {
+  it.each([0, 1, 1.5, Number.NaN])('refuses number %d after 1', (sequence) => {
     const holder = holderOf(['a'])
     send(holder, 'one')
     expect(() => sent(holder, sequence, 'again')).toThrow(
@@ -130,7 +130,7 @@ describe('supportedSince (A3)', () => {
   })
 })
 
-describe('voters that change (A8)', () => {
+describe('acknowledgements while the voters change (A8)', () => {
   const first = { term: 1, index: 5, voters: ['a', 'b', 'c'] }
   const joint = { term: 1, index: 8, voters: ['c', 'd', 'e'], outgoing: ['a', 'b', 'c'] }
 
@@ -164,7 +164,7 @@ describe('voters that change (A8)', () => {
     expect(supportedSince(holder)).toBe('one')
   })
 
-  it('that lag count for newer configurations, too', () => {
+  it('from lagging voters also count for newer configurations', () => {
     const holder = holderOf(['a', 'b', 'c'])
     send(holder, 'one')
     answer(holder, 'ab', undefined)
@@ -194,7 +194,7 @@ describe('voters that change (A8)', () => {
     expect(supportedSince(holder)).toBeNull()
   })
 
-  it('are named once: the next keepalive names those that the holder knows', () => {
+  it('need not list the voters once the holder knows them', () => {
     const holder = holderOf(['a', 'b', 'c'])
     send(holder, 'one')
     expect(knownConfiguration(holder)).toBeUndefined()
@@ -204,7 +204,7 @@ describe('voters that change (A8)', () => {
     expect(supportedSince(holder)).toBe('one')
   })
 
-  it('that the holder does not know do not count until they are listed', () => {
+  it('for an unknown configuration do not count until one lists its voters', () => {
     const holder = holderOf(['a', 'b', 'c'])
     send(holder, 'one')
     answer(holder, 'abc', { term: 1, index: 5 })
@@ -213,7 +213,7 @@ describe('voters that change (A8)', () => {
     expect(supportedSince(holder)).toBe('one')
   })
 
-  it('of a change that was never committed do not prevent others', () => {
+  it('for a change that was never committed do not block others', () => {
     const holder = holderOf(['a', 'b', 'c'])
     send(holder, 'one', 'two')
     answer(holder, 'a', { ...joint, voters: ['x', 'y', 'z'] }, 1)
@@ -250,7 +250,7 @@ describe('a new epoch (A5)', () => {
     expect(holder.epoch).toBe(2)
   })
 
-  it('is due even when a majority withdrew: only so can a session be supported whose expiry was lost', () => {
+  it('is due even when a majority withdrew, in case the expiry was lost', () => {
     const holder = holderOf(['a', 'b', 'c'])
     for (const voter of ['a', 'b']) refused(holder, { voter, epoch: 1, reason: 'withdrawn' })
     expect(isEndangered(holder)).toBe(true)
@@ -263,7 +263,7 @@ describe('a new epoch (A5)', () => {
     expect(isEndangered(holder)).toBe(false)
   })
 
-  it('is not due because of a stranger', () => {
+  it('is not due after a refusal from a peer that is no voter', () => {
     const holder = holderOf(['a', 'b', 'c'])
     refused(holder, { voter: 'x', epoch: 1, reason: 'withdrawn' })
     expect(isEndangered(holder)).toBe(false)
@@ -273,7 +273,7 @@ describe('a new epoch (A5)', () => {
 describe('withdrawals', () => {
   const configuration = { voters: ['a', 'b', 'c'] }
 
-  it('need a majority of voters for one epoch of one session, and repetitions and strangers do not count', () => {
+  it('need a majority of voters for one epoch of one session, and repetitions and non-voters do not count', () => {
     const withdrawals = createWithdrawals()
     for (const voter of ['a', 'a', 'x', 'y']) withdrew(withdrawals, { session: 's', epoch: 1, voter })
     withdrew(withdrawals, { session: 't', epoch: 1, voter: 'b' })

@@ -1,11 +1,11 @@
 /**
- * The holder's side of support. It notes an instant before each keepalive leaves. The newest keepalive that a majority
- * of the voters acknowledged gives the instant from which the deadline of all leaderships counts. Instants are compared
- * by their numbers only.
+ * The holder's side of support. The holder reads its clock before it sends each keepalive, and the deadline of all its
+ * leaderships counts from the reading for the newest keepalive that a majority has acknowledged. Readings are opaque
+ * here, and are ordered only by their keepalives' sequence numbers.
  *
- * The voters may change. Each acknowledgement names the configuration in its voter's log, and counts for that one and for
- * all newer ones in which the peer has the same disk. A majority that names nothing newer than a configuration shows that its successor was not committed when
- * these voters answered (`docs/internals/leases.md#support`).
+ * Because the voters may change, each acknowledgement names the configuration in its voter's log. It counts for that
+ * configuration, and for all newer ones in which the peer has the same disk. If a majority of a configuration names
+ * nothing newer, its successor had not been committed when they answered (`docs/internals/leases.md#support`).
  */
 import { MandateError } from '../../errors.ts'
 import { quorumIndex } from '../quorum/majority.ts'
@@ -13,24 +13,24 @@ import type { Configuration, LoggedConfiguration, PeerId } from '../quorum/types
 import type { ConfigurationId, KeepaliveAck, KeepaliveRefusal } from './types.ts'
 
 export interface HolderOptions {
-  /** Counts for a voter whose acknowledgement names no configuration. */
+  /** The configuration to assume for a voter whose acknowledgement names none. */
   readonly configuration: Configuration
   /** The epoch with which the session was opened. */
   readonly epoch: number
 }
 
 export interface Holder<Instant> {
-  /** Counts for a voter whose acknowledgement names no configuration. It is older than all others. */
+  /** The configuration to assume for a voter whose acknowledgement names none. It sorts before all others. */
   readonly unnamed: LoggedConfiguration
-  /** By voter, what its last acknowledgement named. */
+  /** The configuration that each voter's last acknowledgement named. */
   readonly named: Map<PeerId, LoggedConfiguration>
-  /** The newest of them. */
+  /** The newest configuration in `named`. */
   configuration: LoggedConfiguration
   epoch: number
   lastSequence: number
-  /** By number, instants that may still become the supported one, oldest first. */
+  /** The send times of keepalives that could still move the deadline, by sequence number, oldest first. */
   readonly sent: Map<number, Instant>
-  /** By voter, the highest number that it acknowledged in the current epoch. */
+  /** The highest sequence number that each voter has acknowledged in the current epoch. */
   readonly acknowledged: Map<PeerId, number>
   /** Voters that refuse the current epoch. */
   readonly refusals: Map<PeerId, KeepaliveRefusal['reason']>
@@ -38,7 +38,9 @@ export interface Holder<Instant> {
   isVoid: boolean
 }
 
-/** Older instants are far past any deadline: with ten keepalives a lease, this is a hundred leases. */
+/**
+ * How many send times are kept. At ten keepalives per lease this covers a hundred leases, so older ones are useless.
+ */
 const INSTANTS_MAX = 1_024
 
 export function createHolder<Instant>({ configuration, epoch }: HolderOptions): Holder<Instant> {
@@ -58,8 +60,9 @@ export function createHolder<Instant>({ configuration, epoch }: HolderOptions): 
 }
 
 /**
- * A keepalive is about to leave; `instant` was read before. Numbers grow over all epochs of the session.
- * @throws INTERNAL for a number that does not grow
+ * Records a keepalive that is about to be sent. `instant` must be read before sending. Sequence numbers increase across
+ * all epochs of the session.
+ * @throws INTERNAL if `sequence` does not increase
  */
 export function sent<Instant>(holder: Holder<Instant>, sequence: number, instant: Instant): void {
   if (!(Number.isSafeInteger(sequence) && sequence > holder.lastSequence)) {
@@ -75,8 +78,8 @@ export function sent<Instant>(holder: Holder<Instant>, sequence: number, instant
 }
 
 /**
- * Returns true if the deadline moved. The answer to the newest keepalive counts, whichever process of the voter gave it:
- * a new disk counts its starts from the clock of its machine, which may be behind.
+ * Records an acknowledgement, and returns true if the deadline moved. The voter's incarnation is ignored, because a new
+ * disk starts counting incarnations from its machine's clock, which may be behind.
  */
 export function acknowledged<Instant>(
   holder: Holder<Instant>,
@@ -96,12 +99,15 @@ export function knownConfiguration({
   return index < 0 ? undefined : { term, index }
 }
 
-/** The instant from which the deadline counts; null: the session was never supported, or is void. Never goes back. */
+/**
+ * Returns the instant from which the deadline counts, which never moves back. Null if the session has never been
+ * supported, or has ended.
+ */
 export function supportedSince<Instant>(holder: Holder<Instant>): Instant | null {
   return holder.isVoid ? null : (holder.supported?.since ?? null)
 }
 
-/** Earlier acknowledgements stay, because the voter withdrew only after the session was silent for its lease. */
+/** Records a refusal. The voter's earlier acknowledgements stay valid, because it waited a full lease to withdraw. */
 export function refused<Instant>(
   holder: Holder<Instant>,
   { voter, epoch, reason }: Omit<KeepaliveRefusal, 'type' | 'session'>,
@@ -110,8 +116,9 @@ export function refused<Instant>(
 }
 
 /**
- * The log moved the session to a new epoch. The present deadline stays until it passes: to expire the new epoch takes a
- * majority that received nothing for a lease, and one of its voters acknowledged what this deadline rests on.
+ * Called when the log has moved the session to a new epoch. The current deadline stays valid: expiring the new epoch
+ * takes a majority that has heard nothing for a lease, and that majority includes a voter on whose acknowledgement the
+ * deadline rests.
  */
 export function reopened<Instant>(holder: Holder<Instant>, epoch: number): void {
   if (epoch <= holder.epoch) return
@@ -122,9 +129,9 @@ export function reopened<Instant>(holder: Holder<Instant>, epoch: number): void 
 }
 
 /**
- * A voter withdrew for good, so one more failure may end the session, and it should request a new epoch. The same holds
- * after a majority withdrew: the arbiter may have failed before it expired the session, and then only a new epoch gets
- * support again. False if the session has ended.
+ * Whether the session should request a new epoch, because a voter has withdrawn permanently and one more failure could
+ * end it. This is also true after a majority has withdrawn: the arbiter may have failed before expiring the session,
+ * and then only a new epoch can regain support. False if the session has ended.
  */
 export function isEndangered<Instant>(holder: Holder<Instant>): boolean {
   if (holder.isVoid) return false
@@ -139,13 +146,16 @@ export function isEndangered<Instant>(holder: Holder<Instant>): boolean {
   return endangered
 }
 
-/** The session has ended. No late acknowledgement supports it again. */
+/** Marks the session as ended, so that a late acknowledgement cannot revive it. */
 export function voidSupport<Instant>(holder: Holder<Instant>): void {
   holder.isVoid = true
   holder.sent.clear()
 }
 
-/** False: the holder has forgotten these voters since it sent the keepalive. The next answer lists them. */
+/**
+ * Records the configuration that a voter named. Returns false if its voters were omitted and the holder has forgotten
+ * them since it sent the keepalive. The next acknowledgement will list them.
+ */
 function names(holder: Holder<unknown>, voter: PeerId, id: KeepaliveAck['configuration']): boolean {
   const { named, unnamed } = holder
   const before = named.get(voter)
@@ -160,7 +170,7 @@ function names(holder: Holder<unknown>, voter: PeerId, id: KeepaliveAck['configu
   return true
 }
 
-/** Majorities are cached by object, so equal configurations are one object. */
+/** Voter sets are cached by object identity, so equal configurations should share one object. */
 function knownAs(holder: Holder<unknown>, { term, index }: ConfigurationId): LoggedConfiguration | undefined {
   const known = [holder.configuration, ...holder.named.values()]
   return known.find((one) => one.term === term && one.index === index)

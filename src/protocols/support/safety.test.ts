@@ -36,7 +36,7 @@ type Bug =
 const leaseMs = 100
 const session = 's'
 
-/** mulberry32: small, and the same everywhere. */
+/** The mulberry32 generator, which is small and gives the same numbers on every platform. */
 function randomFrom(seed: number): () => number {
   let state = seed >>> 0
   return () => {
@@ -49,7 +49,7 @@ function randomFrom(seed: number): () => number {
 
 interface Clock {
   readonly read: (time: number) => number
-  /** The true time at which the clock shows it, or a little later. */
+  /** Returns the true time at which the clock shows this reading, or slightly later. */
   readonly when: (reading: number) => number
 }
 
@@ -86,7 +86,7 @@ class World {
   readonly queue: { readonly at: number; readonly order: number; readonly run: () => void }[] = []
   readonly dropRate: number
   readonly delayMs: number
-  /** Scales every delay: in a hasty world nothing but the margins of both sides keeps them apart. */
+  /** Scales every delay. With short delays, only the two sides' safety margins prevent an overlap. */
   readonly slowness: number
   readonly diskSlowness: number
   readonly instants = new Map<number, { at: number }>()
@@ -129,7 +129,7 @@ class World {
     this.queue.push({ at: this.now + delay, order: this.order, run })
   }
 
-  /** Runs within rho of true time and shows multiples of the tick: what both sides allow for, to the full. */
+  /** Creates a clock that uses all of the allowed error: it drifts by up to rho, and advances in whole ticks. */
   makeClock(): Clock {
     const { maxClockDrift, tickMs } = this.bounds
     const rate =
@@ -279,7 +279,7 @@ class World {
     const { life } = process
     switch (effect.type) {
       case 'persist':
-        // Disks take their time, and crashes love the moment before the record is safe.
+        // Writes are slow, and a crash is made more likely just before the record becomes durable.
         if (this.random() < 0.15)
           this.after(this.random() * 40 * this.diskSlowness, () => this.crash(process, life))
         this.after(this.random() * 40 * this.diskSlowness, () => {
@@ -319,7 +319,7 @@ class World {
     })
   }
 
-  // ---- arbiter: asks always, as the worst one would; only the voters stand between it and a live session ----
+  // ---- arbiter: always asks for withdrawals, so that only the voters protect a live session ----
 
   ask(): void {
     this.after(this.between(5, 40) * Math.max(0.1, this.slowness), () => {
@@ -431,6 +431,6 @@ it.each([
   'the holder counts from the answer',
   'the holder is content with less than a majority',
   'an expiry is applied to whatever epoch',
-] satisfies Bug[])('would be seen: %s', (bug) => {
+] satisfies Bug[])('detects a planted bug: %s', (bug) => {
   expect(firstSeedThatCatches(bug, 600)).not.toBeNull()
 })

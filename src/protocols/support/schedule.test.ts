@@ -1,7 +1,6 @@
 /**
- * The schedule that random seeds miss: five voters, x and u withdraw, x restarts having
- * forgotten it and acknowledges again, y withdraws. Told twice: with the records of x, and as it would end
- * without them.
+ * A schedule that random seeds miss. Of five voters, x and u withdraw, then x restarts and receives a keepalive, and
+ * then y withdraws. It is played twice, once with x's withdrawal on disk and once without.
  */
 import { expect, it } from 'vitest'
 import { holderValidityMs, grantorSilenceMs } from '../../lease/deadline.ts'
@@ -22,7 +21,7 @@ const bounds = { maxClockDrift: 0.001, tickMs: 1 }
 const leaseMs = 1_000
 const configuration = { voters: ['u', 'v', 'w', 'x', 'y'] }
 
-/** All clocks agree here: what goes wrong needs no drift. */
+/** All clocks agree here, because this failure needs no drift. */
 class Scene {
   readonly holder = createHolder<number>({ configuration, epoch: 1 })
   readonly withdrawals = createWithdrawals()
@@ -69,7 +68,7 @@ class Scene {
     }
   }
 
-  /** Asked by an arbiter and woken when it is due; true if it agreed. */
+  /** Asks a voter to withdraw and wakes it when the request is due. Returns true if it agreed. */
   withdraws(name: string, now: number): boolean {
     const request = { type: 'withdraw-request', session: 's', epoch: this.epoch } as const
     const voter = this.voter(name)
@@ -137,7 +136,7 @@ it('would be split brain without that record: expired by a majority, yet support
   expect(scene.deadline).toBeGreaterThan(silent + 3)
 })
 
-it('ends well for the holder if it reopens while a majority supports it (A5)', () => {
+it('keeps the session alive if it reopens while a majority supports it (A5)', () => {
   const scene = new Scene()
   scene.keepalive(0, ['u', 'v', 'w', 'x', 'y'])
   for (let now = 100; now <= silent; now += 100) scene.keepalive(now, ['v', 'w', 'y'])

@@ -4,10 +4,10 @@
  */
 import type { LoggedConfiguration, PeerId } from '../quorum/types.ts'
 
-/** Names one run of one candidate id; never used again. */
+/** Identifies one run of a candidate id, and is never reused. */
 export type SessionKey = string
 
-/** How exactly clocks and timers run. */
+/** Upper bounds for clock drift and timer resolution. */
 export interface LeaseBounds {
   readonly maxClockDrift: number
   readonly tickMs: number
@@ -16,20 +16,20 @@ export interface LeaseBounds {
 /** The log entry that last changed the voters. */
 export type ConfigurationId = Pick<LoggedConfiguration, 'term' | 'index'>
 
-/** From the holder, through any peer, to every voter and learner. */
+/** Sent by the holder, and relayed by any peer to all voters and learners. */
 export interface Keepalive {
   readonly type: 'keepalive'
   readonly session: SessionKey
   readonly epoch: number
-  /** Grows by one with each keepalive of the session. */
+  /** Increases by one with each keepalive of the session. */
   readonly sequence: number
   /**
-   * The session holds nothing, so the answer may wait for the next message to the peer that relays it, a heartbeat at
-   * most.
+   * Set if the session leads nothing. The acknowledgement may then wait for up to one heartbeat, and share the next
+   * message to the relaying peer.
    * @default false
    */
   readonly patient?: boolean
-  /** The newest one that the holder knows. Absent: no voter named one. */
+  /** The newest configuration that the holder knows. Absent if no voter has named one. */
   readonly configuration?: ConfigurationId
 }
 
@@ -41,8 +41,8 @@ export interface KeepaliveAck {
   readonly voter: PeerId
   readonly voterIncarnation: number
   /**
-   * The newest one in the voter's log; without its voters if the keepalive names the same. Absent: the voters cannot change,
-   * or the sender is of a release that does not know this field.
+   * The newest configuration in the voter's log. Its voters are omitted if the keepalive already named it. Absent if
+   * the voters cannot change, or if the sender's release predates this field.
    */
   readonly configuration?: ConfigurationId & Partial<LoggedConfiguration>
 }
@@ -56,7 +56,7 @@ export interface KeepaliveRefusal {
   readonly reason: 'withdrawn' | 'closed' | 'superseded' | 'reopened'
 }
 
-/** From any arbiter. A voter answers once it may withdraw. */
+/** Sent by an arbiter. The voter answers only once it is allowed to withdraw. */
 export interface WithdrawRequest {
   readonly type: 'withdraw-request'
   readonly session: SessionKey
@@ -81,8 +81,8 @@ export interface Withdrawal {
 /** Inputs of the voter side. `now` is `clock.monotonicMs()`. */
 export type VoterInput =
   /**
-   * `from`: the peer that relays for the holder. It may be this one. `configuration`: the newest one in the log of this peer;
-   * absent if the voters cannot change.
+   * `from` is the peer that relays the holder's messages, which may be this one. `configuration` is the newest one in
+   * this peer's log, and is absent if the voters cannot change.
    */
   | {
       readonly type: 'keepalive'
@@ -101,11 +101,11 @@ export type VoterInput =
   /** A newer session has the same candidate id, so this one is refused. */
   | { readonly type: 'superseded'; readonly session: SessionKey }
   | { readonly type: 'closed'; readonly session: SessionKey }
-  /** The instant asked for by the last `wake-at` has come. */
+  /** The time requested by the last `wake-at` has been reached. */
   | { readonly type: 'wake' }
 
 export type VoterEffect =
-  /** `after`: send it only once the write with that number is durable. */
+  /** If `after` is set, hold the message until the write with that number is durable. */
   | {
       readonly type: 'send'
       readonly to: PeerId
@@ -113,5 +113,5 @@ export type VoterEffect =
       readonly after?: number
     }
   | { readonly type: 'persist'; readonly sequence: number; readonly withdrawal: Withdrawal }
-  /** One timer; a later effect replaces it, null cancels it. `at` by `clock.monotonicMs()`. */
+  /** Replaces the voter's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }

@@ -87,7 +87,7 @@ describe('acknowledging (A2)', () => {
     expect(keepalive('s', 1, 1)).toEqual(keepalive('s', 1, 2))
   })
 
-  it('acknowledges a session that is still to be opened here, without keeping anything of it', () => {
+  it('acknowledges a session that is not open here yet, without storing anything about it', () => {
     open('t', 4, 0)
     expect(keepalive('s', 5, 10)).toEqual([ack('s', 5)])
     expect(voter.sessions.size).toBe(1)
@@ -100,7 +100,7 @@ describe('acknowledging (A2)', () => {
     expect(lastHeardMs(voter, 's')).toBe(10)
   })
 
-  it('refuses an epoch that was left, and still takes it for a sign of life', () => {
+  it('refuses an old epoch, but still counts its keepalive as a sign of life', () => {
     open('s', 1, 0)
     open('s', 2, 10)
     expect(keepalive('s', 1, 30)).toEqual([refusal('s', 1, 'reopened')])
@@ -133,7 +133,7 @@ describe('acknowledging (A2)', () => {
     expect(keepalive('s', 2, 3)).toEqual([refusal('s', 2, 'closed')])
   })
 
-  it('starts from a snapshot with what it covers refused', () => {
+  it('refuses sessions that ended before the snapshot it started from', () => {
     start({ openedThrough: 50 })
     expect(keepalive('s', 50, 1)).toEqual([refusal('s', 50, 'closed')])
     expect(keepalive('s', 51, 1)).toEqual([ack('s', 51)])
@@ -149,7 +149,7 @@ describe('withdrawing (A4)', () => {
     expect(wake(100 + waitMs)).toEqual([persist(1, { session: 's', epoch: 1 }), answer('s', 1, 1)])
   })
 
-  it('never agrees on the spot, however long the silence: what waits in the sockets is to be read first', () => {
+  it('never withdraws immediately, because a keepalive may be waiting in a socket', () => {
     open('s', 1, 0)
     expect(ask('s', 1, 9_000)).toEqual([wakeAt(waitMs)])
     expect(keepalive('s', 1, 9_000)).toEqual([ack('s', 1), wakeAt(null)])
@@ -191,7 +191,7 @@ describe('withdrawing (A4)', () => {
     expect(keepalive('s', 1, waitMs)).toEqual([refusal('s', 1, 'withdrawn', 1)])
   })
 
-  it('answers a repeated request again, behind the same record, and writes it once', () => {
+  it('answers a repeated request after the same write, without writing again', () => {
     open('s', 1, 0)
     ask('s', 1, 0)
     wake(waitMs)
@@ -210,7 +210,7 @@ describe('withdrawing (A4)', () => {
     ])
   })
 
-  it('numbers its records upwards and wakes for the next session', () => {
+  it('gives its writes increasing numbers, and wakes again for the next session', () => {
     open('s', 1, 0)
     open('t', 2, 500)
     expect(ask('t', 2, 600)).toEqual([wakeAt(500 + waitMs)])
@@ -223,11 +223,11 @@ describe('withdrawing (A4)', () => {
     expect(wake(500 + waitMs)[0]).toEqual(persist(2, { session: 't', epoch: 2 }))
   })
 
-  it('looks at all that is parked at most once a tick', () => {
+  it('checks the parked requests at most once a tick', () => {
     for (const [place, session] of ['s', 't'].entries()) open(session, place + 1, place)
     ask('s', 1, 10)
     ask('t', 2, 10)
-    // t is due one millisecond later, and is looked at a tick later.
+    // t is due one millisecond later, and is checked a tick later.
     expect(wake(waitMs).at(-1)).toEqual(wakeAt(waitMs + bounds.tickMs))
   })
 
@@ -250,7 +250,7 @@ describe('withdrawing (A4)', () => {
     expect(wake(4_000 + waitMs)).toContainEqual(answer('s', 2, 1))
   })
 
-  it('drops the request for an epoch that is left while it is parked', () => {
+  it('drops a parked request when the session moves to a new epoch', () => {
     open('s', 1, 0)
     ask('s', 1, 0)
     expect(open('s', 2, 10)).toEqual([wakeAt(null)])

@@ -1,16 +1,17 @@
 /**
- * The voter's side of support. An acknowledgement promises not to withdraw before the session was silent for its lease,
- * counted from when the keepalive came. A withdrawal is durable before it is answered, and the voter never acknowledges
- * that epoch again.
+ * The voter's side of support. By acknowledging a keepalive, the voter promises not to withdraw until the session has
+ * been silent for a full lease, counted from the keepalive's arrival. A withdrawal is durable before it is reported,
+ * and the voter never acknowledges that epoch again.
  *
- * A voter forgets sessions that have ended. That is safe because epochs grow over all sessions: the first epoch of a
- * session is the log index that opened it. So of an unknown session the epoch tells enough:
- * - At or below an epoch that was opened here: the session has ended, and is refused.
- * - Above all of them: its log entry is still to come. The keepalive is acknowledged, and silence counts from that
- *   entry on. While the log is replayed after a restart, the session may have ended in truth. If it expired, a majority
- *   of voters has its withdrawal on disk and refuses. If it closed, it had given up everything before.
+ * A voter forgets sessions that have ended. This is safe because a session's first epoch is the log index that opened
+ * it, so epochs increase across all sessions. For an unknown session, the epoch alone decides:
+ * - If it is at or below an epoch that was opened here, the session has ended, and is refused.
+ * - If it is above all of them, the session's log entry has yet to be applied. The keepalive is acknowledged, and
+ *   silence counts from that entry. While the log is being replayed after a restart, such a session may in fact have
+ *   ended. If it expired, a majority has the withdrawal on disk and refuses it. If it closed, it had already given up
+ *   its leaderships.
  *
- * On disk a withdrawal must stay until a snapshot covers the end of its session (`openedThrough`).
+ * A withdrawal must stay on disk until a snapshot covers the end of its session (`openedThrough`).
  */
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { LoggedConfiguration, PeerId } from '../quorum/types.ts'
@@ -30,13 +31,13 @@ export interface VoterOptions {
   readonly self: PeerId
   readonly incarnation: number
   readonly bounds: LeaseBounds
-  /** `clock.monotonicMs()` */
+  /** When this process started, by `clock.monotonicMs()`. */
   readonly startedAt: number
-  /** All that is on disk, in any order. */
+  /** The withdrawals recovered from disk, in any order. */
   readonly withdrawals: readonly Withdrawal[]
   /**
-   * The log index that the snapshot covers. `opened` follows for each session in it. @default 0: the whole log is
-   * replayed.
+   * The last log index that the snapshot covers. An `opened` input follows for each session in the snapshot.
+   * @default 0, which means that the whole log is replayed
    */
   readonly openedThrough?: number
 }
@@ -46,12 +47,12 @@ interface OpenSession {
   leaseMs: number
   /** When the epoch was opened here. */
   openedAt: number
-  /** The last keepalive, in any epoch. */
+  /** When the last keepalive arrived, in any epoch. */
   heardAt: number | null
   superseded: boolean
 }
 
-/** `after`: the write that makes it durable; null: it was recovered from disk. */
+/** `after` is the write that makes the withdrawal durable, or null if it was recovered from disk. */
 interface Withdrawn {
   readonly epoch: number
   readonly after: number | null
@@ -63,16 +64,16 @@ export interface Voter {
   readonly bounds: LeaseBounds
   readonly startedAt: number
   readonly sessions: Map<SessionKey, OpenSession>
-  /** By session that has not ended, the highest epoch that was withdrawn. */
+  /** The highest withdrawn epoch of each session that has not ended. */
   readonly withdrawn: Map<SessionKey, Withdrawn>
-  /** Requests that this voter may not agree to yet: by session and peer, the epoch. */
+  /** Withdrawal requests that this voter may not grant yet. Holds the requested epoch by session and by peer. */
   readonly parked: Map<SessionKey, Map<PeerId, number>>
   openedThrough: number
   persisted: number
   wakeAt: number | null
 }
 
-/** Requests about more sessions are dropped. The arbiter asks again. */
+/** Requests for further sessions are dropped, which is harmless because the arbiter asks again. */
 const PARKED_MAX = 20_000
 
 export function createVoter(options: VoterOptions): Voter {
@@ -128,7 +129,7 @@ export function stepVoter(voter: Voter, input: VoterInput, now: number): VoterEf
   return effects
 }
 
-/** The last keepalive, by `clock.monotonicMs()`; null: none came since the session was opened here. */
+/** Returns when the last keepalive arrived (`clock.monotonicMs()`), or null if none has since the session opened. */
 export function lastHeardMs(voter: Voter, session: SessionKey): number | null {
   return voter.sessions.get(session)?.heardAt ?? null
 }
@@ -138,16 +139,13 @@ export function withdrawalsOf(voter: Voter): Withdrawal[] {
   return Array.from(voter.withdrawn, ([session, { epoch }]) => ({ session, epoch }))
 }
 
-/** As after a restart. The withdrawal of the session stays. */
+/** Forgets a session as a restart would, keeping only its withdrawal. */
 export function forgetSession(voter: Voter, session: SessionKey): void {
   voter.sessions.delete(session)
   voter.parked.delete(session)
 }
 
-/**
- * From when on silence counts for a withdrawal, by `clock.monotonicMs()`; null for a session that is not open
- * here.
- */
+/** Returns when the session's silence began (`clock.monotonicMs()`), or null if the session is not open here. */
 export function silentSince(voter: Voter, session: SessionKey): number | null {
   const open = voter.sessions.get(session)
   return open === undefined ? null : silentSinceOf(voter, open)
@@ -162,7 +160,7 @@ function heard(
   const { session, epoch, sequence } = keepalive
   const open = voter.sessions.get(session)
   const reason = refusalReason(voter, keepalive)
-  // The keepalives of a superseded session do not count, so that it runs out.
+  // The keepalives of a superseded session do not count, so that it expires.
   if (open !== undefined && reason !== 'superseded') {
     open.heardAt = now
     voter.parked.delete(session)
@@ -210,8 +208,8 @@ function refusalReason(voter: Voter, { session, epoch }: Keepalive): KeepaliveRe
 }
 
 /**
- * The request waits for the next `wake`, even after a long silence. Before that, the driver reads everything that waits
- * in the sockets, and it may hold a keepalive.
+ * Parks a withdrawal request until the next `wake`, even if the silence is already long enough. The driver reads its
+ * sockets before that, and they may hold a keepalive.
  */
 function asked(voter: Voter, from: PeerId, request: WithdrawRequest, effects: VoterEffect[]): void {
   const { session, epoch } = request
@@ -259,8 +257,8 @@ function opened(
 }
 
 /**
- * Its epochs are refused as ended from now on. While the log is replayed, a withdrawal on disk may be of a later run
- * with the same key (`registry/apply.ts`), and stays.
+ * Forgets a session, whose epochs are refused from now on. During log replay, a recovered withdrawal may belong to a
+ * later session with the same key (`registry/apply.ts`), and is then kept.
  */
 function ended(voter: Voter, session: SessionKey): void {
   voter.sessions.delete(session)
@@ -292,7 +290,7 @@ function withdraw(
   if (![...requests.values()].includes(withdrawal.epoch)) return
   voter.persisted += 1
   const withdrawn: Withdrawn = { epoch: withdrawal.epoch, after: voter.persisted }
-  // Noted before it is durable, so that no later keepalive is acknowledged.
+  // Record it before it is durable, so that no later keepalive is acknowledged.
   voter.withdrawn.set(withdrawal.session, withdrawn)
   effects.push({ type: 'persist', sequence: voter.persisted, withdrawal })
   for (const [from, epoch] of requests) {

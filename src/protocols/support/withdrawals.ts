@@ -24,7 +24,7 @@ export function withdrew(
   count.votes.set(voter, true)
 }
 
-/** `won`: the session may be expired. Never `lost`, because a voter answers only when it agrees. */
+/** Returns `won` if the session may be expired. It is never `lost`, because voters answer only when they agree. */
 export function withdrawalResult(
   withdrawals: Withdrawals,
   configuration: Configuration,
