@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import type { Leadership } from './leadership.ts'
 import { MandateError } from '../errors.ts'
+import { staleToken } from '../fencing/guard.ts'
+import { deferred } from '../waiting/deferred.ts'
 import { ScriptedArbiter } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
 
@@ -137,6 +139,54 @@ describe('lead()', () => {
     arbiter.candidacy.win(1n)
     await expect(result).rejects.toMatchObject({ code: 'LEADERSHIP_LOST', details: { reason: 'expired' } })
     expect(election.state).toMatchObject({ type: 'failing', reason: 'work' })
+  })
+
+  it.each<[string, (leadership: Leadership, step: Promise<void>) => Promise<unknown>]>([
+    ['waits for its signal', ({ signal }) => aborted(signal)],
+    ['waits for `lost`', ({ lost }) => lost],
+    ['checks isValid()', (leadership, step) => step.then(() => leadership.isValid())],
+    ['checks remainingMs()', (leadership, step) => step.then(() => leadership.remainingMs())],
+    [
+      'is refused by a guard',
+      (_, step) =>
+        step.then(() => Promise.reject(staleToken({ election: 'billing', scope: 's', token: 1n }))),
+    ],
+    ['never ends', () => new Promise(() => undefined)],
+  ])('campaigns again after a pause without asking onError, if the work %s', async (_, work) => {
+    const { election, clock, win } = scripted()
+    const step = deferred<void>()
+    const result = election.lead(
+      async (leadership) => (leadership.token === 1n ? work(leadership, step.promise) : 'led again'),
+      { onError: () => 'stop', drainMs: 10 },
+    )
+    await win(1n)
+    clock.stall(5000)
+    step.resolve()
+    await clock.advanceAsync(20)
+    expect(election.state.type).toBe('waiting')
+    await win(2n)
+    expect(await result).toBe('led again')
+  })
+
+  it.each([
+    ['never looks at its leadership', false, 1],
+    ['ends before its signal aborts', true, 0],
+  ])('asks onError after a stall about work that %s', async (_, readsSignal, lastStepMs) => {
+    const { arbiter, election, clock } = scripted()
+    const result = election.lead(
+      async (leadership) => {
+        if (readsSignal) leadership.signal.throwIfAborted()
+        clock.stall(5000)
+        if (lastStepMs > 0) await new Promise<void>((resolve) => clock.setTimer(lastStepMs, resolve))
+      },
+      { onError: () => 'stop' },
+    )
+    const outcome = result.catch((error: unknown) => error)
+    await clock.advanceAsync(0)
+    arbiter.candidacy.win(1n)
+    await new Promise((resolve) => setImmediate(resolve))
+    await clock.advanceAsync(10)
+    expect(await outcome).toMatchObject({ code: 'LEADERSHIP_LOST' })
   })
 
   it('keeps working through a step of the wall clock, unless the step uses up the lease', async () => {

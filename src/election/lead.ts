@@ -34,8 +34,8 @@ export interface LeadOptions {
   /** Ends `lead()`: the work is aborted, the leadership is released when it has stopped, and the result is undefined. */
   readonly signal?: AbortSignal | undefined
   /**
-   * Decides what follows after `work` has thrown, or has blocked the event loop until its lease ran out (LEADERSHIP_LOST).
-   * `attempt` counts the failures in a row. `stop` rejects with the error.
+   * Decides what follows after `work` has thrown, or has blocked the event loop past its lease and then ended without
+   * noticing the loss (LEADERSHIP_LOST). `attempt` counts the failures in a row. `stop` rejects with the error.
    * @default 'retry', after a random delay that doubles from 1 s to 30 s; the error is reported as a background failure
    */
   readonly onError?: ((error: unknown, attempt: number) => Verdict | PromiseLike<Verdict>) | undefined
@@ -78,6 +78,12 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
   let reported: string | undefined
   const rest = (attempt: number, maxMs = RETRY_MAX_MS): Promise<void> =>
     pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, maxMs), plan.stop)
+  const reportUnlessRepeated = (error: unknown, fromCallback: boolean): void => {
+    if (reported === messageOf(error)) return
+    reported = messageOf(error)
+    const during = `work of election '${context.settings.name}', which runs again`
+    env.report({ during, error, ...(fromCallback && { fromCallback }) })
+  }
   while (!plan.stop.aborted) {
     const leadership = await campaignOrReport(context, plan.stop)
     if (leadership === undefined) {
@@ -100,20 +106,17 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
         failures = 0
         await rest(1)
         break
-      case 'blocked':
+      case 'stalled':
+        failures = 0
+        reportUnlessRepeated(result.error, false)
+        break
+      case 'overran':
       case 'error':
         failures++
         context.tracker.failed('work', result.error)
         if ((await verdictOn(result.error, failures, plan, context.settings)) === 'stop') throw result.error
-        if (plan.onError === undefined && reported !== messageOf(result.error)) {
-          reported = messageOf(result.error)
-          env.report({
-            during: `work of election '${context.settings.name}', which runs again`,
-            error: result.error,
-            ...(result.is === 'error' && { fromCallback: true }),
-          })
-        }
-        // Blocked work has already taken a whole lease, and a process that was only paused should rejoin immediately.
+        if (plan.onError === undefined) reportUnlessRepeated(result.error, result.is === 'error')
+        // Work that overran has already taken a whole lease.
         if (result.is === 'error') await rest(failures)
         break
       default:

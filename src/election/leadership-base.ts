@@ -10,13 +10,13 @@ import type {
 } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { publish } from '../observability/channels.ts'
-import { LateSignal } from '../seams/late-signal.ts'
+import { LossNotice } from './loss-notice.ts'
 import { metadataOf } from './options.ts'
 import type { ElectionSettings } from './options.ts'
 import type { Dependent, LiveDeadline } from './session-deadline.ts'
 
-/** Not a private name, so that the signal can be read through a `Proxy`, and from an object that inherits it. */
-const abort = Symbol('abort')
+/** Not a private name, so that `signal` and `lost` can be read through a `Proxy`, and from an object that inherits it. */
+const notice = Symbol('notice')
 
 type HandOverResult = 'done' | 'refused' | 'unknown'
 
@@ -78,22 +78,29 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   readonly candidateId: string
   readonly electionName: string
   declare readonly signal: AbortSignal
-  readonly lost: Promise<LossReason>
-  /** Of the object itself, so that `{ ...leadership }` has a signal. */
-  static readonly #signal: PropertyDescriptor & ThisType<HeldLeadershipBase> = {
-    enumerable: true,
-    get() {
-      return this[abort].signal
+  declare readonly lost: Promise<LossReason>
+  /** Properties of the object itself, so that `{ ...leadership }` has them. */
+  static readonly #notices: PropertyDescriptorMap = {
+    signal: {
+      enumerable: true,
+      get(this: HeldLeadershipBase) {
+        return this[notice].signal
+      },
+    },
+    lost: {
+      enumerable: true,
+      get(this: HeldLeadershipBase) {
+        return this[notice].lost
+      },
     },
   }
   readonly #win: Win
   #working: Promise<unknown> | undefined
-  readonly [abort] = new LateSignal()
+  readonly [notice] = new LossNotice()
   #isHeld = true
   /** The campaign has resolved with this leadership. Otherwise nobody is told of its end. */
   #isElected = false
   #reason: LossReason | undefined
-  #resolveLost!: (reason: LossReason) => void
   /** Whether the store ended the leadership, so that there is nothing to release. */
   #isReleased = false
   #drained: Promise<void> | undefined
@@ -107,8 +114,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   constructor(win: Win) {
     this.candidateId = win.settings.candidateId
     this.electionName = win.settings.name
-    Object.defineProperty(this, 'signal', HeldLeadershipBase.#signal)
-    this.lost = new Promise((resolve) => (this.#resolveLost = resolve))
+    Object.defineProperties(this, HeldLeadershipBase.#notices)
     this.#win = win
     if (this.isValid()) win.deadline.add(this)
   }
@@ -134,7 +140,16 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return this.#win.deadline.wasStalled
   }
 
-  readonly isValid = (): boolean => this.#isHeld && this.#win.deadline.holds()
+  /** Tells whether the work has learned of the loss. */
+  get notice(): Pick<LossNotice, 'forgetReaders' | 'wasNoticed'> {
+    return this[notice]
+  }
+
+  readonly isValid = (): boolean => {
+    if (this.#isHeld && this.#win.deadline.holds()) return true
+    this[notice].seen()
+    return false
+  }
 
   /** Like `isValid()`, but does not end a leadership whose deadline has passed. For the simulator. */
   seemsValid(): boolean {
@@ -145,7 +160,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     if (!this.isValid()) throw this.#lossError(this.#reason ?? this.#win.deadline.lapse ?? 'expired')
   }
 
-  readonly remainingMs = (): number => (this.#isHeld ? this.#win.deadline.remainingMs() : 0)
+  readonly remainingMs = (): number => (this.isValid() ? this.#win.deadline.remainingMs() : 0)
 
   readonly resign = async (): Promise<void> => {
     this.end('resigned')
@@ -228,13 +243,6 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return this.#failure
   }
 
-  /** Turns `isValid()` false while the process exits. Listeners of `signal` are not run, as they could change the exit. */
-  invalidate(): void {
-    this.#isHeld = false
-    // The timer fires only if the process survives its `exit` event.
-    this.#win.settings.backend.env.clock.setTimer(0, () => this.end('resigned'))
-  }
-
   /** Ends the leadership once: first `isValid()`, then `signal`, then `lost`, even if a listener throws. */
   end(reason: LossReason, cause?: unknown): void {
     this.#isHeld = false
@@ -244,9 +252,8 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     this.#reason = known
     deadline.remove(this)
     try {
-      this[abort].abort(() => this.#lossError(known, cause))
+      this[notice].announce(known, () => this.#lossError(known, cause))
     } finally {
-      this.#resolveLost(known)
       void this.release()
     }
     if (this.#isElected) publish('mandate:lost', () => ({ ...this.#about(), reason: known }))
@@ -318,10 +325,14 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return { election: this.electionName, candidateId: this.candidateId, token: this.tokenText }
   }
 
+  lossMessage(reason: LossReason): string {
+    return `'${this.candidateId}' no longer leads election '${this.electionName}' (${this.title}): ${reason}`
+  }
+
   #lossError(reason: LossReason, cause?: unknown): MandateError<'LEADERSHIP_LOST'> {
     return new MandateError(
       'LEADERSHIP_LOST',
-      `'${this.candidateId}' no longer leads election '${this.electionName}' (${this.title}): ${reason}`,
+      this.lossMessage(reason),
       { election: this.electionName, token: this.tokenText, reason },
       { cause },
     )

@@ -49,8 +49,8 @@ interface LoggedLeadership {
   readonly candidateId: string
   readonly electionName: string
   readonly title: string
-  readonly signal: AbortSignal
   readonly lost: Promise<LossReason>
+  lossMessage(reason: LossReason): string
 }
 
 /** Logs that the candidate was elected, and later that it stopped leading. */
@@ -63,7 +63,7 @@ export function logLeadership(
   const log = safely(logger, electionName, env)
   log('info', `'${candidateId}' leads election '${electionName}' (${title})`)
   void lost.then((reason) => {
-    log(isGivenUp(reason) ? 'info' : 'warn', (leadership.signal.reason as Error).message)
+    log(isGivenUp(reason) ? 'info' : 'warn', leadership.lossMessage(reason))
   })
 }
 

@@ -38,9 +38,9 @@ export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
   readonly logger?: ElectionLogger | false | undefined
   /**
    * Releases the leadership when the process exits, including through an uncaught exception or `process.exit()`, so
-   * that the successor need not wait for the lease. This is best effort. Set it to false if the work starts child
-   * processes that outlive this one.
-   * @default true
+   * that the successor need not wait for the lease. This is best effort. Turn it on only if the successor may overlap
+   * with requests that are still in flight, and with child processes that ignore the signal.
+   * @default true in token mode, otherwise false
    */
   readonly releaseOnExit?: boolean | undefined
 }
@@ -94,7 +94,8 @@ export const ELECTION_OPTIONS = [
 /** @throws INVALID_NAME, INVALID_OPTIONS, LIMIT_EXCEEDED */
 export function electionSettings(options: ElectionOptions<Guarantee>): ElectionSettings {
   checkKeys(options, ELECTION_OPTIONS, '')
-  const { name, backend, exclusivity = 'time', candidate = {}, releaseOnExit = true } = options
+  const { name, backend, exclusivity = 'time', candidate = {} } = options
+  const { releaseOnExit = exclusivity === 'token' } = options
   checkBackend(backend)
   checkKeys(candidate, ['id', 'priority', 'metadata', 'health'], 'candidate.')
   const { capabilities, timing } = backend

@@ -11,12 +11,17 @@ type Settled<T> =
   | { readonly is: 'value'; readonly value: T }
   | { readonly is: 'error'; readonly error: unknown }
 
+/** `hasNoticed`: the work may have ended because it learned that the leadership was over. */
+type Finished<T> = Settled<T> & { readonly hasNoticed: boolean }
+
 /** How one leadership ended. */
 type LeadResult<T> =
   | Settled<T>
   | { readonly is: 'lost' }
-  /** The lease ran out while the event loop was blocked, or the process was paused. */
-  | { readonly is: 'blocked'; readonly error: unknown }
+  /** The lease ran out while the process was paused or its event loop was blocked. */
+  | { readonly is: 'stalled'; readonly error: unknown }
+  /** As `stalled`, but the work ran to its end without noticing, so it may do the same every time. */
+  | { readonly is: 'overran'; readonly error: unknown }
   /** Resigned or transferred, so other candidates may go first. */
   | { readonly is: 'resigned' }
 
@@ -40,18 +45,18 @@ export async function leadOnce<T>(
     // The event loop may have run since the win.
     if (plan.stop.aborted) leadership.end('resigned')
     if (!leadership.isValid()) return { is: 'lost' }
+    const ended = leadership.lost.then(() => undefined)
     const working = settle(plan.work, leadership)
     leadership.working = working
-    const ended = leadership.lost.then(() => undefined)
     const result = await Promise.race([working, ended])
     // Work that was aborted may return early, so its value is ignored.
     if (result !== undefined && leadership.isValid()) return result
     leadership.expire()
-    await drain(working, leadership, plan.drainMs, env)
+    const finished = await drain(working, leadership, plan.drainMs, env)
     const { reason, failure } = leadership
     if (failure !== undefined) return { is: 'error', error: failure.error }
     if (leadership.wasStalled && reason === 'expired')
-      return { is: 'blocked', error: blockedTooLong(leadership) }
+      return { is: finished?.hasNoticed === false ? 'overran' : 'stalled', error: blockedTooLong(leadership) }
     return { is: reason === 'resigned' || reason === 'transferred' ? 'resigned' : 'lost' }
   } finally {
     plan.stop.removeEventListener('abort', stop)
@@ -62,29 +67,37 @@ export async function leadOnce<T>(
 
 /** Waits for aborted work to stop, and reports its failure. The lease is still renewed, unless it was lost. */
 async function drain(
-  working: Promise<Settled<unknown>>,
+  working: Promise<Finished<unknown>>,
   leadership: HeldLeadershipBase,
   drainMs: number,
   env: BackendEnv,
-): Promise<void> {
+): Promise<Finished<unknown> | undefined> {
   const during = `work of election '${leadership.electionName}'`
   const reportFailure = (result: Settled<unknown>): void => {
     if (result.is === 'error' && !isAbort(result.error, leadership.signal))
       env.report({ during, error: result.error })
   }
   const result = await answerWithin(working, undefined, { clock: env.clock, ms: drainMs })
-  if (result !== undefined) return reportFailure(result)
+  if (result !== undefined) {
+    reportFailure(result)
+    return result
+  }
   const message = `it did not stop within ${drainMs} ms after its signal aborted`
   env.report({ during, error: new MandateError('TIMEOUT', message, { afterMs: drainMs }) })
   void working.then(reportFailure)
+  return undefined
 }
 
 /** Runs the work. Never rejects. */
-async function settle<T>(work: AnyWork<T>, leadership: HeldLeadershipBase): Promise<Settled<T>> {
+async function settle<T>(work: AnyWork<T>, leadership: HeldLeadershipBase): Promise<Finished<T>> {
+  const { notice } = leadership
+  notice.forgetReaders()
   try {
-    return { is: 'value', value: await work(leadership) }
+    const value = await work(leadership)
+    return { is: 'value', value, hasNoticed: notice.wasNoticed }
   } catch (error) {
-    return { is: 'error', error }
+    // A guard that refuses the token tells the work of the loss, too.
+    return { is: 'error', error, hasNoticed: notice.wasNoticed || isMandateError(error, 'LEADERSHIP_LOST') }
   }
 }
 

@@ -29,6 +29,6 @@ export async function expectReleaseOnExit(
   await successor.start()
   child.send(how)
   const [[code], output] = await Promise.all([once(child, 'exit'), text(child.stdout!)])
-  expect({ code, output }).toEqual({ code: how === 'exit' ? 7 : 1, output: 'valid: false' })
+  expect({ code, output }).toEqual({ code: how === 'exit' ? 7 : 1, output: 'aborted, valid: false' })
   await expect.poll(() => successor.isLeader, { timeout: 20_000 }).toBe(true)
 }

@@ -1,0 +1,51 @@
+import type { LossReason } from '../contract/backend.ts'
+import { LateSignal } from '../seams/late-signal.ts'
+
+/** The `signal` and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
+export class LossNotice {
+  readonly #late = new LateSignal()
+  readonly #lost: Promise<LossReason>
+  #resolve!: (reason: LossReason) => void
+  #isWatched = false
+  #isAnnounced = false
+  #wasSeen = false
+
+  constructor() {
+    this.#lost = new Promise((resolve) => (this.#resolve = resolve))
+  }
+
+  get signal(): AbortSignal {
+    this.#isWatched = true
+    return this.#late.signal
+  }
+
+  get lost(): Promise<LossReason> {
+    this.#isWatched = true
+    return this.#lost
+  }
+
+  /** Whether a check has shown the loss, or the loss has reached a `signal` or `lost` that somebody has read. */
+  get wasNoticed(): boolean {
+    return this.#wasSeen || (this.#isWatched && this.#isAnnounced)
+  }
+
+  /** Mandate reads `lost` itself before the work begins, which must not count. */
+  forgetReaders(): void {
+    this.#isWatched = false
+  }
+
+  /** A check such as `isValid()` has shown the loss. */
+  seen(): void {
+    this.#wasSeen = true
+  }
+
+  /** Aborts `signal` and then resolves `lost`, even if a listener throws. Call it once. */
+  announce(reason: LossReason, error: () => unknown): void {
+    this.#isAnnounced = true
+    try {
+      this.#late.abort(error)
+    } finally {
+      this.#resolve(reason)
+    }
+  }
+}
