@@ -1,4 +1,4 @@
-/** The due times of many things. The earliest is found without looking at the others. */
+/** A priority queue of due times, so that the earliest one can be found without a scan. */
 import { Heap } from '../heap.ts'
 
 interface Entry<Key> {
@@ -10,7 +10,7 @@ export class Agenda<Key> {
   readonly #due = new Map<Key, number>()
   #heap = emptyHeap<Key>()
 
-  /** Replaces the time of `key`. `at` infinite: never. */
+  /** Sets or replaces the due time of `key`. `Infinity` removes it. */
   set(key: Key, at: number): void {
     if ((this.#due.get(key) ?? Infinity) === at) return
     if (at === Infinity) {
@@ -23,7 +23,7 @@ export class Agenda<Key> {
   }
 
   get earliest(): number {
-    // A replaced time stays in the heap until it is the earliest.
+    // Replaced times are removed lazily, when they reach the top of the heap.
     for (let first = this.#heap.top; first !== undefined; first = this.#heap.top) {
       if (this.#due.get(first.key) === first.at) return first.at
       this.#heap.pop()

@@ -6,15 +6,15 @@ import { send, tell, type Announcement, type Bully, type Election } from './stat
 import type { Freed, Leadership, Message } from './types.ts'
 import { isFreed } from './views.ts'
 
-/** After so many repetitions an announcement is repeated only when the peer comes back. */
+/** After this many repeats, an announcement is sent again only when the peer comes back. */
 const REPEATS_MAX = 8
-/** For so many heartbeats the other candidates let the successor go first that a leader named. */
+/** The head start, in heartbeats, that other candidates give to a successor named by the leader. */
 const SUCCESSOR_HEARTBEATS = 3
 
 type Request = Announcement['request']
 type Unnumbered = Omit<Message<'led'>, 'note'> | Omit<Message<'freed'>, 'note'>
 
-/** COORDINATOR */
+/** Announces a leader with the paper's COORDINATOR message. */
 export function announceLeader(
   bully: Bully,
   election: Election,
@@ -27,7 +27,7 @@ export function announceLeader(
   announce(bully, election, { type: 'led', election: name, ...leader }, { request })
 }
 
-/** The session has no leadership that it won up to this epoch, and never will. */
+/** Announces that the session holds no leadership up to this epoch, and never will. */
 export function free(
   bully: Bully,
   election: Election,
@@ -58,7 +58,7 @@ function announce(
   repeat(bully, announcement)
 }
 
-/** A newer announcement replaces this one, because it has everything that a peer needs to know. */
+/** Whether the newer announcement makes this one redundant for every peer that is still missing it. */
 function isReplaced({ message, missing, request, election }: Announcement, newer: Announcement): boolean {
   if (request !== null || [...missing].some((peer) => !newer.missing.has(peer))) return false
   if (message.type === 'led') return newer.message.type === 'led'
@@ -93,7 +93,7 @@ export function onNoted(bully: Bully, from: PeerId, { note }: Message<'noted'>):
   if (announcement.missing.size === 0) drop(bully, announcement)
 }
 
-/** Answers the request as soon as a majority knows the announcement. This peer counts. */
+/** Answers the session's request once a majority, counting this peer, knows the announcement. */
 function answerRequest(bully: Bully, announcement: Announcement): void {
   const { election, request, missing } = announcement
   const { length } = bully.options.voters
@@ -102,7 +102,7 @@ function answerRequest(bully: Bully, announcement: Announcement): void {
   tell(bully, request.session, { type: 'known', election: election.name, tag: request.tag })
 }
 
-/** The peer was silent for a while, and may have missed announcements. */
+/** Resends pending announcements to a peer that was silent for a while and may have missed them. */
 export function repeatTo(bully: Bully, peer: PeerId): void {
   for (const announcement of bully.announcements.values()) {
     if (!announcement.missing.has(peer)) continue
@@ -113,10 +113,7 @@ export function repeatTo(bully: Bully, peer: PeerId): void {
   }
 }
 
-/**
- * The peer is back after evidence of its death, perhaps without its memory. It gets the leaders and candidates of this
- * peer.
- */
+/** Sends the local leaders and candidates to a peer that was presumed dead, and may have restarted without them. */
 export function introduceTo(bully: Bully, peer: PeerId): void {
   repeatTo(bully, peer)
   for (const election of bully.elections.values()) {

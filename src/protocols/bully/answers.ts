@@ -20,27 +20,27 @@ export function blockersOf(
   return [...blockers.values()]
 }
 
-/** True if the session is in contact with so many voters that no majority can find it silent. */
+/** True if the session is in contact with enough voters that no majority can consider it silent. */
 export function isHeardByMajority(bully: Bully, answers: readonly Answer[], ballot: Ballot): boolean {
   const { length } = bully.options.voters
   return answers.filter((one) => isSilentFor(one, ballot) === false).length > length - majoritySize(length)
 }
 
-/** Token mode: a majority finds the session silent, or did not vote for it. */
+/** Whether a token-mode ballot may be replaced, because a majority finds it silent or never voted for it. */
 export function isReplaceable(bully: Bully, answers: readonly Answer[], ballot: Ballot): boolean {
   if (ballot.stand.exclusivity !== 'token') return false
   const free = answers.filter((one) => isSilentFor(one, ballot) !== false).length
   return free >= majoritySize(bully.options.voters.length)
 }
 
-/** Undefined: the ballot does not block at this voter. */
+/** Whether the voter finds the ballot's session silent. Undefined if the ballot does not block at that voter. */
 function isSilentFor({ view }: Answer, { epoch, stand }: Ballot): boolean | undefined {
   return view.held.find((one) => one.epoch === epoch && one.stand.of.session === stand.of.session)?.isSilent
 }
 
 /**
- * A majority of the answers must name the same better candidate, because this peer may have started too late to know
- * the others.
+ * Whether a majority of the answers names the same better candidate. The answers decide this, because a peer that
+ * started late may not know the other candidates itself.
  */
 export function majorityNamesBetter(
   { local }: Election,

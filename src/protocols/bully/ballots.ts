@@ -2,12 +2,12 @@
 import type { Election } from './state.ts'
 import type { Ballot, Freed } from './types.ts'
 
-/** The largest number of sessions to remember for one election. Others end by silence. */
+/** How many released sessions are remembered per election. Forgotten ones still end once they fall silent. */
 const FREED_MAX = 32
 
 /**
  * The ballots that block another vote here, newest first: the known leader, this peer's own vote, and the votes that it
- * replaces. If it is unknown whether this peer's vote was won, the ballots before it still count.
+ * replaces. The replaced ones keep blocking until that vote is known to have won.
  */
 export function blocking({ leader, vote, won }: Election): Ballot[] {
   const ballots: Ballot[] = leader === null ? [] : [{ epoch: leader.epoch, stand: leader.stand }]
@@ -19,12 +19,12 @@ export function blocking({ leader, vote, won }: Election): Ballot[] {
   return ballots.toSorted((left, right) => right.epoch - left.epoch)
 }
 
-/** Metadata may be larger than everything else, and is not needed for a blocking ballot. */
+/** Strips the metadata, which can be large and is not needed in a blocking ballot. */
 export function withoutMetadata({ epoch, stand }: Ballot): Ballot {
   return { epoch, stand: { ...stand, metadata: {} } }
 }
 
-/** This peer casts no vote in an epoch up to this one. */
+/** Returns the highest epoch in which this peer will no longer vote. */
 export function promisedEpoch({ vote, won }: Election): number {
   return Math.max(vote?.ballot.epoch ?? 0, won)
 }
@@ -39,8 +39,9 @@ export function noteEpoch(election: Election, epoch: number): void {
 }
 
 /**
- * Forgets the lowest epoch, because other peers report old releases again. The release of the last leader stays: its session may
- * live on, and would be taken for the leader forever.
+ * Records a release. At the limit it evicts the lowest epoch rather than the oldest entry, because other peers keep
+ * reporting old releases. It never evicts the last leader's release, since that session may live on and would then be
+ * mistaken for the leader forever.
  */
 export function noteFreed({ freed, leader }: Election, { session, epoch }: Freed): void {
   if (epoch <= (freed.get(session) ?? 0)) return

@@ -1,4 +1,4 @@
-/** The known faults of the original bully algorithm (B1-B10), for the bully with a quorum. */
+/** Tests the quorum variant against the known faults of the original bully algorithm (B1-B10). */
 import { describe, expect, it } from 'vitest'
 import { flapped } from './damping.ts'
 import { SmallWorld, type SmallWorldOptions } from '../../../test/support/bully/small-world.ts'
@@ -143,7 +143,7 @@ describe('B3: partitions of five', () => {
         const rest = ids.filter((id) => !side.includes(id))
         if (kind === 'both ways') world.split(side, rest)
         else world.split(side)
-        // `run` itself checks that never two lead.
+        // `run` itself checks that there are never two leaders.
         world.run(3_000)
         const majority = side.length > rest.length ? side : rest
         const leaders = world.leaders('e')
@@ -274,7 +274,7 @@ describe('B7: all start at once', () => {
   })
 })
 
-describe('B8: a slow highest one', () => {
+describe('B8: the highest peer is slow', () => {
   it('does not keep the others from leading', () => {
     const world = ledWorld({ peers: 3 })
     world.leave('p03', 'e')

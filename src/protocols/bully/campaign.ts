@@ -1,6 +1,7 @@
 /**
  * The candidate's side of an election. A peer runs one round at a time, for the best of its own candidates. The
- * candidate waits for its turn, asks all voters which ballots block it, gets these withdrawn, and asks for votes.
+ * candidate waits for its turn, asks all voters which ballots block it, has the voters withdraw from those ballots'
+ * sessions, and asks for votes.
  */
 import { majoritySize, voteResult } from '../quorum/majority.ts'
 import type { PeerId } from '../quorum/types.ts'
@@ -24,18 +25,16 @@ import type { Ballot, Message } from './types.ts'
 import { holderOf, learnView } from './views.ts'
 import { noteCandidate } from './voting.ts'
 
-/**
- * A candidate lets a better one go first so many times in one vacancy. A slow one must not block the others forever.
- */
+/** How often a candidate defers to a better one per vacancy, so that a slow one cannot block it forever. */
 const DEFERRALS_MAX = 3
 /**
- * The largest number of sessions in one request for votes. With more blocking sessions it fails, until some of them
- * have given up.
+ * The most withdrawn sessions that one vote request can list. If more sessions block it, the request fails until some
+ * of them have given up.
  */
 const WITHDRAWN_MAX = 64
-/** A request for votes fails after so many repetitions. */
+/** A vote request fails after this many repeats. */
 const VOTE_REPEATS_MAX = 4
-/** After so many requests to withdraw, the voters are asked again which ballots block. */
+/** After this many withdrawal requests, the voters are asked again which ballots block. */
 const CLEARING_REPEATS_MAX = 8
 
 /** Decides what this peer does next in an election. Called once for each election that changed in a step. */
@@ -52,7 +51,7 @@ export function advance(bully: Bully, election: Election): void {
   else goOn(bully, election, { round, local, isDue: round.dueAt <= bully.wokenAt })
 }
 
-/** A newer epoch was won, so an older leadership or attempt of this peer is over. */
+/** Ends this peer's leadership or vote if a newer epoch is known to have been won. */
 function stopIfReplaced(bully: Bully, election: Election): void {
   const { name, leading, round, won } = election
   const epoch = leading?.wonEpoch ?? 0
@@ -74,8 +73,8 @@ function bestLocal(bully: Bully, election: Election): LocalCandidate | null {
 }
 
 /**
- * `led`: this peer is in contact with a leader. `contested`: it is in contact with a session that has votes, and may be
- * winning.
+ * Returns `led` if this peer is in contact with a leader, and `contested` if it is in contact with a session that has
+ * votes and may be winning.
  */
 function situationOf(bully: Bully, election: Election): 'led' | 'contested' | 'vacant' {
   const holder = holderOf(bully, election)
@@ -84,8 +83,8 @@ function situationOf(bully: Bully, election: Election): 'led' | 'contested' | 'v
 }
 
 /**
- * The best candidate asks at once. Each worse one waits a step longer, as in VRRP, so the best one wins the first
- * round.
+ * Starts a round. As in VRRP, the best candidate asks immediately and each lower one waits a step longer, so that the
+ * best one wins the first round.
  */
 function begin(bully: Bully, election: Election, local: LocalCandidate): void {
   const situation = situationOf(bully, election)
@@ -139,7 +138,7 @@ function hasMajority(bully: Bully, { size }: Round['answers']): boolean {
   return size >= majoritySize(bully.options.voters.length)
 }
 
-/** ELECTION */
+/** Sends the paper's ELECTION message to all voters. */
 function ask(bully: Bully, election: Election, local: LocalCandidate, repeats = 0): void {
   local.isAnnounced = true
   election.rounds += 1
@@ -160,7 +159,7 @@ export function onAnswer(bully: Bully, from: PeerId, message: Message<'answer'>)
   if (round.number === message.round && round.session === message.session) round.answers.set(from, message)
 }
 
-/** A majority has answered. */
+/** Chooses the next phase of the round, once a majority has answered. */
 function decide(bully: Bully, election: Election, round: Round, local: LocalCandidate): void {
   const answers = [...round.answers.values()]
   const blockers = blockersOf(bully, election, answers, local)
@@ -169,7 +168,7 @@ function decide(bully: Bully, election: Election, round: Round, local: LocalCand
     return refuse(bully, election, local)
   if (!local.isWaiting) tell(bully, of.session, { type: 'waiting', election: election.name })
   local.isWaiting = true
-  // No majority would withdraw from this session, so no voter is asked until it falls silent here.
+  // A majority would refuse to withdraw from this session, so wait until it falls silent here.
   if (blockers.some((ballot) => isHeardByMajority(bully, answers, ballot)))
     return waitForHolder(bully, election, local, blockers)
   if (election.vacancy.deferrals < DEFERRALS_MAX && majorityNamesBetter(election, round, answers))
@@ -185,7 +184,10 @@ function decide(bully: Bully, election: Election, round: Round, local: LocalCand
   requestVotes(bully, election, round, local)
 }
 
-/** Asks all voters to withdraw, once for all elections of a session. They answer after it was silent for its lease. */
+/**
+ * Asks all voters to withdraw from the blocking sessions. One request covers all of a session's elections, and a voter
+ * answers it once the session has been silent for its lease.
+ */
 function clear(bully: Bully, round: Round, blockers: readonly Ballot[]): void {
   const { heartbeatMs } = bully.options
   let longestMs = 2 * heartbeatMs
@@ -210,7 +212,7 @@ function requestVotes(bully: Bully, election: Election, round: Round, { candidat
   sessions.delete(candidate.of.session)
   const withdrawn = [...sessions].slice(0, WITHDRAWN_MAX).flatMap((session) => {
     const epoch = bully.over.get(session)
-    // Without this check, a voter that knows a newer epoch of the session would refuse the whole request.
+    // Omit outdated withdrawals, or a voter that knows a newer epoch of the session would refuse the whole request.
     return epoch === undefined || epoch < epochOf(bully, session) ? [] : [{ session, epoch }]
   })
   const { name, won } = election
@@ -246,7 +248,7 @@ function win(bully: Bully, election: Election, { epoch }: Round, local: LocalCan
   announceLeader(bully, election, { epoch, stand, version: 0 })
 }
 
-/** Another candidate asks for votes. If it is better than the one in the present round, that one lets it go first. */
+/** Handles another candidate's ELECTION message. The local candidate defers if the rival outranks it. */
 export function onRival(bully: Bully, from: PeerId, { election: name, stand }: Message<'ask'>): void {
   const election = bully.elections.get(name)
   const round = election?.round
@@ -271,20 +273,20 @@ function waitForHolder(
   else wait(bully, election, local, contestedMs(bully))
 }
 
-/** A ballot alone does not count, because it stays on the disk after its leader has gone. */
+/** Whether a live leader uses the other mode. A mere ballot is not enough, because it outlasts its leader on disk. */
 function isLedInOtherMode(bully: Bully, election: Election, { candidate }: LocalCandidate): boolean {
   const { exclusivity } = election.leader?.stand ?? candidate
   return exclusivity !== candidate.exclusivity && situationOf(bully, election) === 'led'
 }
 
-/** True if a candidate that lives waits in the same mode. */
+/** Whether a live candidate is waiting in this mode. */
 function isWanted(bully: Bully, { candidates }: Election, { exclusivity }: Ballot['stand']): boolean {
   return [...candidates.values()].some(
     (each) => each.exclusivity === exclusivity && !isSilent(bully, each.of.session),
   )
 }
 
-/** All candidates of an election must have the same exclusivity. */
+/** Rejects a local candidate, because all candidates of an election must use the same exclusivity. */
 function refuse(bully: Bully, election: Election, { candidate }: LocalCandidate): void {
   const { session } = candidate.of
   giveUp(bully, election)

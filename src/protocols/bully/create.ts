@@ -11,7 +11,7 @@ import type { BullyOptions, BullyRecord } from './types.ts'
 /** The half-life of flap damping, in heartbeats. */
 const DAMPING_HALF_LIFE = 40
 
-/** `records`: all that is on disk, oldest first. */
+/** `records` must be everything on disk, oldest first. */
 export function createBully(options: BullyOptions, records: readonly BullyRecord[]): Bully {
   const { self, incarnation, bounds, startedAt, voters, heartbeatMs } = options
   const withdrawals = records.flatMap((record) => (record.type === 'withdrawal' ? [record.withdrawal] : []))
@@ -50,7 +50,7 @@ export function createBully(options: BullyOptions, records: readonly BullyRecord
   return bully
 }
 
-/** Withdrawals are handled by the voter. */
+/** Restores a vote or a reopening. Withdrawals are restored by `createVoter`. */
 function recover(bully: Bully, record: BullyRecord): void {
   if (record.type === 'vote') {
     const { ballot, past } = record

@@ -1,6 +1,7 @@
 /**
- * Flap damping (RFC 2439): each end of a session adds a point to its candidate id, and points halve with time. From
- * SUPPRESS_AT points on the id ranks last, until it has less than REUSE_AT. No vote depends on it.
+ * Flap damping (RFC 2439). A candidate id gets a penalty point whenever one of its sessions ends, and the points decay
+ * exponentially. An id that reaches SUPPRESS_AT ranks last until it falls below REUSE_AT. This affects only the order
+ * of campaigns, never a vote.
  */
 interface Penalty {
   points: number

@@ -1,4 +1,4 @@
-/** Faults that the list of the paper does not have: duplicate ids, lost messages, and memory that a restart loses. */
+/** Tests faults that the paper does not consider: duplicate ids, lost messages, and state lost in a restart. */
 import { describe, expect, it } from 'vitest'
 import { SinglePeer, factsOf, leaseMs, nothing, standOf } from '../../../test/support/bully/single-peer.ts'
 import { SmallWorld } from '../../../test/support/bully/small-world.ts'
@@ -34,7 +34,7 @@ describe('a session that continues in a later epoch', () => {
     expect(told.of).toEqual(factsOf('p2', 2))
   })
 
-  it('is asked to end in that epoch from then on', () => {
+  it('is the target of withdrawal requests for that epoch from then on', () => {
     const { stage, session } = asking('time')
     const p3 = standOf('p3')
     const held = [{ epoch: 1, stand: p3, isSilent: true }]
@@ -47,7 +47,7 @@ describe('a session that continues in a later epoch', () => {
   })
 })
 
-/** A peer p1 that campaigns, and has sent its first question to all voters. */
+/** Returns a peer p1 that campaigns, and has sent its first ELECTION message to all voters. */
 function asking(mode: 'time' | 'token'): { readonly stage: SinglePeer; readonly session: string } {
   const stage = new SinglePeer(3)
   const stand = standOf('p1', mode)
@@ -62,7 +62,7 @@ function answerTo(stage: SinglePeer, session: string, view = nothing): BullyMess
   return { type: 'answer', election: 'e', round: asked.round, session, view, better: null }
 }
 
-describe('token mode, a leader that is silent by the clock of a peer that was paused', () => {
+describe('in token mode, a leader that only looks silent because this peer was paused', () => {
   const p2 = standOf('p2', 'token')
   const p3 = standOf('p3', 'token')
   const vote: BullyMessage = {
@@ -222,7 +222,7 @@ function ledBy(id: string): SmallWorld {
 }
 
 describe('a peer that restarts while another one leads', () => {
-  it('learns who leads, so its candidate sends no question', () => {
+  it('learns who leads, so its candidate sends no ELECTION message', () => {
     const world = ledBy('p05')
     restarted(world, 'p01')
     expect(world.peer('p01').observed.at(-1)?.led?.stand.of.id).toBe('p05')

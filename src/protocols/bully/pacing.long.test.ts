@@ -34,7 +34,7 @@ describe.each([
     expect(leaders()).toEqual(['p02'])
   })
 
-  it('go on behind queued candidates that left', () => {
+  it('still proceed when candidates ahead of them in the queue have left', () => {
     const { world } = campaigning()
     for (const name of names.slice(0, -1).toReversed()) world.leave('p03', name)
     world.run(200)
@@ -42,21 +42,24 @@ describe.each([
   })
 })
 
-it.each([2, 3])('a silent peer of %i does not slow down each hundred of the classic bully', (peers) => {
-  const world = new ClassicWorld({ peers, heartbeatMs: 100, leaseMs: 1000 })
-  const many = Array.from({ length: 8 * ROUNDS_MAX }, (_, index) => `e${index}`)
-  const ids = world.ids.toReversed()
-  for (const id of ids) {
+it.each([2, 3])(
+  'in classic bully, one silent peer of %i does not delay every batch of a hundred',
+  (peers) => {
+    const world = new ClassicWorld({ peers, heartbeatMs: 100, leaseMs: 1000 })
+    const many = Array.from({ length: 8 * ROUNDS_MAX }, (_, index) => `e${index}`)
+    const ids = world.ids.toReversed()
+    for (const id of ids) {
+      world.run(1000)
+      for (const name of many) world.campaign(id, name)
+    }
     world.run(1000)
-    for (const name of many) world.campaign(id, name)
-  }
-  world.run(1000)
-  world.crash(ids[0]!, false)
-  world.run(1700)
-  expect(new Set(many.map((name) => world.leaders(name).join()))).toEqual(new Set([ids[1]]))
-})
+    world.crash(ids[0]!, false)
+    world.run(1700)
+    expect(new Set(many.map((name) => world.leaders(name).join()))).toEqual(new Set([ids[1]]))
+  },
+)
 
-it('the classic bully does not send all leaderships for each change behind a lost one', () => {
+it('classic bully does not resend all leaderships for every change after a lost one', () => {
   const world = new ClassicWorld({ peers: 2 })
   world.run(400)
   for (const name of names) world.campaign('p02', name)

@@ -1,6 +1,6 @@
 /**
- * Limits the rounds for which a peer awaits answers. If thousands ran together, keepalives would wait behind their
- * messages for longer than the lease, and everything that they won would expire.
+ * Limits how many rounds a peer runs at once. With thousands in flight, keepalives would queue behind their messages
+ * for longer than the lease, and everything that they won would expire.
  */
 
 export const ROUNDS_MAX = 100
@@ -9,7 +9,7 @@ export class Pacing<Election> {
   readonly #running = new Set<Election>()
   /** Oldest first. */
   readonly #queued = new Set<Election>()
-  /** The largest size of the queue since no round ran. */
+  /** The longest that the queue has been since the peer was last idle. */
   #backlog = 0
 
   /** How long a better candidate may be queued at its own peer, which probably has the same backlog. */
@@ -21,7 +21,7 @@ export class Pacing<Election> {
     return this.#queued.has(election)
   }
 
-  /** False: the election is queued until `next` returns it. */
+  /** Returns true if the election may run now. Otherwise queues it until `next` returns it. */
   admit(election: Election): boolean {
     if (this.#running.has(election) || this.#running.size < ROUNDS_MAX) {
       this.start(election)
@@ -31,13 +31,13 @@ export class Pacing<Election> {
     return false
   }
 
-  /** Admits an election, also above the limit. */
+  /** Admits an election, even above the limit. */
   start(election: Election): void {
     this.#queued.delete(election)
     this.#running.add(election)
   }
 
-  /** Called for an election that awaits no answers. Returns the one that takes its place. */
+  /** Frees the slot of an election that no longer awaits answers, and returns the queued one that takes it. */
   next(idle: Election): Election | undefined {
     if (!this.#running.delete(idle) || this.#running.size >= ROUNDS_MAX) return undefined
     const [next] = this.#queued

@@ -5,7 +5,7 @@ export interface Rank {
   readonly id: string
 }
 
-/** Above 0: `left` ranks higher. Not `localeCompare`: its answer depends on the machine. */
+/** Positive if `left` ranks higher. Avoids `localeCompare`, whose result depends on the machine's locale. */
 export function compareRanks(left: Rank, right: Rank): number {
   if (left.priority !== right.priority) return left.priority - right.priority
   return left.id < right.id ? -1 : left.id > right.id ? 1 : 0

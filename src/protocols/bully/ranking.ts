@@ -6,7 +6,7 @@ import type { Bully, Election } from './state.ts'
 import type { Candidate } from './types.ts'
 import { isFreed } from './views.ts'
 
-/** Above 0: `left` goes first. */
+/** Positive if `left` goes first. */
 export function compareCandidates(
   bully: Bully,
   election: Election,
@@ -35,7 +35,8 @@ export function successorOf({ now }: Bully, { vacancy: { successor } }: Election
 }
 
 /**
- * The session led last and released the leadership. Otherwise `resign()` of the highest candidate would have no effect.
+ * Whether this session was the last leader and has resigned. It then ranks last, or the highest candidate's `resign()`
+ * would have no effect.
  */
 function hasResigned({ leader, won, freed }: Election, { of }: Candidate): boolean {
   if (leader === null || leader.epoch < won || leader.stand.of.session !== of.session) return false

@@ -3,8 +3,8 @@ import type { ClassicRecord } from './classic/types.ts'
 import type { BullyRecord } from './types.ts'
 
 /**
- * The last vote in each election, and for each session the highest epochs that were reopened and withdrawn. These two
- * stay forever, because no record says that a session has ended. `records`: oldest first.
+ * Keeps the last vote in each election, and each session's highest reopened and withdrawn epochs. The latter two are
+ * kept forever, because no record says that a session has ended. `records` must be oldest first.
  */
 export function neededRecords(records: readonly BullyRecord[]): BullyRecord[] {
   const ofSessions = records.filter((record) => record.type !== 'vote')

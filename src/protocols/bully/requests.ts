@@ -14,7 +14,7 @@ export function onCampaign(bully: Bully, { election: name, stand, tag = 0 }: Req
   election.local.set(session, local)
 }
 
-/** The work has already ended, so the session releases everything that it won here. */
+/** Ends a candidacy or leadership. The work has already stopped, so whatever the session won can be released. */
 export function onLeave(
   bully: Bully,
   { election: name, session, heir, tag = 0 }: Omit<Request<'leave'>, 'type'>,

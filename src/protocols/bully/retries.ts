@@ -11,10 +11,7 @@ export function contestedMs({ options }: Bully): number {
   return 2 * options.heartbeatMs + slotOf(options) * options.rankStepMs
 }
 
-/**
- * The index of this peer, which differs from that of all others. So two candidates that failed together try again at
- * different times.
- */
+/** Returns this peer's unique index, which makes two candidates that failed together retry at different times. */
 function slotOf({ voters, self }: Bully['options']): number {
   return voters.indexOf(self)
 }
@@ -59,8 +56,8 @@ export function isStalemate(bully: Bully, { votes }: Round): boolean {
 }
 
 /**
- * The first retry goes by rank, because the others would defer to the best candidate anyway. If that fails too, the
- * peers may disagree about ranks, so later retries go by slot.
+ * Schedules a retry after a lost vote. The first is staggered by rank, because the others would defer to the best
+ * candidate anyway. Later ones are staggered by slot, in case the peers disagree about ranks.
  */
 export function fail(bully: Bully, election: Election, local: LocalCandidate): void {
   giveUp(bully, election)

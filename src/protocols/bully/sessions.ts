@@ -7,18 +7,18 @@ import { blocking } from './ballots.ts'
 import type { Bully } from './state.ts'
 import type { SessionFacts } from './types.ts'
 
-/** A closed session is over in each of its epochs. */
+/** Stands for all epochs of a session, and marks one that has closed. */
 export const EVERY_EPOCH = Number.MAX_SAFE_INTEGER
 
-/** After so many heartbeats without a keepalive, a session may be dead. */
+/** A session is suspected after this many heartbeats without a keepalive. */
 const SILENT_HEARTBEATS = 2.5
-/** No more ended sessions than this are remembered. An older one is silent, and can end once more. */
+/** How many ended sessions are remembered. A forgotten one is silent, so it can simply be ended again. */
 const OVER_MAX = 50_000
 
-/** Notes a session. If it was unknown, its silence counts from now on. Returns the newest facts. */
+/** Records a session. If it was unknown, its silence counts from now on. Returns the newest facts. */
 export function learn(bully: Bully, facts: SessionFacts): SessionFacts {
   const { session } = facts
-  // A peer that still mentions a closed session has not received its end.
+  // Ignore a closed session. The peer that mentioned it has not learned of its end yet.
   if (bully.over.get(session) === EVERY_EPOCH) return facts
   const epoch = Math.max(facts.epoch, bully.reopened.get(session)?.epoch ?? 1)
   const known = bully.known.get(session)
@@ -35,17 +35,17 @@ export function epochOf({ known, reopened }: Bully, session: SessionKey): number
   return Math.max(known.get(session)?.epoch ?? 1, reopened.get(session)?.epoch ?? 1)
 }
 
-/** A majority withdrew from the session's epoch, or the session closed. */
+/** Whether the session has closed, or a majority has withdrawn from its current epoch. */
 export function isOver(bully: Bully, session: SessionKey): boolean {
   return (bully.over.get(session) ?? 0) >= epochOf(bully, session)
 }
 
-/** True if the session seems dead or cut off. This is a hint: no time-mode leadership ends because of it. */
+/** True if the session seems dead or partitioned. This is a hint: no time-mode leadership ends because of it. */
 export function isSilent(bully: Bully, session: SessionKey, now = bully.now): boolean {
   return !bully.known.has(session) || isProcessDead(bully, session) || now >= silentAt(bully, session)
 }
 
-/** The session is silent by the clock, but this peer was paused, so a keepalive may wait in a socket. */
+/** Whether the session looks silent although this peer has not read its sockets since, as after a pause. */
 export function isSilenceInDoubt(bully: Bully, session: SessionKey): boolean {
   if (!bully.known.has(session) || isProcessDead(bully, session)) return false
   const at = silentAt(bully, session)
@@ -63,7 +63,7 @@ export function silentAt(bully: Bully, session: SessionKey): number {
   return (silentSince(bully.voter, session) ?? bully.now) + SILENT_HEARTBEATS * bully.options.heartbeatMs
 }
 
-/** The session's epoch ended, so its elections can be won by others. */
+/** Records that an epoch of the session has ended, so that others can win its elections. */
 export function noteOver(bully: Bully, session: SessionKey, epoch: number): void {
   const { over, elections, changed } = bully
   if (epoch <= (over.get(session) ?? 0)) return
@@ -77,7 +77,7 @@ export function noteOver(bully: Bully, session: SessionKey, epoch: number): void
   }
 }
 
-/** The session has released everything before, so nothing about it needs to be remembered. */
+/** Forgets a session that has closed, and has therefore released everything. */
 export function endSession(bully: Bully, session: SessionKey): void {
   if (bully.over.get(session) === EVERY_EPOCH) return
   noteOver(bully, session, EVERY_EPOCH)
@@ -88,12 +88,12 @@ export function endSession(bully: Bully, session: SessionKey): void {
 
 /** The time between two searches for dead sessions, in heartbeats. */
 const SEARCH_HEARTBEATS = 100
-/** After so many of its leases in silence, no candidate asks about a session any more. */
+/** A session is forgotten after this many leases of silence, by when no candidate asks about it any more. */
 const SILENT_LEASES = 4
 
 /**
  * Forgets sessions that fell silent long ago and block nothing. A restart of this peer would forget them, too. The
- * records on disk stay: the epochs from which this voter withdrew, and those to which it agreed.
+ * withdrawals and reopenings on disk are kept.
  */
 export function forgetTheDead(bully: Bully): void {
   const { now, options, known, voter, elections } = bully

@@ -4,7 +4,7 @@ import { SmallWorld } from '../../../test/support/bully/small-world.ts'
 /** The two highest peers ask for votes in the same epoch, because the better one enters just too late to be noticed. */
 function splitVote(world: SmallWorld): void {
   const [worse = '', better = ''] = world.ids.slice(-2)
-  // Its answer to the worse candidate is still under way when it enters.
+  // Its answer to the worse candidate is still in flight when it starts to campaign.
   world.peer(better).slowMs = 2
   world.campaign(worse, 'e')
   world.run(1.5)

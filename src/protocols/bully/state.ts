@@ -1,4 +1,4 @@
-/** The state of one peer of a bully with a quorum. `step` changes it in place. */
+/** The state of one peer in the quorum variant of bully. `step` changes it in place. */
 import type { Configuration, PeerId } from '../quorum/types.ts'
 import type { SessionKey } from '../support/types.ts'
 import type { Voter } from '../support/voter.ts'
@@ -23,7 +23,7 @@ import type {
 /** A session of this process. */
 export interface LocalSession {
   facts: SessionFacts
-  /** The answers for the epoch of `facts`; null: a majority agreed. */
+  /** The voters' answers to opening the epoch in `facts`. Null once a majority has agreed. */
   opening: Map<PeerId, boolean> | null
   /** When voters that have not agreed are asked again. */
   dueAt: number
@@ -34,37 +34,37 @@ export interface LocalSession {
 export interface LocalCandidate {
   readonly candidate: Candidate
   readonly tag: number
-  /** The epoch that it won; null: it waits. */
+  /** The epoch that it won, or null while it is waiting. */
   wonEpoch: number | null
-  /** All voters know of it. */
+  /** Whether the candidate has been announced to all voters. */
   isAnnounced: boolean
-  /** The session was notified that it waits. */
+  /** Whether the session has been told that it is waiting. */
   isWaiting: boolean
 }
 
-/** An attempt of this peer to make its best candidate lead. */
+/** This peer's attempt to elect its best candidate. */
 export interface Round {
   readonly session: SessionKey
   phase: 'waiting' | 'asking' | 'clearing' | 'voting'
-  /** When the round continues without an answer. */
+  /** When the current phase times out. */
   dueAt: number
   repeats: number
   readonly number: number
   readonly answers: Map<PeerId, Answer>
-  /** The epoch for which votes are requested; 0 before. */
+  /** The epoch for which votes are requested, or 0 before the voting phase. */
   epoch: number
   readonly votes: Map<PeerId, boolean>
 }
 
-/** State that counts only until the next leader is known. */
+/** State that is reset whenever a new leader becomes known. */
 export interface Vacancy {
-  /** The candidate id to which the last leader handed over. Until that time the others let it go first. */
+  /** The candidate id to which the last leader handed over. The others let it go first until `until`. */
   successor: { readonly id: string; readonly until: number } | null
   /** How often a candidate of this peer let a better one go first. */
   deferrals: number
-  /** How many of its attempts failed. */
+  /** How many of this peer's attempts have failed. */
   failures: number
-  /** The last question of each peer. */
+  /** The last ELECTION message from each peer. */
   readonly questions: Map<PeerId, { readonly round: number; readonly stand: Candidate; readonly at: number }>
 }
 
@@ -73,7 +73,7 @@ export interface Announcement {
   readonly election: Election
   readonly message: Message<'led' | 'freed'>
   readonly missing: Set<PeerId>
-  /** The request that is answered once a majority knows the announcement; null: there is none, or it was answered. */
+  /** The request to answer once a majority knows the announcement. Null if there is none, or it has been answered. */
   request: { readonly session: SessionKey; readonly tag: number } | null
   repeats: number
   dueAt: number
@@ -81,7 +81,7 @@ export interface Announcement {
 
 export interface Election {
   readonly name: string
-  /** This peer's last vote, on disk or on its way there. */
+  /** This peer's last vote, which may not be durable yet. */
   vote: { readonly ballot: Ballot; readonly past: readonly Ballot[]; readonly sequence: number } | null
   /** The newest leader that this peer knows. It may have stopped. */
   leader: Leadership | null
@@ -89,7 +89,7 @@ export interface Election {
   won: number
   /** The highest epoch known to be used. */
   highest: number
-  /** By session, the epoch up to which it has released everything. */
+  /** The epoch up to which each session has released everything. */
   readonly freed: Map<SessionKey, number>
   /** Candidates of all peers. */
   readonly candidates: Map<SessionKey, Candidate>
@@ -106,7 +106,7 @@ export interface Contact {
   receivedAt: number
   /** Its processes up to this incarnation are dead. */
   deadIncarnation: number
-  /** No message came since there was evidence of its death. */
+  /** True from evidence of the peer's death until its next message. */
   isSuspect: boolean
 }
 
@@ -115,30 +115,30 @@ export interface Bully {
   readonly configuration: Configuration
   readonly others: readonly PeerId[]
   readonly contacts: Map<PeerId, Contact>
-  /** Decides when this peer withdraws from a session. Its writes and those of this core are numbered together. */
+  /** Decides when this peer withdraws from a session. It shares one sequence of write numbers with this core. */
   readonly voter: Voter
   readonly known: Map<SessionKey, SessionFacts>
   /** The newest session of each candidate id. */
   readonly newest: Map<string, SessionKey>
   readonly local: Map<SessionKey, LocalSession>
-  /** Session epochs above 1 that this voter agreed to, on disk or on their way there. */
+  /** Session epochs above 1 that this voter agreed to, which may not be durable yet. */
   readonly reopened: Map<SessionKey, { readonly epoch: number; readonly sequence: number }>
-  /** By session, the epoch from which a majority withdrew. */
+  /** The highest epoch of each session from which a majority has withdrawn. */
   readonly over: Map<SessionKey, number>
   readonly withdrawals: Withdrawals
-  /** By session, when its voters may be asked again to withdraw. */
+  /** When the voters may next be asked to withdraw from each session. */
   readonly clearing: Map<SessionKey, number>
   readonly damping: Damping
   forgotAt: number
   readonly elections: Map<string, Election>
   readonly pacing: Pacing<Election>
-  /** When an election continues without a message, and when a session counts as silent. */
+  /** When each election times out, and when each session will count as silent. */
   readonly agenda: Agenda<Election | SessionKey>
   readonly announcements: Map<number, Announcement>
   lastNote: number
-  /** `clock.monotonicMs()` of the present step. */
+  /** The time of the current step, by `clock.monotonicMs()`. */
   now: number
-  /** The last step before which all waiting messages were read. */
+  /** The time of the last `wake`, before which all pending messages had been read. */
   wokenAt: number
   wakeAt: number | null
   effects: BullyEffect[]
@@ -146,14 +146,14 @@ export interface Bully {
   readonly inbox: BullyMessage[]
   /** The elections that changed in this step. */
   readonly changed: Set<Election>
-  /** Questions that are answered after the next `wake`. */
+  /** ELECTION messages and vote requests that are handled only after the next `wake`. */
   postponed: { readonly from: PeerId; readonly message: BullyMessage }[]
 }
 
-/** After a silence of this many heartbeats, a peer is probably down or cut off. */
+/** After a silence of this many heartbeats, a peer is probably down or partitioned. */
 const AWAY_HEARTBEATS = 5
 
-/** True if the peer seems dead or cut off. This is a hint on which only progress depends. */
+/** Whether the peer seems dead or partitioned. This is a hint that affects only liveness. */
 export function isAway({ contacts, now, options }: Bully, peer: PeerId): boolean {
   const contact = contacts.get(peer)
   if (contact === undefined) return false
@@ -194,7 +194,7 @@ export function persist(bully: Bully, record: BullyRecord): number {
   return sequence
 }
 
-/** `after`: the write that the message waits for. 0: none. */
+/** `after` is the number of the write that the message must wait for, or 0 for none. */
 export function send(bully: Bully, to: PeerId, message: BullyMessage, after = 0): void {
   if (after > 0) bully.effects.push({ type: 'send', to, message, after })
   else if (to === bully.options.self) bully.inbox.push(message)

@@ -1,4 +1,4 @@
-/** One step of one peer. A handler takes the input, and then each election that changed continues. */
+/** The entry point of the core. It handles one input, and then advances each election that changed. */
 import type { PeerId } from '../quorum/types.ts'
 import { introduceTo, onFreed, onNoted, repeatDue, repeatTo } from './announcing.ts'
 import { blocking } from './ballots.ts'
@@ -22,7 +22,7 @@ import type { BullyEffect, BullyInput, BullyMessage } from './types.ts'
 import { holderOf } from './views.ts'
 import { answerAgain, onAsk, onLed, onVote } from './voting.ts'
 
-/** Further questions are dropped. Their senders repeat them. */
+/** Messages beyond this limit are dropped, which is harmless because their senders repeat them. */
 const POSTPONED_MAX = 20_000
 
 /**
@@ -99,8 +99,9 @@ function onMessage(bully: Bully, from: PeerId, message: BullyMessage): void {
 }
 
 /**
- * In token mode a vote relies on silence. After this peer was paused, keepalives may wait in the sockets behind the
- * question. In time mode only withdrawals count, and the voter waits until everything is read before it withdraws.
+ * Whether a message must wait for the next `wake`. A token-mode vote relies on the leader's silence, but after a pause
+ * the leader's keepalives may still be unread. Time mode relies only on withdrawals, which already wait until all
+ * pending messages have been read.
  */
 function isPostponed(bully: Bully, message: BullyMessage): boolean {
   if (message.type !== 'vote' && message.type !== 'ask') return false
@@ -185,7 +186,7 @@ function onEvidence(bully: Bully, peer: PeerId, incarnation = Number.MAX_SAFE_IN
   for (const election of bully.elections.values()) {
     const host = holderOf(bully, election)?.stand.of.host
     if (host?.peer !== peer || host.incarnation > incarnation) continue
-    // Other candidates learn of it before this peer's own, because they may be better.
+    // Tell remote candidates before the local ones start, because they may rank higher.
     answerAgain(bully, election)
     bully.changed.add(election)
   }
@@ -215,7 +216,7 @@ function onWake(bully: Bully): void {
   for (const { from, message } of postponed) onMessage(bully, from, message)
 }
 
-/** When an election continues without a message. */
+/** Returns when the election's next timeout is due. */
 function dueAt({ pacing }: Bully, election: Election): number {
   const { round, announcements } = election
   let at = round === null || pacing.isQueued(election) ? Infinity : round.dueAt
@@ -223,7 +224,7 @@ function dueAt({ pacing }: Bully, election: Election): number {
   return at
 }
 
-/** Runs with every message, so it must not look at each election. */
+/** This runs for every message, so it must not iterate over the elections. */
 function nextWake(bully: Bully): number | null {
   if (bully.postponed.length > 0) return bully.now
   let at = Math.min(bully.voter.wakeAt ?? Infinity, bully.agenda.earliest)

@@ -9,7 +9,7 @@ import { EVERY_EPOCH, forgetTheDead, isSilent, learn, noteOver, silentAt } from 
 import { persist, send, sendToAll, tell, type Bully } from './state.ts'
 import type { Message, SessionFacts } from './types.ts'
 
-/** After so many repetitions one refusal decides, if no majority agrees. */
+/** If no majority has agreed after this many repeats, a single refusal rejects the session. */
 const OPEN_REPEATS_MAX = 2
 
 // ---- sessions of this process ----------------------------------------------------------------------------------------
@@ -21,7 +21,8 @@ export function onLocalOpen(bully: Bully, facts: SessionFacts): void {
 }
 
 /**
- * Voters that refused are asked again, too, because the other session with that candidate id may have closed meanwhile.
+ * Repeats the requests to open a session. Voters that refused are asked again too, because the other session with that
+ * candidate id may have closed since.
  */
 export function repeatOpens(bully: Bully): void {
   for (const local of bully.local.values()) {
@@ -76,14 +77,14 @@ export function onOpen(bully: Bully, from: PeerId, { of }: Message<'open'>): voi
   const agreed = bully.reopened.get(session)
   if (agreed !== undefined && agreed.epoch > epoch) return reply('over')
   if (agreed?.epoch === epoch) return reply('open', agreed.sequence)
-  // Durable before the answer: if a vote relies on the end of an earlier epoch, one of its voters must remember this
-  // one.
+  // Persist before answering. If a later vote relies on the end of an earlier epoch, one of its voters must remember
+  // that the session continued.
   const sequence = persist(bully, { type: 'reopened', withdrawal: { session, epoch } })
   bully.reopened.set(session, { epoch, sequence })
   reply('open', sequence)
 }
 
-/** Another session with the same candidate id lives. An earlier run of the same process does not count. */
+/** Whether the other session with this candidate id is alive. An earlier one at the same peer does not count. */
 function isInUse(bully: Bully, other: SessionKey, { host }: SessionFacts): boolean {
   const otherHost = bully.known.get(other)?.host
   if (otherHost != null && otherHost.peer === host?.peer && otherHost.incarnation <= host.incarnation)

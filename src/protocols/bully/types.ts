@@ -1,5 +1,6 @@
 /**
- * The inputs, effects and records of a peer of a bully with a quorum. `docs/internals/bully.md` describes the protocol.
+ * The inputs, effects and records of a peer in the quorum variant of bully. `docs/internals/bully.md` describes the
+ * protocol.
  */
 import type { PeerId } from '../quorum/types.ts'
 import type {
@@ -17,29 +18,29 @@ export type Metadata = Readonly<Record<string, string>>
 
 export interface BullyOptions {
   readonly self: PeerId
-  /** The incarnation of this start of the peer. It grows with each start. */
+  /** Identifies this start of the peer, and increases with each start. */
   readonly incarnation: number
-  /** Sorted, because the index of a peer decides how long it waits. */
+  /** The voters in sorted order, because a peer's index determines its retry delay. */
   readonly voters: readonly PeerId[]
   readonly heartbeatMs: number
-  /** How much longer a candidate waits for each better one. */
+  /** The extra delay before a candidate campaigns, for each candidate that ranks above it. */
   readonly rankStepMs: number
   readonly bounds: LeaseBounds
-  /** `clock.monotonicMs()` */
+  /** When this process started, by `clock.monotonicMs()`. */
   readonly startedAt: number
-  /** Every epoch is above it. @default 0 */
+  /** All epochs will be greater than this. @default 0 */
   readonly epochFloor?: number
 }
 
-/** The facts by which a voter judges how long a session has been silent. */
+/** What a voter needs to know about a session in order to judge its silence. */
 export interface SessionFacts {
   /** Identifies one run of one candidate id, and is never used again. */
   readonly session: SessionKey
-  /** Begins at 1, and grows by one when voters agree to go on after a withdrawal. */
+  /** Starts at 1, and increases by one whenever the voters let the session continue after a withdrawal. */
   readonly epoch: number
   readonly id: string
   readonly leaseMs: number
-  /** The peer process in which it lives; null for a client's. */
+  /** The peer process that hosts the session, or null if the session is a client's. */
   readonly host: { readonly peer: PeerId; readonly incarnation: number } | null
 }
 
@@ -51,15 +52,15 @@ export interface Candidate {
   readonly metadata: Metadata
 }
 
-/** The subject of a vote. A voter writes it down, and casts no other vote in that epoch. */
+/** What a voter votes for. It persists the ballot, and casts no other vote in that epoch. */
 export interface Ballot {
   readonly epoch: number
   readonly stand: Candidate
 }
 
 /**
- * `session` has released everything that it won in this election up to `epoch`, and wins nothing more there. Only the
- * session's own peer sends this.
+ * `session` has released everything that it won in this election up to `epoch`, and will never win one of those epochs.
+ * Only the session's own peer sends this.
  */
 export interface Freed {
   readonly session: SessionKey
@@ -69,7 +70,7 @@ export interface Freed {
 export interface Leadership {
   readonly epoch: number
   readonly stand: Candidate
-  /** Grows with each change of the metadata. */
+  /** Increases with each change of the metadata. */
   readonly version: number
 }
 
@@ -83,13 +84,13 @@ export interface Reasons {
 }
 
 export interface BlockingBallot extends Ballot {
-  /** The session seems dead or cut off to this voter. */
+  /** Whether the ballot's session seems dead or partitioned to this voter. */
   readonly isSilent: boolean
 }
 
 /** The state of one election at one voter. */
 export interface VoterView extends Reasons {
-  /** This voter casts no vote in an epoch up to this one. */
+  /** This voter will not vote in this epoch or an earlier one. */
   readonly promised: number
   /** Ballots that block another vote here, newest first. */
   readonly held: readonly BlockingBallot[]
@@ -98,7 +99,7 @@ export interface VoterView extends Reasons {
 export interface Answer {
   readonly session: SessionKey
   readonly view: VoterView
-  /** The best candidate of higher rank with which this voter is in contact. */
+  /** The best candidate that outranks the asking one and is in contact with this voter. */
   readonly better: Candidate | null
 }
 
@@ -108,7 +109,7 @@ export type BullyMessage =
   | WithdrawAnswer
   | Omit<Keepalive, 'configuration'>
   | { readonly type: 'withdraw'; readonly of: SessionFacts }
-  /** With an epoch above 1: may the session go on in it? */
+  /** Opens a session or, if its epoch is above 1, asks whether it may continue in that epoch. */
   | { readonly type: 'open'; readonly of: SessionFacts }
   | {
       readonly type: 'open-reply'
@@ -120,9 +121,9 @@ export type BullyMessage =
   | { readonly type: 'reopened'; readonly of: SessionFacts }
   /** Answers a keepalive of a session that this voter does not know. */
   | { readonly type: 'open-needed'; readonly session: SessionKey }
-  /** The session has released everything before. */
+  /** The session has ended, after releasing everything that it held. */
   | { readonly type: 'closed'; readonly session: SessionKey }
-  /** ELECTION. Commits no voter. Round 0 only announces the candidate. */
+  /** The paper's ELECTION message, which binds no voter. Round 0 only announces the candidate. */
   | { readonly type: 'ask'; readonly election: string; readonly round: number; readonly stand: Candidate }
   | ({ readonly type: 'answer'; readonly election: string; readonly round: number } & Answer)
   | ({ readonly type: 'vote'; readonly election: string; readonly ballot: Ballot } & Reasons)
@@ -134,7 +135,7 @@ export type BullyMessage =
       readonly granted: boolean
       readonly view: VoterView
     }
-  /** COORDINATOR. */
+  /** The paper's COORDINATOR message. */
   | ({ readonly type: 'led'; readonly note: number; readonly election: string } & Leadership)
   | {
       readonly type: 'freed'
@@ -153,28 +154,28 @@ export type BullyMessage =
 
 export type Message<Type extends BullyMessage['type']> = Extract<BullyMessage, { type: Type }>
 
-/** `tag` returns with the news about this candidacy or request. */
+/** A `tag` is echoed in the notifications about its candidacy or request. */
 export type BullyInput =
-  /** `incarnation`: of the sender's process. @default the newest */
+  /** `incarnation` identifies the sender's process. @default the newest */
   | {
       readonly type: 'message'
       readonly from: PeerId
       readonly incarnation?: number
       readonly message: BullyMessage
     }
-  /** The instant of the last `wake-at` has come, and everything that had arrived by then was read. */
+  /** The time requested by the last `wake-at` has been reached, and all pending messages have been read. */
   | { readonly type: 'wake' }
-  /** The process of a peer is dead, as are earlier ones. `incarnation`: the newest dead one. @default all of them */
+  /** A peer's processes up to `incarnation` are dead. @default all of them */
   | { readonly type: 'evidence'; readonly peer: PeerId; readonly incarnation?: number }
-  /** A session of this process. With a higher epoch, it asks to continue after a withdrawal. */
+  /** Opens a local session or, with a higher epoch, asks to continue it after a withdrawal. */
   | { readonly type: 'open'; readonly of: SessionFacts }
   | { readonly type: 'keepalive'; readonly keepalive: Keepalive }
-  /** The session has released everything before. */
+  /** Ends a local session that has already released everything. */
   | { readonly type: 'close'; readonly session: SessionKey }
-  /** An operator knows that the session's process is dead. */
+  /** An operator has declared the session's process dead. */
   | { readonly type: 'ended'; readonly session: SessionKey }
   | { readonly type: 'campaign'; readonly election: string; readonly stand: Candidate; readonly tag?: number }
-  /** Cancels a candidacy or releases a leadership. `heir`: the candidate id to hand over to. */
+  /** Cancels a candidacy or releases a leadership. `heir` is the candidate id to hand over to. */
   | {
       readonly type: 'leave'
       readonly election: string
@@ -190,13 +191,13 @@ export type BullyInput =
       readonly tag?: number
     }
 
-/** On disk the last record of each kind and name counts. */
+/** A record on disk. For each kind and name, the last one applies. */
 export type BullyRecord =
   | {
       readonly type: 'vote'
       readonly election: string
       readonly ballot: Ballot
-      /** Ballots that this one replaces once it is known to be won. Until then they block, too. */
+      /** The ballots that this one replaces. They keep blocking until it is known to have won. */
       readonly past: readonly Ballot[]
     }
   | { readonly type: 'withdrawal'; readonly withdrawal: Withdrawal }
@@ -210,7 +211,7 @@ export type SessionNews =
   | { readonly type: 'over' }
   | { readonly type: 'support'; readonly reply: KeepaliveAck | KeepaliveRefusal }
   | { readonly type: 'granted'; readonly election: string; readonly epoch: number; readonly tag: number }
-  /** A majority knows of the release, or of the metadata. */
+  /** A majority has learned of the release or the new metadata. */
   | { readonly type: 'known'; readonly election: string; readonly tag: number }
   | { readonly type: 'not-holder'; readonly election: string; readonly tag: number }
   | { readonly type: 'waiting'; readonly election: string }
@@ -219,12 +220,12 @@ export type SessionNews =
   | { readonly type: 'superseded'; readonly election: string; readonly epoch: number }
 
 export type BullyEffect =
-  /** `to` may be this peer itself. `after`: send it only once the record with that number is durable. */
+  /** `to` may be this peer itself. If `after` is set, hold the message until that write is durable. */
   | { readonly type: 'send'; readonly to: PeerId; readonly message: BullyMessage; readonly after?: number }
-  /** Numbered upwards from 1. */
+  /** Writes are numbered consecutively from 1. */
   | { readonly type: 'persist'; readonly sequence: number; readonly record: BullyRecord }
-  /** One timer; a later effect replaces it, null cancels it. `at` by `clock.monotonicMs()`. */
+  /** Replaces the peer's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }
   | { readonly type: 'tell'; readonly session: SessionKey; readonly news: SessionNews }
-  /** The leader that this peer knows has changed. Null: the last one stopped. */
+  /** The leader known to this peer has changed. `led` is null if the last one stopped. */
   | { readonly type: 'observed'; readonly election: string; readonly led: Leadership | null }

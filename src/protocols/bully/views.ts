@@ -18,7 +18,10 @@ export function isFreed({ over }: Bully, { freed }: Election, { epoch, stand }: 
   return over.get(session) === EVERY_EPOCH || (freed.get(session) ?? 0) >= epoch
 }
 
-/** A vote needs more than this (`voting.ts`), because a majority may have let the session go on in another epoch. */
+/**
+ * Whether a ballot appears to be over. That is not enough for a vote (see `voting.ts`), because a majority may have let
+ * its session continue in a new epoch.
+ */
 export function seemsOver(bully: Bully, election: Election, ballot: Ballot): boolean {
   if (ballot.epoch < election.won || isFreed(bully, election, ballot)) return true
   return isOver(bully, ballot.stand.of.session)

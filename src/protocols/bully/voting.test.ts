@@ -69,7 +69,7 @@ describe('a voter', () => {
 })
 
 describe('a candidate', () => {
-  /** A peer p1 that campaigns, and has sent its first question to all voters. */
+  /** Returns a peer p1 that campaigns, and has sent its first ELECTION message to all voters. */
   function campaigning(exclusivity: Exclusivity = 'time') {
     const peer = new SinglePeer(3)
     const stand = standOf('p1', exclusivity)

@@ -1,4 +1,4 @@
-/** The voter's side of an election: its answers to questions, and its one vote in each epoch. */
+/** The voter's side of an election, which answers ELECTION messages and casts one vote per epoch. */
 import type { PeerId } from '../quorum/types.ts'
 import { blocking, noteEpoch, noteWon, promisedEpoch, withoutMetadata } from './ballots.ts'
 import { betterThan } from './ranking.ts'
@@ -7,11 +7,11 @@ import { electionOf, newVacancy, persist, send, type Bully, type Election } from
 import type { Ballot, Candidate, Message } from './types.ts'
 import { isFreed, learnReasons, viewOf } from './views.ts'
 
-/** The largest number of candidates to remember for one election. The others campaign unannounced. */
+/** How many candidates are remembered per election. Further ones can still campaign. */
 const CANDIDATES_MAX = 1_000
-/** The largest number of ballots that one vote may replace. With more it fails, until some candidates have given up. */
+/** The most ballots that one vote may replace. With more, the vote is refused until some candidates give up. */
 const PAST_MAX = 32
-/** For so many heartbeats a question is answered again when the leader dies. */
+/** When the leader dies, ELECTION messages from within this many heartbeats are answered again. */
 const QUESTION_HEARTBEATS = 4
 
 export function noteCandidate(bully: Bully, { candidates }: Election, candidate: Candidate): void {
@@ -30,7 +30,7 @@ export function onAsk(bully: Bully, from: PeerId, { election: name, round, stand
   answer(bully, election, from, { round, stand })
 }
 
-/** The leader is known to be dead now, so earlier answers are outdated. */
+/** Answers recent ELECTION messages again, because the leader's death has made the earlier answers obsolete. */
 export function answerAgain(bully: Bully, election: Election): void {
   const since = bully.now - QUESTION_HEARTBEATS * bully.options.heartbeatMs
   for (const [from, question] of election.vacancy.questions)
@@ -50,8 +50,8 @@ function answer(
 }
 
 /**
- * A vote is durable before the candidate gets it, and replaces an earlier one only if that one is surely over. So any
- * two majorities share a voter that saw the end of the first leadership before it voted for the second.
+ * A vote is durable before the candidate gets it, and replaces an earlier one only if that one is certainly over. Any
+ * two majorities therefore share a voter that saw the end of the first leadership before it voted for the second.
  */
 export function onVote(bully: Bully, from: PeerId, request: Message<'vote'>): void {
   const { ballot } = request
@@ -66,7 +66,7 @@ export function onVote(bully: Bully, from: PeerId, request: Message<'vote'>): vo
   if (vote !== null && vote.ballot.epoch === ballot.epoch && vote.ballot.stand.of.session === session)
     return reply(true, vote.sequence)
   noteCandidate(bully, election, ballot.stand)
-  // Checked before the request's reasons are learned, because each voter must check them by itself.
+  // Check before adopting the request's reasons, because each voter must verify them independently.
   const isCovered = coversAll(bully, election, request)
   learnReasons(bully, election, request)
   if (ballot.epoch <= promisedEpoch(election) || !isCovered) return reply(false)
@@ -80,12 +80,12 @@ export function onVote(bully: Bully, from: PeerId, request: Message<'vote'>): vo
   reply(true, sequence)
 }
 
-/** Every ballot that blocks here is over. */
+/** Whether the request shows that every ballot which blocks here is over. */
 function coversAll(bully: Bully, election: Election, request: Message<'vote'>): boolean {
   const { stand: candidate } = request.ballot
   const withdrawn = new Map(request.withdrawn.map(({ session, epoch }) => [session, epoch]))
-  // Any majority that lets a session continue in a new epoch shares a voter with this one. It is enough that one
-  // refuses.
+  // Any majority that let the session continue in a new epoch shares a voter with the majority for this vote. That
+  // voter refuses here, which is enough.
   for (const [session, epoch] of withdrawn) if (epoch < epochOf(bully, session)) return false
   const isGivenUp = (ballot: Ballot): boolean =>
     isFreed(bully, election, ballot) ||
@@ -93,14 +93,14 @@ function coversAll(bully: Bully, election: Election, request: Message<'vote'>): 
   return blocking(election).every((ballot) => {
     const { of, exclusivity } = ballot.stand
     if (ballot.epoch < request.won || of.session === candidate.of.session || isGivenUp(ballot)) return true
-    // The end must be in the request, so that every voter checks it. Other voters may not know it.
+    // The withdrawal must be in the request so that every voter checks it, since only this one may know of it.
     if (withdrawn.has(of.session)) return true
     const isToken = exclusivity === 'token' && candidate.exclusivity === 'token'
     return isToken && isSilent(bully, of.session)
   })
 }
 
-/** COORDINATOR. Returns false for an older leader, or for an older version of the known leader. */
+/** Handles a COORDINATOR message. Returns false for an older leader, or for an older version of the known leader. */
 export function onLed(bully: Bully, election: Election, { epoch, stand, version }: Message<'led'>): boolean {
   learn(bully, stand.of)
   noteWon(election, epoch)

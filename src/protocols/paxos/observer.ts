@@ -1,6 +1,6 @@
 /**
- * Finds the leader for a process without a candidate. Every acceptor reports each change, and the state at a majority
- * counts. By the time that it arrives, the state may be outdated.
+ * Finds the leader for a process without a candidate. Every acceptor reports each change, and the state that a majority
+ * reports is the result. That result may already be outdated when it arrives.
  */
 import { majoritySize } from '../quorum/majority.ts'
 import type { PeerId } from '../quorum/types.ts'
@@ -9,14 +9,14 @@ import type { Instance, Owner, PaxosReply, PaxosRequest, SupportEpoch } from './
 export interface ObserverOptions {
   readonly acceptors: readonly PeerId[]
   readonly leaseMs: number
-  /** An acceptor that was silent for longer does not count, in ms. */
+  /** Acceptors that have been silent for longer than this are ignored. */
   readonly contactMs: number
 }
 
 export type Observed =
   | { readonly is: 'led'; readonly owner: ObservedOwner }
   | { readonly is: 'vacant' }
-  /** `isSplit`: a majority answers, but its acceptors disagree about the owner. */
+  /** `isSplit` means that a majority answers, but disagrees about the owner. */
   | { readonly is: 'unknown'; readonly isSplit?: true }
 
 type ObservedOwner = Pick<Owner, 'id' | 'token' | 'metadata' | 'revision'>
@@ -24,11 +24,11 @@ type State = Extract<PaxosReply, { type: 'state' }>
 
 interface Watch {
   readonly states: Map<PeerId, State>
-  /** The last reported state; null before the first. */
+  /** The last reported state, or null if none has been reported. */
   told: Observed | null
-  /** When the split began: an owner has a majority only if silent acceptors support it. */
+  /** When the split began. In a split, an owner has a majority only if the silent acceptors support it. */
   splitSince?: number | undefined
-  /** The newest owner that was reported. News of an earlier one are outdated. */
+  /** The newest owner that was reported. Reports of earlier owners are ignored. */
   newest: { readonly token: number; readonly revision: number }
 }
 
@@ -68,7 +68,7 @@ export function unobserve(observer: Observer, instance: Instance): ObserverEffec
   return [{ type: 'send', to: null, request: { type: 'unwatch', instance } }]
 }
 
-/** Once a heartbeat while anything is watched. */
+/** Called once per heartbeat while anything is watched. */
 export function beatObserver(observer: Observer, now: number): ObserverEffect[] {
   observer.sequence += 1
   const { leaseMs } = observer.options
@@ -90,7 +90,7 @@ export function heardFrom(
   if (view === null) return effects
   view.heardAt = now
   if (reply.type === 'keepalive-ack') {
-    // News, or the request itself, were lost, or the acceptor has dropped its watchers.
+    // Watch again if a notification or the request itself was lost, or the acceptor has dropped its watchers.
     for (const [instance, { states }] of observer.watches) {
       const state = states.get(from)
       if (reply.told !== view.news || state?.life !== view.life || state.tie !== view.tie)
@@ -108,12 +108,12 @@ export function heardFrom(
   return effects
 }
 
-/** Null for an answer of an earlier support epoch. */
+/** Returns the view of an acceptor, or null if the reply comes from an earlier support epoch. */
 function viewOf(observer: Observer, from: PeerId, { life, tie }: SupportEpoch, now: number): View | null {
   const known = observer.acceptors.get(from)
   if (known?.life === life && known.tie === tie) return known
   if (known?.life === life && tie < known.tie) return null
-  // A new disk takes its first `life` from the clock. So a lower `life` may be the newer process.
+  // A new disk takes its first `life` from the clock, so a lower `life` may still be the newer process.
   if (known !== undefined && life < known.life && now - known.heardAt <= observer.options.contactMs)
     return null
   const view = { life, tie, news: 0, heardAt: now }
@@ -131,7 +131,7 @@ function judge(observer: Observer, instance: Instance, now: number, effects: Obs
   effects.push({ type: 'observed', instance, state })
 }
 
-/** Null: the state is unknown, or older than the reported one. */
+/** Returns the current state, or null if it is not known yet or is older than the reported one. */
 function stateOf({ options, acceptors, startedAt }: Observer, watch: Watch, now: number): Observed | null {
   const { splitSince = now } = watch
   watch.splitSince = undefined
@@ -161,10 +161,10 @@ function stateOf({ options, acceptors, startedAt }: Observer, watch: Watch, now:
   const silent = options.acceptors.length - heard.length
   if ([...owned.values()].some(({ count }) => count + silent >= majority)) {
     watch.splitSince = splitSince
-    // Acceptors differ for a moment at each change. If it lasts, the owner may be cut off from some of them.
+    // Acceptors briefly disagree during every change. If that lasts, the owner may be partitioned from some of them.
     if (now - splitSince > 2 * options.contactMs) return { is: 'unknown', isSplit: true }
   }
-  // One acceptor may have dropped the owner, while the news of another acceptor that has it is still on its way.
+  // One acceptor may have dropped the owner, while the report of another that still has it is in flight.
   const isLeft = watch.told?.is !== 'led' || !owned.has(watch.told.owner.token)
   return vacant >= majority && isLeft ? { is: 'vacant' } : null
 }

@@ -1,11 +1,11 @@
 /**
- * PaxosLease with its gaps closed (`docs/internals/paxos.md`). Each session has a proposer, and each peer an acceptor.
- * These are their messages, and the record that an acceptor writes.
+ * PaxosLease with the paper's gaps closed (`docs/internals/paxos.md`). Each session has a proposer, and each peer an
+ * acceptor. These are their messages, and the record that an acceptor writes.
  */
 import type { PeerId } from '../quorum/types.ts'
 import type { LeaseBounds, SessionKey } from '../support/types.ts'
 
-/** `e:NAME` is an election, `i:ID` the right to use a candidate id. */
+/** `e:NAME` is an election, and `i:ID` is the right to use a candidate id. */
 export type Instance = string
 
 export type Exclusivity = 'time' | 'token'
@@ -17,7 +17,7 @@ export type Metadata = Readonly<Record<string, string>>
  */
 export type Ballot = number
 
-/** The peer process that a session lives in. Evidence of its death counts for the session, too. */
+/** The peer process that hosts a session. Evidence of that process's death also applies to the session. */
 export interface Host {
   readonly peer: PeerId
   readonly incarnation: number
@@ -29,16 +29,16 @@ export interface Owner {
   readonly id: string
   readonly leaseMs: number
   readonly exclusivity: Exclusivity
-  /** The ballot of the acquisition. It stays when the owner proposes the instance again. */
+  /** The ballot with which the instance was acquired. It stays the same when the owner proposes again. */
   readonly token: Ballot
   readonly metadata: Metadata
-  /** Grows with each change of the metadata. */
+  /** Increases with each change of the metadata. */
   readonly revision: number
 }
 
-/** Why an owner gave up by itself. `expired`: its deadline had passed. */
+/** Why an owner gave the instance up. `expired` means that its deadline had passed. */
 export type OwnEnding = 'released' | 'transferred' | 'expired'
-/** `suspected`: token mode, after evidence of death. `closed`: the session ended. */
+/** `suspected` means that a token-mode owner was presumed dead, and `closed` that its session ended. */
 export type Ending = OwnEnding | 'suspected' | 'closed'
 
 /** From a session's proposer to an acceptor. */
@@ -71,10 +71,10 @@ export type PaxosRequest =
       readonly to: string | null
       /** The session stays in the queue. */
       readonly stays: boolean
-      /** Why the session no longer leads. Absent if it did not. */
+      /** Why the session stopped leading. Absent if it never led. */
       readonly why?: OwnEnding
     }
-  /** Is a candidate with this id in the queue? */
+  /** Asks whether a candidate with this id is in the queue. */
   | { readonly type: 'seek'; readonly instance: Instance; readonly to: string }
   /** Asks for `state` now and after each change, while the session sends keepalives. */
   | { readonly type: 'watch'; readonly instance: Instance }
@@ -91,15 +91,15 @@ export type Request<Type extends PaxosRequest['type']> = Extract<PaxosRequest, {
 export interface SupportEpoch {
   /** The incarnation of the acceptor. */
   readonly life: number
-  /** Grows with each new epoch, and is never used twice in one incarnation. */
+  /** The number of the epoch, which increases and is never reused within one incarnation. */
   readonly tie: number
 }
 
 /** From an acceptor to a session. */
 export type PaxosReply =
-  /** `told`: the number of messages of type `free` and `state` in this support epoch. If fewer came, some were lost. */
+  /** `told` counts the `free` and `state` messages sent in this support epoch, so that lost ones are noticed. */
   | ({ readonly type: 'keepalive-ack'; readonly sequence: number; readonly told: number } & SupportEpoch)
-  /** The instance is empty here, or the session's own. Nothing is accepted below the ballot any more. */
+  /** The instance is empty here or belongs to the session, and no lower ballot will be accepted. */
   | { readonly type: 'promise'; readonly instance: Instance; readonly ballot: Ballot }
   | ({
       readonly type: 'accepted'
@@ -117,24 +117,24 @@ export type PaxosReply =
     }
   /** Token mode: a later acquisition was accepted here. It may have won, and been released. */
   | { readonly type: 'superseded'; readonly instance: Instance; readonly token: Ballot }
-  /** Owned by, or reserved for, a session that this acceptor supports. */
+  /** The instance is owned by, or reserved for, another session that this acceptor supports. */
   | ({
       readonly type: 'held'
       readonly instance: Instance
       readonly ballot: Ballot
       /**
-       * `session` is the candidate id once more, because release 0.1 requires the field. A session that learned the
-       * owner's key could end its session.
+       * `session` only repeats the candidate id, because release 0.1 requires the field. The real key is withheld,
+       * since anyone who knew it could end the owner's session.
        */
       readonly by: Pick<Owner, 'session' | 'id' | 'token' | 'exclusivity'>
       /** The time since the last message of that session. */
       readonly silentMs: number
       /** Always 0. Release 0.1 requires it. */
       readonly ahead: number
-      /** As in `keepalive-ack`. If the sender has received more, this answer is outdated. */
+      /** As in `keepalive-ack`. If the session has since received more, this reply is outdated. */
       readonly told: number
     } & SupportEpoch)
-  /** The acceptor started a short time ago, and cannot know what it had accepted before. */
+  /** The acceptor has recently restarted, and cannot know what it had accepted before. */
   | {
       readonly type: 'unsure'
       readonly instance: Instance
@@ -147,12 +147,12 @@ export type PaxosReply =
       readonly ballot: Ballot
       readonly owned: boolean
     }
-  /** `known`: the acceptor knew the session. */
+  /** `known` says whether the acceptor knew the session. */
   | { readonly type: 'closed'; readonly known: boolean }
   | { readonly type: 'sought'; readonly instance: Instance; readonly to: string; readonly waits: boolean }
   /**
-   * News for a session in the queue: the instance is free here. `rank`: how many sessions go first. `told` counts this
-   * one.
+   * Tells a queued session that the instance is free here. `rank` is the number of sessions ahead of it, and `told`
+   * includes this message.
    */
   | ({
       readonly type: 'free'
@@ -160,11 +160,11 @@ export type PaxosReply =
       readonly rank: number
       readonly told: number
     } & SupportEpoch)
-  /** News for a session that watches. `unsure`: the acceptor cannot know yet whether there is an owner. */
+  /** Tells a watcher who the owner is. `unsure` means that the acceptor cannot know yet whether there is one. */
   | ({
       readonly type: 'state'
       readonly instance: Instance
-      /** Orders the news of one run of the acceptor. */
+      /** Orders these messages within one incarnation of the acceptor. */
       readonly version: number
       readonly owner: Pick<Owner, 'id' | 'token' | 'metadata' | 'revision'> | null
       readonly unsure: boolean
@@ -172,7 +172,7 @@ export type PaxosReply =
 
 export type Reply<Type extends PaxosReply['type']> = Extract<PaxosReply, { type: Type }>
 
-/** All that an acceptor keeps on disk. The newest record counts. */
+/** Everything that an acceptor keeps on disk. The newest record applies. */
 export interface AcceptorRecord {
   /** No ballot above it was ever promised. */
   readonly ceiling: Ballot
@@ -181,12 +181,12 @@ export interface AcceptorRecord {
   readonly stopped?: CleanStop
 }
 
-/** All that an acceptor had accepted. It is written last, and nothing is answered after it. */
+/** Everything that an acceptor had accepted when it shut down. It answers nothing after writing this. */
 export interface CleanStop {
   /** The incarnation that ended. Only the next one may use this record. */
   readonly life: number
   readonly kept: readonly Kept[]
-  /** For instances without an owner here: the newest acquisition in token mode. */
+  /** The newest token-mode acquisition of each instance that has no owner here. */
   readonly past: readonly Past[]
 }
 
@@ -204,9 +204,9 @@ export interface Kept extends Owner {
 
 export interface Address {
   readonly session: SessionKey
-  /** The peer that carries its messages. */
+  /** The peer that relays the session's messages. */
   readonly via: PeerId
-  /** Null: a client. */
+  /** Null if the session is a client's. */
   readonly host: Host | null
 }
 
@@ -214,26 +214,26 @@ export type AcceptorInput =
   | { readonly type: 'request'; readonly from: Address; readonly request: PaxosRequest }
   /** The process of this peer is dead, as are all its earlier ones. */
   | { readonly type: 'evidence'; readonly peer: PeerId; readonly incarnation: number }
-  /** The instant of the last `wake-at` has come. */
+  /** The time requested by the last `wake-at` has been reached. */
   | { readonly type: 'wake' }
 
 export type AcceptorEffect =
-  /** `after`: send it only once the record with that number is durable. */
+  /** If `after` is set, hold the reply until the write with that number is durable. */
   | { readonly type: 'reply'; readonly to: Address; readonly reply: PaxosReply; readonly after?: number }
   | { readonly type: 'persist'; readonly sequence: number; readonly record: AcceptorRecord }
-  /** One timer; a later effect replaces it, null cancels it. `at` by `clock.monotonicMs()`. */
+  /** Replaces the acceptor's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }
 
 export interface AcceptorOptions {
   readonly self: PeerId
-  /** The incarnation of this start. */
+  /** Identifies this start of the peer. */
   readonly incarnation: number
   readonly bounds: LeaseBounds
   readonly heartbeatMs: number
-  /** The lease of sessions that name no other. */
+  /** The default lease for sessions. */
   readonly leaseMs: number
-  /** `clock.monotonicMs()` */
+  /** When this process started, by `clock.monotonicMs()`. */
   readonly startedAt: number
-  /** The newest record on disk; null: there is none. */
+  /** The newest record on disk, or null if there is none. */
   readonly recovered: AcceptorRecord | null
 }

@@ -12,7 +12,7 @@ import {
 } from './state.ts'
 import type { Body } from './types.ts'
 
-/** COORDINATOR: what this peer leads in an election has changed. */
+/** Announces that this peer has started, changed or ended its leadership (the paper's COORDINATOR message). */
 export function announce(classic: Classic, election: Election, heir: string | null = null): void {
   classic.revision += 1
   classic.changedAt = classic.now
@@ -20,7 +20,7 @@ export function announce(classic: Classic, election: Election, heir: string | nu
   sendToAll(classic, { ...claimOf(classic, election), isChange: true, heir })
 }
 
-/** The peer has a candidate although this peer leads, so it may not know. */
+/** Repeats this peer's leadership to a peer that is campaigning, and so may not know of it. */
 export function remind(classic: Classic, election: Election, to: PeerId): void {
   send(classic, to, { ...claimOf(classic, election), isChange: false, heir: null })
 }
@@ -40,7 +40,7 @@ export function tellWhenKnown(
   classic.pendingNews.push({ session, news, revision: classic.revision, missing, dueAt })
 }
 
-/** Runs with every message, so it stops at the first one that has to wait. */
+/** Delivers the notifications that are ready. This runs for every message, so it stops at the first that is not. */
 export function tellPendingNews(classic: Classic): void {
   const { pendingNews } = classic
   while (pendingNews[0] !== undefined) {
@@ -55,14 +55,17 @@ export function tellPendingNews(classic: Classic): void {
   }
 }
 
-/** Called when a session that leads is alive. Sends at most two heartbeats per heartbeat interval. */
+/** Called for each keepalive of a leading session. Sends at most two heartbeats per heartbeat interval. */
 export function beat(classic: Classic): void {
   if (classic.now - classic.beatAt < classic.options.heartbeatMs / 2) return
   classic.beatAt = classic.now
   sendToAll(classic, { type: 'beat', revision: classic.revision })
 }
 
-/** After its last leadership a peer still sends heartbeats for a lease, until all linked peers know the end. */
+/**
+ * Keeps sending heartbeats for up to a lease after a change, until all linked peers have confirmed it. This covers the
+ * end of the peer's last leadership, after which no session triggers them.
+ */
 export function beatForLast(classic: Classic): void {
   if (classic.now < nextLastBeatAt(classic)) return
   classic.beatAt = classic.now
@@ -79,14 +82,14 @@ export function nextLastBeatAt({ contacts, now, changedAt, beatAt, revision, opt
 
 export function onHeard(classic: Classic, contact: Contact, { of, known }: Body<'heard'>): void {
   contact.confirmed = Math.max(contact.confirmed, known)
-  // After one missed change, the answer to each of thousands of later ones asks for the whole list.
+  // Rate-limit the list. After one missed change, the replies to thousands of later ones would each ask for it.
   const pauseMs = Math.min(answerMs(classic), classic.elections.size - 1)
   if (known >= of || classic.now < contact.listedAt + pauseMs) return
   contact.listedAt = classic.now
   tellAll(classic, contact.peer)
 }
 
-/** The peer missed a change. */
+/** Sends all of this peer's leaderships to a peer that has missed a change. */
 function tellAll(classic: Classic, to: PeerId): void {
   const all = [...classic.elections.values()].flatMap(({ name, own }) =>
     own === null ? [] : [[{ election: name, reign: own }]],

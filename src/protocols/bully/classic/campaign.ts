@@ -1,4 +1,4 @@
-/** ELECTION and its answers: they decide which candidate leads next, once this peer follows no leader. */
+/** The paper's ELECTION message and its answers, which choose the next leader when this peer follows none. */
 import type { PeerId } from '../../quorum/types.ts'
 import { compareRanks } from '../rank.ts'
 import { announce, remind } from './announcing.ts'
@@ -19,14 +19,12 @@ import {
 } from './state.ts'
 import type { Body, Candidate, Leadership } from './types.ts'
 
-/**
- * A candidate lets a better one go first so many times in one vacancy. A slow one must not block the others forever.
- */
+/** How often a candidate defers to a better one per vacancy, so that a slow one cannot block it forever. */
 const DEFERRALS_MAX = 3
-/** The largest number of candidates to remember for one peer in one election. The others campaign unannounced. */
+/** How many candidates are remembered per peer and election. Further ones can still campaign. */
 const CANDIDATES_MAX = 1_000
 
-/** The best candidate asks at once. Each worse one waits a step longer, as in VRRP. */
+/** Starts a round. As in VRRP, the best candidate asks immediately and each lower one waits a step longer. */
 export function begin(classic: Classic, election: Election): void {
   const { successor, candidates } = election
   const [best] = waitingHere(election)
@@ -60,7 +58,7 @@ export function ask(classic: Classic, election: Election, { stand }: LocalCandid
   if (missing.size === 0) win(classic, election)
 }
 
-/** A new leader may not know the candidates that it can hand over to. */
+/** Tells a new leader about the local candidates, so that it can hand over to them. */
 export function announceCandidatesTo(classic: Classic, election: Election, to: PeerId): void {
   for (const local of waitingHere(election)) {
     local.isKnown = false
@@ -89,7 +87,7 @@ export function onElection(classic: Classic, contact: Contact, message: Body<'el
   // A better candidate holds an election of its own (Garcia-Molina 1982).
   if (!isBetter) defer(classic, election)
   else if (election.round === null || election.round.phase === 'waiting') {
-    // The other candidate defers only a few times. If this one were queued for longer, both could win.
+    // Skip the queue. The other candidate defers only a few times, so a longer wait could let both win.
     classic.pacing.start(election)
     ask(classic, election, best)
   }
@@ -121,7 +119,7 @@ export function onAnswer(classic: Classic, { peer }: Contact, message: Body<'ans
   if (round.missing.size === 0) win(classic, election)
 }
 
-/** Gives a better candidate the time to win. Returns false if it did not use its earlier turns. */
+/** Gives a better candidate time to win. Returns false if this one has deferred too often, or has already won. */
 function defer(classic: Classic, election: Election): boolean {
   if (election.round?.phase === 'deferring') return true
   if (election.round?.phase === 'writing' || election.deferrals >= DEFERRALS_MAX) return false
@@ -154,7 +152,7 @@ export function roundDueAt({ round }: Election): number {
   return round.phase === 'asking' ? Math.min(round.dueAt, round.repeatAt) : round.dueAt
 }
 
-/** No better candidate is left. The best one of this peer leads as soon as its epoch is on disk. */
+/** Called when no better candidate remains. The best local one leads as soon as its epoch is on disk. */
 function win(classic: Classic, election: Election): void {
   const [best] = waitingHere(election)
   if (best === undefined) {

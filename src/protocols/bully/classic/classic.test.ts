@@ -20,7 +20,7 @@ function partitions(ids: readonly string[]): [string[], string[]][] {
   return all
 }
 
-/** Checks that a leader had stopped before its followers followed another one, and that two never lead as one. */
+/** Checks that each leader had stopped before its followers switched to another one. */
 function expectStoppedFirst(world: ClassicWorld): void {
   const leads = new Map<string, number>()
   const follows = new Map<string, Leadership | null>()
@@ -224,7 +224,7 @@ describe('B4: a late COORDINATOR is ignored', () => {
   })
 })
 
-test('a peer is heard again with its own folder, after it ran with one that counts its starts higher', () => {
+test('a peer is heard again on its own data directory, after running on one with a higher incarnation', () => {
   const world = settled(2)
   for (const run of [1000, 1]) {
     world.crash('p02')
@@ -332,7 +332,7 @@ test('a paused leader has stopped before the next one leads', () => {
   expect(world.peer('p03').news.at(-1)).toEqual({ type: 'over' })
 })
 
-test('after a stall, a new leader is not accepted by messages from before it', () => {
+test('after a stall, a peer does not adopt a new leader based on messages from before it', () => {
   const world = settled(3, { stopMs: 10_000 })
   world.split(['p01', 'p02'], ['p03'])
   world.run(settledMs)
@@ -349,7 +349,7 @@ test('after a stall, a new leader is not accepted by messages from before it', (
   world.pause('p03', 2_000)
   world.run(1_900)
   const { length } = world.happened
-  // The pause ends with another event than a timer.
+  // The pause ends with an input other than a timer.
   world.peer('p03').pausedUntil = 0
   world.leave('p03')
   const told = world.happened.slice(length).filter(({ peer, is }) => peer === 'p03' && is === 'follows')

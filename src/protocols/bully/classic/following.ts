@@ -19,7 +19,7 @@ import type { Body, Leadership } from './types.ts'
 
 type Claimant = NonNullable<Election['followed']>
 
-/** COORDINATOR, or the end of a leadership. */
+/** Handles a peer's announcement that its leadership has started, changed or ended. */
 export function onReign(classic: Classic, contact: Contact, message: Body<'reign'>): void {
   const { revision, isChange, reign, heir } = message
   const election = electionOf(classic, message.election)
@@ -30,7 +30,7 @@ export function onReign(classic: Classic, contact: Contact, message: Body<'reign
   send(classic, contact.peer, { type: 'heard', of: revision, known: contact.known })
 }
 
-/** After the last part, the peer leads only the elections that it named. */
+/** Handles one part of a peer's list of leaderships. Once the list is complete, any claim not in it is dropped. */
 export function onReigns(
   classic: Classic,
   contact: Contact,
@@ -74,7 +74,8 @@ export function advance(classic: Classic, election: Election): void {
     meet(classic, election, election.own, claimants)
     follow(classic, election, { peer: classic.options.self, reign: election.own })
   } else {
-    // A followed leader announces itself when it stops. Until then no session here learns of another leader.
+    // Stay with the current leader until it announces that it has stopped, so that local sessions do not see its
+    // successor earlier.
     const { followed } = election
     const present = claimants.find(
       ({ peer, reign }) => peer === followed?.peer && reign.stand.session === followed.reign.stand.session,
@@ -93,8 +94,8 @@ function claimantsOf(classic: Classic, { claims, followed }: Election): Claimant
 }
 
 /**
- * Only the timer ends the link to a followed leader, because it first reads what arrived during a stall. For a new
- * leader, a link that has expired meanwhile does not count.
+ * Whether a peer's claim counts. The link to the current leader is ended only by the timer, which first reads the
+ * messages that arrived during a stall. A new leader's link must be unexpired right now.
  */
 function counts(classic: Classic, peer: PeerId, isFollowed: boolean): boolean {
   const contact = classic.contacts.get(peer)
@@ -102,7 +103,7 @@ function counts(classic: Classic, peer: PeerId, isFollowed: boolean): boolean {
   return isFollowed || classic.now < linkedUntil(classic, contact)
 }
 
-/** If two leaders are linked, the lower one stops. Then the other one takes an epoch above both. */
+/** Resolves two linked leaders. The lower-ranked one stops, and then the other takes an epoch above both. */
 function meet(classic: Classic, election: Election, own: Leadership, [best]: readonly Claimant[]): void {
   const { name, isStopping, highest, nextEpoch } = election
   if (isStopping) return

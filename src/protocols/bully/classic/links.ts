@@ -1,15 +1,15 @@
 /**
- * A peer is linked while both directions work, within one lease. A message that was long under way proves nothing,
- * because its echo is as old as itself.
+ * Two peers are linked while messages have passed in both directions within the last lease. A long-delayed message
+ * cannot establish a link, because its echo is just as old.
  */
 import { grantorSilenceMs } from '../../../lease/deadline.ts'
 import type { Classic, Contact, Election } from './state.ts'
 import type { Stamp } from './types.ts'
 
-/** An echo is older than its message by a heartbeat and a round trip. */
+/** Allows for an echo being older than its message, by a heartbeat plus a round trip. */
 const ECHO_HEARTBEATS = 2
 
-/** False: the message is of an earlier process of that peer, and must be ignored. */
+/** Records a message's stamp. Returns false if it comes from an earlier process of the peer, and must be ignored. */
 export function noteStamp(classic: Classic, contact: Contact, stamp: Stamp): boolean {
   if (stamp.incarnation < contact.incarnation && !hasOutlived(classic, contact, stamp)) return false
   if (stamp.incarnation !== contact.incarnation) noteRestart(classic, contact, stamp.incarnation)
@@ -22,14 +22,14 @@ export function noteStamp(classic: Classic, contact: Contact, stamp: Stamp): boo
 }
 
 /**
- * True if the sender ran after the last message of the known process. A process with a lower number may be the later
- * one, because each folder counts its own starts.
+ * Whether the sender was running after the known process sent its last message. A lower incarnation can still be the
+ * later process, because each data directory counts its own starts.
  */
 function hasOutlived({ options }: Classic, { receivedAt, deadAt }: Contact, { echo }: Stamp): boolean {
   return echo?.incarnation === options.incarnation && echo.at > Math.max(receivedAt, deadAt)
 }
 
-/** The new process has none of the leaderships of the earlier one. */
+/** Resets the contact after the peer has restarted, because a new process inherits no leaderships. */
 function noteRestart(classic: Classic, contact: Contact, incarnation: number): void {
   contact.incarnation = incarnation
   contact.stampedAt = null
@@ -44,7 +44,7 @@ function noteRestart(classic: Classic, contact: Contact, incarnation: number): v
   }
 }
 
-/** A peer that is alive after all proves it by an echo of a message that is sent from now on. */
+/** Records evidence of a peer's death. The peer can refute it by echoing a message that is sent after now. */
 export function noteDeath(classic: Classic, contact: Contact): void {
   contact.deadAt = classic.now
   contact.receivedAt = -Infinity
@@ -63,7 +63,7 @@ export function isSilent({ isLinked, missedAt, receivedAt }: Contact): boolean {
   return !isLinked && missedAt > receivedAt
 }
 
-/** When the link ends if no message comes. */
+/** Returns when the link will end unless another message arrives. */
 export function linkedUntil({ options }: Classic, { leaseMs, receivedAt, echoedAt }: Contact): number {
   const silenceMs = grantorSilenceMs(Math.max(options.leaseMs, leaseMs), options.bounds)
   return Math.min(receivedAt + silenceMs, echoedAt + silenceMs + ECHO_HEARTBEATS * options.heartbeatMs)
@@ -77,7 +77,7 @@ export function updateLink(classic: Classic, contact: Contact): void {
     if (election.claims.has(contact.peer)) classic.changed.add(election)
 }
 
-/** Another peer claimed to lead within its lease. It may not receive messages of this peer, but it has not stopped. */
+/** Whether another peer has claimed to lead within its lease. It is still leading, even if it cannot hear this peer. */
 export function isContested({ contacts, now }: Classic, { claims }: Election): boolean {
   for (const [peer, { reign }] of claims) {
     const receivedAt = contacts.get(peer)?.receivedAt ?? -Infinity

@@ -6,7 +6,7 @@ import { release } from './requests.ts'
 import { repeatMs, send, sendToAll, tell, type Classic, type Contact, type LocalSession } from './state.ts'
 import type { Body, Request } from './types.ts'
 
-/** How long a new session waits for peers that may use its candidate id. Links to them may not be open yet. */
+/** How long a new session waits for peers to report a clash of candidate ids. Their links may not be open yet. */
 const OPENING_HEARTBEATS = 6
 
 export function open(classic: Classic, { session, id, leaseMs }: Request<'open'>): void {
@@ -36,7 +36,7 @@ function refuse(classic: Classic, session: SessionKey): void {
 }
 
 export function onClaim(classic: Classic, { peer }: Contact, { session, id }: Body<'claim'>): void {
-  // If two sessions open at the same time, one of them wins, and each peer decides for the same one.
+  // If two sessions open at the same time, the lower key wins, so that all peers pick the same one.
   const isInUse = [...classic.sessions.values()].some(
     (own) => own.id === id && (own.opening === null || own.session < session),
   )
@@ -64,7 +64,7 @@ function expiresAt({ heardAt, leaseMs }: LocalSession): number {
   return heardAt + leaseMs
 }
 
-/** When the session needs its timer. */
+/** Returns when the session's timer is next due. */
 export function sessionDueAt(local: LocalSession): number {
   const { opening } = local
   return opening === null ? expiresAt(local) : Math.min(opening.dueAt, opening.repeatAt)

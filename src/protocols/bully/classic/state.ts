@@ -14,23 +14,23 @@ import type {
   Leadership,
 } from './types.ts'
 
-/** The state of another peer as this one knows it. Instants are by this peer's clock, unless they say otherwise. */
+/** The state of another peer as this one knows it. Times are on this peer's clock unless noted otherwise. */
 export interface Contact {
   readonly peer: PeerId
   incarnation: number
   receivedAt: number
   /** The newest stamp of the other peer, by its own clock. */
   stampedAt: number | null
-  /** The newest stamp of this peer that the other one returned. Both directions worked after that instant. */
+  /** The newest stamp of this peer that the other one has echoed. Both directions worked after that instant. */
   echoedAt: number
-  /** When evidence of its death came. An older echo proves nothing. */
+  /** When evidence of its death arrived. Echoes from before that are ignored. */
   deadAt: number
   isLinked: boolean
-  /** The longest lease by which it leads. */
+  /** The longest lease among its leaderships. */
   leaseMs: number
   /** This peer knows all changes of its leaderships up to this revision. */
   known: number
-  /** Its elections, while they arrive in parts. */
+  /** The elections that it leads, collected while its list arrives in parts. */
   parts: { readonly revision: number; readonly elections: Set<string> } | null
   /** The revision of this peer's leaderships that the other one knows. */
   confirmed: number
@@ -44,7 +44,7 @@ export interface LocalSession {
   readonly session: SessionKey
   readonly id: string
   readonly leaseMs: number
-  /** The peers that have not answered yet whether the candidate id is free; null: the session is open. */
+  /** The peers that have yet to say whether the candidate id is free. Null once the session is open. */
   opening: { readonly missing: Set<PeerId>; readonly dueAt: number; repeatAt: number } | null
   heardAt: number
 }
@@ -53,13 +53,13 @@ export interface LocalSession {
 export interface LocalCandidate {
   readonly stand: Candidate
   readonly tag: number
-  /** The leader knows of it, and may hand over to it. */
+  /** Whether the leader knows of this candidate, and can hand over to it. */
   isKnown: boolean
-  /** The session was notified that it waits. */
+  /** Whether the session has been told that it is waiting. */
   isWaiting: boolean
 }
 
-/** An attempt of this peer to make its best candidate lead. `dueAt`: when it goes on without an answer. */
+/** This peer's attempt to elect its best candidate. `dueAt` is when the current phase times out. */
 export type Round =
   | { readonly phase: 'waiting'; readonly dueAt: number }
   | {
@@ -81,7 +81,7 @@ export type Round =
       readonly sequence: number
     }
 
-/** The leadership that another peer claims. Null: it has stopped. */
+/** The leadership that another peer claims. `reign` is null once it has stopped. */
 export interface Claim {
   readonly reign: Leadership | null
   readonly revision: number
@@ -97,15 +97,15 @@ export interface Election {
   own: Leadership | null
   /** `own` was asked to stop, and has not confirmed it. */
   isStopping: boolean
-  /** The epoch in which `own` goes on as soon as it is on disk. */
+  /** The epoch to which `own` will move once that is on disk. */
   nextEpoch: { readonly epoch: number; readonly sequence: number } | null
-  /** The leader that this peer follows. It may be its own. */
+  /** The leader that this peer follows. It may be this peer itself. */
   followed: { readonly peer: PeerId; readonly reign: Leadership } | null
   round: Round | null
   rounds: number
   /** How often a better candidate went first since the last leader. */
   deferrals: number
-  /** The candidate id to which the last leader handed over. Until that time the others let it go first. */
+  /** The candidate id to which the last leader handed over. The others let it go first until `until`. */
   successor: { readonly id: string; readonly until: number } | null
   /** The highest epoch that any leader had. */
   highest: number
@@ -128,11 +128,11 @@ export interface Classic {
   readonly contacts: Map<PeerId, Contact>
   readonly sessions: Map<SessionKey, LocalSession>
   readonly elections: Map<string, Election>
-  /** When each round continues without a message. */
+  /** When each round times out. */
   readonly agenda: Agenda<Election>
   /** The elections that changed in this step. */
   readonly changed: Set<Election>
-  /** Elections that wait for the write with that number. */
+  /** The elections that are waiting for a write, by that write's number. */
   readonly writes: Map<number, Election>
   readonly pacing: Pacing<Election>
   /** Oldest first. */
@@ -143,12 +143,12 @@ export interface Classic {
   beatAt: number
   sequence: number
   wakeAt: number | null
-  /** `clock.monotonicMs()` of the present step. */
+  /** The time of the current step, by `clock.monotonicMs()`. */
   now: number
   effects: ClassicEffect[]
 }
 
-/** `records`: all that is on disk. */
+/** Creates a peer from all the records on its disk. */
 export function createClassic(options: ClassicOptions, records: readonly ClassicRecord[]): Classic {
   const { self, peers } = options
   const slots = peers.toSorted()
@@ -246,7 +246,7 @@ export function takeEpoch(classic: Classic, election: Election): { epoch: number
   return { epoch, sequence }
 }
 
-/** Above 0: `left` ranks higher. If two parts of a network each have a leader with the same id, the slot decides. */
+/** Positive if `left` ranks higher. The slot breaks the tie between leaders with the same id after a partition. */
 export function compareLeaders(left: Leadership, right: Leadership): number {
   return compareRanks(left.stand, right.stand) || left.slot - right.slot
 }

@@ -1,4 +1,4 @@
-/** One step of one peer. A handler takes the input, and then each election that changed continues. */
+/** The entry point of the core. It handles one input, and then advances each election that changed. */
 import type { PeerId } from '../../quorum/types.ts'
 import { beatForLast, nextLastBeatAt, onHeard, tellPendingNews } from './announcing.ts'
 import { onAnswer, onDue, onElection, onLeft, onPersisted, roundDueAt } from './campaign.ts'
@@ -89,7 +89,7 @@ function onMessage(classic: Classic, from: PeerId, { stamp, body }: ClassicMessa
   handle(classic, contact, body)
   const election = 'election' in body ? classic.elections.get(body.election) : undefined
   if (election !== undefined) classic.changed.add(election)
-  // A change was lost. These three types are always answered with the known revision.
+  // Report a missed change, unless the message's handler has already replied with the known revision.
   const isAnswered = body.type === 'beat' || body.type === 'reign' || body.type === 'reigns'
   if (stamp.revision > contact.known && !isAnswered)
     send(classic, from, { type: 'heard', of: stamp.revision, known: contact.known })

@@ -1,6 +1,6 @@
 /**
- * The inputs, effects and records of a peer of the classic bully (Garcia-Molina 1982). Without a quorum, each part of a
- * split network has a leader. `docs/internals/bully.md` describes the protocol.
+ * The inputs, effects and records of a peer of the classic bully (Garcia-Molina 1982). Without a quorum, each side of a
+ * network partition has its own leader. `docs/internals/bully.md` describes the protocol.
  */
 import type { PeerId } from '../../quorum/types.ts'
 import type { LeaseBounds, SessionKey } from '../../support/types.ts'
@@ -10,12 +10,12 @@ export interface ClassicOptions {
   readonly self: PeerId
   /** All peers, this one included. The index of a peer in their sorted order is its slot. */
   readonly peers: readonly PeerId[]
-  /** The incarnation of this start of the peer. It grows with each start. */
+  /** Identifies this start of the peer, and increases with each start. */
   readonly incarnation: number
   readonly heartbeatMs: number
-  /** How much longer a candidate waits for each better one. */
+  /** The extra delay before a candidate campaigns, for each candidate that ranks above it. */
   readonly rankStepMs: number
-  /** The link to a peer ends after this time without messages, or after the peer's longest lease. */
+  /** A link ends after this long without messages, or after the other peer's longest lease if that is longer. */
   readonly leaseMs: number
   readonly bounds: LeaseBounds
 }
@@ -29,34 +29,34 @@ export interface Candidate {
   readonly metadata: Metadata
 }
 
-/** No other leadership of an election has the same epoch and slot. */
+/** A leadership, which its epoch and slot identify within an election. */
 export interface Leadership {
-  /** Above every epoch that the leader's peer knew. Rises when two parts of the network meet. */
+  /** Higher than every epoch that the leader's peer knew of. It increases when a partition heals. */
   readonly epoch: number
   readonly slot: number
-  /** Grows with each change of the metadata. */
+  /** Increases with each change of the metadata. */
   readonly version: number
   readonly stand: Candidate
 }
 
 /**
- * Part of every message, to prove how new it is. A COORDINATOR that comes late has an old echo, and is ignored.
- * Instants are by `monotonicMs()` of the peer that noted them.
+ * Attached to every message to prove that it is recent. A delayed COORDINATOR carries an old echo, and is ignored. Each
+ * time is a `monotonicMs()` reading of the peer that recorded it.
  */
 export interface Stamp {
   readonly incarnation: number
   readonly at: number
-  /** Counts the changes to the sender's leaderships. A receiver that knows fewer requests the rest. */
+  /** Counts the changes to the sender's leaderships. A receiver that has missed some asks for them. */
   readonly revision: number
   /** The newest stamp that the sender received from the receiver. */
   readonly echo: { readonly incarnation: number; readonly at: number } | null
 }
 
 export type ClassicBody =
-  /** Is this candidate id in use? */
+  /** Asks whether this candidate id is in use. */
   | { readonly type: 'claim'; readonly session: SessionKey; readonly id: string }
   | { readonly type: 'claimed'; readonly session: SessionKey; readonly isFree: boolean }
-  /** ELECTION. Round 0 only announces the candidate, and only a leader answers it. */
+  /** The paper's ELECTION message. Round 0 only announces the candidate, and only a leader answers it. */
   | {
       readonly type: 'election'
       readonly election: string
@@ -71,18 +71,18 @@ export type ClassicBody =
       /** The sender leads, or has a better candidate. */
       readonly isBetter: boolean
     }
-  /** COORDINATOR, or the end of a leadership. */
+  /** The paper's COORDINATOR message or, if `reign` is null, the end of a leadership. */
   | {
       readonly type: 'reign'
       readonly revision: number
-      /** False: repeated on request. */
+      /** False if the message only repeats an earlier announcement. */
       readonly isChange: boolean
       readonly election: string
       readonly reign: Leadership | null
       /** The candidate id to which the leader hands over. */
       readonly heir: string | null
     }
-  /** One of `total` messages with all leaderships of the sender, because they may not fit into one frame. */
+  /** One of `total` messages that together list the sender's leaderships, which may not fit into one frame. */
   | {
       readonly type: 'reigns'
       readonly revision: number
@@ -91,7 +91,7 @@ export type ClassicBody =
     }
   /** The heartbeat of a peer that has a leadership. */
   | { readonly type: 'beat'; readonly revision: number }
-  /** Answers revision `of`: the changes up to `known` were received. */
+  /** Replies to revision `of`, and confirms all changes up to `known`. */
   | { readonly type: 'heard'; readonly of: number; readonly known: number }
   /** The session is no longer a candidate. */
   | { readonly type: 'left'; readonly election: string; readonly session: SessionKey }
@@ -103,21 +103,21 @@ export interface ClassicMessage {
   readonly body: ClassicBody
 }
 
-/** `tag` returns with the news about this candidacy or request. */
+/** A `tag` is echoed in the notifications about its candidacy or request. */
 export type ClassicInput =
   | { readonly type: 'message'; readonly from: PeerId; readonly message: ClassicMessage }
   /** The record with this number is durable. */
   | { readonly type: 'persisted'; readonly sequence: number }
-  /** The instant of the last `wake-at` has come, and everything that had arrived by then was read. */
+  /** The time requested by the last `wake-at` has been reached, and all pending messages have been read. */
   | { readonly type: 'wake' }
   /** The process of a peer is dead. */
   | { readonly type: 'evidence'; readonly peer: PeerId }
-  /** A session of this process. */
+  /** Opens a local session. */
   | { readonly type: 'open'; readonly session: SessionKey; readonly id: string; readonly leaseMs: number }
   | { readonly type: 'keepalive'; readonly session: SessionKey }
-  /** The session has released everything before. */
+  /** Ends a local session that has already released everything. */
   | { readonly type: 'close'; readonly session: SessionKey }
-  /** An operator knows that the session's process is dead. */
+  /** An operator has declared the session's process dead. */
   | { readonly type: 'ended'; readonly session: SessionKey }
   | {
       readonly type: 'campaign'
@@ -146,7 +146,7 @@ export type ClassicInput =
 
 export type Request<Type extends ClassicInput['type']> = Extract<ClassicInput, { type: Type }>
 
-/** An epoch that this peer took. No later run of it takes the same one. */
+/** Records an epoch that this peer has used, so that it never uses it again after a restart. */
 export interface ClassicRecord {
   readonly election: string
   readonly epoch: number
@@ -159,20 +159,20 @@ export type ClassicNews =
   /** The session was silent for its lease, so it leads nothing. */
   | { readonly type: 'over' }
   | { readonly type: 'granted'; readonly election: string; readonly epoch: number; readonly tag: number }
-  /** The leadership goes on in a higher epoch, because another leader was met and has stopped. */
+  /** The leadership continues in a higher epoch, because a partition healed and the other leader has stopped. */
   | { readonly type: 'risen'; readonly election: string; readonly epoch: number }
-  /** A better leader was met. The session must stop, and then send `leave`. */
+  /** A higher-ranked leader has appeared. The session must stop, and then send `leave`. */
   | { readonly type: 'superseded'; readonly election: string; readonly epoch: number }
   | { readonly type: 'waiting'; readonly election: string }
-  /** All linked peers know of the release, or of the metadata. */
+  /** All linked peers have learned of the release or the new metadata. */
   | { readonly type: 'known'; readonly election: string; readonly tag: number }
   | { readonly type: 'not-holder'; readonly election: string; readonly tag: number }
 
 export type ClassicEffect =
   | { readonly type: 'send'; readonly to: PeerId; readonly message: ClassicMessage }
-  /** Numbered upwards from 1. */
+  /** Writes are numbered consecutively from 1. */
   | { readonly type: 'persist'; readonly sequence: number; readonly record: ClassicRecord }
-  /** One timer; a later effect replaces it, null cancels it. `at` by `clock.monotonicMs()`. */
+  /** Replaces the peer's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }
   | { readonly type: 'tell'; readonly session: SessionKey; readonly news: ClassicNews }
   /** This peer follows another leader, or none. */

@@ -60,7 +60,7 @@ describe('an acceptor', () => {
     expect(acceptors.owner('a')).toBeNull()
   })
 
-  it('begins a new support epoch of a session that another one replaces', () => {
+  it('starts a new support epoch for a session that another one replaces', () => {
     const acceptors = new Acceptors()
     acceptors.propose('a', 'p', 1)
     const before = keepalive(acceptors, 'p', 1)
@@ -68,7 +68,7 @@ describe('an acceptor', () => {
     expect(tieOf(keepalive(acceptors, 'p', 2))).not.toBe(tieOf(before))
   })
 
-  it('begins one new support epoch of a session that it drops for silence', () => {
+  it('starts exactly one new support epoch for a session that it drops for silence', () => {
     const acceptors = new Acceptors()
     acceptors.propose('a', 'q', 5)
     const before = keepalive(acceptors, 'q', 2)
@@ -109,7 +109,7 @@ it('never sends the key of a session to another one, which could end it', () => 
 })
 
 describe('an acceptor that crashed', () => {
-  it('does not call an instance free until every lease from before has run out', () => {
+  it('does not report an instance as free until all earlier leases have expired', () => {
     const acceptors = new Acceptors()
     acceptors.acquire('p', ['a', 'b'], 1)
     acceptors.restart('b')
@@ -175,7 +175,7 @@ describe('an acceptor that stopped cleanly (G8)', () => {
     expect(acceptors.acquire('p', ['a', 'b'], ballot + 1)).toBeGreaterThan(ballot)
   })
 
-  it('does not say that its owner lives, before it has a message of it', () => {
+  it('does not report its owner as alive before it has heard from it', () => {
     const acceptors = new Acceptors()
     acceptors.acquire('p', ['a', 'b'], 1)
     acceptors.stop('b')

@@ -1,11 +1,11 @@
 /**
- * The acceptor of PaxosLease, one at each peer. It accepts an owner for each instance, and keeps it while it supports
- * the owner's session. `docs/internals/paxos.md` describes the protocol.
+ * The acceptor of PaxosLease, of which each peer runs one. It accepts an owner for each instance, and keeps it while it
+ * supports the owner's session. `docs/internals/paxos.md` describes the protocol.
  *
- * A promise says that the instance is empty here, and that nothing is accepted below that ballot any more. So an old
- * proposal cannot bring back what was dropped. Nothing is written when something is accepted. After a restart
+ * A promise says that the instance is empty here, and that no lower ballot will be accepted, so an old proposal cannot
+ * bring back a dropped owner. Accepted owners are not written to disk. Instead, after a restart:
  * - every ballot up to the ceiling on disk is rejected (G1, G1b, G4);
- * - the acceptor says `unsure` until every session that it may have supported has run out;
+ * - the acceptor says `unsure` until every session that it may have supported has expired;
  * - it acknowledges keepalives in a new support epoch, so it supports only what it accepts again.
  */
 import type {
@@ -76,13 +76,13 @@ function onRequest(acceptor: Acceptor, from: Address, request: PaxosRequest): vo
 
 function onKeepalive(acceptor: Acceptor, from: Address, { sequence, leaseMs }: Request<'keepalive'>): void {
   const session = heard(acceptor, from, leaseMs)
-  // Written before anything of the session is accepted, so that its first win need not wait for the disk.
+  // Persist the session's lease now, so that its first win does not have to wait for the disk.
   cover(acceptor, { ballot: 0, leaseMs })
   const told = session.newsSent
   reply(acceptor, from, { type: 'keepalive-ack', sequence, told, ...supportEpochOf(acceptor, session) })
 }
 
-/** Lasts as long as the session's keepalives. One must come first. */
+/** Starts a watch, which lasts as long as the session sends keepalives. It is ignored before the first one. */
 function watch(acceptor: Acceptor, from: Address, { instance }: Request<'watch'>): void {
   const session = acceptor.sessions.get(from.session)
   if (session === undefined) return

@@ -1,4 +1,4 @@
-/** The requests that name a ballot: to promise, to accept, and to release. */
+/** Handles the requests that carry a ballot: prepare, propose and release. */
 import type { SessionKey } from '../../support/types.ts'
 import type { Address, Owner, Request } from '../types.ts'
 import { covered } from './ceiling.ts'
@@ -24,7 +24,7 @@ const QUEUE_MAX = 10_000
 
 type Rival = Pick<Owner, 'session' | 'id' | 'token' | 'exclusivity'>
 
-/** Phase 1. Only the last answer changes a promise. */
+/** Phase 1. Of the possible replies, only `promise` changes what has been promised. */
 export function prepare(acceptor: Acceptor, from: Address, request: Request<'prepare'>): void {
   const { instance, ballot, leaseMs } = request
   const entry = entryOf(acceptor, instance)
@@ -52,7 +52,7 @@ export function prepare(acceptor: Acceptor, from: Address, request: Request<'pre
   tidy(acceptor, instance)
 }
 
-/** No two sessions use the same ballot of an instance. */
+/** Whether the session may use this ballot. No two sessions may share a ballot of the same instance. */
 function mayUse({ promised, promisedTo }: Entry, session: SessionKey, ballot: number): boolean {
   if (ballot > BALLOT_MAX) return false
   return ballot > promised || (ballot === promised && promisedTo === session)
@@ -61,11 +61,11 @@ function mayUse({ promised, promisedTo }: Entry, session: SessionKey, ballot: nu
 interface Question {
   readonly from: Address
   readonly request: Request<'prepare'>
-  /** It owns the instance, or the instance is reserved for it. */
+  /** The session that owns the instance, or for which it is reserved. */
   readonly rival: Rival
 }
 
-/** The session waits, and gets a message when the instance is free. */
+/** Queues the session, which will be notified when the instance becomes free. */
 function enqueue(acceptor: Acceptor, entry: Entry, { from, request, rival }: Question): void {
   const { instance, ballot, id, priority, exclusivity, leaseMs } = request
   const { queue, accepted: owner } = entry
@@ -99,7 +99,7 @@ function enqueue(acceptor: Acceptor, entry: Entry, { from, request, rival }: Que
 
 /**
  * Phase 2. A majority promised the session that the instance is empty, or its own. In token mode another session may
- * have led and released it in between. Then the older owner must not go on, because every guarded resource refuses its
+ * have led and released it in between. The older owner must then stop, because every guarded resource refuses its
  * token.
  */
 export function propose(acceptor: Acceptor, from: Address, request: Request<'propose'>): void {
@@ -118,7 +118,7 @@ export function propose(acceptor: Acceptor, from: Address, request: Request<'pro
   const session = heard(acceptor, from, owner.leaseMs)
   const before = entry.accepted
   if (before !== null && before.session !== from.session) {
-    // Too few acceptors had accepted it. Otherwise no majority could have promised this ballot.
+    // The previous owner cannot have had a majority, or this ballot could not have been promised by one.
     const loser = acceptor.sessions.get(before.session)
     loser?.holds.delete(instance)
     if (loser !== undefined) beginSupportEpoch(acceptor, loser)
@@ -151,7 +151,7 @@ export function release(acceptor: Acceptor, from: Address, request: Request<'rel
   const { accepted, queue } = entry
   const session = acceptor.sessions.get(from.session)
   const owned = accepted?.session === from.session && accepted.ballot <= ballot
-  // A proposal that is still on its way must not bring back what was released. Nobody would release it again.
+  // Raise the promise, so that a proposal still in flight cannot restore the owner. Nobody would release it again.
   let after: number | undefined
   if (mayUse(entry, from.session, ballot)) {
     entry.promised = ballot
@@ -165,10 +165,10 @@ export function release(acceptor: Acceptor, from: Address, request: Request<'rel
   }
   if (owned) {
     entry.accepted = null
-    // Without a reason, too few acceptors accepted it for the session to have led.
+    // A release has no reason if the session never won a majority, and so never led.
     if (why !== undefined) entry.lastEnding = why
     session?.holds.delete(instance)
-    // An earlier session of that id is of a process that has crashed.
+    // Take the newest session with that id, because earlier ones belong to crashed processes.
     const successor = [...queue.values()].findLast(({ id }) => id === to)
     entry.reservedFor = successor?.address.session ?? null
   }

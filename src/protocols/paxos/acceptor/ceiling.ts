@@ -1,11 +1,11 @@
-/** The only thing that an acceptor may never forget: a ceiling above all that it promised, and the longest lease. */
+/** What an acceptor must never forget: a ceiling above every ballot that it has promised, and the longest lease. */
 import { grantorSilenceMs } from '../../../lease/deadline.ts'
 import type { AcceptorRecord, Ballot } from '../types.ts'
 import type { Acceptor } from './state.ts'
 
 /**
- * One write serves so many ballots. Each restart uses up a block, and the next cluster counts its ballots from the
- * clock in microseconds, so a block must be shorter than the time between two restarts.
+ * How many ballots one write reserves. Each restart uses up a block, and a new cluster starts its ballots from the
+ * clock in microseconds, so a block must be smaller than the number of microseconds between two restarts.
  */
 export const CEILING_BLOCK = 2 ** 16
 
@@ -15,8 +15,8 @@ interface Covered {
 }
 
 /**
- * Makes sure that a write covers the ballot and the lease. A block is reserved early, so that only its first user
- * waits.
+ * Makes sure that a write covers the ballot and the lease. The next block is reserved ahead of time, so that requests
+ * rarely wait for the disk.
  */
 export function cover(acceptor: Acceptor, { ballot, leaseMs }: Covered): void {
   const { ceiling, longestLeaseMs } = newestRecord(acceptor)
@@ -38,7 +38,7 @@ export function covered(acceptor: Acceptor, wanted: Covered): number {
   return (short?.sequence ?? 0) + 1
 }
 
-/** Lowers the longest lease after nobody has used it for its whole time. Returns when to look again. */
+/** Lowers the longest lease once it has gone unused for its own duration. Returns when to check again. */
 export function lowerLongestLease(acceptor: Acceptor): number {
   const { now, usualLeaseMs } = acceptor
   const { ceiling, longestLeaseMs } = newestRecord(acceptor)

@@ -1,17 +1,19 @@
 /**
- * G8: an acceptor that stops cleanly writes down what it has accepted, so its next start is not unsure. That is safe
- * because the acceptor answers nothing after this record, and because the record counts only for the very next start.
+ * G8: an acceptor that stops cleanly persists what it has accepted, so its next start is not unsure. That is safe
+ * because the acceptor answers nothing after this record, and because the record is valid only for the very next start.
  */
 import type { AcceptorOptions, AcceptorRecord, CleanStop, Kept, Past } from '../types.ts'
 import { newestRecord } from './ceiling.ts'
 import { entryOf, isUnsure, sessionOf, tidy, type Acceptor } from './state.ts'
 
-/** Numbers and texts in the record. The log refuses more. */
+/** The most numbers and strings that the record may contain, because the log rejects larger records. */
 const VALUES_MAX = 30_000
 const VALUES_OF_OWNER = 20
 const VALUES_OF_PAST = 4
 
-/** The record to write last; null: this stop is like a crash. `now`: `clock.monotonicMs()`. */
+/**
+ * Returns the final record to write, or null if this stop must be treated like a crash. `now` is `clock.monotonicMs()`.
+ */
 export function stopAcceptor(acceptor: Acceptor, now: number): AcceptorRecord | null {
   if (isUnsure(acceptor, now)) return null
   const { ceiling, longestLeaseMs } = newestRecord(acceptor)
@@ -41,7 +43,7 @@ export function keptBy({ recovered, incarnation }: AcceptorOptions): CleanStop |
   return stopped?.life === incarnation - 1 ? stopped : null
 }
 
-/** The silence of the owners counts from the start, because dropping them late is safe. */
+/** Restores the owners from a clean stop. Their silence counts from this start, because dropping them late is safe. */
 export function restore(acceptor: Acceptor, { kept, past }: CleanStop): void {
   const { startedAt } = acceptor
   acceptor.unsureUntil = startedAt
@@ -51,7 +53,7 @@ export function restore(acceptor: Acceptor, { kept, past }: CleanStop): void {
     entry.accepted = { ...owner, since: startedAt }
     if (owner.exclusivity === 'token') entry.token = owner.token
     session.holds.add(instance)
-    // Its process may have ended, too.
+    // Do not report the owner as recently heard, because its process may have ended too.
     session.heardAt = -Infinity
   }
   for (const { instance, token } of past) {

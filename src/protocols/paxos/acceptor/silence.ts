@@ -21,7 +21,7 @@ export function heard(acceptor: Acceptor, from: Address, leaseMs: number): Known
   return session
 }
 
-/** In time mode only the silence of a whole lease ends an ownership. */
+/** Frees the token-mode instances of a dead process. In time mode, only a full lease of silence ends ownership. */
 export function onEvidence(
   acceptor: Acceptor,
   { peer, incarnation }: Extract<AcceptorInput, { type: 'evidence' }>,
@@ -62,7 +62,7 @@ export function onWake(acceptor: Acceptor): void {
   if (next !== Infinity) wakeBy(acceptor, Math.max(next, now + bounds.tickMs))
 }
 
-/** Token mode: the owner is silent, and others wait. */
+/** Drops a silent session's token-mode instances if other sessions are waiting for them. */
 function dropContested(acceptor: Acceptor, session: KnownSession): void {
   session.isContested = false
   for (const instance of [...session.holds]) {

@@ -17,7 +17,7 @@ import type {
 
 export interface Accepted extends Owner {
   readonly ballot: Ballot
-  /** By `clock.monotonicMs()`: since when this ownership is known here. */
+  /** When this acceptor first learned of the ownership, by `clock.monotonicMs()`. */
   readonly since: number
 }
 
@@ -28,33 +28,33 @@ export interface Waiter {
   readonly priority: number
   /** The ballot of its last prepare. A release with an older one does not remove it from the queue. */
   readonly ballot: Ballot
-  /** The number of its first prepare. Among equal priorities the earlier one comes first. */
+  /** The arrival order of its first prepare, which breaks ties between equal priorities. */
   readonly arrival: number
 }
 
 /** The state of one instance. */
 export interface Entry {
   promised: Ballot
-  /** The only session that may propose by exactly this ballot; null: nobody. */
+  /** The only session that may propose with exactly this ballot, or null if none may. */
   promisedTo: SessionKey | null
   accepted: Accepted | null
   /** The newest acquisition in token mode that was accepted here, whoever owns it. */
   token: Ballot
   readonly queue: Map<SessionKey, Waiter>
   readonly watchers: Set<SessionKey>
-  /** After a transfer, only this session is promised anything, while it is supported here. */
+  /** The target of a transfer. Only it receives promises, for as long as it is supported here. */
   reservedFor: SessionKey | null
-  /** Why the last owner lost the instance; null: unknown. */
+  /** Why the last owner lost the instance, or null if that is unknown. */
   lastEnding: Ending | null
 }
 
 export interface KnownSession {
   address: Address
   leaseMs: number
-  /** By `clock.monotonicMs()`: the last keepalive, or when the session became known. -Infinity: before this start. */
+  /** When the session was last heard, by `clock.monotonicMs()`. -Infinity if that was before this start. */
   heardAt: number
   supportEpoch: number
-  /** The number of news that it was sent in this support epoch. */
+  /** How many notifications the session has been sent in this support epoch. */
   newsSent: number
   /** Another session waits for an instance that this one owns in token mode. */
   isContested: boolean
@@ -68,7 +68,7 @@ export interface Acceptor {
   readonly incarnation: number
   readonly bounds: LeaseBounds
   readonly suspectAfterMs: number
-  /** The longest lease on disk is never below this one, so that usual sessions cost no write. */
+  /** The lower bound for the longest lease on disk, so that sessions with the default lease cause no write. */
   readonly usualLeaseMs: number
   /** The time at which the longest lease on disk ends. */
   longestUntil: number
@@ -77,7 +77,7 @@ export interface Acceptor {
   unsureUntil: number
   /** The highest promise for instances without an entry. */
   floor: Ballot
-  /** The newest acquisition in token mode since the start, of all instances without an entry. */
+  /** The highest token-mode token since the start, among the instances that have no entry. */
   tokenFloor: Ballot
   readonly entries: Map<Instance, Entry>
   /** Entries that hold nothing, oldest first. */
@@ -92,16 +92,16 @@ export interface Acceptor {
   /** True after watchers were told that the acceptor is no longer unsure. */
   hasToldSure: boolean
   wakeAt: number | null
-  /** `clock.monotonicMs()` of the present step. */
+  /** The time of the current step, by `clock.monotonicMs()`. */
   now: number
   effects: AcceptorEffect[]
 }
 
 const VACANT_MAX = 4096
-/** After so many heartbeats of silence, an owner in token mode may be replaced. */
+/** After this many heartbeats of silence, an owner in token mode may be replaced. */
 const SUSPICIOUS_HEARTBEATS = 2.5
 
-/** Knows only what is on disk. */
+/** Creates an acceptor that knows only the ceiling and the longest lease on disk. */
 export function blankAcceptor(options: AcceptorOptions): Acceptor {
   const { self, incarnation, bounds, heartbeatMs, leaseMs, startedAt, recovered } = options
   const longestLeaseMs = recovered?.longestLeaseMs ?? 0
@@ -117,7 +117,7 @@ export function blankAcceptor(options: AcceptorOptions): Acceptor {
     unsureUntil: longestLeaseMs === 0 ? -Infinity : longestUntil,
     // G1: earlier promises are forgotten, so everything up to their ceiling counts as promised to nobody.
     floor: recovered?.ceiling ?? 0,
-    // Earlier acquisitions need no such care: while one of them might count, this acceptor is unsure.
+    // Earlier tokens need no floor, because this acceptor is unsure for as long as one of them could still be held.
     tokenFloor: 0,
     entries: new Map(),
     vacant: new Set(),
@@ -156,7 +156,7 @@ export function entryOf(acceptor: Acceptor, instance: Instance): Entry {
   return entry
 }
 
-/** Called when an entry may hold nothing any more. Many such entries are forgotten, because the floor covers them. */
+/** Called when an entry may have become empty. Beyond a limit, the oldest empty entries are merged into the floor. */
 export function tidy(acceptor: Acceptor, instance: Instance): void {
   const { entries, vacant } = acceptor
   const entry = entries.get(instance)
@@ -192,13 +192,13 @@ export function sessionOf(acceptor: Acceptor, address: Address, leaseMs: number)
     }
     acceptor.sessions.set(address.session, session)
   }
-  // A client may have changed its gateway. If this message is the older one, a repetition corrects it.
+  // A client may have changed its gateway. If this message is a delayed one, the next corrects the address.
   session.address = address
   session.leaseMs = Math.max(session.leaseMs, leaseMs)
   return session
 }
 
-/** Tells the session that something of it was dropped. The rest stays. */
+/** Starts a new support epoch, which tells the session that one of its instances was dropped. It keeps the others. */
 export function beginSupportEpoch(acceptor: Acceptor, session: KnownSession): void {
   session.supportEpoch = ++acceptor.supportEpochs
   session.newsSent = 0

@@ -1,4 +1,4 @@
-/** The messages of an acceptor: answers, and news that an instance is free or has another owner. */
+/** Sends an acceptor's replies, and its notifications that an instance is free or has a new owner. */
 import type { Address, Ending, Instance, Owner, PaxosReply } from '../types.ts'
 import {
   beginSupportEpoch,
@@ -11,7 +11,7 @@ import {
   type KnownSession,
 } from './state.ts'
 
-/** `after`: the write that must be durable first. */
+/** `after` is the number of the write that must be durable first. */
 export function reply({ effects }: Acceptor, to: Address, message: PaxosReply, after?: number): void {
   effects.push({ type: 'reply', to, reply: message, ...(after === undefined ? {} : { after }) })
 }
@@ -21,7 +21,7 @@ export function sendNews(acceptor: Acceptor, session: KnownSession, news: PaxosR
   reply(acceptor, session.address, news)
 }
 
-/** The acceptor no longer supports the owner. The owner notices that by its new support epoch. */
+/** Stops supporting the instance's owner, which notices this from its new support epoch. */
 export function drop(acceptor: Acceptor, instance: Instance, why: Ending): void {
   const entry = acceptor.entries.get(instance)
   if (entry === undefined || entry.accepted === null) return
@@ -33,7 +33,7 @@ export function drop(acceptor: Acceptor, instance: Instance, why: Ending): void 
   tellFree(acceptor, instance, entry)
 }
 
-/** Notifies waiting sessions, in their order, and watching ones. */
+/** Tells the queued sessions, in order, and the watchers that the instance is free. */
 export function tellFree(acceptor: Acceptor, instance: Instance, entry: Entry): void {
   const { reservedFor } = entry
   tellChanged(acceptor, instance, entry)

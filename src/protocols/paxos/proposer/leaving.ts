@@ -28,7 +28,7 @@ export function giveUp(
   proposer.dirty.delete(campaign)
   proposer.seeking.delete(instance)
   proposer.effects.push({ type: 'disarm', instance })
-  // A failed attempt may be releasing this ballot already, and the answers name the ballot only.
+  // Use a new ballot if a failed attempt is already releasing this one, since replies name only the ballot.
   const ballot = proposer.leaving.has(keyOf({ instance, ballot: highest })) ? ++proposer.top : highest
   const ending = owned && why !== null ? { why } : {}
   release(proposer, { instance, ballot, to, owned, stays: false, ...ending })

@@ -60,7 +60,7 @@ describe('a proposer', () => {
   it.each([
     ['answer a newer keepalive, as new disks with a clock that is behind do', 2, true],
     ['only repeat an answer', 1, false],
-  ])('acceptors with a lower life %s', (_, sequence, isHeld) => {
+  ])('acceptors with a lower incarnation %s', (_, sequence, isHeld) => {
     const cluster = unanswered()
     const ack = { type: 'keepalive-ack', sequence: 1, told: 0, life: 1000, tie: 1 } as const
     for (const name of ['a', 'b'] as const) cluster.reply('p', name, ack)
@@ -157,7 +157,7 @@ describe('a candidate is elected although', () => {
     expect(cluster.isHeld('p') || cluster.isHeld('q')).toBe(true)
   })
 
-  it('the news that the election is free overtakes the answers that it is taken', () => {
+  it('the notification that the election is free overtakes the answers that it is taken', () => {
     const cluster = new PaxosCluster()
     cluster.join('p', 'q')
     cluster.campaign('p')
@@ -225,7 +225,7 @@ describe('a leader', () => {
     expect(cluster.isHeld('p')).toBe(true)
     expect(cluster.owner('c')).toBeNull()
     cluster.request('q', 'c', prepareOf('q', 9))
-    // Its question for a higher ballot reaches c only.
+    // Its request for a higher ballot reaches c only.
     reach(cluster, 'c')
     cluster.beat('p')
     reach(cluster, ...acceptorNames)

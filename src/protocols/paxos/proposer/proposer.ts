@@ -1,6 +1,6 @@
 /**
- * The proposer of PaxosLease, one in each session. It campaigns for any number of instances, and one keepalive renews
- * all that the session owns. `docs/internals/paxos.md` describes the protocol.
+ * The proposer of PaxosLease, of which each session runs one. It campaigns for any number of instances, and one
+ * keepalive renews all that the session owns. `docs/internals/paxos.md` describes the protocol.
  */
 import type { PeerId } from '../../quorum/types.ts'
 import { sent } from '../../support/holder.ts'
@@ -17,15 +17,15 @@ import { onAccepted } from './winning.ts'
 export { createProposer, type Proposer, type ProposerEffect }
 
 /**
- * A session that led and left lets others go first for so many heartbeats, because it is the first to know that the
- * instance is free.
+ * For how many heartbeats a former owner lets others go first. It would otherwise have an advantage, as the first to
+ * know that the instance is free.
  */
 const YIELDING_HEARTBEATS = 2
-/** After that it begins so many steps later than others. */
+/** How many steps it delays a campaign that it starts within that time. */
 const YIELDED_STEPS = 3
 
 export interface Moment {
-  /** `clock.monotonicMs()` */
+  /** The current time, by `clock.monotonicMs()`. */
   readonly now: number
   /** The session's deadline has passed. */
   readonly lapsed: boolean
@@ -38,7 +38,7 @@ export interface CampaignRequest {
   readonly metadata: Metadata
 }
 
-/** After the first keepalive. Replaces an earlier campaign for the instance. */
+/** Starts a campaign, replacing any earlier one for the instance. The first keepalive must have been sent. */
 export function campaign(proposer: Proposer, request: CampaignRequest, now: number): ProposerEffect[] {
   proposer.now = now
   const { instance } = request
@@ -68,7 +68,7 @@ export function campaign(proposer: Proposer, request: CampaignRequest, now: numb
   return takeEffects(proposer)
 }
 
-/** The work has stopped. `to`: the candidate id to hand over to. `left` follows. */
+/** Releases an instance once its work has stopped, handing it to the candidate `to` if set. Results in `left`. */
 export function leave(proposer: Proposer, instance: Instance, to: string | null = null): ProposerEffect[] {
   const campaigning = proposer.campaigns.get(instance)
   if (campaigning === undefined) return []
@@ -77,14 +77,14 @@ export function leave(proposer: Proposer, instance: Instance, to: string | null 
   return takeEffects(proposer)
 }
 
-/** Asks whether the candidate `to` waits. `sought` follows. */
+/** Asks whether the candidate `to` is waiting. Results in a `sought` effect. */
 export function seek(proposer: Proposer, instance: Instance, to: string): ProposerEffect[] {
   proposer.seeking.set(instance, { to, absent: new Map() })
   send(proposer, null, { type: 'seek', instance, to })
   return takeEffects(proposer)
 }
 
-/** Returns the revision that `proclaimed` will name; null if the session does not own the instance. */
+/** Returns the revision that `proclaimed` will name, or null if the session does not own the instance. */
 export function proclaim(
   proposer: Proposer,
   instance: Instance,
@@ -100,8 +100,8 @@ export function proclaim(
 }
 
 /**
- * Once the deadline has passed, everything that the session owns is lost before anything else is done or read. Others
- * may have led since, and a higher ballot could bring back a token below theirs.
+ * Starts a step. If the deadline has passed, the session first loses all of its elections. Others may have led in the
+ * meantime, and proposing again with a higher ballot could bring back a token below theirs.
  */
 function enter(proposer: Proposer, { now, lapsed }: Moment): void {
   proposer.now = now
@@ -157,8 +157,7 @@ function repeatRounds(proposer: Proposer): void {
   for (const campaigning of proposer.campaigns.values()) {
     if (campaigning.round === null) continue
     ageRound(proposer, campaigning)
-    // `repair` repeats the second phase for an owned instance. The first phase needs this, because an acceptor may have
-    // lost its request.
+    // For an owned instance, `repair` repeats phase 2. Phase 1 is repeated here, in case a request was lost.
     if (campaigning.phase === 'held' && campaigning.round?.stage !== 'prepare') continue
     repeatRound(proposer, campaigning)
     if (--room === 0) return
@@ -166,9 +165,9 @@ function repeatRounds(proposer: Proposer): void {
 }
 
 /**
- * After one lease without answers from a majority, a session leads nothing. But if its keepalives still reach the
- * acceptors, they keep all others from leading. So it sends nothing until it has expired everywhere, and then tries
- * again.
+ * Whether a keepalive may be sent. After a lease without answers from a majority, the session leads nothing, but
+ * keepalives that still reach the acceptors would keep everyone else from leading. It therefore stays quiet until it
+ * has expired everywhere, and then tries again.
  */
 function maySend(proposer: Proposer): boolean {
   if (isQuiet(proposer)) return false
@@ -184,7 +183,7 @@ function isQuiet({ now, quietUntil }: Proposer): boolean {
   return now < quietUntil
 }
 
-/** An acceptor's answer or news. */
+/** Handles a reply or notification from an acceptor. */
 export function received(
   proposer: Proposer,
   from: PeerId,

@@ -1,4 +1,4 @@
-/** The refusals that keep a proposer from winning, and the news that it may try again. */
+/** The refusals that keep a proposer from winning, and the notification that it may try again. */
 import { voteResult } from '../../quorum/majority.ts'
 import type { PeerId } from '../../quorum/types.ts'
 import type { Instance, Reply } from '../types.ts'
@@ -12,7 +12,8 @@ export function onRejected(proposer: Proposer, from: PeerId, reply: Reply<'rejec
   proposer.top = Math.max(proposer.top, reply.promised)
   campaign.outbidBy = Math.max(campaign.outbidBy, reply.promised)
   if (campaign.round !== null) refuse(proposer, campaign, from, { ...reply, is: 'rejected' })
-  // The session owns the instance, but this acceptor promised a higher ballot or restarted. Only a higher one gets in.
+  // The session owns the instance, but this acceptor promised a higher ballot or restarted. Only a new round can regain
+  // it.
   else if (campaign.phase === 'held' && reply.ballot === campaign.ballot && !hasNewest(campaign, from))
     beginRound(proposer, campaign)
 }
@@ -42,8 +43,8 @@ export function onHeld(proposer: Proposer, from: PeerId, reply: Reply<'held'>): 
     effects.push({ type: 'refused', instance, exclusivity: by.exclusivity })
     return giveUp(proposer, campaign)
   } else if (instance.startsWith('i:') && silentMs < round.begunAt - askedAt) {
-    // The other session sent a message after this one began to ask, so its process lives. Only the time until this
-    // round began counts: how long the answer was under way says nothing about the other process.
+    // The other session sent a message after this one began to ask, so its process is alive. Count only the time until
+    // this round began, because the reply's transit time says nothing about the other process.
     effects.push({ type: 'duplicate', instance, silentMs })
     return giveUp(proposer, campaign)
   }
@@ -60,7 +61,7 @@ export function onFree(proposer: Proposer, from: PeerId, { instance, rank, told 
   if (campaign === undefined) return leaveQueue(proposer, from, instance)
   if (campaign.phase === 'held') return
   if (campaign.round !== null) return askAgain(proposer, campaign, from)
-  // After a rejection it begins at a random time, because this news may come from its rival.
+  // After a rejection, keep the random back-off, because the rival's own release may have caused this notification.
   if (campaign.tries > 0) return
   const stepMs = stepOf(proposer, campaign)
   if (rank === 0) beginRound(proposer, campaign)
@@ -68,8 +69,8 @@ export function onFree(proposer: Proposer, from: PeerId, { instance, rank, told 
 }
 
 /**
- * The campaign is over, but a prepare that was overtaken by its release queued the session again. A leader could hand
- * over to it, and the instance would be reserved for nobody.
+ * Leaves a queue again after the campaign has ended, because a delayed prepare overtaken by its release has requeued
+ * the session. Otherwise a leader could hand over to it, and the instance would be reserved in vain.
  */
 function leaveQueue(proposer: Proposer, from: PeerId, instance: Instance): void {
   send(proposer, from, { type: 'release', instance, ballot: proposer.top, to: null, stays: false })

@@ -4,7 +4,7 @@ import type { PeerId } from '../../quorum/types.ts'
 import type { Instance, PaxosRequest, Reply } from '../types.ts'
 import { send, type Leaving, type Proposer } from './state.ts'
 
-/** With more of them, those that a majority knows are forgotten. */
+/** Above this limit, a release is forgotten as soon as a majority has confirmed it. */
 const RELEASES_MAX = 10_000
 
 type Release = Omit<Leaving, 'missing' | 'isKnown'>

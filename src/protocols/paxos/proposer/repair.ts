@@ -7,7 +7,7 @@ import { send, type AcceptorView, type Proposer } from './state.ts'
 import { countOn } from './support.ts'
 import { winIfDue } from './winning.ts'
 
-/** Messages to one acceptor at a time. The rest follows after its next answer. */
+/** The most messages resent to one acceptor at a time. The rest follow after its next answer. */
 export const REPEATED_AT_ONCE = 512
 
 export function onAcknowledged(
@@ -20,7 +20,7 @@ export function onAcknowledged(
   countOn(proposer, from, view, sequence)
   for (const campaign of [...proposer.proposing]) winIfDue(proposer, campaign)
   view.newest = Math.max(view.newest, told)
-  // News were lost, or have only overtaken this answer. Then the extra question does no harm.
+  // Notifications were lost, or were merely reordered with this reply, in which case asking again does no harm.
   if (told !== view.news) {
     view.news = told
     for (const campaign of proposer.campaigns.values()) {

@@ -5,10 +5,13 @@ import type { PaxosRequest, Reply } from '../types.ts'
 import { release } from './releases.ts'
 import { send, type Campaign, type Proposer, type Refusal, type Round } from './state.ts'
 
-/** A round with a refusal ends after so many heartbeats. */
+/** A round with a refusal ends after this many heartbeats. */
 const ROUND_HEARTBEATS = 3
 
-/** Each cancelled campaign of a rival raises the promises. So the next ballot may be too low again when it arrives. */
+/**
+ * How far a proposer skips ahead after repeated rejections. Each campaign that a rival cancels raises the promises, so
+ * the next consecutive ballot may already be too low when it arrives.
+ */
 const SKIP = { afterTries: 3, ballots: 256 }
 
 /** Whether the acceptor has accepted the session with its newest metadata. */
@@ -49,11 +52,14 @@ export function proposeOf({ options, holder }: Proposer, campaign: Campaign): Pa
   const { session, id, leaseMs } = options
   const { instance, exclusivity, token, metadata, revision, ballot } = campaign
   const owner = { session, id, leaseMs, exclusivity, token, metadata, revision }
-  // The last keepalive's number is as good as a new one, because its instant was noted before this message leaves.
+  // Reusing the last keepalive's number is safe, because its time was recorded before this message is sent.
   return { type: 'propose', instance, ballot, owner, sequence: holder.lastSequence }
 }
 
-/** Called once a heartbeat. Two rounds may block each other while the deciding acceptor is dead. */
+/**
+ * Called once per heartbeat. Times out a refused round, because two rounds can block each other while the deciding
+ * acceptor is dead.
+ */
 export function ageRound(proposer: Proposer, campaign: Campaign): void {
   const { round } = campaign
   if (round === null) return
@@ -61,7 +67,7 @@ export function ageRound(proposer: Proposer, campaign: Campaign): void {
   if (round.age > ROUND_HEARTBEATS && round.refused.size > 0) fail(proposer, campaign, round)
 }
 
-/** Repeats the request to acceptors that have not answered. `only`: to that one. */
+/** Repeats the request to the acceptors that have not answered, or just to `only` if it is set. */
 export function repeatRound(proposer: Proposer, campaign: Campaign, only?: PeerId): void {
   const { round, accepted } = campaign
   if (round === null) return
@@ -107,7 +113,7 @@ export function refuse(
 ): void {
   const { round, instance } = campaign
   if (round === null || round.ballot !== refusal.ballot) return
-  // A refusal that follows an agreement answers a duplicate.
+  // An acceptor that has already agreed can only be refusing a duplicate of the request.
   if (round.stage === 'prepare' ? round.promised.has(from) : hasNewest(campaign, from)) return
   round.refused.set(from, refusal.is)
   if (round.stage === 'prepare') round.answeredAt = proposer.now
@@ -116,18 +122,18 @@ export function refuse(
   const { configuration, stepMs } = proposer.options
   if (voteResult(configuration, votes) === 'lost') fail(proposer, campaign, round)
   else if (refusal.is === 'rejected') {
-    // A majority is still possible, but the deciding acceptor may be dead. It gets a short time.
+    // A majority is still possible, but the deciding acceptor may be dead. Wait only briefly for it.
     const momentMs = Math.max(stepMs, round.answeredAt - round.begunAt)
     proposer.effects.push({ type: 'arm', instance, minMs: momentMs / 2, maxMs: 1.5 * momentMs })
   }
 }
 
-/** Called after the short time that follows a rejection. The next round has a higher ballot. */
+/** Called after the brief wait that follows a rejection. The next round has a higher ballot. */
 export function endRejected(proposer: Proposer, campaign: Campaign): void {
   const { round } = campaign
   if (round === null || ![...round.refused.values()].includes('rejected')) return
   if (campaign.phase !== 'held') {
-    // The short time was random. That separates two rivals only once.
+    // The random wait has already failed to separate the rivals once, so back off instead.
     if (campaign.tries > 0) return fail(proposer, campaign, round)
     if (round.stage === 'propose') withdraw(proposer, campaign, round)
     campaign.phase = 'waiting'
@@ -137,8 +143,8 @@ export function endRejected(proposer: Proposer, campaign: Campaign): void {
 }
 
 /**
- * How long a session waits for each one before it. A round takes two round trips, and the news of its result half of
- * one.
+ * Returns how long a session waits for each one ahead of it. A round takes two round trips, and announcing its result
+ * takes half of another.
  */
 export function stepOf({ options }: Proposer, { roundTripMs }: Campaign): number {
   return Math.max(options.stepMs, 3 * roundTripMs)
@@ -156,7 +162,7 @@ function fail(proposer: Proposer, campaign: Campaign, round: Round): void {
   if (round.stage === 'propose') withdraw(proposer, campaign, round)
   campaign.phase = 'waiting'
   campaign.roundTripMs = Math.min(round.answeredAt - round.begunAt, heartbeatMs * ROUND_HEARTBEATS)
-  // Reported only now, when so many acceptors have queued the session that any majority includes one of them.
+  // Report this only now, when enough acceptors have queued the session that every majority includes one.
   if (reasons.includes('held')) effects.push({ type: 'waiting', instance })
   if (campaign.tries > 0) {
     // G10: two proposers that reject each other try again at different times, far enough apart for the first one to
@@ -172,7 +178,10 @@ function fail(proposer: Proposer, campaign: Campaign, round: Round): void {
   }
 }
 
-/** Releases what a few acceptors have accepted. It would block all others for as long as this session lives. */
+/**
+ * Releases a proposal that only a minority has accepted. It could otherwise block others for as long as this session
+ * lives.
+ */
 function withdraw(proposer: Proposer, campaign: Campaign, { ballot }: Round): void {
   const { instance, accepted } = campaign
   proposer.proposing.delete(campaign)

@@ -19,9 +19,9 @@ export interface ProposerOptions {
   readonly leaseMs: number
   readonly configuration: Configuration
   readonly heartbeatMs: number
-  /** A session waits at least so long for each one before it in the queue. */
+  /** The minimum time that a session waits for each one ahead of it in the queue. */
   readonly stepMs: number
-  /** After so many keepalives without an answer from a majority, the session sends nothing for `quietMs`. */
+  /** After this many keepalives without an answer from a majority, the session sends nothing for `quietMs`. */
   readonly patience: number
   readonly quietMs: number
 }
@@ -31,19 +31,19 @@ export type Refusal = 'held' | 'rejected' | 'unsure'
 /** One attempt to get a ballot accepted. */
 export interface Round {
   readonly ballot: Ballot
-  /** When the round's first message was sent. By `clock.monotonicMs()`, as all instants here. */
+  /** When the round's first message was sent. Like all times here, it is a `clock.monotonicMs()` reading. */
   readonly begunAt: number
   stage: 'prepare' | 'propose'
   readonly promised: Set<PeerId>
   readonly refused: Map<PeerId, Refusal>
   waitMs: number
-  /** In heartbeats. */
+  /** The age of the round in heartbeats. */
   age: number
   /** When the last answer to the first phase came. */
   answeredAt: number
 }
 
-/** The session wants an instance, or owns it. */
+/** An instance that the session wants or owns. */
 export interface Campaign {
   readonly instance: Instance
   readonly exclusivity: Exclusivity
@@ -51,7 +51,7 @@ export interface Campaign {
   metadata: Metadata
   revision: number
   phase: 'waiting' | 'contending' | 'held'
-  /** The ballot of the acquisition; 0 before it is proposed. */
+  /** The ballot of the acquisition, or 0 before it is proposed. */
   token: Ballot
   /** The last ballot that was proposed. */
   ballot: Ballot
@@ -60,11 +60,11 @@ export interface Campaign {
   /** The highest promised ballot in any rejection of this campaign. */
   outbidBy: Ballot
   round: Round | null
-  /** By acceptor, the revision that it accepted in its present support epoch. */
+  /** The revision that each acceptor has accepted in its current support epoch. */
   readonly accepted: Map<PeerId, number>
   /** Acceptors that support another owner. */
   readonly blockedBy: Set<PeerId>
-  /** Rounds in a row that were rejected. */
+  /** The number of consecutive rejected rounds. */
   tries: number
   /** How long the answers to the first phase of the last round took. */
   roundTripMs: number
@@ -72,25 +72,25 @@ export interface Campaign {
   readonly askedAt: number
 }
 
-/** A release is repeated until each acceptor that is reachable has answered. */
+/** A release, which is repeated until every reachable acceptor has answered. */
 export interface Leaving {
   readonly instance: Instance
   readonly ballot: Ballot
   readonly to: string | null
   readonly owned: boolean
-  /** Only an attempt was given up. The session stays in the queue. */
+  /** True if only an attempt was given up, and the session stays in the queue. */
   readonly stays: boolean
   readonly why?: OwnEnding
   /** The acceptors that have not answered. */
   readonly missing: Set<PeerId>
-  /** A majority has answered. */
+  /** Whether a majority has answered. */
   isKnown: boolean
 }
 
 export interface AcceptorView extends SupportEpoch {
-  /** How many news came in this support epoch, duplicates included. */
+  /** How many notifications have arrived in this support epoch, including duplicates. */
   news: number
-  /** The number of news that the acceptor has sent, as far as is known. */
+  /** How many notifications the acceptor is known to have sent. */
   newest: number
   /** The highest keepalive that it acknowledged. */
   acknowledged: number
@@ -101,7 +101,7 @@ export interface AcceptorView extends SupportEpoch {
   missing: number
 }
 
-/** `Instant`: the type in which the session notes the time of a keepalive. */
+/** `Instant` is the type in which the session records a keepalive's send time. */
 export interface Proposer<Instant = unknown> {
   readonly options: ProposerOptions
   readonly holder: Holder<Instant>
@@ -110,7 +110,7 @@ export interface Proposer<Instant = unknown> {
   readonly proposing: Set<Campaign>
   /** Campaigns whose newest metadata some acceptor has not accepted. */
   readonly dirty: Set<Campaign>
-  /** By instance and ballot. */
+  /** Pending releases, by instance and ballot. */
   readonly leaving: Map<string, Leaving>
   readonly seeking: Map<Instance, { readonly to: string; readonly absent: Map<PeerId, boolean> }>
   /**
@@ -122,18 +122,18 @@ export interface Proposer<Instant = unknown> {
   held: number
   /** The highest ballot seen anywhere. */
   top: Ballot
-  /** Keepalives since the deadline moved last. */
+  /** How many keepalives have been sent since the deadline last moved. */
   unanswered: number
   quietUntil: number
-  /** `clock.monotonicMs()` of the present step. */
+  /** The time of the current step, by `clock.monotonicMs()`. */
   now: number
   effects: ProposerEffect[]
 }
 
 export type ProposerEffect =
-  /** Null: to every acceptor. */
+  /** If `to` is null, send to every acceptor. */
   | { readonly type: 'send'; readonly to: PeerId | null; readonly request: PaxosRequest }
-  /** One timer for each instance; a later effect replaces it. The driver draws its time at random. */
+  /** Replaces the instance's timer. The driver picks a random delay from the range. */
   | { readonly type: 'arm'; readonly instance: Instance; readonly minMs: number; readonly maxMs: number }
   | { readonly type: 'disarm'; readonly instance: Instance }
   /** The session's deadline moved. */
@@ -144,7 +144,7 @@ export type ProposerEffect =
   | { readonly type: 'lost'; readonly instance: Instance; readonly reason: 'expired' | 'superseded' }
   /** The instance is owned or reserved in another mode. The campaign is over. */
   | { readonly type: 'refused'; readonly instance: Instance; readonly exclusivity: Exclusivity }
-  /** Another session uses the candidate id. `silentMs`: since its last message. */
+  /** Another session uses the candidate id. `silentMs` is the time since its last message. */
   | { readonly type: 'duplicate'; readonly instance: Instance; readonly silentMs: number }
   /** A majority knows of the release. */
   | { readonly type: 'left'; readonly instance: Instance; readonly ballot: Ballot; readonly owned: boolean }
@@ -171,7 +171,7 @@ export function createProposer<Instant>(options: ProposerOptions): Proposer<Inst
   }
 }
 
-/** `to` null: to every acceptor. */
+/** If `to` is null, sends to every acceptor. */
 export function send({ effects }: Proposer, to: PeerId | null, request: PaxosRequest): void {
   effects.push({ type: 'send', to, request })
 }

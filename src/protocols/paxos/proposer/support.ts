@@ -5,7 +5,7 @@ import type { PaxosReply, SupportEpoch } from '../types.ts'
 import { askAgain, beginRound } from './rounds.ts'
 import type { AcceptorView, Proposer } from './state.ts'
 
-/** False for an answer of an earlier support epoch, which does not show the present state of the acceptor. */
+/** Tracks the acceptor's support epoch. Returns false for a reply from an earlier one, which is out of date. */
 export function isCurrent(proposer: Proposer, from: PeerId, reply: PaxosReply & SupportEpoch): boolean {
   const { acceptors, campaigns, held } = proposer
   const { life, tie } = reply
@@ -18,7 +18,7 @@ export function isCurrent(proposer: Proposer, from: PeerId, reply: PaxosReply & 
   for (const campaign of campaigns.values()) {
     campaign.accepted.delete(from)
     if (view === undefined) continue
-    // The acceptor may also have lost the session's place in the queue, or news of the last epoch.
+    // The acceptor may also have lost the session's place in the queue, or notifications from the last epoch.
     if (campaign.phase === 'waiting') beginRound(proposer, campaign)
     else askAgain(proposer, campaign, from)
   }
@@ -26,8 +26,9 @@ export function isCurrent(proposer: Proposer, from: PeerId, reply: PaxosReply & 
 }
 
 /**
- * A new disk takes its first `life` from the clock, so that number may fall. Such an acceptor answers newer keepalives.
- * If it is only a late answer of an earlier life, the deadline rests on nothing that this life did not promise.
+ * Whether a lower `life` belongs to a new disk, which takes its first one from the clock. Such an acceptor is
+ * recognized by answering newer keepalives. Mistaking a delayed reply for one is safe, because the deadline then rests
+ * only on what that earlier incarnation promised.
  */
 function isNewDisk({ acknowledged }: AcceptorView, reply: PaxosReply): boolean {
   return reply.type === 'keepalive-ack' && reply.sequence > acknowledged

@@ -52,7 +52,7 @@ function isWon({ options, holder, acceptors }: Proposer, { accepted }: Campaign)
   return support > 0 && support >= counted
 }
 
-/** `repair` reaches the acceptors that are still missing. */
+/** Ends the round once a majority has accepted. `repair` takes care of the remaining acceptors. */
 function endRoundIfDone({ options }: Proposer, campaign: Campaign): void {
   if (campaign.round?.stage !== 'propose') return
   const votes = new Map([...campaign.accepted.keys()].map((peer) => [peer, true]))
