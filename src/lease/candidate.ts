@@ -1,4 +1,4 @@
-/** Before the win: read the record, wait until its version may be replaced, and replace exactly that version. */
+/** A candidate reads the record, waits until that version may be replaced, and then replaces exactly that version. */
 import { MandateError, duplicateId } from '../errors.ts'
 import { lead, validityOf } from './holder.ts'
 import type { LeaseInput, LeaseState, Now, Phase, ReadOutcome, Seen, Step } from './machine-types.ts'
@@ -8,7 +8,7 @@ import { acquired, isOwn } from './record.ts'
 import type { VersionValue } from './record.ts'
 import { first, read, roundUp, stay, stop, write } from './requests.ts'
 
-/** Candidates read after 0.8 to 1.2 of their interval, so that they do not all read at once. */
+/** Each poll interval varies by this fraction, so that candidates do not all read at once. */
 const POLL_JITTER = 0.2
 
 export function look<V extends VersionValue>(state: LeaseState<V>): Step<V> {
@@ -86,9 +86,10 @@ function seen<V extends VersionValue>(
   // One renewal may be the late write of a dead process. A second one proves that the process is alive.
   if (duplicateRenewals >= 2) return stop(next, { type: 'failed', error: duplicateId(state.settings.id) })
   const known = { ...next, duplicateRenewals }
-  // A candidate must not wait for a version that was replaced. To take one is safe, because the write is conditional.
+  // If a hint says that this version may be stale, read again instead of waiting for it. Taking it over is still safe,
+  // because the write is conditional.
   const step = showsHint(hint, observation.version) || mayTake(known, now) ? decide(known, now) : look(known)
-  // The first late edit may be older than it seems, because this candidate was cut off.
+  // Warn only at the second late edit. The first may be older than it seems, if this candidate was partitioned.
   const isHeldUp = previous !== observation && observation.edits?.late === 2
   return isHeldUp ? first([{ type: 'report', during: 'takeover', error: heldUp() }], step) : step
 }
@@ -107,7 +108,7 @@ function mayTake<V extends VersionValue>(state: LeaseState<V>, now: Now): boolea
   )
 }
 
-/** Replaces the known version, or waits until it has run out. */
+/** Replaces the known version, or waits until it has expired. */
 function decide<V extends VersionValue>(state: LeaseState<V>, now: Now): Step<V> {
   const { observation, settings } = state
   if (observation === null) return look(state)
@@ -172,7 +173,7 @@ function written<V extends VersionValue>(
   }
 }
 
-/** Reads at once after the first failure. After the second one the driver decides when to go on. */
+/** Reads again immediately after a first failure. After a second one, the driver decides when to continue. */
 function lookAgain<V extends VersionValue>(state: LeaseState<V>, error: unknown): Step<V> {
   return state.failures === 0 ? look({ ...state, failures: 1 }) : stop(state, { type: 'failed', error })
 }

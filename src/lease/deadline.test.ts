@@ -2,10 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { grantorSilenceMs, holderValidityMs } from './deadline.ts'
 
-/**
- * A lease, its bounds, and two clocks with an error of [-1, 1] of `reach` times the permitted drift, on a network with
- * delays.
- */
+/** A lease, its bounds, a network delay, and two clocks whose errors lie within the permitted drift. */
 const settings = fc.record({
   leaseMs: fc.double({ min: 20, max: 1e6, noNaN: true }),
   maxClockDrift: fc.double({ min: 1e-6, max: 0.09, noNaN: true }),
@@ -17,7 +14,10 @@ const settings = fc.record({
 
 type Setting = typeof settings extends fc.Arbitrary<infer Value> ? Value : never
 
-/** The true time between the end of the leader's deadline and the end of the grantor's wait. Negative: an overlap. */
+/**
+ * The true time between the end of the leader's deadline and the end of the grantor's wait. It is negative if they
+ * overlap.
+ */
 function gapMs(s: Setting, holderRate: number, grantorRate: number): number {
   const believedUntil = holderValidityMs(s.leaseMs, s) / holderRate
   const silentUntil = s.delayMs + grantorSilenceMs(s.leaseMs, s) / grantorRate

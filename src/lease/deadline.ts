@@ -1,4 +1,4 @@
-/** How far clocks may be wrong, and how coarse their readings are. */
+/** Upper bounds for clock drift and timer resolution. */
 export interface ClockBounds {
   /**
    * The largest error of a clock's rate (rho): in one ms of true time, every clock counts between 1 - rho and 1 + rho
@@ -12,7 +12,7 @@ export interface ClockBounds {
 /**
  * How long a holder may lead by its own clock, counted from *before* it sent the request: lease(1 - rho) - tick
  * (Dissertation §6.4.1; for the tick tikv#9728). In true time this ends no later than the lease. Never count from the
- * answer, which may be late by any time.
+ * answer, which can be arbitrarily late.
  */
 export function holderValidityMs(leaseMs: number, bounds: ClockBounds): number {
   return leaseMs * (1 - bounds.maxClockDrift) - bounds.tickMs

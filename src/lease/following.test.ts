@@ -35,7 +35,7 @@ it('reports the present state, and every change once', () => {
   expect(f.reads(0, null, 0, 0n).tell).toEqual({ is: 'vacant' })
   expect(f.reads(1, null, 0, 0n).tell).toBeNull()
   expect(f.reads(2, led, 1, 1n).tell).toEqual(a1)
-  // A renewal is not reported. Other metadata are.
+  // A renewal is not reported, but a change of metadata is.
   expect(f.reads(3, led, 2, 1n).tell).toBeNull()
   expect(f.reads(4, { ...led, metadata: { v: '2' } }, 3, 1n).tell).toEqual({ ...a1, metadata: { v: '2' } })
   expect(f.reads(5, free, 4, 1n).tell).toEqual({ is: 'vacant' })
@@ -86,7 +86,7 @@ it('reports unknown once, and the state again when the store answers', () => {
   expect(f.reads(3, led, 1, 1n).tell).toEqual(a1)
 })
 
-it('reads again when a lease may have run out, or at its poll interval', () => {
+it('reads again when a lease may have expired, or at its poll interval', () => {
   const f = follower()
   expect(f.reads(0, led, 1, 1n).againMs).toEqual([80, 120])
   expect(f.reads(1_000, led, 1, 1n).againMs).toEqual([11, 11])

@@ -15,12 +15,12 @@ export type Followed =
 
 export interface Follower<Version> {
   readonly observation: Observation<Version> | null
-  /** The highest token that was reported. A read with a lower one is older. */
+  /** The highest token that was reported. A read that returns a lower one is stale. */
   readonly token: bigint
-  /** The lease of the last leader, for a record that was deleted. */
+  /** The last leader's lease, which is needed if its record gets deleted. */
   readonly leaseMs: number
   readonly told: Followed | null
-  /** The record of a leader whose lease had run out has changed once. */
+  /** Whether the record has been written once since its leader's lease expired. */
   readonly sawLateWrite?: boolean
 }
 
@@ -31,9 +31,9 @@ export interface FollowerSettings extends ClockBounds {
 
 export interface FollowedStep<Version> {
   readonly state: Follower<Version>
-  /** News, or null. */
+  /** The new state to report, or null if nothing has changed. */
   readonly tell: Followed | null
-  /** The driver draws when to read again. */
+  /** The range from which the driver picks a random delay for the next read. */
   readonly againMs: readonly [min: number, max: number]
 }
 
@@ -49,8 +49,8 @@ export function follow<V extends VersionValue>(
 ): FollowedStep<V> {
   const poll = [settings.pollMs * 0.8, settings.pollMs * 1.2] as const
   if (outcome.is === 'failed') return tell(state, { is: 'unknown', cause: outcome.error }, retryMs(settings))
-  // A lower token comes from a replica that lags, or from a store that was restored from a backup. It is the latter if
-  // the known leader has been silent for its lease.
+  // A lower token comes from a replica that lags, or from a store that was restored from a backup. Assume the latter
+  // once the known leader has been silent for its lease.
   if (outcome.record !== null && outcome.token < state.token) {
     const { observation: known } = state
     const leftMs = known === null ? 0 : known.sinceMs + grantorSilenceMs(state.leaseMs, settings) - nowMs
@@ -72,7 +72,7 @@ export function follow<V extends VersionValue>(
   if (leftMs === 0) return tell(next, { is: 'vacant' }, poll)
   const restMs = roundUp(leftMs)
   const againMs = [Math.min(poll[0], restMs), Math.min(poll[1], restMs)] as const
-  // The record was deleted while it was led, or the read is old. The election is vacant once the lease has run out.
+  // Either the record was deleted while held, or the read is stale. The election is vacant once the lease expires.
   if (record === null) return { state: next, tell: null, againMs }
   const led: Followed = { is: 'led', id: record.holder, token: outcome.token, metadata: record.metadata }
   return tell(
@@ -82,20 +82,25 @@ export function follow<V extends VersionValue>(
   )
 }
 
-/** A slow store may apply a renewal after its leader has given up. Only a second one shows that the leader goes on. */
+/**
+ * Whether this is the first renewal after an expiry. A slow store may apply one after its leader has given up, so only
+ * a second renewal shows that the leader is still there.
+ */
 function isLateWrite<V>(state: Follower<V>, before: Observation<V>, now: Observation<V>): boolean {
   if (state.told?.is !== 'vacant' || state.sawLateWrite === true || now.sinceMs === before.sinceMs)
     return false
   return now.record !== null && now.record.holder === before.record?.holder
 }
 
-/** With a watch `pollMs` may be long. But no watch reports that the store works again. */
+/**
+ * Returns the delay after a failed read. With a watch `pollMs` may be long, but no watch reports a store's recovery.
+ */
 function retryMs({ pollMs, leaseMs }: FollowerSettings): readonly [min: number, max: number] {
   const aboutMs = Math.min(pollMs, leaseMs / 3)
   return [aboutMs * 0.8, aboutMs * 1.2]
 }
 
-/** How long this version must stay unchanged until its leader has stopped; 0: there is no leader. */
+/** Returns how long this version must stay unchanged before its leader counts as stopped, or 0 if it has none. */
 function silenceNeededMs<V>(
   record: LeaseRecord | null,
   state: Follower<V>,

@@ -92,7 +92,7 @@ describe('a holder with a watch that includes the new record', () => {
     expect(types(m.applied(2))).toContain('renewed')
   })
 
-  it('writes again at once if its record was changed or deleted, on the reported version', () => {
+  it('writes again immediately, on the reported version, if its record was edited', () => {
     const m = leading()
     m.at(100)
     expect(armed(m.hint(seen({ ...own, transitions: 1 }, 7)), 'renew')).toEqual([0, 0])

@@ -19,7 +19,7 @@ import { isOwn } from './record.ts'
 import type { LeaseRecord, VersionValue } from './record.ts'
 import { first, read, roundUp, stay, stop, write } from './requests.ts'
 
-/** After an applied write that is still valid. `doubted`: the record may have changed since. */
+/** Starts leading after a write that was applied in time. `doubted` means that the record may have changed since. */
 export function lead<V extends VersionValue>(
   state: LeaseState<V>,
   grant: Grant<V>,
@@ -48,7 +48,7 @@ export function stepHolder<V extends VersionValue>(
   input: LeaseInput<V>,
   now: Now,
 ): Step<V> {
-  // Before anything else, because a late success must not revive a leadership.
+  // Check the deadline first, because a late success must not revive a leadership.
   const leftMs = remainingMs(state, phase.grant, now)
   if (leftMs <= 0) {
     return end(state, lapseOf(phase.grant.sentAt, now))
@@ -79,14 +79,14 @@ function hinted<V extends VersionValue>(
   seen: Seen<V> | undefined,
   now: Now,
 ): Step<V> {
-  // Another holder in the record ends the leadership at once, also while a renewal hangs.
+  // Another holder in the record ends the leadership at once, even while a renewal hangs.
   if (seen !== undefined && !isHeld(seen.record, state, phase)) return end(state, 'revoked', seen.record)
   // The watch also reports the holder's own renewals, often before their answers arrive.
   if (phase.request !== null) return stay(state)
   return seen === undefined ? check(state, phase, now) : checked(state, phase, { is: 'read', ...seen }, now)
 }
 
-/** The record belongs to this leadership, and not to an earlier one of the same process. */
+/** Whether the record belongs to this leadership, rather than to an earlier one of the same process. */
 function isHeld<V>(record: LeaseRecord | null, { settings }: LeaseState<V>, { grant }: Leading<V>): boolean {
   return isOwn(record, settings) && record?.transitions === grant.record.transitions
 }
@@ -98,7 +98,7 @@ function elapsed<V extends VersionValue>(
   now: Now,
 ): Step<V> {
   if (input.timer === 'deadline') return stay(state, armDeadline(state, phase.grant, now))
-  // While a request is under way its answer decides when the next one is due.
+  // While a request is in flight, its answer determines when the next one is due.
   if (input.timer === 'renew' && phase.request === null) return attempt(state, phase, now)
   return stay(state)
 }
@@ -150,7 +150,8 @@ function renewed<V extends VersionValue>(
     case 'conflict':
       return uncertain(state, phase, now)
     case 'unknown':
-      // One lost answer is ordinary. Reads may work while all writes fail, so only this report would name the cause.
+      // A single lost answer is normal. Report repeated ones, since reads may succeed while all writes fail, and
+      // nothing else would then reveal the cause.
       if (state.failures === 0 || outcome.error === undefined) return uncertain(state, phase, now)
       return first(
         [{ type: 'report', during: 'renewal', error: outcome.error }],
@@ -164,8 +165,8 @@ function renewed<V extends VersionValue>(
 }
 
 /**
- * Another process may have changed the record, or an own write whose answer was lost. The holder reads before it writes
- * again.
+ * Reads before the next write, because the record may have been changed by another process, or by one of this holder's
+ * writes whose answer was lost.
  */
 function uncertain<V extends VersionValue>(state: LeaseState<V>, phase: Leading<V>, now: Now): Step<V> {
   const doubting = { ...phase, uncertain: true }
@@ -182,9 +183,9 @@ function checked<V extends VersionValue>(
     return first([{ type: 'report', during: 'read', error: outcome.error }], pause(state, phase))
   }
   const { record, version } = outcome
-  // Another holder, or none: the leadership ends now, and not at its deadline as in client-go.
+  // If the record has another holder or none, the leadership ends now. client-go would wait for the deadline.
   if (!isHeld(record, state, phase)) return end(state, 'revoked', record)
-  // An own renewal may have been applied, but when it was sent is unknown. Only the next write moves the deadline.
+  // One of this holder's renewals may have been applied, but its send time is unknown, so the deadline stays.
   const known: Leading<V> = { ...phase, grant: { ...phase.grant, version }, request: null, uncertain: false }
   const isOutdated = state.metadata !== phase.grant.record.metadata
   if (phase.uncertain || isOutdated) return renew(state, known, now)
@@ -203,7 +204,7 @@ function pause<V extends VersionValue>(state: LeaseState<V>, phase: Leading<V>):
   )
 }
 
-/** The record runs out by itself, so there is nothing to release. */
+/** Ends the leadership. The record expires by itself, so there is nothing to release. */
 function end<V>(state: LeaseState<V>, reason: LossReason, cause?: unknown): Step<V> {
   const over = { ...state, observation: null, unresolved: null, failures: 0 }
   return stop(over, { type: 'lost', reason, ...(cause === undefined ? {} : { cause }) })
@@ -213,7 +214,7 @@ function remainingMs(state: LeaseState<unknown>, grant: Grant<unknown>, now: Now
   return validityOf(grant, state.settings) - now.elapsedMs(grant.sentAt)
 }
 
-/** A request that hangs must not last until the deadline. */
+/** Limits a request's timeout, so that a hanging one does not outlast the deadline. */
 function attemptMs(state: LeaseState<unknown>, grant: Grant<unknown>, now: Now): number {
   return Math.min(state.settings.attemptMs, remainingMs(state, grant, now))
 }
@@ -228,7 +229,7 @@ function armRenewal<V>(state: LeaseState<V>, grant: Grant<V>, now: Now): LeaseEf
   return { type: 'arm', timer: 'renew', afterMs: [afterMs, afterMs] }
 }
 
-/** Soon, but not as fast as a tool that undoes each write. */
+/** Schedules an early renewal, with a short delay that avoids a tight loop against a tool that undoes each write. */
 function armRepetition<V>(state: LeaseState<V>, grant: Grant<V>, now: Now): LeaseEffect<V> {
   const afterMs = roundUp(Math.max(0, state.settings.retryMs / 8 - now.elapsedMs(grant.sentAt)))
   return { type: 'arm', timer: 'renew', afterMs: [afterMs, afterMs] }

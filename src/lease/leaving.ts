@@ -1,4 +1,4 @@
-/** After a candidate has left, nothing of it may stay in the record, or be written there later. */
+/** Cleans up after a candidate, so that the record does not name it and none of its pending writes can apply. */
 import type { LeaseState } from './machine-types.ts'
 import { acquired, isOwn, released } from './record.ts'
 import type { LeaseRecord, VersionValue } from './record.ts'
@@ -10,8 +10,8 @@ export interface Found<Version> {
 }
 
 /**
- * What a candidate without an open request must clean up: the version that it holds, or `nothing`. `look`: it must read
- * first, because a write of its own may have been applied, or may still be.
+ * Returns what a candidate with no request in flight must clean up: the version that it holds, or `nothing`. `look`
+ * means that it must read first, because one of its writes may have been applied or may still be.
  */
 export function leftBehind<V extends VersionValue>(state: LeaseState<V>): Found<V> | 'look' | 'nothing' {
   const { phase, unresolved, observation, settings } = state
@@ -19,7 +19,7 @@ export function leftBehind<V extends VersionValue>(state: LeaseState<V>): Found<
   return unresolved !== null || isOwn(observation?.record ?? null, settings) ? 'look' : 'nothing'
 }
 
-/** The record that replaces this version; null: nothing needs to be written. */
+/** Returns the record that should replace this version, or null if nothing needs to be written. */
 export function freeing<V extends VersionValue>(
   { settings, unresolved }: LeaseState<V>,
   { record, version }: Found<V>,
@@ -27,6 +27,6 @@ export function freeing<V extends VersionValue>(
 ): LeaseRecord | null {
   if (record !== null && isOwn(record, settings)) return released(record, successor)
   if (unresolved === null || unresolved.expect !== version) return null
-  // An acquisition may still be applied. It expects this version, so a released record in its place prevents that.
+  // A pending acquisition expects this version, so replacing it with a released record makes that write fail.
   return released(acquired(record, settings, { ...settings, metadata: {} }), successor)
 }

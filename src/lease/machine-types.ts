@@ -3,12 +3,12 @@ import type { ClockBounds } from './deadline.ts'
 import type { Hinted, Observation } from './observation.ts'
 import type { Identity, LeaseRecord, LeaseWrite, Metadata } from './record.ts'
 
-/** Fixed for one candidacy. All durations in ms. */
+/** The settings of one candidacy, which never change. All durations are in ms. */
 export interface LeaseSettings extends Identity, ClockBounds {
   readonly election: string
   readonly exclusivity: 'time' | 'token'
   readonly leaseMs: number
-  /** A holder stops so long after it sent its last successful write, even if its lease is longer. */
+  /** A holder stops this long after it sent its last successful write, even if its lease is longer. */
   readonly renewDeadlineMs: number
   /** A holder renews this long after it sent its last successful write. */
   readonly renewMs: number
@@ -21,17 +21,17 @@ export interface LeaseSettings extends Identity, ClockBounds {
   readonly preferenceMs: number
 }
 
-/** The clocks, for the length of one step. */
+/** The clock readings for one step. */
 export interface Now {
-  /** `Clock.monotonicMs()`, to measure other processes. */
+  /** `Clock.monotonicMs()`, for measuring the leases of other processes. */
   readonly monotonicMs: number
   /** `Clock.elapsedMs`, for this process's own deadline. */
   elapsedMs(since: Instant): number
 }
 
 /**
- * `look`: a candidate reads or takes over. Any request cancels it. `renew` and `deadline` are a holder's. A new timer
- * replaces the old one.
+ * `look` makes a candidate read or take over, and is cancelled by any request. `renew` and `deadline` belong to a
+ * holder. Arming a timer replaces the previous one of that name.
  */
 export type TimerName = 'look' | 'renew' | 'deadline'
 
@@ -53,7 +53,7 @@ export interface Seen<Version> {
 }
 
 export type LeaseInput<Version> =
-  /** The first time, and again after `failed` and `lost`. */
+  /** Sent initially, and again after each `failed` or `lost`. */
   | { readonly type: 'start' }
   | { readonly type: 'read-done'; readonly request: number; readonly outcome: ReadOutcome<Version> }
   | {
@@ -64,9 +64,9 @@ export type LeaseInput<Version> =
       readonly outcome: LeaseWrite<Version>
     }
   | { readonly type: 'timer'; readonly timer: TimerName }
-  /** The record changed. `seen`: what it is now, if that is known. */
+  /** The record has changed. `seen` is its new content, if known. */
   | { readonly type: 'hint'; readonly seen?: Seen<Version> | undefined }
-  /** Only a leader handles it. The answer is a `renewed` with exactly this metadata. */
+  /** Publishes new metadata, and is confirmed by a `renewed` with exactly that metadata. Ignored unless leading. */
   | { readonly type: 'proclaim'; readonly metadata: Metadata }
 
 export type LossReason = 'expired' | 'suspended' | 'revoked'
@@ -82,7 +82,7 @@ export type LeaseEffect<Version> =
       readonly expect: Version
       readonly timeoutMs: number
     }
-  /** The driver draws the delay from the range. */
+  /** The driver picks a random delay from the range. */
   | { readonly type: 'arm'; readonly timer: TimerName; readonly afterMs: readonly [min: number, max: number] }
   | { readonly type: 'waiting' }
   | { readonly type: 'won'; readonly token: bigint; readonly sentAt: Instant; readonly leaseMs: number }
@@ -92,14 +92,14 @@ export type LeaseEffect<Version> =
       readonly leaseMs: number
       readonly metadata: Metadata
     }
-  /** A candidate could not go on. The driver starts it again, or not: that depends on the error. */
+  /** A candidate cannot continue. The driver decides from the error whether to restart it. */
   | { readonly type: 'failed'; readonly error: unknown }
-  /** A holder leads no longer. */
+  /** The holder has lost its leadership. */
   | { readonly type: 'lost'; readonly reason: LossReason; readonly cause?: unknown }
   /** A holder's request failed; it tries again until its deadline. */
   | { readonly type: 'report'; readonly during: string; readonly error: unknown }
 
-/** Only an applied write gives a grant. A read cannot tell when the record was sent. */
+/** The right to lead. Only a confirmed write creates one, because a read cannot tell when the record was sent. */
 export interface Grant<Version> {
   readonly sentAt: Instant
   readonly token: bigint
@@ -107,7 +107,7 @@ export interface Grant<Version> {
   readonly record: LeaseRecord
 }
 
-/** A request of a holder: `check` reads. */
+/** A holder's request in flight. A `renewal` is a write, and a `check` is a read. */
 export type HolderRequest =
   | { readonly is: 'renewal'; readonly id: number; readonly next: LeaseRecord }
   | { readonly is: 'check'; readonly id: number }
@@ -123,16 +123,16 @@ export interface Leading<Version> {
 export type Phase<Version> =
   /** Not started, or stopped by `failed` or `lost`. */
   | { readonly is: 'idle' }
-  /** `hinted`: the answer may be older than a change that was reported meanwhile. */
+  /** `hinted` records changes that were reported during the read, and which its answer may not include. */
   | { readonly is: 'looking'; readonly request: number; readonly hinted: Hinted<Version> }
-  /** Another holder's record must change or run out. */
+  /** Waiting for another holder's record to change or expire. */
   | { readonly is: 'waiting' }
   | {
       readonly is: 'acquiring'
       readonly request: number
       readonly expect: Version
       readonly next: LeaseRecord
-      /** A watch reported another holder while the write was under way. */
+      /** A watch reported another holder while the write was in flight. */
       readonly doubted: boolean
     }
   | Leading<Version>
@@ -143,11 +143,11 @@ export interface LeaseState<Version> {
   /** The metadata of the next write. */
   readonly metadata: Metadata
   readonly lastRequest: number
-  /** Failed attempts in a row. */
+  /** The number of consecutive failed attempts. */
   readonly failures: number
   readonly announced: boolean
   readonly observation: Observation<Version> | null
-  /** Renewals by another process with the same candidate id. */
+  /** How many renewals by another process with the same candidate id have been seen. */
   readonly duplicateRenewals: number
   /**
    * An acquisition that may still be applied while the record has this version. All open acquisitions expect the same

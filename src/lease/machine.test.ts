@@ -270,7 +270,7 @@ describe('a holder', () => {
     expect(m.state().phase.is).toBe('idle')
   })
 
-  it('waits for the rest if the deadline timer fires early', () => {
+  it('rearms the deadline timer if it fires early', () => {
     const m = leading()
     m.at(VALIDITY_MS - 3)
     expect(armed(m.timer('deadline'), 'deadline')).toEqual([3, 3])
@@ -278,13 +278,13 @@ describe('a holder', () => {
     expect(the(m.timer('deadline'), 'lost').reason).toBe('expired')
   })
 
-  it('ends after a suspend, whatever comes first afterwards', () => {
+  it('ends after a suspend, whichever input comes first afterwards', () => {
     const m = leading()
     m.sleep()
     expect(the(m.timer('renew'), 'lost').reason).toBe('suspended')
   })
 
-  it('never waits for one request until the deadline', () => {
+  it("limits a request's timeout to the time left until the deadline", () => {
     const m = leading()
     m.at(VALIDITY_MS - 40)
     expect(the(m.timer('renew'), 'write').timeoutMs).toBe(40)
@@ -402,7 +402,7 @@ describe('leaving', () => {
     expect(freeing(leading().state(), { record: foreign, version: 9 }, undefined)).toBe(null)
   })
 
-  it('sends no request if nothing of it can be in the store', () => {
+  it('sends no request if the store cannot contain any of its writes', () => {
     const waiting = machine()
     waiting.input({ type: 'start' })
     waiting.sees(foreign, 5)
@@ -435,7 +435,7 @@ describe('leaving', () => {
     expect(freeing(m.state(), found, undefined)).toEqual(released)
   })
 
-  it('prevents an unanswered write by a released record on the version that it expects', () => {
+  it('blocks an unanswered write by replacing the version that it expects with a released record', () => {
     const m = machine()
     m.input({ type: 'start' })
     m.sees(null, 0)

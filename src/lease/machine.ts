@@ -1,13 +1,14 @@
 /**
- * One candidacy in a store that has a record with conditional writes for each election, as a function of (state, input,
- * now).
+ * The state machine of one candidacy, for stores that keep one record per election and offer conditional writes. It is
+ * a pure function of (state, input, now).
  *
- * - Another holder's record has run out after the same version was seen for its lease(1 + rho) + tick, counted from the
+ * - Another holder's record has expired once the same version has been seen for lease(1 + rho) + tick, counted from the
  *   answer that first showed it. The takeover replaces exactly that version.
- * - Only an applied write wins or renews, and it counts from before it was sent. After a lost reply the record is read.
- *   That gives a version to write on, and no deadline.
- * - There is one request at a time. All open acquisitions expect the same version, so at most one can be applied.
- * - Each acquisition is a new write with a new token, also over the candidate's own record.
+ * - Only a confirmed write wins or renews, and its lease counts from before it was sent. After a lost reply the record
+ *   is read, which yields a version to write on but does not extend the deadline.
+ * - Only one request is in flight at a time. All unanswered acquisitions expect the same version, so at most one of
+ *   them can be applied.
+ * - Each acquisition is a new write with a new token, even if it replaces the candidate's own record.
  */
 import { look, stepCandidate } from './candidate.ts'
 import { stepHolder } from './holder.ts'

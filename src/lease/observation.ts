@@ -22,21 +22,21 @@ export interface Observation<Version> {
 
 interface Undone {
   readonly record: LeaseRecord
-  /** When the earlier record was first seen. */
+  /** When the restored copy was first seen. */
   readonly sinceMs: number
 }
 
 /** The reports that arrived during a read: none, an unknown change, or a change to this version. */
 export type Hinted<Version> = 'no' | 'somehow' | { readonly to: Version }
 
-/** The answer includes the reported change. Versions have no order, so otherwise only a new read can tell. */
+/** Whether a read's answer includes the reported change. Versions are unordered, so only an equal one proves that. */
 export function showsHint<Version extends VersionValue>(hint: Hinted<Version>, version: Version): boolean {
   return hint === 'no' || (hint !== 'somehow' && hint.to === version)
 }
 
 /**
- * Times in the record come from other clocks, so only how long a version stays the same counts (as in client-go, which
- * compares a time).
+ * Records a reading. Timestamps in the record come from other clocks, so all that matters is how long a version has
+ * stayed the same (as in client-go, which compares a timestamp instead of a version).
  */
 export function observe<Version extends VersionValue>(
   previous: Observation<Version> | null,
@@ -66,13 +66,13 @@ function undoneBy(
 }
 
 export interface Claimant extends Identity, ClockBounds {
-  /** For records without a usable lease, which some tools write. */
+  /** The lease to assume for a record without a usable one, which some tools write. */
   readonly leaseMs: number
   /** How long a released record is reserved for the candidate that its last holder named. */
   readonly preferenceMs: number
 }
 
-/** How long until exactly this version may be replaced; 0: now. */
+/** Returns how long to wait before exactly this version may be replaced, or 0 if it may be replaced now. */
 export function waitBeforeTakeoverMs(seen: Observation<VersionValue>, self: Claimant, nowMs: number): number {
   return Math.max(leftMs(seen, self, nowMs), seen.undone === undefined ? 0 : leftMs(seen.undone, self, nowMs))
 }

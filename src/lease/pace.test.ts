@@ -21,7 +21,7 @@ describe('paceProblems', () => {
 })
 
 describe('paceFigures', () => {
-  it('gives what 15/10/2 s tolerate and cost', () => {
+  it('reports the tolerances and the cost of a 15/10/2 s pace', () => {
     // Calculated by hand: the validity is 10000 x 0.999 - 1 = 9989. A renewal comes every 3333.3 ms, and an attempt
     // takes 3333.3 ms.
     const figures = paceFigures(clientGo, { maxClockDrift: 0.001, tickMs: 1 })

@@ -5,11 +5,11 @@
 import { grantorSilenceMs, holderValidityMs } from './deadline.ts'
 import type { ClockBounds } from './deadline.ts'
 
-/** In ms. */
+/** All durations are in ms. */
 export interface LeasePace {
   /** How long candidates wait for a silent holder. */
   readonly leaseMs: number
-  /** A holder stops so long after it sent its last successful write. */
+  /** A holder stops this long after it sent its last successful write. */
   readonly renewDeadlineMs: number
   /** The longest pause between two attempts, and between two reads if watching is forbidden. */
   readonly retryMs: number
@@ -18,7 +18,7 @@ export interface LeasePace {
 /** As in client-go, so that its settings are valid here. */
 const RETRY_JITTER = 1.2
 
-/** A renewal is due after a third of the deadline, and may last a third. If it hangs, there is time for another one. */
+/** A renewal is due after a third of the deadline and times out after another third, which leaves time for a retry. */
 const SHARE = 1 / 3
 
 export interface LeaseIntervals extends LeasePace {
@@ -34,7 +34,7 @@ export function intervalsOf(pace: LeasePace): LeaseIntervals {
   }
 }
 
-/** Each problem with its value and the fix. */
+/** Returns a message for each problem, with the value and the fix. */
 export function paceProblems({ leaseMs, renewDeadlineMs, retryMs }: LeasePace): string[] {
   const problems: string[] = []
   for (const [name, value] of Object.entries({ leaseMs, renewDeadlineMs, retryMs })) {
@@ -58,17 +58,17 @@ export function paceProblems({ leaseMs, renewDeadlineMs, retryMs }: LeasePace): 
   return problems
 }
 
-/** The limits and the cost of a pace. Round trips are extra. */
+/** What a pace tolerates and costs, not counting round trips. */
 export interface PaceFigures {
-  /** The store may refuse requests for so long without the end of a leadership. */
+  /** How long the store may refuse requests without ending a leadership. */
   readonly toleratedRefusalMs: number
-  /** The same if requests hang. */
+  /** How long requests may hang without ending a leadership. */
   readonly toleratedSilenceMs: number
-  /** The leader's event loop may stall for so long. */
+  /** How long the leader's event loop may stall without ending its leadership. */
   readonly toleratedStallMs: number
-  /** From a leader's deadline to the earliest takeover. The work must stop within it. */
+  /** The time from a leader's deadline to the earliest takeover, within which its work must stop. */
   readonly marginMs: number
-  /** After a crash, counted from the last renewal. */
+  /** The longest time until a takeover after a crash, counted from the last renewal. */
   readonly worstTakeoverMs: number
   readonly renewalsPerMinute: number
 }

@@ -3,7 +3,7 @@
 export type Metadata = Readonly<Record<string, string>>
 
 export interface LeaseRecord {
-  /** The candidate id of the holder; empty: released. */
+  /** The holder's candidate id, or an empty string if the record is released. */
   readonly holder: string
   /** Distinguishes two processes with one id. */
   readonly incarnation: string
@@ -21,7 +21,7 @@ export interface LeaseRecord {
   readonly renewTime?: string | undefined
 }
 
-/** Compared with `===`. */
+/** A record's version. Versions are compared with `===`. */
 export type VersionValue = string | number | bigint | null
 
 export type LeaseWrite<Version> =

@@ -1,4 +1,4 @@
-/** Requests, pauses and stops that all parts of the state machine share. */
+/** Helpers for the requests and stops that all parts of the state machine share. */
 import type { LeaseEffect, LeaseState, Phase, Step } from './machine-types.ts'
 import type { LeaseRecord } from './record.ts'
 
@@ -44,8 +44,8 @@ export function stop<V>(
 }
 
 /**
- * Rounds up to whole microseconds. Otherwise a rest of 1e-13 ms from floating-point sums would start a timer without a
- * delay, again and again.
+ * Rounds up to whole microseconds. Otherwise a floating-point remainder such as 1e-13 ms would start an endless series
+ * of zero-delay timers.
  */
 export function roundUp(ms: number): number {
   return Math.ceil(ms * 1_000) / 1_000

@@ -17,7 +17,7 @@ export interface Timing {
 /** setTimeout would use 1 ms for a longer delay, and Kubernetes stores a lease in 32 bits. */
 const MAX_DURATION_MS = 2 ** 31 - 1
 
-/** A larger drift is surely a mistyped percentage. */
+/** A larger drift is almost certainly a mistyped percentage. */
 const MAX_DRIFT = 0.1
 
 /** Returns every problem of a lease and its clock bounds, with the value and the fix. */
@@ -65,7 +65,7 @@ function relationProblems(timing: Timing): string[] {
     )
   }
   if (!(minMs < maxMs)) {
-    // With equal waits peers would campaign at the same time, again and again (Raft §5.2).
+    // With a fixed timeout, peers would keep campaigning at the same time (Raft §5.2).
     problems.push(
       `electionTimeoutMs is [${minMs}, ${maxMs}]: raise the second above the first, such as [${minMs}, ${2 * minMs}]`,
     )
@@ -80,7 +80,7 @@ function relationProblems(timing: Timing): string[] {
   return problems
 }
 
-/** A client that leaves without a message blocks its elections for its whole lease. */
+/** Client leases are limited because a client that disappears blocks its elections for its whole lease. */
 export const CLIENT_LEASE_MAX_MS = 600_000
 
 /** The longest lease that an embedded cluster grants to clients: ten minutes, or its own lease if that is longer. */

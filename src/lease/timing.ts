@@ -12,7 +12,7 @@ export type TimingInput = TimingPreset | Partial<Timing>
 const CLOCKS = { maxClockDrift: 1e-3, tickMs: 1 } as const
 
 /**
- * `fast`: one machine or one rack. `default`: one data centre. `calm`: across regions, or on crowded machines.
+ * Use `fast` on one machine or rack, `default` in one data centre, and `calm` across regions or on overloaded machines.
  * The election timeout is an order of magnitude above the heartbeat (Dissertation §3.9).
  */
 export const timingPresets: Readonly<Record<TimingPreset, Timing>> = {

@@ -11,7 +11,7 @@ import type { Command, FreedReason, RegistryEvent, RequestResult } from './types
 type Open = Extract<Command, { type: 'open' }>
 type Batch = Extract<Command, { type: 'batch' }>
 
-/** `index` is the entry's place in the log, growing from call to call. */
+/** `index` is the entry's position in the log, and must increase from call to call. */
 export function apply(registry: Registry, index: number, command: Command): RegistryEvent[] {
   const change: Change = { registry, index, events: [] }
   applyCommand(change, command)
@@ -55,8 +55,8 @@ function applyCommand(change: Change, command: Command): void {
 }
 
 /**
- * Does nothing for a session that is open. The epoch is the entry's index, so no key has an epoch twice, even if a late
- * duplicate opens it again after its end. An old `expire` in the log cannot end the new session.
+ * Opens a session, unless it is open already. Its epoch is the entry's index, so a key never has the same epoch twice,
+ * even if a delayed duplicate reopens it after its end. An old `expire` therefore cannot end the new session.
  */
 function open(change: Change, { session: key, id, leaseMs, heartbeatMs, host }: Open): void {
   const { registry, index, events } = change
@@ -104,7 +104,7 @@ function supersede(change: Change, older: SessionKey, by: SessionKey): void {
   for (const election of session.waits) dequeue(change, session, election)
 }
 
-/** A superseded session must run out, so it gets no new epoch. */
+/** Moves a session to its next epoch, unless it is superseded and therefore has to expire. */
 function reopen(change: Change, key: SessionKey, epoch: number): void {
   const session = change.registry.sessions.get(key)
   if (session === undefined || session.epoch !== epoch || session.supersededBy !== null) return
@@ -125,7 +125,7 @@ function batch(change: Change, { session: key, number, requests }: Batch): void 
     change.events.push({ type: 'batch-applied', session: key, number, results: requests.map(() => ended) })
     return
   }
-  // The session has this answer, or it would not have sent the next batch.
+  // The session already has the answer to this batch, or it would not have sent the next one.
   if (number < session.number) return
   if (number > session.number) {
     session.number = number
@@ -143,7 +143,7 @@ function resultsOf(change: Change, session: Session, requests: Batch['requests']
   return requests.map((request) => applyRequest(change, session, request))
 }
 
-/** Checked again here, because the leader decided before the earlier entries were committed. */
+/** Applies a grant. Its conditions are checked again, because the leader decided before earlier entries committed. */
 function grant(change: Change, name: string, key: SessionKey): void {
   const election = change.registry.elections.get(name)
   const session = change.registry.sessions.get(key)
@@ -182,7 +182,7 @@ function end(change: Change, session: Session, reason: FreedReason & ('closed' |
   change.events.push({ type: 'session-closed', session: session.key, reason })
 }
 
-/** Null: the decision was about another epoch. */
+/** Returns the session, or null if it has ended or the command concerns another epoch. */
 function inEpoch(
   { registry }: Change,
   about: { readonly session: SessionKey; readonly epoch: number },

@@ -5,7 +5,7 @@ import { precedes } from './queue.ts'
 import type { Grant, Registry } from './state.ts'
 import type { Exclusivity, FreedReason, RequestResult } from './types.ts'
 
-/** The state of a session as its holder needs it after a re-attachment. */
+/** What a session needs to know about itself after it has reconnected. */
 export interface SessionView {
   readonly epoch: number
   readonly number: number
@@ -25,11 +25,11 @@ export interface ElectionView {
     readonly priority: number
   }[]
   readonly lastReason: FreedReason | null
-  /** Index of the entry that made it held or vacant. */
+  /** The index of the entry at which the election last became held or vacant. */
   readonly sinceIndex: number
 }
 
-/** Elections without a holder that a session waits for. */
+/** Returns the elections that have waiting candidates but no holder. */
 export function vacantElections(registry: Registry): ReadonlySet<string> {
   return registry.vacant
 }
@@ -46,7 +46,7 @@ export function sessionState(registry: Registry, key: SessionKey): SessionView |
   return { epoch: session.epoch, number: session.number, results: session.results, holds, waits }
 }
 
-/** Null: no session holds it or waits for it. */
+/** Returns null if no session holds the election or waits for it. */
 export function electionState(registry: Registry, name: string): ElectionView | null {
   const election = registry.elections.get(name)
   if (election === undefined) return null
@@ -57,7 +57,7 @@ export function electionState(registry: Registry, name: string): ElectionView | 
   return { name, exclusivity, holder, waiting, lastReason, sinceIndex }
 }
 
-/** Sessions in the process of the peer, oldest first, superseded ones included. */
+/** Returns the sessions that a peer hosts, oldest first and including superseded ones. */
 export function sessionsOf(registry: Registry, peer: PeerId): SessionKey[] {
   return [...(registry.hosted.get(peer) ?? [])]
 }
@@ -67,7 +67,7 @@ export function newestSession(registry: Registry, id: string): SessionKey | null
   return registry.newest.get(id) ?? null
 }
 
-/** An `open` would be refused now. */
+/** Whether an `open` would be refused now. */
 export function isFull(registry: Registry): boolean {
   return registry.sessions.size >= registry.limits.sessions
 }
@@ -88,12 +88,13 @@ export function awaitsExpiry(
   const election = registry.elections.get(campaign.election)
   if (election === undefined) {
     if (campaign.exclusivity === 'token') return false
-    // A leader in token mode that is cut off has lost the election, and is still valid.
+    // A partitioned token-mode leader may have lost the election here while its leadership is still valid.
     for (const [key, lost] of registry.suspects) if (lost.has(campaign.election) && !isHeard(key)) return true
     return false
   }
   if (election.exclusivity === campaign.exclusivity) return false
-  // Silent sessions expire only while a quorum runs. A final refusal would end the processes of that quorum.
+  // Wait rather than refuse. Silent sessions expire only while a quorum is running, and a final refusal would end the
+  // very processes that form it.
   return ![...(election.holder === null ? [] : [election.holder.session]), ...election.queue.keys()].some(
     isHeard,
   )

@@ -14,7 +14,7 @@ export interface Change {
   readonly events: RegistryEvent[]
 }
 
-/** A transfer's target first, then the highest priority, then first come. */
+/** The queue order: a transfer's target first, then the highest priority, then the earliest arrival. */
 export function precedes(election: ElectionState, left: Waiter, right: Waiter): boolean {
   if (election.preferred === left.session) return true
   if (election.preferred === right.session) return false
@@ -40,7 +40,7 @@ export function nextWinner(
   return best?.session ?? null
 }
 
-/** The election is made by its first candidate. Limits and exclusivity were checked. */
+/** Queues a candidate, creating the election if necessary. The caller has checked the limits and the exclusivity. */
 export function enqueue(
   change: Change,
   session: Session,
@@ -78,7 +78,7 @@ export function dequeue(change: Change, session: Session, name: string): void {
   forgetIfEmpty(change, election)
 }
 
-/** Checked by the caller: the election is vacant and the session waits for it. */
+/** Grants the election. The caller has checked that it is vacant and that the session is waiting for it. */
 export function grantTo(change: Change, election: ElectionState, session: Session, waiter: Waiter): void {
   remove(election, session)
   const token = change.registry.tokenBase + BigInt(change.index)

@@ -330,12 +330,12 @@ type Draft =
 interface Request {
   readonly type: SessionRequest['type']
   readonly election: string
-  /** Asks for another exclusivity than most. */
+  /** Whether to ask for a different exclusivity than most candidates do. */
   readonly surprising: boolean
   readonly priority: number
   readonly off: number
   readonly to: string
-  /** At an election that the session holds, if it holds any. */
+  /** Whether to target an election that the session holds, if it holds any. */
   readonly aimed: boolean
 }
 
@@ -479,7 +479,7 @@ it('has the same results and state as a registry of arrays and scans, whatever t
   )
 })
 
-it('made every kind of event and every reason, so that the comparison above compared something', () => {
+it('the random logs produced every kind of event and reason, so the comparison above is meaningful', () => {
   expect([...told.keys()].toSorted()).toEqual([
     'batch-applied',
     'closed',
@@ -530,7 +530,7 @@ it('has one leader at a time, growing tokens, and no session that waits for its 
   )
 })
 
-it('a clone equals its original, goes the same way by itself, and leaves the original alone', () => {
+it('a clone equals its original, behaves the same, and does not affect it', () => {
   fc.assert(
     fc.property(someLog, fc.nat(60), (log, at) => {
       const dumb = new Dumb()

@@ -15,7 +15,7 @@ import {
 } from './registry.ts'
 import type { Command, Exclusivity, RegistryEvent, RequestResult, SessionRequest } from './types.ts'
 
-/** A registry with a log that counts by itself. */
+/** A registry with a log that numbers its own entries. */
 class Log {
   readonly registry: Registry
   index = 0
@@ -185,7 +185,7 @@ describe('reopen (A5)', () => {
     expect(Log.led('a1').add(command)).toEqual([])
   })
 
-  it('of a superseded session does nothing, so that it runs out', () => {
+  it('of a superseded session does nothing, so that it expires', () => {
     const log = Log.led('a1')
     log.open('a2')
     expect(log.add({ type: 'reopen', session: 'a1', epoch: 1 })).toEqual([])
@@ -250,7 +250,7 @@ describe('batch', () => {
     expect(log.registry.elections.size).toBe(0)
   })
 
-  it('answers what the leader turned away like any other refusal', () => {
+  it('returns a `turn-away` from the leader as an ordinary refusal', () => {
     const log = new Log()
     log.open('a1')
     const turnAway = {
@@ -273,7 +273,7 @@ describe('campaign', () => {
     expect(log.waiting).toEqual(['b1', 'c1'])
   })
 
-  it('passes lower priorities', () => {
+  it('goes ahead of lower priorities', () => {
     const log = Log.led('a1', 'b1')
     log.open('c1')
     log.open('d1')
@@ -339,7 +339,7 @@ describe('grant', () => {
     expect(sessionState(log.registry, 'a1')?.holds).toEqual([{ election: 'e', token: (1n << 60n) + 3n }])
   })
 
-  it('names an election once: of two grants in one entry the first counts', () => {
+  it('applies only the first of two grants for one election in the same entry', () => {
     const log = new Log()
     for (const key of ['a1', 'b1']) log.open(key)
     for (const key of ['a1', 'b1']) log.campaign(key)
@@ -360,7 +360,7 @@ describe('grant', () => {
 })
 
 describe('leave, release, transfer, proclaim', () => {
-  it('leave takes a waiter out, and gives back a grant that came first (no ghost win)', () => {
+  it('leave removes a waiter, and releases a grant that arrived before it', () => {
     const log = Log.led('a1', 'b1', 'c1')
     expect(log.batch('b1', { type: 'leave', election: 'e' })).toEqual([
       { type: 'batch-applied', session: 'b1', number: 2, results: [{ is: 'done' }] },
@@ -389,7 +389,7 @@ describe('leave, release, transfer, proclaim', () => {
     expect(events).toMatchObject([{ type: 'freed', reason: 'transferred' }, { type: 'batch-applied' }])
     expect(log.waiting).toEqual(['c1', 'b1'])
     expect(nextWinner(log.registry, 'e', everybody)).toBe('c1')
-    // A silent target is passed by, and the preference ends with the grant that did so.
+    // A silent target is skipped, and the grant to another candidate ends the preference.
     expect(nextWinner(log.registry, 'e', (session) => session !== 'c1')).toBe('b1')
     log.grant('b1')
     log.open('d1')
@@ -418,7 +418,7 @@ describe('leave, release, transfer, proclaim', () => {
     expect(log.holder).toBe('a1')
   })
 
-  it('transfer drops the preference when the target leaves, so that coming back is standing at the end', () => {
+  it("a transfer's target loses its preference by leaving, and rejoins at the end of the queue", () => {
     const log = Log.led('a1', 'b1', 'c1')
     log.batch('a1', { type: 'transfer', election: 'e', token: log.token, to: 'c' })
     log.batch('c1', { type: 'leave', election: 'e' }, campaign('e'))
@@ -472,7 +472,7 @@ describe('expire, suspect, close', () => {
     expect(log.add({ type, session: 'a1', epoch: 1 })).toEqual([])
   })
 
-  it('suspect frees only what the token protects (A6) and keeps the places in the queues', () => {
+  it("suspect frees only token-mode grants (A6), and keeps the session's places in the queues", () => {
     const log = mixed()
     expect(log.add({ type: 'suspect', session: 'a1', epoch: 1 })).toMatchObject([
       { type: 'freed', election: 't', reason: 'suspected' },
@@ -502,7 +502,7 @@ describe('what is kept', () => {
     expect(log.token > first).toBe(true)
   })
 
-  it('vacant elections are known without a search, in the order in which they came to be vacant', () => {
+  it('vacant elections are listed in the order in which they became vacant', () => {
     const log = new Log()
     log.open('a1')
     log.open('b1')
@@ -516,7 +516,7 @@ describe('what is kept', () => {
     expect([...vacantElections(log.registry)]).toEqual(['e'])
   })
 
-  it('a clone goes its own way', () => {
+  it('a clone is independent of the original', () => {
     const log = Log.led('a1', 'b1')
     const clone = cloneRegistry(log.registry)
     apply(clone, 99, { type: 'close', session: 'a1' })

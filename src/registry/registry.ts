@@ -1,4 +1,4 @@
-/** The door of this room. */
+/** The registry's interface to the rest of the code. */
 export { apply } from './apply.ts'
 export {
   AWAITS_EXPIRY,

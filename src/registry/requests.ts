@@ -68,7 +68,7 @@ function leave(change: Change, session: Session, name: string): RequestResult {
   const election = change.registry.elections.get(name)
   if (election === undefined) return wasNotHolder
   if (session.holds.has(name)) {
-    // A resignation, or a cancelled campaign whose grant overtook the leave, and which must not win.
+    // This is either a resignation, or a cancelled campaign that was granted before its `leave` arrived.
     free(change, election, session, 'released')
     return done
   }
@@ -83,7 +83,7 @@ function transfer(change: Change, session: Session, request: Transfer): RequestR
   return result
 }
 
-/** The successor of a transfer, and the answer to it. */
+/** Returns a transfer's target and its result. */
 function targetOf(
   change: Change,
   session: Session,

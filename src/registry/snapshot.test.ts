@@ -35,7 +35,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ type: fc.constant('close' as const), session }),
 )
 
-it('a registry that was restored is the one that was saved, and goes on like it', () => {
+it('a restored registry equals the saved one, and behaves the same afterwards', () => {
   fc.assert(
     fc.property(
       fc.array(command, { maxLength: 40 }),

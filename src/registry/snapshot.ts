@@ -1,4 +1,4 @@
-/** A registry as data, and back: what a peer keeps of the log that it no longer has. */
+/** Converts a registry to and from a snapshot, which stands in for the compacted part of the log. */
 import type { SessionKey } from '../protocols/support/types.ts'
 import { queueOf, type ElectionState, type Grant, type Registry, type Session, type Waiter } from './state.ts'
 
@@ -15,14 +15,14 @@ export type ElectionSnapshot = Readonly<
   }
 >
 
-/** Everything in the order of the registry, because that order decides who wins. */
+/** All lists keep the registry's order, because that order decides who wins. */
 export interface RegistrySnapshot {
   readonly sessions: readonly SessionSnapshot[]
   readonly elections: readonly ElectionSnapshot[]
   readonly vacant: readonly string[]
 }
 
-/** Names each field of an election, because copying the rest of an object takes six times as long. There may be 100,000. */
+/** Lists an election's fields explicitly, because a rest pattern is six times slower and there may be 100,000. */
 export function snapshotOf(registry: Registry): RegistrySnapshot {
   return {
     sessions: [...registry.sessions.values()].map((session) => ({
@@ -73,7 +73,8 @@ export function restoreRegistry(registry: Registry, { sessions, elections, vacan
         ...holder,
       },
       queue: queueOf(queue),
-      // Last: in Node.js 20 an object that begins with a copy takes four times the memory once it gets further fields.
+      // The spread comes last. In Node.js 20, an object that starts with one and then gains fields takes four times the
+      // memory.
       ...election,
     })
   }

@@ -1,15 +1,15 @@
 /**
- * The state that the log leads to. Only `apply` changes it. Collections keep the order of the log, so all peers have
- * the same registry.
+ * The state that results from applying the log. Only `apply` changes it. Collections keep the order of the log, so all
+ * peers have the same registry.
  */
 import type { PeerId } from '../protocols/quorum/types.ts'
 import type { SessionKey } from '../protocols/support/types.ts'
 import type { Exclusivity, FreedReason, Metadata, RequestResult, SessionHost } from './types.ts'
 
-/** Equal on all peers, or their registries would differ. */
+/** The limits must be the same on all peers, or their registries would diverge. */
 export interface RegistryLimits {
   readonly elections: number
-  /** The leader is not counted. */
+  /** The most waiting candidates per election, not counting its leader. */
   readonly candidatesPerElection: number
   readonly sessions: number
   readonly requestsPerBatch: number
@@ -64,22 +64,22 @@ export interface Grant {
   readonly index: number
 }
 
-/** The queue of all elections in which nobody waits, because an empty map takes as much memory as the rest of an election. */
+/** The shared queue of all elections without waiters, because an empty map would double an election's memory. */
 export const NO_WAITERS: Map<SessionKey, Waiter> = new Map()
 
-/** Exists while it has a holder or a waiter. */
+/** An election, which exists only while it has a holder or a waiter. */
 export interface ElectionState {
   readonly name: string
   /** Fixed by the first campaign. */
   readonly exclusivity: Exclusivity
   holder: Grant | null
-  /** In the order of arrival. `precedes` tells which one wins. `NO_WAITERS` if it is empty. */
+  /** The waiters in order of arrival, or `NO_WAITERS` if there are none. `precedes` decides which one wins. */
   queue: Map<SessionKey, Waiter>
   /** The target of a transfer, while it waits. It wins before all others. */
   preferred: SessionKey | null
   /** Why the last holder lost it. */
   lastReason: FreedReason | null
-  /** Index of the entry that made it held or vacant. */
+  /** The index of the entry at which the election last became held or vacant. */
   sinceIndex: number
 }
 
@@ -90,7 +90,7 @@ export interface Registry {
   /** The session of each candidate id that is not superseded. */
   readonly newest: Map<string, SessionKey>
   readonly elections: Map<string, ElectionState>
-  /** Elections without a holder and with a waiter, in the order in which they came to be so. */
+  /** The elections that have waiters but no holder, in the order in which they became vacant. */
   readonly vacant: Set<string>
   /** Sessions hosted by each peer. */
   readonly hosted: Map<PeerId, Set<SessionKey>>
@@ -119,7 +119,7 @@ export function queueOf(waiters: Iterable<Waiter>): Map<SessionKey, Waiter> {
   return queue.size === 0 ? NO_WAITERS : queue
 }
 
-/** An independent copy, but for waiters, grants and results, which never change. */
+/** Returns a deep copy. Waiters, grants and results are shared, because they are immutable. */
 export function cloneRegistry(registry: Registry): Registry {
   const sessions = new Map<SessionKey, Session>()
   for (const [key, session] of registry.sessions) {

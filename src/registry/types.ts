@@ -6,7 +6,7 @@ import type { SessionKey } from '../protocols/support/types.ts'
 export type Exclusivity = 'time' | 'token'
 export type Metadata = Readonly<Record<string, string>>
 
-/** The peer process that a session lives in. Evidence of its death counts for the session, too. */
+/** The peer process that hosts a session. Evidence of that process's death also applies to the session. */
 export interface SessionHost {
   readonly peer: PeerId
   readonly incarnation: number
@@ -23,7 +23,7 @@ export type SessionRequest =
     }
   /** Leaves the queue, or releases the election if the session holds it. `resign()` sends this. */
   | { readonly type: 'leave'; readonly election: string }
-  /** Releases the grant with this token only. Sent behind a `transfer`, in case the successor has left. */
+  /** Releases the grant with this token only. Sent after a `transfer`, in case the successor has left. */
   | { readonly type: 'release'; readonly election: string; readonly token: bigint }
   /**
    * Tells whether `transfer` would succeed now. A holder asks before it stops, because the transfer itself elects the
@@ -43,9 +43,7 @@ export type SessionRequest =
       readonly token: bigint
       readonly metadata: Metadata
     }
-  /**
-   * The leader writes it in place of a campaign that it must refuse, so that the session gets its answer from the log.
-   */
+  /** Logged by the leader in place of a campaign that it refuses, so that the refusal comes from the log too. */
   | {
       readonly type: 'turn-away'
       readonly election: string
@@ -53,7 +51,7 @@ export type SessionRequest =
       readonly message: string
     }
 
-/** Kept until the session's next batch, so that a retry gets the same answer. */
+/** The result of a request. It is kept until the session's next batch, so that a retry gets the same answer. */
 export type RequestResult =
   /** The session waits for the election, or holds it already. */
   | { readonly is: 'queued' }
@@ -63,10 +61,10 @@ export type RequestResult =
       readonly is: 'refused'
       readonly code: 'INVALID_OPTIONS' | 'DUPLICATE_ID' | 'LIMIT_EXCEEDED' | 'CLOSED'
       readonly message: string
-      /** For INVALID_OPTIONS: the value of the election. For LIMIT_EXCEEDED: the name of the limit. */
+      /** The election's exclusivity for INVALID_OPTIONS, or the name of the limit for LIMIT_EXCEEDED. */
       readonly expected?: string
     }
-  /** Transfer only: `to` is not waiting. */
+  /** The target of a transfer is not waiting. */
   | { readonly is: 'no-such-candidate' }
 
 export type Command =
@@ -82,31 +80,31 @@ export type Command =
       readonly heartbeatMs?: number
       readonly host: SessionHost | null
     }
-  /** Moves a session that single voters withdrew from to its next epoch, with its grants. */
+  /** Moves a session and its grants to the next epoch, after a minority of voters has withdrawn. */
   | { readonly type: 'reopen'; readonly session: SessionKey; readonly epoch: number }
   | {
       readonly type: 'batch'
       readonly session: SessionKey
-      /** 1, 2, 3, … No number is applied twice. */
+      /** Batches are numbered from 1, and no number is applied twice. */
       readonly number: number
       readonly requests: readonly SessionRequest[]
     }
-  /** By the Raft leader. One for each election. */
+  /** Grants vacant elections to the sessions that the Raft leader has chosen. */
   | {
       readonly type: 'grant'
       readonly grants: readonly { readonly election: string; readonly session: SessionKey }[]
     }
   /** Ends the session, after a majority of the voters withdrew from this epoch. */
   | { readonly type: 'expire'; readonly session: SessionKey; readonly epoch: number }
-  /** Frees the grants in token mode, after evidence of death. The session lives on. */
+  /** Frees the session's token-mode grants after evidence of death. The session lives on. */
   | { readonly type: 'suspect'; readonly session: SessionKey; readonly epoch: number }
-  /** Sent by the session itself, or by an operator if its process is surely dead. */
+  /** Sent by the session itself, or by an operator if its process is certainly dead. */
   | { readonly type: 'close'; readonly session: SessionKey }
 
 /** Why a grant ended. `lossReasons` in `backends/raft/tracked-claim.ts` has the `LossReason` for each. */
 export type FreedReason = 'released' | 'transferred' | 'expired' | 'suspected' | 'closed'
 
-/** The changes by one command, in order. */
+/** Something that a command changed. Events are returned in order. */
 export type RegistryEvent =
   /** `epoch` is the index of the log entry. */
   | {
