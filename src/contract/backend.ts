@@ -110,7 +110,10 @@ export type LossReason =
 export interface Memo {
   /** Resolves with null if there is no memo. */
   read(election: string, o: { readonly signal: AbortSignal }): Promise<string | null>
-  /** Replaces the memo if it still equals `from`. Resolves either way, so call `read` to find out what is stored. */
+  /**
+   * Replaces the memo if it still equals `from`, and resolves either way. The result `'mandate:stored'` confirms that
+   * this call found `from` and stored `to`. Any other result says nothing, so call `read` to find out what is stored.
+   */
   write(election: string, change: MemoChange, o: { readonly signal: AbortSignal }): Promise<unknown>
 }
 

@@ -3,12 +3,15 @@ import type { Memo } from './backend.ts'
 /** Under this key leaders show their memo in their metadata, if the backend has no other place for it. */
 export const SHOWN_MEMO = 'mandate.ticks'
 
+/** Confirms a `Memo.write`. No client's own reply, which a custom backend may pass on, can be mistaken for it. */
+export const MEMO_STORED = 'mandate:stored'
+
 /** A value of a store that gives each of its values a version. */
 export interface VersionedValue<Version> {
   /** Resolves with undefined if the store has no value. */
   read(): Promise<{ readonly value?: string | undefined; readonly version: Version } | undefined>
-  /** Writes only if the version is unchanged. Undefined: only if there is no value. */
-  replace(version: Version | undefined, value: string): Promise<unknown>
+  /** Writes only if the version is unchanged. Undefined: only if there is no value. True: it has written. */
+  replace(version: Version | undefined, value: string): Promise<boolean | void>
 }
 
 /** Keeps the memo of each election in a separate value. */
@@ -20,7 +23,8 @@ export function memoIn<Version>(
     write: async (election, { from, to }, { signal }) => {
       const value = valueOf(election, signal)
       const found = await value.read()
-      if ((found?.value ?? null) === from) await value.replace(found?.version, to)
+      const isStored = (found?.value ?? null) === from && (await value.replace(found?.version, to))
+      return isStored === true ? MEMO_STORED : undefined
     },
   }
 }

@@ -8,6 +8,7 @@ import type {
   SessionRequest,
   SessionTicket,
 } from '../../contract/backend.ts'
+import { MEMO_STORED } from '../../contract/memo.ts'
 import type { ElectionList, ListOptions } from '../../contract/election-list.ts'
 import type { SessionDriver, SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
@@ -45,7 +46,8 @@ export class DatabaseDriver implements StoreDriver {
     },
     write: async (election, { from, to }, o) => {
       if (this.#hasStore !== true) await this.#createIfMissing(o)
-      await this.#host.swaps.add({ name: memoName(election), from, to }, o.signal)
+      const name = memoName(election)
+      return (await this.#host.swaps.add({ name, from, to }, o.signal)).has(name) ? MEMO_STORED : undefined
     },
   }
   readonly #host: DatabaseHost

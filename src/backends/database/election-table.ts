@@ -168,8 +168,11 @@ export interface ElectionTable {
   free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]>
   /** Replaces the metadata if token and session are unchanged, and announces it. False: nothing was written. */
   publish(row: RowContent, o: Call): Promise<boolean>
-  /** Replaces the metadata of each row if it still is `from`. Such rows have the token 0n. Durable. */
-  swap(swaps: readonly Swap[], o: Call): Promise<void>
+  /**
+   * Replaces the metadata of each row if it still is `from`. Such rows have the token 0n. Durable. Resolves with the
+   * names that have certainly matched, which need not be all of them.
+   */
+  swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]>
   /** Overwrites or creates rows. Those without a session are announced as `- - NAME`. */
   put(rows: readonly RowContent[], o: Call): Promise<void>
   /** Deletes each row that still has `token`. */

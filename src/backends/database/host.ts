@@ -37,7 +37,7 @@ export class DatabaseHost implements Database {
   readonly pollMs: number
   readonly closed = new AbortController()
   readonly queue: RequestQueue
-  readonly swaps: Batch<Swap, void>
+  readonly swaps: Batch<Swap, Set<string>>
   readonly puts: Batch<RowContent, void>
   readonly removals: Batch<RowVersion, void>
   /** By session: a read that is under way and will show whether that session was renewed. */
@@ -57,7 +57,7 @@ export class DatabaseHost implements Database {
     this.pollMs = Math.min(POLL_MAX_MS, timing.leaseMs * POLL_SHARE)
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
     this.queue = new RequestQueue(env.clock, requestMs, this.closed.signal, table.batchMax)
-    this.swaps = new Batch(this.queue, (swaps, call) => table.swap(swaps, call))
+    this.swaps = new Batch(this.queue, async (swaps, call) => new Set(await table.swap(swaps, call)))
     this.puts = new Batch(this.queue, (rows, call) => table.put(rows, call))
     this.removals = new Batch(this.queue, (rows, call) => table.remove(rows, call))
     this.#reads = new Batch(

@@ -109,9 +109,10 @@ export function replaceValue(
 }
 
 /** `at`: when the key was changed last; 0n: never. */
-export function putIfUnchanged(key: string, at: bigint, value: string): Ask<unknown> {
+export function putIfUnchanged(key: string, at: bigint, value: string): Ask<boolean> {
   const compare = [isAt(key, 'modRevision', at)]
-  return ({ kv }, context) => kv.txn({ compare, success: [put(key, bytes(value), 0n)] }, context)
+  return async ({ kv }, context) =>
+    (await kv.txn({ compare, success: [put(key, bytes(value), 0n)] }, context)).succeeded
 }
 
 export function queueOf(target: WatchTarget): Ask<Queue> {

@@ -283,18 +283,18 @@ function annotationOn(
     },
     replace: async (found, text) => {
       // The first leader makes the Lease.
-      if (found === undefined) return
+      if (found === undefined) return false
       const object = (await store.afterRenewal(lease, { signal })) ?? found
-      if (memoOn(object) !== memoOn(found)) return
+      if (memoOn(object) !== memoOn(found)) return false
       const { metadata } = withVersionAsToken(object)
       const annotations = { ...metadata?.annotations, [MEMO_ANNOTATION]: text }
       const written = { ...object, metadata: { ...metadata, annotations } }
       try {
-        await requests.put(lease, written, metadata?.resourceVersion ?? null, signal)
+        return memoOn(await requests.put(lease, written, metadata?.resourceVersion ?? null, signal)) === text
       } catch (error) {
         // The leader has renewed it meanwhile.
-        if (!(error instanceof ApiFailure && error.status === 409))
-          throw requests.told(error, 'update', lease)
+        if (error instanceof ApiFailure && error.status === 409) return false
+        throw requests.told(error, 'update', lease)
       }
     },
   }

@@ -11,6 +11,7 @@ import type {
   SessionRequest,
   SessionTicket,
 } from '../../contract/backend.ts'
+import { MEMO_STORED } from '../../contract/memo.ts'
 import { followLeader } from '../database/follow-leader.ts'
 import { Notices } from '../database/notices.ts'
 import type { SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
@@ -46,7 +47,9 @@ export class LocalDriver implements StoreDriver, LocalHost {
     read: async (election) => this.folder.readMemo(placeOf('elections', election)),
     write: async (election, { from, to }) => {
       const place = placeOf('elections', election)
-      if (this.folder.readMemo(place) === from) this.folder.writeMemo(place, to)
+      if (this.folder.readMemo(place) !== from) return undefined
+      this.folder.writeMemo(place, to)
+      return MEMO_STORED
     },
   }
   readonly env: BackendEnv

@@ -121,13 +121,15 @@ export class MongodbTable implements ElectionTable {
     return (await this.#commands.update(this.#collections.elections, [update], o)).count === 1
   }
 
-  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
+  async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
     const updates = swaps.map(({ name, from, to }) => ({
       q: { _id: name, metadata: from },
       u: { token: 0, session: null, holder: null, metadata: to },
       upsert: from === null,
     }))
-    await this.#commands.update(this.#collections.elections, updates, o)
+    const { count } = await this.#commands.update(this.#collections.elections, updates, o)
+    // The reply does not say which of the filters have matched.
+    return count === swaps.length ? swaps.map(({ name }) => name) : []
   }
 
   async put(rows: readonly RowContent[], o: Call): Promise<void> {

@@ -131,8 +131,11 @@ export class MysqlTable implements ElectionTable {
     return changedRows(written[0]) > 0 || (await this.#ask('isPublished', values, o)).length > 0
   }
 
-  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
-    await this.#ask('swap', [byName(swaps).map(({ name, from, to }) => [name, from, to])], o)
+  async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
+    const [result] = await this.#ask('swap', [byName(swaps).map(({ name, from, to }) => [name, from, to])], o)
+    // A changed row counts twice. An inserted row counts once, but so does one that has not matched.
+    const updates = swaps.filter(({ from }) => from !== null)
+    return changedRows(result) === swaps.length + updates.length ? updates.map(({ name }) => name) : []
   }
 
   async put(rows: readonly RowContent[], o: Call): Promise<void> {

@@ -111,10 +111,11 @@ ON CONFLICT (name) DO UPDATE SET token = excluded.token`,
     publish: `UPDATE ${election} SET metadata = $4
 WHERE name = (SELECT name FROM ${election} WHERE name = $1 AND token = $2::bigint AND session = $3 FOR UPDATE SKIP LOCKED)
 RETURNING ${notify("'-'", 'session', 'name')}`,
-    /** $1: the new texts, $2: the old ones, each as an object by name. */
+    /** $1: the new texts, $2: the old ones, each as an object by name. A missing row is inserted in any case. */
     swap: `INSERT INTO ${election} AS e (name, token, metadata) SELECT key, 0, value FROM json_each_text($1::text::json) ORDER BY key
 ON CONFLICT (name) DO UPDATE SET metadata = excluded.metadata WHERE e.metadata = (SELECT $2::text::jsonb) ->> e.name
-RETURNING ${DURABLY}`,
+RETURNING name, ${DURABLY},
+  (SELECT $2::text::jsonb) ->> e.name IS NULL OR EXISTS (SELECT 1 FROM ${election} WHERE name = e.name) AS has_matched`,
     put: `INSERT INTO ${election} (name, token, session, holder, metadata)
 SELECT * FROM ${listOf('$1', 'name text, token bigint, session text, holder text, metadata text')} ORDER BY name
 ON CONFLICT (name) DO UPDATE SET token = excluded.token, session = excluded.session, holder = excluded.holder, metadata = excluded.metadata

@@ -130,10 +130,11 @@ export class PostgresTable implements ElectionTable {
     return (await this.#ask('publish', [name, token, session, metadata], o)).length > 0
   }
 
-  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
+  async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
     const byName = (side: 'from' | 'to'): string =>
       JSON.stringify(Object.fromEntries(swaps.map((swap) => [swap.name, swap[side]])))
-    await this.#ask('swap', [byName('to'), byName('from')], o)
+    const written = await this.#ask('swap', [byName('to'), byName('from')], o)
+    return written.flatMap((row) => (isTrue(row['has_matched']) ? [row['name'] as string] : []))
   }
 
   async put(rows: readonly RowContent[], o: Call): Promise<void> {

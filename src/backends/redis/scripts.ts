@@ -128,12 +128,16 @@ put(KEYS[4], 'metadata', arg())
 announce('-', id, name)
 return 1`,
 
-  /** For each row: the old text, the new one. */
+  /** For each row: the old text, the new one. Answers with 1 for each row that has matched, and 0 for the others. */
   swap: `${common}
+local matches = {}
 for i = 4, #KEYS do
   local from, to = arg(), arg()
-  if (redis.call('HGET', KEYS[i], 'metadata') or '') == from then put(KEYS[i], 'metadata', to) end
-end`,
+  local hasMatched = (redis.call('HGET', KEYS[i], 'metadata') or '') == from
+  if hasMatched then put(KEYS[i], 'metadata', to) end
+  matches[i - 3] = hasMatched and 1 or 0
+end
+return matches`,
 
   /** For each row: name, token, session, holder, metadata. */
   put: `${common}

@@ -132,9 +132,10 @@ export class RedisTable implements ElectionTable {
     return (await this.#run('publish', [name], [name, token, session, metadata], o)) === 1
   }
 
-  async swap(swaps: readonly Swap[], o: Call): Promise<void> {
+  async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
     const values = swaps.flatMap(({ from, to }) => [from, to])
-    await this.#run('swap', namesOf(swaps), values, o)
+    const matches = (await this.#run('swap', namesOf(swaps), values, o)) as readonly number[]
+    return namesOf(swaps).filter((_, index) => matches[index] === 1)
   }
 
   async put(rows: readonly RowContent[], o: Call): Promise<void> {

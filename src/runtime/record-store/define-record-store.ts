@@ -72,7 +72,8 @@ export function defineRecordStore<Version extends string | number>(
               const found = await store.read(name, { signal })
               return found ? { value: found.text, version: found.version } : undefined
             },
-            replace: (version, text) => store.write(name, text, version ?? null, { signal }),
+            replace: async (version, text) =>
+              void (await store.write(name, text, version ?? null, { signal })),
           }
         }),
         close: () => sessions.close(),

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 
+import { MEMO_STORED } from '../../contract/memo.ts'
 import type { Jobs } from '../../jobs/index.ts'
 import { ELECTION } from './member.ts'
 import type { Scene } from './scene.ts'
@@ -7,6 +8,15 @@ import { theme } from './theme.ts'
 
 /** Kubernetes would refuse this as the name of an object, and etcd as the name of an election. */
 const JOB = 'Reports/Zürich'
+
+/** The old and the new text of each write. Only the first and the fourth one find their old text. */
+const WRITES = [
+  [null, 'one'],
+  [null, 'two'],
+  ['other', 'three'],
+  ['one', 'four'],
+  ['one', 'four'],
+] as const
 
 const unless = ({ guarantee }: Scene['capabilities']): string | undefined =>
   String(guarantee) === 'advisory' ? 'it may have two leaders' : undefined
@@ -38,6 +48,22 @@ export const jobs = theme('jobs', ({ it, when }) => {
       const record = await scene.outcome('reading the record', c.last(JOB))
       assert.deepEqual([record?.tick, record?.previousTick, record?.replica], [3, 2, 'c'])
       await scene.outcome('c ends', c.close())
+    })
+
+    it('with a memo, a write is confirmed only if it has matched and is stored', async (scene) => {
+      const a = await scene.candidate('a')
+      const { memo } = a.backend
+      if (memo === undefined) return
+      const { token, signal } = await scene.campaign(a)
+      const read = (): Promise<string | null> => scene.outcome('reading', memo.read(ELECTION, { signal }))
+      let found = await read()
+      for (const [from, to] of WRITES) {
+        const result = await scene.outcome('writing', memo.write(ELECTION, { from, to, token }, { signal }))
+        const before = found
+        found = await read()
+        if (result === MEMO_STORED)
+          assert.deepEqual({ before, found }, { before: from, found: to }, `the write of ${to} was confirmed`)
+      }
     })
   })
 })

@@ -92,11 +92,13 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
         return true
       }),
     swap: (swaps) =>
-      send('swap', () => {
-        for (const { name, from, to } of swaps)
-          if (server.read(name).metadata === from)
-            server.write(rows, name, { name, token: 0n, session: null, holder: null, metadata: to })
-      }),
+      send('swap', () =>
+        swaps.flatMap(({ name, from, to }) => {
+          if (server.read(name).metadata !== from) return []
+          server.write(rows, name, { name, token: 0n, session: null, holder: null, metadata: to })
+          return [name]
+        }),
+      ),
     put: (given) =>
       send('put', () => {
         for (const { name, token, session, holder, metadata } of given) {

@@ -191,4 +191,11 @@ export const contractFaults: Readonly<Record<string, FaultyBackend>> = {
       }
     },
   },
+  'confirms a write to the memo that has not matched': {
+    caughtBy: 'with a memo, a write is confirmed only if it has matched and is stored',
+    memo: ({ read, write }) => ({
+      read,
+      write: (election, change, o) => write(election, change, o).then(() => 'mandate:stored'),
+    }),
+  },
 }

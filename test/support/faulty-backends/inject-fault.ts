@@ -53,7 +53,7 @@ export interface Fault {
   readonly leaveShare?: (host: SessionHost, leave: () => Promise<void>) => Promise<void>
   readonly observer?: (healthy: Observer) => Observer
   /** Called once for each process. */
-  readonly memo?: () => Memo
+  readonly memo?: (healthy: Memo) => Memo
   readonly requestHandover?: (
     host: Host,
     request: OperatorRequest,
@@ -135,7 +135,7 @@ function faultyBackend(host: Host, fault: Fault): Backend {
   return {
     ...backend,
     capabilities,
-    ...(fault.memo !== undefined && { memo: fault.memo() }),
+    ...(fault.memo !== undefined && { memo: fault.memo(backend.memo!) }),
     start: (o) => backend.start(o),
     close: () => fault.closeBackend?.(host) ?? backend.close(),
     shareObserver: async (o) => {
