@@ -1,0 +1,204 @@
+/**
+ * The conditions of `ElectionTable`, each tried on its own against a real server. The driver rarely sends a request
+ * that must fail, so the conformance suite would miss a statement that has lost one of its conditions.
+ */
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import type { TableEnv } from '../../src/backends/database/define-database.ts'
+import type { Bid, ElectionTable, NamedRow, View } from '../../src/backends/database/election-table.ts'
+import { Notices } from '../../src/backends/database/notices.ts'
+import type { BackendEnv } from '../../src/contract/backend.ts'
+import { memory } from '../../src/backends/memory.ts'
+
+const LEASE_MS = 600_000
+/** A token that the server's clock will not reach. */
+const FAR_AHEAD = 8_000_000_000_000_000n
+const call = { signal: new AbortController().signal }
+
+export function tableEnv(env: BackendEnv = memory().env): TableEnv {
+  const notices = new Notices(env.clock)
+  return { env, notices, leaseMs: LEASE_MS, connectMs: 30_000, suspect: () => undefined }
+}
+
+/** The requests of one session. */
+export async function sessionIn(
+  table: ElectionTable,
+  candidateId: string,
+  { id = `${candidateId}-1`, forMs = LEASE_MS, leaseMs = LEASE_MS } = {},
+) {
+  const session = { id, candidateId }
+  const view = async (names: readonly string[] = ['job']): Promise<View> =>
+    (await table.sync({ session, names }, call))!
+  const expiry = async (): Promise<number> => (await view()).own!.expiresAtUs
+  const renew = async (fromUs: number, bids: readonly Bid[] = []): Promise<View> =>
+    (await table.sync({ session, names: ['job'], renewal: { fromUs, forMs: 2 * LEASE_MS, bids } }, call))!
+  const row = async (name = 'job'): Promise<NamedRow | undefined> =>
+    (await view([name])).rows.find((each) => each.name === name)
+  const bid = async (token: bigint, above = token): Promise<NamedRow> => {
+    await renew(await expiry(), [{ name: 'job', token, above, metadata: '{}', exclusivity: 'time' }])
+    return (await row())!
+  }
+  await table.join({ ...session, leaseMs, forMs }, call)
+  return {
+    view,
+    expiry,
+    renew,
+    row,
+    bid,
+    free: (token: bigint) => table.free(id, [{ name: 'job', token, successor: null }], call),
+    publish: (token: bigint) =>
+      table.publish({ name: 'job', token, session: id, holder: candidateId, metadata: '{"a":"1"}' }, call),
+    leave: (expiresAtUs?: number) =>
+      table.leave({ ...session, elections: [], ...(expiresAtUs && { expiresAtUs }) }, call),
+  }
+}
+
+export function playTableRules<Server extends { close(): Promise<void> }>(
+  start: () => Promise<Server>,
+  tableOn: (server: Server, prefix: string, o: TableEnv) => ElectionTable,
+): void {
+  let server: Server
+  let tables = 0
+  beforeAll(async () => void (server = await start()))
+  afterAll(() => server.close())
+
+  async function scene() {
+    const table = tableOn(server, `rules_${++tables}`, tableEnv())
+    onTestFinished(() => table.close())
+    await table.prepare(call)
+    await table.create(undefined, call)
+    return { table, a: await sessionIn(table, 'a'), b: await sessionIn(table, 'b') }
+  }
+
+  describe('a session', () => {
+    it('is not replaced by another one of the same candidate', async () => {
+      const { table } = await scene()
+      const twin = await sessionIn(table, 'a', { id: 'a-2' })
+      expect((await twin.view()).own?.id).toBe('a-1')
+      expect((await twin.renew(await twin.expiry())).isRenewed).toBe(false)
+      await twin.leave()
+      expect((await twin.view()).own?.id).toBe('a-1')
+    })
+
+    it('is renewed only from the expiry that it has', async () => {
+      const { a } = await scene()
+      const first = await a.expiry()
+      expect((await a.renew(first)).isRenewed).toBe(true)
+      const second = await a.expiry()
+      expect(second).toBeGreaterThan(first)
+      expect(await a.renew(first)).toMatchObject({ isRenewed: false, own: { expiresAtUs: second } })
+    })
+
+    it('is not renewed after it has expired', async () => {
+      const { table } = await scene()
+      const late = await sessionIn(table, 'late', { forMs: 1 })
+      const expiry = await late.expiry()
+      await expect.poll(async () => (await late.view()).nowUs).toBeGreaterThan(expiry)
+      expect((await late.renew(expiry)).isRenewed).toBe(false)
+    })
+
+    it('is not evicted if it was renewed after its expiry was read', async () => {
+      const { a } = await scene()
+      const first = await a.expiry()
+      await a.renew(first)
+      await a.leave(first)
+      expect((await a.view()).own).not.toBeNull()
+      await a.leave(await a.expiry())
+      expect((await a.view()).own).toBeNull()
+    })
+
+    it('is purged only after it has been expired for its lease', async () => {
+      const { table, a } = await scene()
+      await table.purge((await a.expiry()) + LEASE_MS * 500, call)
+      expect((await a.view()).own).not.toBeNull()
+      await table.purge((await a.expiry()) + LEASE_MS * 2000, call)
+      expect((await a.view()).own).toBeNull()
+    })
+
+    it('with the longest lease is shown to the others', async () => {
+      const { table, a } = await scene()
+      await sessionIn(table, 'yearly', { leaseMs: 3 * LEASE_MS })
+      expect(await a.view()).toMatchObject({ longestLeaseMs: 3 * LEASE_MS })
+    })
+  })
+
+  describe('a bid', () => {
+    it('fails while the session of the leader exists', async () => {
+      const { a, b } = await scene()
+      const { token } = await a.bid(0n)
+      expect(await b.bid(token)).toMatchObject({ token, session: 'a-1' })
+      await a.leave()
+      expect(await b.bid(token)).toMatchObject({ session: 'b-1' })
+    })
+
+    it('fails if the token has changed since it was read', async () => {
+      const { a, b } = await scene()
+      const { token } = await a.bid(0n)
+      await a.free(token)
+      expect(await b.bid(token)).toMatchObject({ session: null })
+      expect(await b.bid(0n)).toMatchObject({ session: null })
+    })
+
+    it("gets a token above its bound, even if the server's clock is behind", async () => {
+      const { a } = await scene()
+      expect((await a.bid(0n, FAR_AHEAD)).token).toBe(FAR_AHEAD + 1n)
+    })
+
+    it('is not held by a later session of the same candidate', async () => {
+      const { table, a } = await scene()
+      await a.bid(0n)
+      await a.leave()
+      expect(await (await sessionIn(table, 'a', { id: 'a-2' })).row()).toMatchObject({ lease: null })
+    })
+  })
+
+  describe('a release', () => {
+    it('frees neither a later win nor the election of another session', async () => {
+      const { a, b } = await scene()
+      const { token } = await a.bid(0n)
+      expect([await a.free(token - 1n), await b.free(token)]).toEqual([[], []])
+      expect(await a.row()).toMatchObject({ token, session: 'a-1' })
+    })
+
+    it("raises the token, even if the server's clock is behind", async () => {
+      const { a } = await scene()
+      const { token } = await a.bid(0n, FAR_AHEAD)
+      expect(await a.free(token)).toEqual(['job'])
+      expect(await a.row()).toMatchObject({ token: token + 1n, session: null })
+    })
+  })
+
+  describe('a row', () => {
+    it('gets metadata only from its current leadership', async () => {
+      const { a, b } = await scene()
+      const { token } = await a.bid(0n)
+      expect([await a.publish(token - 1n), await b.publish(token)]).toEqual([false, false])
+      expect(await a.row()).toMatchObject({ metadata: '{}' })
+      expect(await a.publish(token)).toBe(true)
+    })
+
+    it('is deleted only if it still has its token', async () => {
+      const { table, a } = await scene()
+      const { token } = await a.bid(0n)
+      await table.remove([{ name: 'job', token: token - 1n }], call)
+      expect(await a.row()).toMatchObject({ token })
+    })
+
+    it('is swapped, and confirmed, only if it still has the old text', async () => {
+      const { table, a } = await scene()
+      const swap = (from: string | null, to: string, name = 'memo') => table.swap([{ name, from, to }], call)
+      await swap(null, 'one')
+      expect([
+        await swap(null, 'two'),
+        await swap('other', 'two'),
+        await swap('one', 'two', 'missing'),
+      ]).toEqual([[], [], []])
+      expect(await a.row('memo')).toMatchObject({ metadata: 'one' })
+      expect([await swap('one', 'two'), await swap('one', 'two')]).toEqual([['memo'], []])
+      const batch = [
+        { name: 'memo', from: 'one', to: 'three' },
+        { name: 'new', from: null, to: 'one' },
+      ]
+      expect(await table.swap(batch, call)).not.toContain('memo')
+    })
+  })
+}
