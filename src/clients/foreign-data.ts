@@ -3,7 +3,7 @@ import { isRecord } from '../input/values.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 
-/** Returns no fields for a value that is not an object. */
+/** Returns the value if it is an object, and otherwise an empty object. */
 export function fieldsOf(value: unknown): Fields {
   return isRecord(value) ? value : {}
 }

@@ -1,6 +1,6 @@
 /**
- * HTTP over `node:http`. `fetch` needs a package for client certificates, and its sockets cannot be closed with the
- * backend.
+ * A small HTTP client on `node:http`. `fetch` would need an extra package for client certificates, and could
+ * not close its sockets when the backend closes.
  */
 import { Agent, request } from 'node:http'
 import type { AgentOptions, IncomingMessage, RequestOptions } from 'node:http'
@@ -10,13 +10,16 @@ import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
 import { storeLookup } from '../system/store-lookup.ts'
 
-/** An agent that keeps connections for later requests. Without `tls` they are not encrypted. */
+/** Creates a keep-alive agent, which uses plain HTTP unless `tls` is given. */
 export function agentWith(tls: ConnectionOptions | undefined, options: AgentOptions = {}): Agent {
   const kept = { ...options, keepAlive: true, lookup: storeLookup }
   return tls === undefined ? new Agent(kept) : new SecureAgent({ ...kept, ...tls })
 }
 
-/** `onSocket` is called when the request gets its socket. Until then it waits behind others, and nothing is sent. */
+/**
+ * Sends a request, and resolves with the response. `onSocket` is called when the request gets a socket. Until
+ * then it is queued, and nothing has been sent.
+ */
 export function exchange(
   options: RequestOptions & { readonly agent: Agent },
   body: string | undefined,
@@ -32,7 +35,10 @@ export function exchange(
   })
 }
 
-/** A server or a balancer may close an idle connection just before a request uses it. A new connection then works. */
+/**
+ * True if the peer closed the connection. A server or load balancer may close an idle connection just as a
+ * request reuses it, in which case a new connection works.
+ */
 export function isReset(error: unknown): boolean {
   const code = (error as NodeJS.ErrnoException | undefined)?.code
   return code === 'ECONNRESET' || code === 'EPIPE'
@@ -49,12 +55,12 @@ export async function textOf(answer: Readable, maxBytes: number): Promise<string
   return Buffer.concat(chunks).toString('utf8')
 }
 
-/** The sockets with a request, and the idle ones. */
+/** Returns the agent's sockets, both busy and idle. */
 export function socketsOf({ sockets, freeSockets }: Agent): readonly Socket[] {
   return [sockets, freeSockets].flatMap((lists) => Object.values(lists).flatMap((list) => list ?? []))
 }
 
-/** Ends every connection, including those with a request. Resolves when all are closed. */
+/** Closes every connection, even a busy one, and resolves when all are closed. */
 export async function destroyAgents(agents: readonly Agent[]): Promise<void> {
   const open = agents.flatMap(socketsOf)
   const closed = open.map((socket) => new Promise((resolve) => socket.once('close', resolve)))

@@ -1,7 +1,10 @@
-/** The key that marks a store which went back in time. It follows the prefix of the backend, beside the elections. */
+/**
+ * The name of the key that records a rollback of the store. It lies under the backend's prefix, next to the
+ * elections.
+ */
 export const SCOPE_MARK = '.mandate'
 
-/** The scope within which tokens compare. It changes when the store goes back in time. */
+/** Returns the scope within which tokens are comparable. It changes when the store is rolled back. */
 export function tokenScope(store: string, mark: string | undefined): string {
   return mark === undefined ? store : `${store}.${mark}`
 }

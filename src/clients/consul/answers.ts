@@ -1,4 +1,4 @@
-/** The answers of Consul as data, with every digit of their numbers. */
+/** Parses Consul's responses without rounding their 64-bit numbers. */
 import { fieldsOf, jsonIn } from '../foreign-data.ts'
 import { bigintOf, listOf, malformed, parseExact } from './exact-json.ts'
 import { durationMs } from '../../input/duration.ts'
@@ -23,7 +23,7 @@ export interface SessionInfo {
   readonly createIndex: bigint
 }
 
-/** A refused operation of a transaction. */
+/** An operation of a transaction that Consul rejected. */
 export interface TxnError {
   /** Its index in the transaction, from 0. */
   readonly at: number
@@ -89,7 +89,10 @@ export function serverAddressIn(text: string): string | undefined {
   return role === 'consul' ? `${host.includes(':') ? `[${host}]` : host}:${textOf(port)}` : undefined
 }
 
-/** True if the agent's status in Serf is leaving (2) or left (3). It serves HTTP for some more seconds. */
+/**
+ * True if the agent's Serf status is leaving (2) or left (3). Such an agent still serves HTTP for a few
+ * seconds.
+ */
 export function isLeavingIn(text: string): boolean {
   const { Status: status } = fieldsOf(fieldsOf(jsonIn(text))['Member'])
   return status === 2 || status === 3

@@ -1,4 +1,4 @@
-/** The requests that follow certain answers of the agent. */
+/** Tests how the client reacts to particular responses of the agent. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { pause } from '../../waiting/pause.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
@@ -26,7 +26,7 @@ function apiWith(answer: (request: ConsulRequest) => Answer, agent: Partial<Cons
 
 const call = { timeoutMs: 5000 }
 
-it('an agent without servers may deny any token, which does not count as a missing right', async () => {
+it('retries a denied request, because an agent that has not found its servers denies every token', async () => {
   let hasServers = false
   const { api, clock } = apiWith(({ path }) => {
     if (path === '/v1/status/leader') return [200, '"127.0.0.1:8300"']
@@ -39,7 +39,7 @@ it('an agent without servers may deny any token, which does not count as a missi
   expect(await asked).toBe('dc1')
 })
 
-it('an agent without servers is unavailable, and with servers a repeated denial is final', async () => {
+it('reports a denial as unavailable while the agent has no servers, and as forbidden once it has', async () => {
   let leader: Answer = [500, 'No known Consul servers']
   const { api, clock } = apiWith(({ path }) =>
     path === '/v1/status/leader' ? leader : [403, 'Permission denied'],
@@ -51,14 +51,14 @@ it('an agent without servers is unavailable, and with servers a repeated denial 
   await refused
 })
 
-it('each operation of a transaction has the namespace', async () => {
+it('sets the namespace on each operation of a transaction', async () => {
   const result = '{"Results":[{"KV":{"ModifyIndex":5}}]}'
   const { api, sent } = apiWith(() => [200, result], { namespace: 'team' })
   await api.transact([{ Verb: 'check-not-exists', Key: 'a' }], call)
   expect(sent[0]?.body).toBe('[{"KV":{"Verb":"check-not-exists","Key":"a","Namespace":"team"}}]')
 })
 
-it("a session for another datacentre than the agent's is refused with both names", async () => {
+it("rejects a datacenter other than the agent's, and names the agent's", async () => {
   const spec = { Name: 'a', TTL: '10s', LockDelay: '1s', Behavior: 'release', NodeChecks: [] } as const
   const { api } = apiWith(
     ({ path }) =>
@@ -73,12 +73,12 @@ it("a session for another datacentre than the agent's is refused with both names
   })
 })
 
-it('the page of a proxy is no applied transaction', async () => {
+it("does not take a proxy's HTML page for a committed transaction", async () => {
   const { api } = apiWith(() => [200, '<html>maintenance</html>'])
   await expect(api.transact([{ Verb: 'delete', Key: 'a' }], call)).rejects.toThrow('is not JSON')
 })
 
-it('a token that has worked is unknown only after 45 s, because a server may have restarted', async () => {
+it('reports a token that once worked as unknown only after 45 s, because a server may have restarted', async () => {
   const now = vi.spyOn(performance, 'now').mockReturnValue(0)
   onTestFinished(() => now.mockRestore())
   let answer: Answer = [403, 'ACL not found']
@@ -98,7 +98,7 @@ it('a token that has worked is unknown only after 45 s, because a server may hav
   await expect(read()).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
 })
 
-it('a token that is unknown right after an outage is not given up', async () => {
+it('does not trust "ACL not found" right after an outage', async () => {
   let answer: Answer = [500, 'No cluster leader']
   const { api } = apiWith(() => answer)
   await expect(api.getKey('job', call)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
@@ -110,7 +110,7 @@ it.each([
   [1, 'accepted'],
   [2, 'BACKEND_UNAVAILABLE'],
   [3, 'BACKEND_UNAVAILABLE'],
-])('a session at an agent with the status %i in Serf is %s', async (Status, outcome) => {
+])('a new session on an agent with Serf status %i is %s', async (Status, outcome) => {
   const { api } = apiWith(() => [200, JSON.stringify({ Member: { Status, Tags: { role: 'node' } } })])
   const said = await api.possibleServers(call).then(
     () => 'accepted',

@@ -1,4 +1,4 @@
-/** The few endpoints of Consul that an election and its guard need, with types. */
+/** Typed wrappers for the Consul endpoints that an election and its guard need. */
 import { MandateError } from '../../errors.ts'
 import { fieldsOf, jsonIn } from '../foreign-data.ts'
 import {
@@ -66,15 +66,18 @@ export class ConsulApi {
   }
 
   /**
-   * Resolves with the address of the servers' leader, or `""` if there is none. Needs no right. @throws
-   * BACKEND_UNAVAILABLE
+   * Resolves with the address of Consul's own Raft leader, or `""` if there is none. Needs no permission.
+   * @throws BACKEND_UNAVAILABLE
    */
   async leader(call: Call): Promise<string> {
     const { text } = await this.#requests.get('/v1/status/leader', LEADER, call)
     return text.trim()
   }
 
-  /** The Raft addresses of the servers. Needs no right. Empty if a proxy refuses the question. */
+  /**
+   * Resolves with the Raft addresses of the servers, or with none if a proxy refuses the request. Needs no
+   * permission.
+   */
   async servers(call: Call): Promise<readonly string[]> {
     const asked = { what: 'its servers', rule: 'no rule', accepts: isRefused }
     const list = jsonIn((await this.#requests.get('/v1/status/peers', asked, call)).text)
@@ -82,9 +85,10 @@ export class ConsulApi {
   }
 
   /**
-   * The Raft address of the agent, if it is a server. Those of all servers, if the token may not read that.
-   * @throws BACKEND_UNAVAILABLE if the agent is leaving. The servers would end a new session after the agent is gone, so
-   * its leader would not learn of that.
+   * Resolves with the Raft addresses that this agent may have: its own if it is a server, none if it is a
+   * client, and those of all servers if the ACL token may not read which it is.
+   * @throws BACKEND_UNAVAILABLE if the agent is leaving. The servers would invalidate a new session once the
+   *   agent is gone, and a leader that uses the session would not find out.
    */
   async possibleServers(call: Call): Promise<readonly string[]> {
     const asked = { what: "the agent's address", rule: 'no rule', accepts: isRefused }
@@ -108,8 +112,8 @@ export class ConsulApi {
   }
 
   /**
-   * Registers a service with a check that expires unless `pass` is called. It is removed after it was critical for a
-   * minute.
+   * Registers a service with a TTL check, which `pass` keeps alive. Consul removes the service after the
+   * check has been critical for a minute.
    */
   async registerCheck(id: string, ttl: string, name: string, call: Call): Promise<void> {
     const state = { TTL: ttl, Status: 'passing', DeregisterCriticalServiceAfter: '1m' }
@@ -139,7 +143,7 @@ export class ConsulApi {
     const asked = { ...session('a session'), accepts }
     const { status, text } = await this.#requests.put('/v1/session/create', asked, call, spec)
     if (status !== 200) {
-      // An agent that has just joined gets the same error.
+      // The cause may be a wrong datacenter, but an agent that has just joined gets the same error.
       if (isUnknownNode(text)) await this.#checkDatacenter(call)
       return undefined
     }
@@ -148,7 +152,7 @@ export class ConsulApi {
     throw malformed('the answer to the creation of a session has no ID')
   }
 
-  /** Checks the datacentre, because a session can only be in that of its agent. */
+  /** Throws if the configured datacenter is not the agent's, where alone the agent can create sessions. */
   async #checkDatacenter(call: Call): Promise<void> {
     const { datacenter: value, target } = this.#agent
     const expected = value === undefined ? '' : await this.datacenter(call)
@@ -168,12 +172,12 @@ export class ConsulApi {
     return renewed.ttlMs
   }
 
-  /** Idempotent. */
+  /** Succeeds even if the session has already ended. */
   async destroySession(id: string, call: Call): Promise<void> {
     await this.#requests.put(`/v1/session/destroy/${id}`, session('the end of a session'), call)
   }
 
-  /** `id` selects one session. Without it, the result has all sessions of the datacentre that the ACL token may see. */
+  /** Reads the session `id`, or without one, all sessions of the datacenter that the ACL token may see. */
   async sessions(id: string | undefined, call: Call): Promise<readonly SessionInfo[]> {
     const path = id === undefined ? 'list' : `info/${id}`
     return sessionsIn(
@@ -189,7 +193,8 @@ export class ConsulApi {
   }
 
   /**
-   * Reads linearizably. Waits until the store's index is above `after`, or for `waitMs`. With 0n it answers at once.
+   * A linearizable blocking query, which returns once the store's index is above `after` or `waitMs` has
+   * passed. It returns at once if `after` is 0n.
    */
   async watchKeys(
     query: {
@@ -206,14 +211,14 @@ export class ConsulApi {
       ...(after === 0n ? {} : { index: after.toString(), wait: durationText(waitMs) }),
     }
     const { entries, index = 0n } = await this.#read(key, parameters, call, 'watch')
-    // With the index 0 every query would answer at once.
+    // With index 0, the next query would not block, and the caller would spin.
     if (index === 0n) throw malformed(`the answer for the key ${key} has no X-Consul-Index`)
     return { entries, index }
   }
 
   async #read(key: string, query: Record<string, string>, call: Call, lane: ConsulRequest['lane']) {
     const rule = `key_prefix "${key}" { policy = "${'recurse' in query ? 'list' : 'read'}" }`
-    // A 404 of Consul has the index. Other servers send none.
+    // Consul includes the index in a 404. A 404 without it comes from some other web server.
     const accepts = ({ status, index }: ConsulReply): boolean => status === 404 && index !== undefined
     const asked = { what: `the key ${key}`, rule, accepts }
     const { status, index, text } = await this.#requests.get(
@@ -227,8 +232,9 @@ export class ConsulApi {
   }
 
   /**
-   * Makes all operations, or none. The request is never repeated.
-   * @throws BACKEND_UNAVAILABLE if it may have taken effect, or may still do so; FORBIDDEN and others if it did not
+   * Applies all operations or none. The request is never retried.
+   * @throws BACKEND_UNAVAILABLE if it may have taken effect, or may still do so; FORBIDDEN and others if it
+   *   did not
    */
   async transact(operations: readonly KvOperation[], call: Call): Promise<TxnResult> {
     // Consul takes the namespace of a transaction from its operations, and ignores the query parameter.
@@ -254,7 +260,10 @@ export class ConsulApi {
   }
 }
 
-/** Always with a unit, because a bare number below 1000 means seconds in one field and nanoseconds in another. */
+/**
+ * Formats a duration with its unit, because Consul reads a bare number below 1000 as seconds in one field and
+ * as nanoseconds in another.
+ */
 export const durationText = (ms: number): string => `${Math.round(ms)}ms`
 
 export const encode64 = (text: string): string => Buffer.from(text, 'utf8').toString('base64')

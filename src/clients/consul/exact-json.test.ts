@@ -13,11 +13,11 @@ describe('JSON with integers above 2^53', () => {
     expect(JSON.parse('3304740253564472344')).toBe(JSON.parse('3304740253564472345'))
   })
 
-  it('distinguishes two flags that are the same double', () => {
+  it('distinguishes two flags that round to the same double', () => {
     expect(parseExact('3304740253564472344')).not.toBe(parseExact('3304740253564472345'))
   })
 
-  it('changes nothing inside a string', () => {
+  it('leaves numbers inside strings unchanged', () => {
     const text = '{"Key": "a \\"3304740253564472344\\" b", "n": 1.5, "e": 1e21, "k": [12345678901234567890]}'
     expect(parseExact(text)).toEqual({
       Key: 'a "3304740253564472344" b',
@@ -27,7 +27,7 @@ describe('JSON with integers above 2^53', () => {
     })
   })
 
-  it('reads every 64-bit number and every string that it wrote', () => {
+  it('round-trips any 64-bit number and any string', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), fc.string(), (number, text) => {
         const back = parseExact(stringifyExact({ number, text, list: [number, text] })) as Record<
@@ -48,7 +48,7 @@ describe('JSON with integers above 2^53', () => {
   )
 })
 
-it('ignores or refuses answers of another form', () => {
+it('reads a non-object as empty, and rejects a non-list', () => {
   for (const value of [null, 5, 'x', undefined]) expect(fieldsOf(value)).toEqual({})
   expect(listOf(null)).toEqual([])
   expect(listOf([null, { a: 1 }])).toEqual([{}, { a: 1 }])

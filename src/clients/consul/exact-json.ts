@@ -8,12 +8,12 @@ import { fieldsOf, type Fields } from '../foreign-data.ts'
 /** Matches strings and numbers. Strings are matched so that numbers inside them stay unchanged. */
 const TOKEN = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/gs
 
-/** Every integer up to 15 digits fits a double exactly. */
+/** A double represents every integer of up to 15 digits exactly. */
 const EXACT_DIGITS = 15
 
 /**
- * As `JSON.parse`, but an integer of 16 digits or more becomes a string. Read both kinds with `bigintOf`.
- * @throws PROTOCOL_ERROR for a text that is not JSON, such as the page of a proxy
+ * Like `JSON.parse`, but an integer of 16 digits or more becomes a string. `bigintOf` reads both forms.
+ * @throws PROTOCOL_ERROR if the text is not JSON, such as a proxy's error page
  */
 export function parseExact(text: string): unknown {
   const exact = text.replace(TOKEN, (token) =>
@@ -48,7 +48,7 @@ export function bigintOf(value: unknown): bigint | undefined {
   return typeof value === 'string' && /^\d{1,20}$/.test(value) ? BigInt(value) : undefined
 }
 
-/** Makes JSON of plain data. A bigint is written as its digits. */
+/** Like `JSON.stringify` for plain data, but writes a bigint as a JSON number. */
 export function stringifyExact(value: unknown): string {
   if (typeof value === 'bigint') return value.toString()
   if (Array.isArray(value)) return `[${value.map(stringifyExact).join(',')}]`

@@ -1,16 +1,16 @@
-/** The key of an election, and the names that cannot be keys. */
+/** Maps election names to Consul keys, and rejects names that cannot be keys. */
 import { MandateError } from '../../errors.ts'
 
 /** `lock` uses `prefix/NAME/.lock`, like `consul lock NAME`, and `key` uses `prefix/NAME`, like Go's `api.LockKey`. */
 export type ConsulLayout = 'lock' | 'key'
 
 export interface KeyLayout {
-  /** Without slashes at its ends; empty: the root of the store. */
+  /** Has no leading or trailing slash. An empty prefix means the root of the store. */
   readonly prefix: string
   readonly layout: ConsulLayout
 }
 
-/** The beginning of every key of every election. */
+/** Returns the prefix that the keys of all elections share. */
 export function rootOf({ prefix }: Pick<KeyLayout, 'prefix'>): string {
   return prefix === '' ? '' : `${prefix}/`
 }
@@ -27,7 +27,10 @@ export function keyOf(election: string, layout: KeyLayout): string {
   return `${rootOf(layout)}${election}${layout.layout === 'lock' ? '/.lock' : ''}`
 }
 
-/** Returns what is wrong with a path. Consul's HTTP server would change or redirect a key with such a part. */
+/**
+ * Returns what is wrong with a path, if anything. Consul's HTTP server rewrites or redirects a key with an
+ * empty, `.` or `..` segment.
+ */
 export function pathProblem(path: string): string | undefined {
   const part = path.split('/').find((each) => each === '' || each === '.' || each === '..')
   if (part === undefined) return undefined
@@ -36,7 +39,7 @@ export function pathProblem(path: string): string | undefined {
     : `contains the part '${part}', which Consul strips from a key's path`
 }
 
-/** Encodes a key for a URL, without its slashes. */
+/** URL-encodes a key, leaving its slashes as they are. */
 export function keyPath(key: string): string {
   return key.split('/').map(encodeURIComponent).join('/')
 }

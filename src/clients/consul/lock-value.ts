@@ -1,6 +1,6 @@
 /**
- * The value of an election's key. Other tools ignore it, because `consul lock` and Go's `api.Lock` only read the
- * session and the flags. So it can describe the leader. Theirs is often empty.
+ * The value stored in an election's key, which describes the leader. `consul lock` and Go's `api.Lock` read
+ * only the session and the flags, so they ignore this value, and they often leave their own empty.
  */
 import { fieldsOf, isMetadata, jsonIn } from '../foreign-data.ts'
 import type { KvEntry } from './answers.ts'
@@ -11,7 +11,7 @@ import type { KvEntry } from './answers.ts'
  */
 export const LOCK_FLAG = 3304740253564472344n
 
-/** `api.SemaphoreFlagValue`, at the same `.lock` key: `consul lock -n 3 NAME`. */
+/** `api.SemaphoreFlagValue`, which `consul lock -n 3 NAME` sets on the same `.lock` key. */
 export const SEMAPHORE_FLAG = 0xe0f69a2baa414de0n
 
 export interface LockValue {
@@ -19,20 +19,23 @@ export interface LockValue {
   readonly metadata: Readonly<Record<string, string>>
   /** The session that wrote the value. If another session holds the key, the value is outdated. */
   readonly session: string
-  /** The ModifyIndex of the win, if the value was rewritten since. Null: that of the entry. */
+  /**
+   * The ModifyIndex at which the lock was acquired, if the value has been rewritten since. Null means that
+   * the entry's own ModifyIndex still applies.
+   */
   readonly index: bigint | null
   /** Set if the session's agent may be a server. */
   readonly server?: LockServer | undefined
 }
 
 export interface LockServer {
-  /** Its possible Raft addresses. */
+  /** The Raft addresses that the agent may have. */
   readonly oneOf: readonly string[]
   /** The time to live of the holder's session. */
   readonly ttlMs: number
-  /** A session with the same time to live, which a successor has created after that server left. */
+  /** A session with the same TTL, which a successor created after that server left. It serves as a timer. */
   readonly timer?: string | undefined
-  /** When it did so, in ms since 1970. */
+  /** When the successor created the timer session, in ms since 1970. */
   readonly timerAtMs?: number
 }
 
@@ -67,8 +70,8 @@ function serverIn(value: unknown): LockServer | undefined {
 }
 
 /**
- * Reads the leader from the value of its key. `token` is the ModifyIndex of the win. Undefined: the holder is another
- * program.
+ * Reads the leader from its key. The token is the ModifyIndex at which it acquired the lock. Returns
+ * undefined if another program holds the key.
  */
 export function ownLeaderIn({ value64, session, modifyIndex }: KvEntry) {
   const value = decodeLockValue(Buffer.from(value64, 'base64').toString())
@@ -76,7 +79,7 @@ export function ownLeaderIn({ value64, session, modifyIndex }: KvEntry) {
   return { id: value.id, metadata: value.metadata, token: value.index ?? modifyIndex }
 }
 
-/** Returns why a key is not the lock of an election; undefined if it is one. */
+/** Explains why a key with these flags is not a lock. Returns undefined if it is one. */
 export function foreignUse(flags: bigint): string | undefined {
   if (flags === LOCK_FLAG) return undefined
   if (flags === SEMAPHORE_FLAG) return "holds a semaphore (`consul lock -n`, Go's api.Semaphore)"

@@ -18,10 +18,10 @@ it.each([
   ],
   [500, 'Invalid Session TTL 5s, must be between [10s=24h0m0s]', 'INVALID_OPTIONS', /session_ttl_min/],
   [500, 'No known Consul servers', 'BACKEND_UNAVAILABLE', /No known/],
-  // The page of another web server.
+  // This response comes from a web server that is not Consul.
   [404, 'Not Found', 'PROTOCOL_ERROR', /address is that of an agent/],
   [502, '<h1>\r\nBad\u001B[2J', 'BACKEND_UNAVAILABLE', /<h1> Bad\\x1b/],
-  // The servers' own limit. Another server would give the same answer.
+  // This limit applies to all servers, so trying another one would not help.
   [503, 'rate limit exceeded, try again later', 'BACKEND_UNAVAILABLE', /request_limits/],
   // The answer of Consul 1.21.5 to a key with a colon.
   [
@@ -42,6 +42,6 @@ it('names every limit that may have caused an HTTP 429', () => {
     expect(message).toContain(limit)
 })
 
-it('leaves a conflict of keys to the caller', () => {
+it('leaves a conflict between keys for the caller to handle', () => {
   expect(consulRefusal({ status: 409, text: 'lock is already held' }, facts)).toBeUndefined()
 })

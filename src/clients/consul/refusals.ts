@@ -9,7 +9,7 @@ export interface ConsulRequestFacts {
   readonly what: string
   /** The ACL rule that allows it. */
   readonly rule: string
-  /** An agent has answered at this address before. */
+  /** True if an agent has answered at this address before. */
   readonly wasServed?: boolean
 }
 
@@ -81,7 +81,7 @@ const noConsul: Meaning = (said, facts) => {
   return new MandateError('PROTOCOL_ERROR', message, { reason })
 }
 
-/** The first entry that matches counts. A refused transaction has the status 409, whatever the reason. */
+/** The first matching entry wins. A rejected transaction always has status 409, whatever the reason. */
 const table: readonly (readonly [status: RegExp, words: RegExp, meaning: Meaning])[] = [
   [/401|403|409/, /acl not found/i, unauthorized],
   [/409/, /permission denied/i, forbidden],
@@ -141,7 +141,7 @@ export function txnRefusalOf(what: string): TxnRefusal {
 export const isUnknownCheck = (said: string): boolean =>
   /does not have associated TTL|Unknown check/i.test(said)
 
-/** The servers do not know the agent or its check yet, so they cannot create a session. */
+/** True if creating a session failed because the servers do not know the agent or its check yet. */
 export const isNotRegistered = (said: string): boolean =>
   /Missing check|in critical state/i.test(said) || isUnknownNode(said)
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { ConsulRequests, LEADER } from './requests.ts'
 
-it('takes HTTP 404 for a wrong address at first, and for an outage once the address has worked', async () => {
+it('treats HTTP 404 as a wrong address at first, and as an outage once the address has worked', async () => {
   const statuses = [404, 200, 404]
   const requests = new ConsulRequests({
     target: 'proxy',

@@ -1,4 +1,4 @@
-/** Sends requests to one agent of Consul, and makes errors of its refusals. */
+/** Sends requests to one Consul agent, and turns its error responses into `MandateError`s. */
 import { isMandateError } from '../../errors.ts'
 import { malformed, stringifyExact } from './exact-json.ts'
 import { consulRefusal, isUnknownToken, tokenNotKnownYet } from './refusals.ts'
@@ -40,16 +40,16 @@ export interface ConsulTransport {
   pause(ms: number, signal: AbortSignal | undefined): Promise<unknown>
 }
 
-/** What a request is about, for messages. */
+/** Describes a request, for error messages. */
 export interface Asked {
   readonly what: string
   /** The ACL rule that allows the request. */
   readonly rule: string
-  /** Returns true for an answer other than 200 that is expected. */
+  /** Returns true for a response that the caller handles itself although its status is not 200. */
   readonly accepts?: (reply: ConsulReply) => boolean
 }
 
-/** Asks for the address of the servers' leader. */
+/** Describes the request for the address of Consul's own leader. */
 export const LEADER: Asked = { what: 'its leader', rule: 'no rule' }
 
 const DENIED_RETRY_MS = 250
@@ -99,8 +99,8 @@ export class ConsulRequests {
         throw error
       })
     let reply = await send()
-    // An agent checks the ACL token for its own endpoints. Until some time after it has found its servers, it denies
-    // every token.
+    // An agent checks ACL tokens for its own endpoints itself, and denies all of them until shortly after it
+    // has found its servers. So a denial there is retried.
     const mayPass = request.path.startsWith('/v1/agent/') && accepts?.(reply) !== true
     for (let leftMs = request.timeoutMs; reply.status === 403 && mayPass && leftMs > 0;) {
       await this.get('/v1/status/leader', LEADER, request)
@@ -108,7 +108,7 @@ export class ConsulRequests {
       leftMs -= DENIED_RETRY_MS
       reply = await send()
     }
-    // Consul checks no token for its status.
+    // The status endpoints need no token, so their success says nothing about ours.
     if (reply.status === 200 && !request.path.startsWith('/v1/status/')) this.#doubt.hasWorked()
     if (isUnknownToken(reply) && this.#doubt.mayPass()) throw tokenNotKnownYet({ what, rule, target })
     if (reply.status === 200 || accepts?.(reply) === true) return reply

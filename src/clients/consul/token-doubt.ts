@@ -1,15 +1,18 @@
 /**
- * A server that has restarted does not know an ACL token until it has applied its log, and agents remember that answer
- * for 30 s.
+ * How long to doubt `ACL not found`. A restarted server does not know a token until it has replayed its log,
+ * and agents cache its answer for 30 s.
  */
 const UNKNOWN_TOKEN_MS = 45_000
 
-/** Decides whether `ACL not found` is believed. It is not at first, if the token has worked or Consul was away. */
+/**
+ * Decides whether to believe `ACL not found`. If the token has worked before, or Consul has been unreachable,
+ * the error counts as temporary for a while.
+ */
 export class TokenDoubt {
   /** True once a request has worked, so the address is that of an agent. */
   wasServed = false
   #hasReason = false
-  /** The first refusal of the ACL token since it worked, by `performance.now()`. */
+  /** When the token was first refused after it last worked, by `performance.now()`. */
   #unknownSinceMs: number | undefined
 
   hasWorked(): void {
@@ -22,7 +25,7 @@ export class TokenDoubt {
     this.#hasReason = true
   }
 
-  /** Called for each `ACL not found`. */
+  /** Call this for each `ACL not found`. Returns true while the error may still be temporary. */
   mayPass(): boolean {
     if (!this.#hasReason) return false
     this.#unknownSinceMs ??= performance.now()

@@ -1,24 +1,28 @@
 /** The keys of an election in etcd, for the backend and its guard. */
 import { SCOPE_MARK } from '../token-scope.ts'
 
-/** `go`: as Go's `concurrency.Election` and `etcdctl elect`. `etcd3`: as the npm package `etcd3`. */
+/**
+ * `go` is the key layout of Go's `concurrency.Election` and `etcdctl elect`, and `etcd3` that of the npm
+ * package.
+ */
 export type LayoutName = 'go' | 'etcd3'
 
 /** The keys of one backend. */
 export interface Layout {
   /**
-   * All keys of an election begin with this. It ends in '/', so that no election's keys are among those of another one.
+   * The prefix of all keys of an election. It ends in '/', so that the key ranges of two elections never
+   * overlap.
    */
   electionPrefix(election: string): string
-  /** The key of one session in an election. There is at most one. */
+  /** The one key that a session may have in an election. */
   key(election: string, lease: bigint): string
-  /** A key beside the elections. */
+  /** The key that records a rollback of the store. It lies next to the elections. */
   readonly scopeMark: string
   /** The key of the memo of an election. */
   memo(election: string): string
 }
 
-/** `prefix` is '' or a path, and elections are below it. */
+/** Returns the layout of elections under `prefix`, which is a path or ''. */
 export function layoutOf(name: LayoutName, prefix: string): Layout {
   const root = prefix === '' ? '' : `${prefix}/`
   const isGo = name === 'go'

@@ -31,6 +31,6 @@ it('says how to make room in a full store', () => {
   expect(refusal).toMatchObject({ is: 'busy', reason: expect.stringContaining('alarm disarm') })
 })
 
-it('returns undefined for texts of other programs', () => {
+it('returns undefined for an error that does not come from etcd', () => {
   expect(refusalOf('connect ECONNREFUSED 127.0.0.1:2379')).toBeUndefined()
 })

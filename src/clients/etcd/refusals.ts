@@ -6,8 +6,8 @@ import { MandateError } from '../../errors.ts'
 
 export type EtcdRefusal =
   /**
-   * The auth token has expired, is older than a change of the rights, or is missing. Log in, and repeat the request. A
-   * user with a certificate has no token, and only repeats the request.
+   * The auth token is missing, has expired, or predates a change of permissions, so the caller should log in
+   * and retry. A user who authenticates with a certificate has no token, and only retries.
    */
   | { readonly is: 'login'; readonly isAnonymous: boolean }
   /** The client has a user, but the servers have access control disabled. */
@@ -15,12 +15,15 @@ export type EtcdRefusal =
   | { readonly is: 'lease-gone' }
   /** Repeating the request gives the same error. */
   | { readonly is: 'final'; readonly error: MandateError }
-  /** The error may pass, or another server may give an answer. `isFull`: all servers refuse until an operator frees space. */
+  /**
+   * The error may be temporary, or another server may answer. `isFull` means that all servers refuse until an
+   * operator frees space.
+   */
   | { readonly is: 'busy'; readonly reason: string; readonly isFull?: true }
 
 const final = (error: MandateError): EtcdRefusal => ({ is: 'final', error })
 
-/** The first entry that matches counts. */
+/** The first matching entry wins. */
 const table: readonly (readonly [words: RegExp, meaning: (said: string) => EtcdRefusal])[] = [
   [/user name is empty/, () => ({ is: 'login', isAnonymous: true })],
   [/invalid auth token|auth store is old/, () => ({ is: 'login', isAnonymous: false })],
@@ -38,7 +41,7 @@ const table: readonly (readonly [words: RegExp, meaning: (said: string) => EtcdR
 const FULL =
   'the store is full: compact its history, defragment each member, then `etcdctl alarm disarm`; or raise --quota-backend-bytes'
 
-/** Returns undefined for texts that are not etcd's own, such as those of a broken connection. */
+/** Returns undefined for an error that does not come from etcd, such as a broken connection. */
 export function refusalOf(said: string): EtcdRefusal | undefined {
   return table.find(([words]) => words.test(said))?.[1](said)
 }
@@ -67,7 +70,7 @@ function forbidden(said: string): MandateError<'FORBIDDEN'> {
   )
 }
 
-/** etcd's error has the limit, but not the size of the request. */
+/** etcd's error gives no sizes, so the details report the default limit and a value just above it. */
 function tooLarge(said: string): MandateError<'LIMIT_EXCEEDED'> {
   const isCount = said.includes('operations')
   const limit = isCount ? '--max-txn-ops' : '--max-request-bytes'

@@ -8,7 +8,7 @@ it('logs in once if several calls with the same token were refused', async () =>
   expect(first).toEqual(['token 1', 'token 1'])
   login.refused('token 1')
   const second = login.token()
-  // A call with the old token was still on its way. Its refusal leaves the new token valid.
+  // A call with the old token was still in flight. Its refusal must not discard the new token.
   login.refused('token 1')
   expect(await second).toBe('token 2')
   login.refused('token 1')

@@ -1,8 +1,8 @@
 import { onAbort } from '../../waiting/abort.ts'
 
 /**
- * The auth token that all calls of a process share. A login costs the servers a password hash and an entry in their
- * log. So there is one login at a time, and a refusal only drops the token that was refused.
+ * The auth token that all calls of a process share. Each login costs the servers a password hash and a log
+ * entry, so only one runs at a time, and a refusal discards only the token that was refused.
  */
 export class SharedLogin {
   readonly #logIn: () => Promise<string | undefined>

@@ -9,10 +9,10 @@ import type { Connection, TlsOptions } from './socket.ts'
 import { WatchTable } from './watch-table.ts'
 import type { Watcher, WatchKind } from './watch-table.ts'
 
-/** `provenBy` is below the chroot. */
+/** Here `provenBy` is relative to the chroot. */
 export interface ClientOptions extends Omit<SessionMachineOptions, 'watched'> {
   readonly clock: Clock
-  /** The path that is put before all others. @default '' */
+  /** The prefix of every path. @default '' */
   readonly chroot: string
   readonly tls?: TlsOptions | undefined
   readonly frameBytesMax: number
@@ -40,7 +40,8 @@ interface Call {
  */
 export class ZooKeeperClient {
   /**
-   * Settles when a first server has accepted the session, with undefined, or when the session ends, with the reason.
+   * Resolves with undefined once a server has accepted the session, or with the reason if the session ends
+   * first.
    */
   readonly opened: Promise<SessionEnd | undefined>
   /** Settles when the session is over, and its connections and timers are closed. */
@@ -81,12 +82,12 @@ export class ZooKeeperClient {
     return this.#machine.timeoutMs
   }
 
-  /** Undefined while the session lives. */
+  /** Why the session ended, or undefined while it is alive. */
   get end(): SessionEnd | undefined {
     return this.#ended
   }
 
-  /** The path that is put before all others. */
+  /** The prefix of every path. */
   get chroot(): string {
     return this.#options.chroot
   }
@@ -95,7 +96,7 @@ export class ZooKeeperClient {
     return this.#options.auth !== undefined
   }
 
-  /** As `SessionMachine.prove`. */
+  /** See `SessionMachine.prove`. */
   prove(isProving: boolean): void {
     this.#run((now) => this.#machine.prove(isProving, now))
   }
@@ -104,7 +105,7 @@ export class ZooKeeperClient {
     this.#run((now) => this.#machine.start(now))
   }
 
-  /** Closes the session at the servers. `ended` follows in limited time. */
+  /** Closes the session on the servers. The `ended` event follows within a bounded time. */
   close(): void {
     this.#run((now) => this.#machine.close(now))
   }
@@ -143,7 +144,7 @@ export class ZooKeeperClient {
     return paths.map((path) => path.slice(this.#options.chroot.length))
   }
 
-  /** Later reads are not older than this call. */
+  /** Makes later reads see every write that was committed before this call. */
   sync(path: string): Promise<undefined> {
     return this.#read({ op: 'sync', path: this.#whole(path) })
   }
@@ -160,7 +161,7 @@ export class ZooKeeperClient {
     const names = this.#options.chroot.split('/').slice(1)
     for (let depth = 1; depth <= names.length; depth += 1) {
       const path = `/${names.slice(0, depth).join('/')}`
-      // Read first, because a server checks the rights on the parent before it reports that the znode exists.
+      // Check first, because `create` fails for lack of permissions on the parent even if the znode exists.
       const found = await unlessRefused(this.#read({ op: 'exists', path, watch: false }), 'NONODE')
       if (found !== undefined) continue
       const znode = { op: 'create', path, data: Buffer.alloc(0), acl, mode: 'persistent' } as const
@@ -168,7 +169,7 @@ export class ZooKeeperClient {
     }
   }
 
-  /** The ACL of the znode at a whole path, with the chroot, or of the nearest existing one above it. */
+  /** Reads the ACL of a znode, or of its nearest existing ancestor. `wholePath` includes the chroot. */
   async nearestAcl(
     wholePath: string,
   ): Promise<{ readonly path: string; readonly acl: readonly Acl[] | undefined }> {
@@ -181,7 +182,6 @@ export class ZooKeeperClient {
     }
   }
 
-  /** Removes a watch. */
   unwatch(path: string, watcher: Watcher): void {
     this.#watches.remove(this.#whole(path), watcher)
   }
@@ -215,7 +215,10 @@ export class ZooKeeperClient {
     return { at: clock.holderInstant(), ms: clock.monotonicMs() }
   }
 
-  /** Handles one input and everything that follows from it. Calls that callbacks make meanwhile come afterwards. */
+  /**
+   * Gives the machine one input and executes the effects. If a callback calls back in, its effects are queued
+   * behind the current ones.
+   */
   #run(input: (now: Now) => void): void {
     input(this.#now())
     if (this.#running) return
@@ -281,7 +284,10 @@ export class ZooKeeperClient {
     this.#connections.set(connection, opened)
   }
 
-  /** Registered here, and not after a promise, because the next frame may already contain an event of the watch. */
+  /**
+   * Settles a call and registers its watch. The watch is registered synchronously, because the next frame may
+   * already contain its event.
+   */
   #answered(request: number, answer: Reply | ZooKeeperError): void {
     const call = this.#calls.get(request)
     if (call === undefined) return
@@ -302,7 +308,8 @@ export class ZooKeeperClient {
       this.#poll = undefined
       return
     }
-    // A timer that fires early enough checks again, so most heartbeats need no timer of their own.
+    // Keep a timer that fires no later than needed, since it re-arms itself. Most heartbeats then set no
+    // timer.
     if (this.#poll !== undefined || (this.#timer !== undefined && (this.#timerMs ?? Infinity) <= dueMs))
       return
     this.#timer?.cancel()
@@ -310,7 +317,7 @@ export class ZooKeeperClient {
     this.#timerMs = dueMs
     this.#timer = clock.setTimer(Math.max(0, dueMs - clock.monotonicMs()), () => {
       this.#timer = undefined
-      // After a stall, answers may wait in the socket. They are read before a server counts as silent.
+      // After a stall, replies may be waiting in the socket. Read them before judging the server silent.
       this.#poll = clock.afterPoll(() => {
         this.#poll = undefined
         this.#run((now) => this.#machine.wake(now))

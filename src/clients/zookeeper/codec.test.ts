@@ -16,7 +16,7 @@ const password = Buffer.from('0102030405060708090a0b0c0d0e0f10', 'hex')
 const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }]
 const data = Buffer.from('id')
 
-/** The bytes after the length. */
+/** Returns the frame without its length prefix, in hex. */
 function body(frame: Buffer): string {
   expect(frame.readInt32BE(0)).toBe(frame.length - 4)
   return frame.subarray(4).toString('hex')
@@ -26,7 +26,7 @@ function answer(hex: string, operation: Operation): unknown {
   const reader = new JuteReader(Buffer.from(hex, 'hex'))
   const header = readReplyHeader(reader)
   const reply = readReply(reader, operation, header.error)
-  // The results of a transaction are read only up to the deciding one.
+  // A transaction's results are read only until its outcome is known.
   if (operation.op !== 'multi') expect(reader.left).toBe(0)
   return reply
 }
@@ -79,7 +79,7 @@ describe('requests', () => {
     )
   })
 
-  it('a transaction, each operation with a header, and an end', () => {
+  it('encodes a transaction as operations with headers, followed by an end marker', () => {
     const operations: MultiOperation[] = [
       { op: 'check', path: '/a', version: -1 },
       { op: 'setData', path: '/b', data: Buffer.from('v'), version: 1 },
@@ -128,12 +128,12 @@ describe('answers', () => {
     expect(answer(listed, { op: 'getAcl', path: '/a' })).toEqual(acl)
   })
 
-  it('with an error have its name and the path', () => {
+  it('report an error with its name and the path', () => {
     const refused = answer('000000050000000500000007ffffff9b', { op: 'getData', path: '/a', watch: false })
     expect(refused).toMatchObject({ code: 'NONODE', path: '/a' })
   })
 
-  it('to a failed transaction name the operation that failed', () => {
+  it('name the operation that made a transaction fail', () => {
     const operations: MultiOperation[] = [
       { op: 'check', path: '/a', version: -1 },
       { op: 'setData', path: '/b', data, version: 1 },
@@ -161,7 +161,7 @@ describe('answers', () => {
     expect(readWatchEvent(reader)).toEqual({ type: 'deleted', path: '/a/n-0000000003' })
   })
 
-  it('that are incomplete or inconsistent cause a PROTOCOL_ERROR', () => {
+  it('cause a PROTOCOL_ERROR if they are incomplete or inconsistent', () => {
     const whole = Buffer.from(`00000002000000017800000001${'79'}${stat}`, 'hex')
     const operation: Operation = { op: 'getChildren', path: '/a', watch: false }
     for (let length = 0; length < whole.length; length += 1) {
@@ -185,7 +185,7 @@ describe('frames', () => {
     return Buffer.concat([length, content])
   }
 
-  it('are complete, whatever the pieces in which they arrive', () => {
+  it('are reassembled however the stream is split', () => {
     const stream = Buffer.concat([frame('one'), frame('two and a bit more than that'), frame('three')])
     for (let size = 1; size <= stream.length; size += 1) {
       const reader = new FrameReader(100)
@@ -200,7 +200,7 @@ describe('frames', () => {
     }
   })
 
-  it('that are too long are cut to their header, and later frames are read', () => {
+  it('are cut to their header if they are too long, and later frames are still read', () => {
     const stream = Buffer.concat([
       frame('one'),
       frame('x'.repeat(101)),
@@ -222,7 +222,7 @@ describe('frames', () => {
     }
   })
 
-  it('with an impossible length are refused at once', () => {
+  it('are rejected at once if their length is impossible', () => {
     for (const length of [-1, 0, 15, 0x48545450]) {
       const declared = Buffer.alloc(4)
       declared.writeInt32BE(length)
@@ -232,7 +232,7 @@ describe('frames', () => {
     }
   })
 
-  it('with exactly the longest allowed length are read', () => {
+  it('may be exactly as long as the limit', () => {
     expect(new FrameReader(16).push(frame('x'))).toHaveLength(1)
   })
 })

@@ -39,7 +39,9 @@ export class ZooKeeperError extends Error {
   /** The name in ZooKeeper: `NONODE`, `NOAUTH`, `CONNECTIONLOSS`, … */
   readonly code: string
   readonly path: string | undefined
-  /** Only for ANSWERTOOLONG, which this client raises itself. In bytes. */
+  /**
+   * The reply's size and the limit, in bytes. Set only for ANSWERTOOLONG, which this client raises itself.
+   */
   readonly size: { readonly length: number; readonly max: number } | undefined
 
   constructor(code: string, path?: string, size?: { readonly length: number; readonly max: number }) {

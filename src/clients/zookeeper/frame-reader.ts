@@ -6,7 +6,7 @@ export const frameBytesMax = 1024 * 1024
 const LENGTH_BYTES = 4
 /** The shortest message of a server is a reply header: xid, zxid, error. */
 const SHORTEST = 16
-/** A longer frame does not come from ZooKeeper, so the reader does not skip it. */
+/** The longest frame that the reader skips. A longer one cannot have come from ZooKeeper. */
 const SKIPPED_MAX = 256 * 1024 * 1024
 
 export interface Frame {
@@ -23,11 +23,14 @@ export interface Frame {
 export class FrameReader {
   readonly #maxBytes: number
   #pieces: Buffer[] = []
-  /** The bytes in all pieces. */
+  /** The total size of `#pieces`, in bytes. */
   #held = 0
-  /** The pieces are joined when there are so many bytes, because a long frame arrives in many pieces. */
+  /**
+   * How many bytes must be held before the pieces are joined, so that a long frame is not copied for each
+   * piece.
+   */
   #needed = LENGTH_BYTES
-  /** The rest of a frame that is too long, in bytes. */
+  /** How many bytes of an oversized frame are still to be discarded. */
   #skip = 0
 
   constructor(maxBytes: number = frameBytesMax) {

@@ -4,10 +4,12 @@ import { SessionRenewalProof, beatTiming } from './session-renewal-proof.ts'
 import type { BeatTiming } from './session-renewal-proof.ts'
 import type { Now, SessionMachineOptions } from './session-types.ts'
 
-/** The largest number of heartbeats under way. A slower server gets no more. */
+/** The limit on unanswered heartbeats. No more are sent until the server catches up. */
 const IN_FLIGHT_MAX = 32
 
-/** One of so many heartbeats is a write. A proof takes three heartbeats, so it seldom has to wait for one. */
+/**
+ * Every third heartbeat is a write. A proof takes three heartbeats anyway, so it seldom has to wait for one.
+ */
 const COMMIT_EVERY = 3
 
 const sync: Operation = { op: 'sync', path: '/' }
@@ -19,13 +21,13 @@ export class Heartbeats {
   #proof: SessionRenewalProof<Now>
   #isProving = false
   #inFlight = 0
-  /** Since the connection began, or since renewals need proof. */
+  /** The heartbeats sent since the connection opened, or since `prove` last changed the mode. */
   #count = 0
   #provenMs = -Infinity
   /** Set after a reconnect, until the new server has proven that its leader has a majority. */
   #rejoinedAt: Now | undefined
 
-  /** `renewed` is called with the newest instant that an answer proves. */
+  /** `renewed` is called with the latest instant at which the session is proven to have been renewed. */
   constructor(
     options: Pick<SessionMachineOptions, 'provenBy' | 'serverTickMs' | 'timeoutMs'>,
     renewed: (sentAt: Now) => void,
@@ -40,7 +42,7 @@ export class Heartbeats {
     return this.#timing
   }
 
-  /** Returns false if nothing changes. */
+  /** Turns proving on or off, and returns whether that changed anything. */
   prove(isProving: boolean): boolean {
     if (this.#isProving === isProving) return false
     this.#isProving = isProving
@@ -49,10 +51,12 @@ export class Heartbeats {
   }
 
   /**
-   * A server has accepted the session, which was requested at `sentAt`. Returns true if a heartbeat must follow at once.
+   * Call this when a server has accepted the session, which was requested at `sentAt`. Returns true if a
+   * heartbeat must follow at once.
    *
-   * The server has the ZooKeeper leader restart the timeout of the session (`Leader.REVALIDATE`). A majority has written a new
-   * session. An old one needs only the leader, which may have been replaced.
+   * Accepting a session makes the ZooKeeper leader restart its timeout (`Leader.REVALIDATE`). For a new
+   * session that proves a renewal, because a majority has written it. An existing session is confirmed by the
+   * leader alone, which may have been deposed.
    */
   connected(sentAt: Now, timeoutMs: number, isNew: boolean): boolean {
     this.#timing = beatTiming(timeoutMs, this.#options.serverTickMs)
@@ -69,7 +73,7 @@ export class Heartbeats {
     this.#proof.reset()
   }
 
-  /** The next heartbeat to send. Undefined if too many have no answer yet. */
+  /** Returns the next heartbeat to send, or undefined if too many are unanswered. */
   next(now: Now): Operation | undefined {
     if (this.#inFlight >= IN_FLIGHT_MAX) return undefined
     const { provenBy } = this.#options
@@ -81,8 +85,9 @@ export class Heartbeats {
   }
 
   /**
-   * `isGood`: the whole request succeeded. The error of a whole request, such as THROTTLEDOP, comes from one server. The error
-   * of the check in a write comes from a majority.
+   * Records the reply to a heartbeat. `isGood` is false if the request as a whole failed, as with
+   * THROTTLEDOP, which one server decides alone. A failed check inside a write is still good, because a
+   * majority decided it.
    */
   answered(operation: Operation, isGood: boolean, now: Now): void {
     this.#inFlight -= 1
@@ -100,7 +105,9 @@ export class Heartbeats {
   }
 }
 
-/** A transaction that only checks. ZooKeeper numbers it, and a majority commits it, like any other. */
+/**
+ * Returns a transaction that changes nothing. ZooKeeper still assigns it a zxid and commits it on a majority.
+ */
 function commit(path: string): Operation {
   return { op: 'multi', operations: [{ op: 'check', path, version: -1 }] }
 }

@@ -35,7 +35,7 @@ export class JuteWriter {
     return this
   }
 
-  /** All written bytes as one frame, with its length first. */
+  /** Returns everything written so far as one length-prefixed frame. */
   frame(): Buffer {
     const length = this.#pieces.reduce((sum, piece) => sum + piece.length, 0)
     return Buffer.concat([intBytes(length), ...this.#pieces])

@@ -2,12 +2,12 @@
 import type { Acl } from './records.ts'
 
 /**
- * Contains the id of this data. Its children are the metadata of candidates, named by the guid in the candidate's
- * znode.
+ * The znode that identifies this data set. Its children hold the candidates' metadata, and are named by the
+ * guid in each candidate's znode.
  */
 export const ownPath = '/.mandate'
 
-/** Contains the candidates of one election as znodes that end with their sessions. */
+/** Returns the znode whose ephemeral children are the candidates of an election. */
 export function electionPath(election: string): string {
   return `/${election}`
 }
@@ -17,7 +17,7 @@ export type AclPolicy = 'open' | 'creator'
 const ALL = 31
 const READ = 1
 
-/** `creator`: all permissions for the same credentials, reading for everybody. */
+/** The `creator` policy grants all permissions to the same credentials, and read access to everybody. */
 export function aclOf(policy: AclPolicy): readonly Acl[] {
   if (policy === 'open') return [{ perms: ALL, scheme: 'world', id: 'anyone' }]
   return [

@@ -39,7 +39,10 @@ export type Operation =
   | Create
   | Delete
   | { readonly op: 'exists' | 'getData' | 'getChildren'; readonly path: string; readonly watch: boolean }
-  /** `getEphemerals`: the znodes of this session whose paths begin with `path`. Needs no right, and ZooKeeper 3.6. */
+  /**
+   * `getEphemerals` lists this session's znodes whose paths begin with `path`. It needs ZooKeeper 3.6, but no
+   * permission.
+   */
   | { readonly op: 'getAcl' | 'getEphemerals' | 'sync'; readonly path: string }
   | { readonly op: 'multi'; readonly operations: readonly MultiOperation[] }
   | { readonly op: 'closeSession' }
@@ -75,7 +78,7 @@ const codes = {
   getChildren: 12,
   check: 13,
   multi: 14,
-  /** Unlike create (1), its reply contains the Stat, and so the czxid. */
+  /** This is `create2`. Unlike `create` (1), it returns the Stat, which contains the czxid. */
   create: 15,
   createContainer: 19,
   auth: 100,
@@ -111,7 +114,7 @@ export interface WatchedPaths {
   readonly child: readonly string[]
 }
 
-/** The server reports all changes since `relativeZxid` at once. */
+/** Restores watches on a new connection. The server at once reports all changes since `relativeZxid`. */
 export function encodeSetWatches(relativeZxid: bigint, paths: WatchedPaths): Buffer {
   const text = (writer: JuteWriter, path: string): void => void writer.text(path)
   return new JuteWriter()
@@ -193,7 +196,7 @@ function readMulti(reader: JuteReader, operations: readonly MultiOperation[]): u
   return undefined
 }
 
-/** The type of a result that is an error. */
+/** The type code of a failed operation's result. */
 const FAILED = -1
 
 export function pathOf(operation: Operation): string | undefined {

@@ -43,7 +43,9 @@ export interface ConnectRequest {
   readonly sessionId: bigint
   readonly password: Uint8Array
   readonly timeoutMs: number
-  /** A server with older data refuses the connection, so that a client never goes back in time. */
+  /**
+   * A server whose data is older than this zxid refuses the connection, so a client never sees older state.
+   */
   readonly lastZxidSeen: bigint
 }
 
@@ -71,8 +73,8 @@ export interface ConnectReply {
 export function decodeConnect(frame: Buffer): ConnectReply {
   const reader = new JuteReader(frame)
   reader.int()
-  // The answer of servers before 3.4 ends here. The read-only flag that follows has no use, because the request
-  // excludes read-only servers.
+  // Servers before 3.4 end their reply here. Later ones add a read-only flag, which we can ignore because the
+  // request excludes read-only servers.
   return { timeoutMs: reader.int(), sessionId: reader.long(), password: reader.buffer() }
 }
 

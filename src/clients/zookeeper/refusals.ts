@@ -1,4 +1,6 @@
-/** Translates ZooKeeper's errors, for the backend and the guard. Messages have the znode, its ACL, and the fix. */
+/**
+ * Translates ZooKeeper's errors for the backend and the guard. Messages name the znode, its ACL and the fix.
+ */
 import { MandateError, isMandateError } from '../../errors.ts'
 import type { ZooKeeperClient } from './client.ts'
 import { ZooKeeperError, isZooKeeperError } from './error-codes.ts'
@@ -26,7 +28,7 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
     const blamed = await client.nearestAcl(what.startsWith('delete') ? whole : (error.path ?? whole))
     const acl = blamed.acl === undefined ? 'that cannot be read either' : describeAcl(blamed.acl)
     const reason = `ZooKeeper refuses to ${what}: ${blamed.path} has the ACL ${acl}`
-    // ZooKeeper accepts any password, and takes a wrong one for another identity.
+    // ZooKeeper accepts any password, and treats a wrong one as a different identity.
     return client.hasCredentials
       ? new MandateError(
           'FORBIDDEN',
@@ -92,7 +94,8 @@ export function endError(end: SessionEnd): MandateError {
       return unauthorized('ZooKeeper accepts only clients that authenticate, and SASL is not supported')
     case 'unreachable': {
       const { tried } = end
-      // The servers are tried in random order, and a failure with another text would be reported again.
+      // Sort the servers, which are tried in random order. Otherwise the message would vary, and the same
+      // outage would be reported repeatedly.
       const list = tried
         .map(({ target, reason }) => `${target} (${reason})`)
         .toSorted()

@@ -11,22 +11,25 @@ export interface SentRequest {
   readonly request: Request | undefined
 }
 
-/** The largest number of waiting and running requests. Only a faulty caller reaches it. */
+/** The limit on queued and in-flight requests together. Only a faulty caller reaches it. */
 const REQUESTS_MAX = 65_536
 
 /**
- * The largest number of requests under way. The server answers a session in order, so a heartbeat waits for all earlier
- * requests. Behind a burst of thousands, it would come too late for the leaderships of the session.
+ * The limit on in-flight requests. The server answers in order, so a heartbeat waits for all earlier
+ * requests. Behind a burst of thousands it would be too late, and the session would lose its leaderships.
  */
 const IN_FLIGHT_MAX = 64
 
-/** How often a request is repeated. One that breaks every connection must not do so forever. */
+/**
+ * How many times a request's reply may be lost. A request that breaks every connection must not be retried
+ * forever.
+ */
 const LOSSES_MAX = 10
 
 export class RequestPipeline {
   #waiting: Request[] = []
   #inFlight: SentRequest[] = []
-  /** By request, how often its answer was lost. */
+  /** How often each request's reply has been lost, by request id. */
   readonly #losses = new Map<number, number>()
   #xid = 0
 
@@ -55,22 +58,25 @@ export class RequestPipeline {
     return this.#xid
   }
 
-  /** The request that an answer with this xid belongs to. @throws protocol error if another one is due */
+  /**
+   * Returns the request that the reply with this xid belongs to. @throws PROTOCOL_ERROR if the reply is out
+   * of order
+   */
   expected(xid: number): SentRequest {
     const first = this.#inFlight[0]
     if (first?.xid !== xid) throw protocolError(`an answer to request ${xid}, expected ${first?.xid}`)
     return first
   }
 
-  /** The oldest request has its answer. */
+  /** Removes the oldest request, which has just been answered. */
   answered(): void {
     const request = this.#inFlight.shift()?.request
     if (request !== undefined) this.#losses.delete(request.id)
   }
 
   /**
-   * The connection is lost. Requests under way may or may not have taken effect. Returns those that are not repeated on the next
-   * connection.
+   * Handles a lost connection, after which in-flight requests may or may not have taken effect. Requeues
+   * those that can be retried, and returns the others.
    */
   disconnected(): readonly Request[] {
     const again: Request[] = []

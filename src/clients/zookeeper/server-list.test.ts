@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { ServerList } from './server-list.ts'
 
-it('tries often while the servers may be electing a leader, and seldom afterwards', () => {
+it('retries quickly while the servers may be electing a leader, and then backs off', () => {
   const servers = new ServerList(['a:1'], seededRandom(1))
   servers.succeeded()
   const pauses = Array.from({ length: 20 }, () => servers.failed(servers.take(), 'closed'))

@@ -39,7 +39,7 @@ export class ServerList {
     return this.#servers.length
   }
 
-  /** How often all servers were tried without success since the last one. */
+  /** How many full rounds through the servers have failed since the last success. */
   get rounds(): number {
     return Math.floor(this.#failures / this.#servers.length)
   }
@@ -65,7 +65,10 @@ export class ServerList {
     return backOffMs(this.#random, attempt, FIRST_DELAY_MS, LONGEST_DELAY_MS)
   }
 
-  /** The time ended while this server was tried. An earlier error says more, so it stays. */
+  /**
+   * Records that time ran out while this server was being tried. An earlier error is kept, because it says
+   * more.
+   */
   silent(server: string): void {
     if (!this.#reasons.has(server)) this.#reasons.set(server, 'no answer in time')
   }

@@ -120,7 +120,7 @@ describe('a session', () => {
     expect(stage.all('ended')).toEqual([])
   })
 
-  it('requests events again after a reconnect, because one transaction may cause several', () => {
+  it('restores watches from the zxid of the last reply, because some events of a transaction may be lost', () => {
     const stage = attached({ watched: () => [{ data: [], exist: [], child: ['/a', '/b'] }] })
     stage.submit(1, 10)
     stage.reply(1, 12, { zxid: 7n })
@@ -134,7 +134,7 @@ describe('a session', () => {
     expect([setWatches.int(), setWatches.int(), setWatches.long()]).toEqual([-8, 101, 7n])
   })
 
-  it('expires when a server reports it', () => {
+  it('expires when a server says that it has expired', () => {
     const stage = attached()
     stage.lose(20)
     stage.do((machine) => machine.wake(now(100)))
@@ -190,7 +190,7 @@ describe('a session', () => {
     expect(waited[6]).toBe(4 * (waited[0] ?? 0))
   })
 
-  it('ends in time if no server accepts it, with the reason of each', () => {
+  it("gives up in time if no server accepts it, and reports each server's error", () => {
     const stage = started()
     for (let ms = 0; ms < 6000 && stage.all('ended').length === 0; ms += 10) {
       stage.lose(ms)
@@ -205,7 +205,7 @@ describe('a session', () => {
     expect(stage.all('dial').length).toBeLessThan(60)
   })
 
-  it('names the server that did not answer when the time ended', () => {
+  it('names the server that was being tried when time ran out', () => {
     const stage = started({ connectMs: 300 })
     stage.do((machine) => machine.wake(now(300)))
     const [dial] = stage.all('dial')
@@ -258,7 +258,7 @@ describe('requests', () => {
     expect(stage.all('answered')[1]?.answer).toMatchObject({ code: 'NONODE', path: '/2' })
   })
 
-  it('of a burst are limited, and a heartbeat does not wait behind them', () => {
+  it('are throttled in a burst, so that a heartbeat does not wait behind all of them', () => {
     const stage = attached()
     for (let id = 1; id <= 500; id += 1) stage.submit(id, 10)
     expect(stage.sent().length - 1).toBe(64)
@@ -270,7 +270,7 @@ describe('requests', () => {
     )
   })
 
-  it('under way during a connection loss are repeated if possible, and otherwise rejected', () => {
+  it('are retried after a connection loss if that is safe, and are otherwise rejected', () => {
     const stage = attached()
     stage.submit(1, 10, true)
     stage.submit(2, 10, false)
@@ -287,7 +287,7 @@ describe('requests', () => {
     expect(stage.all('answered').map(({ request }) => request)).toEqual([2, 1, 3, 4])
   })
 
-  it('that break every connection are finally rejected', () => {
+  it('are eventually rejected if they break every connection', () => {
     const stage = attached()
     stage.submit(1, 10, true)
     for (let tries = 0; tries < 20 && stage.all('answered').length === 0; tries += 1) {
@@ -298,7 +298,7 @@ describe('requests', () => {
     expect(stage.all('answered')).toMatchObject([{ request: 1, answer: { code: 'CONNECTIONLOSS' } }])
   })
 
-  it('with a wrong or incomplete answer end the connection, but not the session', () => {
+  it('drop the connection but keep the session if a reply is wrong or incomplete', () => {
     const stage = attached()
     stage.submit(1, 10, true)
     stage.reply(7, 11)
@@ -347,7 +347,7 @@ describe('heartbeats', () => {
     expect(renewals).toEqual(renewals.toSorted((a, b) => a - b))
   })
 
-  it('end a connection without an answer for a third of the timeout', () => {
+  it('drop a connection that has not answered for a third of the timeout', () => {
     const stage = attached()
     for (let ms = 1; ms < 700 && stage.all('detached').length === 0; ms += 10)
       stage.do((m) => m.wake(now(ms)))
@@ -393,7 +393,7 @@ describe('a session that needs proof of its renewals', () => {
   it('sends no writes while no proof is needed, and reports no renewals then', () => {
     const stage = attached({ provenBy })
     let answered = 1
-    /** The codes of all requests within a session's timeout. All of them are answered. */
+    /** Runs for one session timeout, answers every request, and returns their operation codes. */
     const beat = (fromMs: number): readonly number[] => {
       const from = answered
       for (let ms = fromMs; ms < fromMs + timeoutMs; ms += 100) {
@@ -439,7 +439,7 @@ describe('a session that needs proof of its renewals', () => {
 })
 
 describe('close()', () => {
-  it('is sent after earlier requests, and ends with its answer', () => {
+  it('is sent after earlier requests, and ends the session when it is answered', () => {
     const stage = attached()
     stage.submit(1, 10)
     stage.do((machine) => machine.close(now(11)))
@@ -459,7 +459,7 @@ describe('close()', () => {
     expect(stage.all('ended')).toEqual([{ is: 'ended', end: { why: 'closed' } }])
   })
 
-  it('ends in limited time without an answer', () => {
+  it('finishes in bounded time even if no answer arrives', () => {
     const stage = attached()
     stage.do((machine) => machine.close(now(11)))
     stage.do((machine) => machine.wake(now(11 + timeoutMs)))

@@ -1,11 +1,11 @@
 /**
- * One ZooKeeper session over any number of connections, as a function of messages. Messages go in with the present
- * instant, and effects come out. `client.ts` has the sockets, timers and promises.
+ * The state machine of one ZooKeeper session, which may span many connections. It takes messages with the current
+ * time, and returns effects. `client.ts` owns the sockets, timers and promises.
  *
- * A session outlives its connection: the ensemble keeps it for its timeout. After a loss the machine connects to the
- * next server, and continues the same session with its id, its password and the newest zxid. The session ends when a
- * server reports it, or by the client's own clock. The clock is needed because servers that lost their data close the
- * connection of a client that has seen newer data, and never report that its session is gone (kazoo#42,
+ * The ensemble keeps a session for its timeout after the connection breaks. The machine then connects to the next
+ * server, and resumes the session with its id, its password and the latest zxid. The session ends when a server says
+ * so, or when it has timed out by the client's own clock. That clock is needed because servers that have lost their
+ * data just disconnect a client that has seen newer data, and never tell it that its session is gone (kazoo#42,
  * ZOOKEEPER-4508).
  */
 import { ZooKeeperError, errorName } from './error-codes.ts'
@@ -37,7 +37,7 @@ import type {
 type Phase =
   | { readonly is: 'idle' }
   | { readonly is: 'pausing'; readonly untilMs: number }
-  /** Before the server has accepted the session: first TCP and TLS, then the answer to the connect request. */
+  /** The server has not accepted the session yet. This covers TCP, TLS and the wait for the connect reply. */
   | {
       readonly is: 'joining'
       readonly connection: number
@@ -58,8 +58,8 @@ type Phase =
 const CLOSE_MS = 3000
 
 /**
- * After this share of the timeout without an answer, the servers have surely ended the session. The Java client waits
- * as long (ZOOKEEPER-4508).
+ * After this multiple of the timeout without a reply, the servers have certainly expired the session. The
+ * Java client waits just as long (ZOOKEEPER-4508).
  */
 const GONE_AFTER = 4 / 3
 
@@ -91,7 +91,7 @@ export class SessionMachine {
     return this.#identity
   }
 
-  /** The granted timeout. Before that, the requested one. */
+  /** The timeout that the server granted, or the requested one until then. */
   get timeoutMs(): number {
     return this.#timeoutMs
   }
@@ -103,7 +103,7 @@ export class SessionMachine {
     return effects
   }
 
-  /** When to call `wake`. Undefined: there is nothing to wait for but messages. */
+  /** When to call `wake`, or undefined if the machine is waiting only for messages. */
   get dueMs(): number | undefined {
     const phase = this.#phase
     if (phase.is === 'idle' || phase.is === 'ended') return undefined
@@ -118,7 +118,7 @@ export class SessionMachine {
     this.#dial(now)
   }
 
-  /** The TCP connection, with TLS if requested, is open. */
+  /** Call this when the TCP connection is open and any TLS handshake is complete. */
   dialled(connection: number, now: Now): void {
     const phase = this.#phase
     if (phase.is !== 'joining' || phase.connection !== connection) return
@@ -135,7 +135,7 @@ export class SessionMachine {
     )
   }
 
-  /** Takes one frame of the server. An unreadable frame ends the connection, but not the session. */
+  /** Handles one frame from the server. An unreadable frame ends the connection, but not the session. */
   received(connection: number, frame: Frame, now: Now): void {
     const phase = this.#phaseOf(connection)
     if (phase === undefined) return
@@ -195,7 +195,7 @@ export class SessionMachine {
     }
   }
 
-  /** Closes the session at the servers, which frees its elections. Always ends in limited time. */
+  /** Closes the session on the servers, which releases its elections. Always finishes in bounded time. */
   close(now: Now): void {
     const phase = this.#phase
     if (phase.is === 'ended' || this.#closing) return
@@ -219,7 +219,7 @@ export class SessionMachine {
 
   // ---- connections ----------------------------------------------------------------------------------------------
 
-  /** Undefined: the connection was replaced. */
+  /** Returns the current phase, or undefined if `connection` has been replaced. */
   #phaseOf(connection: number): Extract<Phase, { readonly connection: number }> | undefined {
     const phase = this.#phase
     return 'connection' in phase && phase.connection === connection ? phase : undefined
@@ -240,8 +240,9 @@ export class SessionMachine {
   }
 
   /**
-   * The time limit for the connection, and again for the session, which a majority must write. It grows with each
-   * round. Servers that are slower would otherwise be tried forever, and each attempt would cost them a session.
+   * The time limit for opening a connection, and again for getting the session, which a majority must write.
+   * It doubles with each round. Otherwise slow servers would be retried forever, and each attempt would leave
+   * a session behind on them.
    */
   #patienceMs(): number {
     const half = this.#timeoutMs / 2
@@ -316,8 +317,8 @@ export class SessionMachine {
   #handle({ bytes, cut }: Frame, now: Now): void {
     const reader = new JuteReader(bytes)
     const { xid, zxid, error } = readReplyHeader(reader)
-    // Since 3.9 an event names its transaction. Other events of it may be lost with the connection, so only replies
-    // raise the zxid.
+    // Since 3.9, a watch event carries its zxid. Other events of the same transaction may still be lost with
+    // the connection, so only replies advance `#lastZxid`.
     if (xid !== xids.notification && zxid > this.#lastZxid) this.#lastZxid = zxid
     if (!this.#closing) this.#giveUpMs = Infinity
     switch (xid) {
@@ -345,7 +346,7 @@ export class SessionMachine {
     if (code === 'SESSIONCLOSEDREQUIRESASLAUTH') return this.#end({ why: 'auth-required' })
     // Another connection has or had this session. Connecting again shows whether it still lives (ZOOKEEPER-710).
     if (code === 'SESSIONMOVED') throw new ZooKeeperError(code)
-    // A repeated answer would be as long, so the caller gets the error.
+    // A retry would get the same oversized reply, so the caller gets an error instead.
     const answer =
       cut === undefined
         ? readReply(reader, operation, error)

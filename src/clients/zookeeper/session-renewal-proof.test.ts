@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SessionRenewalProof, beatTiming, leastRemainingMs } from './session-renewal-proof.ts'
 
-/** Heartbeats by the ms at which they are sent. The test answers them. */
+/** These tests identify each heartbeat by the time at which it is sent, in ms. */
 const gapMs = 100
 
 describe('a proof that the ensemble has renewed the session', () => {
@@ -57,7 +57,7 @@ describe('a proof that the ensemble has renewed the session', () => {
     expect(leastRemainingMs(2000, 4000)).toBeLessThanOrEqual(0)
   })
 
-  it('does not continue over a connection loss', () => {
+  it('does not survive a connection loss', () => {
     const proof = new SessionRenewalProof<number>(gapMs)
     proof.sent(0, 0)
     proof.acknowledged(1)
@@ -102,11 +102,12 @@ describe('a proof that the ensemble has renewed the session', () => {
 })
 
 /**
- * A follower and the ZooKeeper leader, as in their source. The follower answers clients by itself. It reports them to
- * the leader only in its answers to the leader's pings, every half tick. Messages between the two stay in order.
+ * Models a follower and the ZooKeeper leader after their source code. The follower answers clients by itself,
+ * and reports them to the leader only when it answers the leader's ping, every half tick. Messages between
+ * the two stay in order.
  */
 describe('with a follower and a leader that is paused, cut off and slow at random times', () => {
-  it('never proves an instant after the one from which the leader counts', () => {
+  it('never proves a later renewal than the leader has seen', () => {
     let proofs = 0
     for (let seed = 1; seed <= 300; seed += 1) {
       const played = play(seed, beatTiming(timeoutMs).pingGapMs)
@@ -116,7 +117,7 @@ describe('with a follower and a leader that is paused, cut off and slow at rando
     expect(proofs).toBeGreaterThan(3000)
   })
 
-  it('proves too much without waiting for a ping', () => {
+  it('proves renewals that the leader has not seen if the wait for a ping is left out', () => {
     const seeds = Array.from({ length: 50 }, (_, index) => index + 1)
     expect(seeds.filter((seed) => play(seed, 0).wrong.length > 0).length).toBeGreaterThan(40)
   })
@@ -155,8 +156,8 @@ function play(seed: number, pingGapMs: number): { readonly proofs: number; reado
     return pause === undefined ? ms : pause[1]
   }
   /**
-   * When the heartbeats were sent that the follower has noted since its last answer to a ping, and the one that the
-   * leader knows.
+   * The send times of the latest heartbeat that the follower has noted, and of the latest that the leader
+   * knows of.
    */
   let noted = -1
   let counted = -1

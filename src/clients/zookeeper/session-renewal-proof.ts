@@ -1,26 +1,30 @@
 /**
- * Finds the newest instant at which the ensemble surely knew of this session. A deadline may count from it.
+ * Finds the latest instant at which the ensemble certainly renewed this session, so that a deadline can be
+ * counted from it.
  *
- * An answered request does not prove this. A client talks to any server of the ensemble, but only the ZooKeeper leader
- * expires sessions. A follower answers clients by itself. It reports them to the leader only in its answer to the
- * leader's own ping, once every half tick (`LearnerHandler`, `Leader.PING`; `Learner.ping`). While the leader is
- * paused, or cut off from that follower, the follower still answers, and the leader counts on. A client that relied on
- * those answers could lead beside its successor for up to a session timeout.
+ * An answered request is no proof. A client may be connected to any server, but only the ZooKeeper leader
+ * expires sessions. A follower answers clients by itself, and reports them to the leader only when it answers
+ * the leader's ping, once every half tick (`LearnerHandler`, `Leader.PING`; `Learner.ping`). If the leader is
+ * paused or cut off from that follower, the follower keeps answering while the session's timeout keeps
+ * running. A client that trusted those answers could overlap with its successor for up to a session timeout.
  *
- * The proof uses three heartbeats. Follower and leader are connected by one ordered stream in each direction, and
- * `sync` goes to the leader and back. The first heartbeat is answered at the instant `a`, so the follower has noted it.
- * The second one is a `sync` that is sent at least half a tick after `a`. By its answer, the leader's next ping has
- * passed the follower, whose reply to it reports the first heartbeat. The third one is a `sync` that is sent after that
- * answer, so it reaches the leader behind that reply. When it is answered, the leader has restarted the session's
- * timeout at or after the instant at which the first heartbeat was sent.
+ * The proof takes three heartbeats. It relies on two facts: follower and leader are connected by one ordered
+ * stream in each direction, and a `sync` travels to the leader and back.
+ * - When the first heartbeat is answered, the follower has noted it.
+ * - The second is a `sync` sent at least half a tick after that answer. By the time it is answered, the
+ *   follower has received the leader's next ping, and has reported the first heartbeat in its reply.
+ * - The third is a `sync` sent after the second was answered, so it reaches the leader behind that reply. By
+ *   the time it is answered, the leader has restarted the session's timeout, no earlier than the instant at
+ *   which the first heartbeat was sent.
  *
- * On a standalone server, and on the leader itself, one answer would be enough. But a client cannot know to which
- * server it is connected.
+ * With a standalone server, or a connection to the leader itself, one answer would be enough. However, a
+ * client cannot know which kind of server it is connected to.
  *
- * The leader may also have been replaced. If it is cut off from the others, it answers `sync` by itself until it
- * notices, a tick or more after they have begun to elect another leader. That one counts sessions from its election. So
- * some heartbeats are empty writes, which a majority must commit. A new leader is elected after such a write, and
- * counts from no earlier than the instant at which it was sent.
+ * The leader may also have been deposed. A leader that is cut off from the others keeps answering `sync`
+ * until it notices, which is a tick or more after they have begun to elect another. The new leader counts
+ * session timeouts from its own election. Some heartbeats are therefore empty writes, which a majority must
+ * commit. Any new leader is elected after such a write, so it counts from no earlier than the instant at
+ * which the write was sent.
  */
 
 interface Beat<Sent> {
@@ -30,8 +34,8 @@ interface Beat<Sent> {
   readonly commits: boolean
   ackedMs: number | undefined
   /**
-   * The first heartbeat that was sent late enough after the answer to this one. Its own answer follows a ping of the
-   * leader.
+   * The second heartbeat of this one's proof: the first that was sent at least a ping gap after this one was
+   * answered.
    */
   second: Beat<Sent> | undefined
 }
@@ -40,12 +44,12 @@ interface Beat<Sent> {
 const BEATS_MAX = 256
 
 export class SessionRenewalProof<Sent> {
-  /** After this time since an answer, the leader has surely sent the follower a ping, in ms. */
+  /** Within this many ms of an answer, the leader has certainly pinged the follower. */
   readonly #pingGapMs: number
   #beats: Beat<Sent>[] = []
   /** Heartbeats without an answer. The server answers in order. */
   #open: Beat<Sent>[] = []
-  /** When the newest write was sent that a majority has committed. */
+  /** When the latest write that a majority has committed was sent. */
   #committedMs = -Infinity
 
   constructor(pingGapMs: number) {
@@ -63,7 +67,10 @@ export class SessionRenewalProof<Sent> {
     if (this.#beats.length > BEATS_MAX) this.#beats.shift()
   }
 
-  /** The oldest open heartbeat was answered, perhaps with an error. Returns the newest instant that this proves. */
+  /**
+   * Records the answer to the oldest open heartbeat, which may be an error. Returns the latest instant that
+   * is now proven, if any.
+   */
   acknowledged(nowMs: number, isGood = true): Sent | undefined {
     const beat = this.#open.shift()
     if (beat === undefined) return undefined
@@ -81,7 +88,7 @@ export class SessionRenewalProof<Sent> {
     return proven.sentAt
   }
 
-  /** The connection is closed. A proof cannot use heartbeats of two connections. */
+  /** Call this when the connection closes, because a proof cannot combine heartbeats of two connections. */
   reset(): void {
     this.#beats = []
     this.#open = []
@@ -93,25 +100,27 @@ export interface BeatTiming {
   /** The time between two heartbeats, in ms. */
   readonly beatMs: number
   readonly pingGapMs: number
-  /** After this time without an answer the connection is closed, in ms. */
+  /** How long a connection may go without an answer before it is closed, in ms. */
   readonly silenceMs: number
 }
 
 /**
- * The time between two heartbeats is a sixteenth of the timeout. The proof then lags behind the last answer by less
- * than half of the timeout, and the rest is left to find another server. The ping gap includes one more heartbeat, for
- * a leader whose pings are late.
+ * Heartbeats are a sixteenth of the timeout apart. The proof then lags behind the last answer by less than
+ * half of the timeout, which leaves the rest for finding another server. The ping gap includes one extra
+ * heartbeat, in case the leader's pings are late.
  *
- * @param tickMs the servers' tickTime; by default ZooKeeper's shortest session has two ticks
+ * @param tickMs the servers' tickTime; by default ZooKeeper's shortest session lasts two ticks
  */
 export function beatTiming(timeoutMs: number, tickMs: number = timeoutMs / 2): BeatTiming {
   const beatMs = timeoutMs / 16
   return { beatMs, pingGapMs: tickMs / 2 + beatMs, silenceMs: timeoutMs / 3 }
 }
 
-/** The rest of a deadline just before the next renewal, if every answer comes at once, in ms. */
+/**
+ * Returns how much time a deadline has left just before the next renewal, in ms, if all answers are instant.
+ */
 export function leastRemainingMs(timeoutMs: number, tickMs?: number): number {
   const { beatMs, pingGapMs } = beatTiming(timeoutMs, tickMs)
-  // The first heartbeat after the gap, the one after it, and the one whose answer is the next renewal.
+  // Count the first heartbeat after the gap, the one after that, and the one that brings the next renewal.
   return timeoutMs - (Math.floor(pingGapMs / beatMs) + 3) * beatMs
 }

@@ -5,7 +5,7 @@ import type { ZooKeeperError } from './error-codes.ts'
 import type { Operation, Reply, WatchedPaths } from './operations.ts'
 import type { WatchEvent } from './records.ts'
 
-/** One instant, on the clock for leaders and on that for waiting candidates. */
+/** The current time on two clocks: `at` for a leader's deadline, and the monotonic `ms` for timers. */
 export interface Now {
   readonly at: Instant
   readonly ms: number
@@ -30,9 +30,9 @@ export interface SessionMachineOptions {
   /** An existing session to attach to. */
   readonly session?: SessionIdentity | undefined
   /**
-   * A znode that the session may read, as a whole path. It is needed for a session that may lead. While renewals need
-   * proof, every third heartbeat is an empty write there.
-   * @default none: renewals prove nothing
+   * The full path of a znode that the session may read, which a session needs if it is to lead. While
+   * renewals need proof, every third heartbeat is an empty write on this znode.
+   * @default none, and renewals then prove nothing
    */
   readonly provenBy?: string | undefined
   /** Called for a new connection. Returns the paths to watch on it. */
@@ -45,7 +45,7 @@ export type SessionEnd =
   | { readonly why: 'auth-failed' }
   /** The servers require authentication. */
   | { readonly why: 'auth-required' }
-  /** No server was found in time. Only before the first connection. */
+  /** No server was found in time. This happens only before the first connection. */
   | {
       readonly why: 'unreachable'
       readonly tried: readonly { readonly target: string; readonly reason: string }[]
@@ -66,6 +66,6 @@ export type Effect =
 export interface Request {
   readonly id: number
   readonly operation: Operation
-  /** True: repeated if its answer was lost. Otherwise it ends with CONNECTIONLOSS. */
+  /** Whether to retry the request if its reply is lost. Otherwise it fails with CONNECTIONLOSS. */
   readonly repeat: boolean
 }

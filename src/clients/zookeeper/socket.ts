@@ -86,7 +86,7 @@ function dial(server: string, tls: TlsOptions | undefined): Socket {
   if (tls === undefined) return connectTcp({ host, port, lookup })
   const { servername } = tls
   const [cert, key] = [tls.cert, tls.key].map((pem) => pem && pemOf(pem))
-  // An empty list trusts nobody. An empty text would mean the authorities of the system.
+  // An empty list trusts nobody, so keep it. Converted to an empty string, it would mean the system's CAs.
   const ca = Array.isArray(tls.ca) && tls.ca.length === 0 ? [] : tls.ca && pemOf(tls.ca)
   return connectTls({
     host,
@@ -95,7 +95,7 @@ function dial(server: string, tls: TlsOptions | undefined): Socket {
     cert,
     key,
     ca,
-    // TLS can request a certificate for a host name, but not for an IP address.
+    // SNI allows a host name, but not an IP address.
     servername: servername ?? (isIP(host) === 0 ? host : undefined),
   })
 }

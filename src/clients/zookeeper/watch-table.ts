@@ -8,11 +8,15 @@ export type WatchKind = 'data' | 'exist' | 'child'
 export type Watcher = (event: WatchEvent) => void
 
 /**
- * The largest size of the paths in one `setWatches`, because a server refuses frames above its limit (ZOOKEEPER-706).
+ * The limit on the total size of the paths in one `setWatches`, because a server rejects oversized frames
+ * (ZOOKEEPER-706).
  */
 const BATCH_BYTES = 128 * 1024
 
-/** The watchers by whole path. A server drops all watches with the connection. */
+/**
+ * The watchers by full path. The client must remember them, because a server drops all watches with the
+ * connection.
+ */
 export class WatchTable {
   readonly #watchers: Readonly<Record<WatchKind, Map<string, Set<Watcher>>>> = {
     data: new Map(),
