@@ -1,4 +1,4 @@
-/** When a candidate leads after the key before its own has disappeared. Tests with a real etcd are in `test/servers/etcd`. */
+/** Tests when a candidate leads once the key ahead of it is gone. `test/servers/etcd` has tests with a real etcd. */
 import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../../waiting/pause.ts'
@@ -30,7 +30,7 @@ async function candidate(ahead: readonly KeyValue[]) {
   const clock = manualClock()
   let watch!: WatchEvents
   const removals: string[][] = []
-  /** If there is no such key, the first transaction with a successor fails. */
+  /** When false, a transaction that touches the successor's key fails, as if that key were gone. */
   let hasSuccessor = true
   const txn = ({ compare, success }: Transaction) => {
     const steps = success.map(({ request }) => request.case)
@@ -83,18 +83,18 @@ const gone = (kv: KeyValue): KeyEvent => ({ is: 'deleted', kv })
 const put = (kv: KeyValue): KeyEvent => ({ is: 'put', kv })
 const leader = keyValue('x/leader', 3n)
 
-it('leads at once where nobody led before', async () => {
+it('leads at once if no key is ahead of it', async () => {
   expect((await candidate([])).leads()).toBe(true)
 })
 
-it('leads at once when the leader has touched its key and gone', async () => {
+it("leads at once if the previous leader touched this candidate's key as it resigned", async () => {
   const { leads, event } = await candidate([leader])
   expect(leads()).toBe(false)
   await event(gone(leader), put(keyValue('x/own', 5n, 9n)))
   expect(leads()).toBe(true)
 })
 
-it('leaves a leader whose key was deleted time to know it', async () => {
+it('gives a leader whose key was deleted time to notice', async () => {
   const { leads, event, clock } = await candidate([leader])
   await event(gone(leader))
   await clock.advanceAsync(199)
@@ -103,14 +103,14 @@ it('leaves a leader whose key was deleted time to know it', async () => {
   expect(leads()).toBe(true)
 })
 
-it('touches the key of its successor when it gives up the election', async () => {
+it("touches its successor's key when it resigns", async () => {
   const { key, removals, event } = await candidate([])
   await event(put(keyValue('x/next', 6n)))
   expect(await key.withdraw()).toBe('released')
   expect(removals).toEqual([['deleteRange', 'put']])
 })
 
-it('gives up the election although its successor has left', async () => {
+it('resigns even if its successor has left', async () => {
   const { key, removals, event, loseSuccessor } = await candidate([])
   await event(put(keyValue('x/next', 6n)))
   loseSuccessor()
@@ -118,7 +118,7 @@ it('gives up the election although its successor has left', async () => {
   expect(removals).toEqual([['deleteRange', 'put'], ['deleteRange']])
 })
 
-it('sends its release before the calls that wait', async () => {
+it('sends its release ahead of queued calls', async () => {
   const { key, cluster } = await candidate([])
   await key.withdraw()
   expect(cluster.call).toHaveBeenLastCalledWith(

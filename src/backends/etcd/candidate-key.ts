@@ -1,4 +1,4 @@
-/** The key of one candidate in the queue of its election. The candidate leads when no key is before its own. */
+/** One candidate's key in the queue of an election. The candidate leads when no key is ahead of its own. */
 import type { MandateError } from '../../errors.ts'
 import type { Metadata } from '../../contract/backend.ts'
 import { isForbidden } from '../../runtime/session/failures.ts'
@@ -12,9 +12,11 @@ import { KeyRange, nameOf, type KeyRangeOptions } from './key-range.ts'
 import { encodeValue } from './key-value.ts'
 import { join, replaceValue, withdraw, type Joined } from './requests.ts'
 import type { KeyValue } from './rpc.generated.ts'
-import { isStray, strayKey } from './foreign-key.ts'
+import { isStray, strayKey } from './stray-key.ts'
 
-/** A longer queue is not watched as a whole, because each change in it would wake every candidate. */
+/**
+ * With more keys than this ahead, a candidate watches only the nearest, or each change would wake every candidate.
+ */
 const WATCHED_MAX = 16
 const LOOK_AGAIN_LEASES = 10
 
@@ -31,16 +33,16 @@ export interface CandidateKeyOptions extends KeyRangeOptions {
 export class CandidateKey {
   readonly #claim: Claim
   readonly #options: CandidateKeyOptions
-  /** The create revision of the key. A later key of the same name has another one. */
+  /** The key's create revision, which tells it apart from a later key with the same name. */
   #revision: bigint | undefined
-  /** The newest known revision in which the key was changed. */
+  /** The key's latest known mod revision. */
   #changedAt = 0n
   #isUncertain = false
   #isStrayTold = false
   #queue: KeyRange | undefined
   #hasWaited = false
   #leads = false
-  /** The key after this candidate's own, when that is the first. */
+  /** The successor's key. Set only while this candidate's key is first. */
   #next: KeyValue | undefined
 
   constructor(claim: Claim, options: CandidateKeyOptions) {
@@ -54,8 +56,8 @@ export class CandidateKey {
   }
 
   /**
-   * Resolves with the create revision of the key once the candidate leads. Later `claim.lost` is called when the key is
-   * gone.
+   * Resolves with the key's create revision once the candidate leads. If the key disappears later, calls
+   * `claim.lost`.
    */
   async acquire(): Promise<bigint> {
     const { signal, waiting } = this.#claim
@@ -76,7 +78,7 @@ export class CandidateKey {
       }
       const own = await this.#whenFirst(revision, queue)
       if (own === undefined) continue
-      // A leader that gives up the election touches the key of its successor.
+      // A leader that resigns touches its successor's key. Without that sign it may still be running, so wait.
       const isHandedOver = own.modRevision > this.#changedAt
       if (this.#hasWaited && !isHandedOver) await this.#options.cluster.pause(SETTLE_MS, signal)
       this.#leads = true
@@ -99,7 +101,7 @@ export class CandidateKey {
     const value = encodeValue(candidateId, metadata)
     const queue = await cluster.read(join(prefix, key, value, lease), {
       withinMs: patienceMs,
-      // The request itself is not aborted, because its answer says whether a key has to be removed.
+      // Do not abort the request itself, because its answer says whether there is a key to remove.
       wanted: () => !signal.aborted,
       uncertain: () => (this.#isUncertain = true),
     })
@@ -108,15 +110,16 @@ export class CandidateKey {
     this.#revision = revision
     this.#changedAt = found?.modRevision ?? at
     signal.throwIfAborted()
-    // An earlier attempt whose answer was lost wrote the key, or another program has overwritten it.
+    // The key existed with another value or lease. Either an earlier attempt wrote it and its answer was lost, or
+    // another program has overwritten it.
     if (found !== undefined && !(Buffer.from(found.value).equals(value) && found.lease === lease))
       await this.#replaceValue(revision, value, signal)
     return { revision, queue }
   }
 
   /**
-   * Resolves with this candidate's own key when no other one is before it. Resolves with undefined if the candidate
-   * should join again, because its key may be gone.
+   * Resolves with this candidate's key once it is first in the queue. Resolves with undefined if the key may be gone,
+   * in which case the candidate should join again.
    */
   #whenFirst(revision: bigint, queue: Joined): Promise<KeyValue | undefined> {
     const { key, prefix, lease } = this.#options
@@ -134,8 +137,8 @@ export class CandidateKey {
       {
         changed: (keys) => {
           const own = keys.get(key)
-          // Another program has overwritten the key without our lease. It would outlive this session, so it counts as
-          // lost, and the release removes it.
+          // The key is gone, or another program has overwritten it without our lease. It would then outlive this
+          // session, so it counts as lost, and the release removes it.
           if (own?.createRevision !== revision || own.lease !== lease) return lose()
           const [first, next] = keys.values()
           // A restored snapshot may bring back the key of an earlier leader.
@@ -172,10 +175,10 @@ export class CandidateKey {
     await settledOrAborted(promise, this.#claim.signal).finally(() => range.close())
   }
 
-  /** Makes one attempt. */
+  /** Makes one attempt to remove the key. */
   async withdraw(): Promise<'released' | 'absent'> {
-    // This claim has written no key, so no request is sent. etcd may have refused the election, and a forbidden release
-    // ends the session.
+    // Send no request if this claim has written no key. etcd may have denied access to the election, and a denied
+    // release would end the session.
     if (this.#revision === undefined && !this.#isUncertain) return 'absent'
     const { cluster, key } = this.#options
     let isUnanswered = false
@@ -184,7 +187,7 @@ export class CandidateKey {
       uncertain: () => (isUnanswered = true),
       priority: 'high',
     } as const
-    // The successor waits for the removal of the key. The watch is closed later.
+    // Remove the key before closing the watch, because the successor is waiting for the removal.
     const isRemoved = await cluster
       .call(withdraw(key, this.#revision, this.#leads ? this.#next : undefined), limits)
       .finally(() => this.#queue?.close())

@@ -2,14 +2,14 @@ import type { BackendCapabilities } from '../../contract/backend.ts'
 
 export const etcdCapabilities: BackendCapabilities = {
   guarantee: 'linearizable',
-  // Only the end of a lease frees an election. etcd has no other evidence that a leader is dead.
+  // etcd has no evidence that a leader is dead other than the expiry of its lease.
   exclusivity: ['time'],
   tokenSource: 'etcd create revision',
-  // By create revision, because etcd's own clients have no priority.
+  // Candidates lead in the order of their create revisions, because etcd's own clients know no priorities.
   order: 'queue',
   transfer: 'none',
   proclaim: true,
   earlyLoss: ['operator'],
-  // A lease has whole seconds, and a server may grant more than requested.
+  // etcd grants leases in whole seconds, and may grant more than was requested.
   limits: { minLeaseMs: 1000, nameBytes: 253, metadataBytes: 4096, nestedNames: false },
 }

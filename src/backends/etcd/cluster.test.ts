@@ -40,19 +40,19 @@ function stage(count = 1, credentials?: { readonly user: string; readonly passwo
 const never = (): Promise<never> => new Promise(() => undefined)
 
 describe('a call', () => {
-  it('that its caller aborts may have taken effect, and leaves the connection open', async () => {
+  it('counts as uncertain if its caller aborts it, and leaves the connection open', async () => {
     const { cluster, drops } = stage()
     const abort = new AbortController()
     let uncertain = 0
     const limits = { signal: abort.signal, withinMs: 5000, uncertain: () => void uncertain++ }
     const called = cluster.call(never, limits)
-    // Like the abort of a user, whose reason is not one of our errors.
+    // Abort as a user would, with a reason that is not a `MandateError`.
     abort.abort()
     await expect(called).rejects.toMatchObject({ code: 'CANCELLED' })
     expect([uncertain, drops()]).toEqual([1, 0])
   })
 
-  it('without an answer closes the connection', async () => {
+  it('closes the connection if it gets no answer', async () => {
     const { clock, cluster, drops } = stage()
     const called = cluster.call(never, { withinMs: 500 })
     const refused = expect(called).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
@@ -62,13 +62,13 @@ describe('a call', () => {
   })
 })
 
-describe('of many calls at once', () => {
+describe('with many concurrent calls', () => {
   const many = <T>(call: () => Promise<T>) =>
     Promise.all(Array.from({ length: 5 * CALLS_MAX }, () => call().catch(({ code }) => code))).then(
       (outcomes) => [...new Set(outcomes)],
     )
 
-  it('a limited number is under way, and the wait does not count as an outage', async () => {
+  it('only a limited number are in flight, and time in the queue does not count as an outage', async () => {
     const { clock, cluster } = stage()
     const ask = vi.fn(() => pause(clock, 900).then(() => 'done'))
     const called = many(() => cluster.call(ask, { withinMs: 1000 }))
@@ -78,7 +78,7 @@ describe('of many calls at once', () => {
     expect(await called).toEqual(['done'])
   })
 
-  it('none delays a renewal', async () => {
+  it('a renewal does not wait in the queue', async () => {
     const { cluster } = stage()
     const leaseKeepAlive = () => Readable.from([{ TTL: 5n }])
     Object.assign(cluster.current.api, { lease: { leaseKeepAlive } })
@@ -87,7 +87,7 @@ describe('of many calls at once', () => {
     expect(await session.renew({})).toBe(5000)
   })
 
-  it('one of high priority gets the next turn', async () => {
+  it('a high-priority call goes next', async () => {
     const { clock, cluster } = stage()
     const ask = vi.fn(() => pause(clock, 100))
     void many(() => cluster.call(ask, { withinMs: 500 }))
@@ -96,7 +96,7 @@ describe('of many calls at once', () => {
     expect(await before).toBe(CALLS_MAX)
   })
 
-  it('the overdue ones fail in an outage, and only the first closes the connection', async () => {
+  it('an outage fails the overdue calls, and closes the connection only once', async () => {
     const { clock, cluster, drops } = stage()
     const called = many(() => cluster.call(never, { withinMs: 500 }))
     const patient = cluster.call(async () => 'done', { withinMs: 5000 })
@@ -104,22 +104,25 @@ describe('of many calls at once', () => {
     expect([await called, await patient, drops()]).toEqual([['BACKEND_UNAVAILABLE'], 'done', 1])
   })
 
-  it.each(['signal', 'wanted'])('those given up by `%s` are not sent, and free their places', async (by) => {
-    const { clock, cluster } = stage()
-    const abort = new AbortController()
-    const { signal } = abort
-    allowManyListeners(signal)
-    const ask = vi.fn(() => pause(clock, 100))
-    const limits = by === 'signal' ? { signal } : { wanted: () => !signal.aborted }
-    const called = many(() => cluster.call(ask, { withinMs: 500, ...limits }))
-    abort.abort()
-    await clock.advanceAsync(100)
-    expect(await called).toContain('CANCELLED')
-    const later = many(() => cluster.call(ask, { withinMs: 500 }))
-    expect(ask).toHaveBeenCalledTimes(2 * CALLS_MAX)
-    await cluster.close()
-    expect(await later).toEqual(['CLOSED'])
-  })
+  it.each(['signal', 'wanted'])(
+    'calls that were cancelled through `%s` are not sent, and free their slots',
+    async (by) => {
+      const { clock, cluster } = stage()
+      const abort = new AbortController()
+      const { signal } = abort
+      allowManyListeners(signal)
+      const ask = vi.fn(() => pause(clock, 100))
+      const limits = by === 'signal' ? { signal } : { wanted: () => !signal.aborted }
+      const called = many(() => cluster.call(ask, { withinMs: 500, ...limits }))
+      abort.abort()
+      await clock.advanceAsync(100)
+      expect(await called).toContain('CANCELLED')
+      const later = many(() => cluster.call(ask, { withinMs: 500 }))
+      expect(ask).toHaveBeenCalledTimes(2 * CALLS_MAX)
+      await cluster.close()
+      expect(await later).toEqual(['CLOSED'])
+    },
+  )
 })
 
 describe('a call that gets HTTP 404', () => {
@@ -160,7 +163,7 @@ describe('a call without a password', () => {
     }
   }
 
-  it('is repeated if the rights of a user with a certificate changed meanwhile', async () => {
+  it('is retried if the permissions of a certificate user changed in the meantime', async () => {
     const { cluster } = stage()
     const ask = refusals('etcdserver: revision of auth store is old')
     expect(await cluster.call(ask, { withinMs: 500 })).toBe('done')
@@ -173,7 +176,7 @@ describe('a call without a password', () => {
   })
 })
 
-it('reports once that the revisions of the store went back', async () => {
+it("reports once that the store's revision has gone backwards", async () => {
   const { cluster, reports } = stage()
   const read = (at: bigint) => cluster.read(() => Promise.resolve({ at }), { withinMs: 0 })
   await read(62n)
@@ -183,7 +186,7 @@ it('reports once that the revisions of the store went back', async () => {
 })
 
 describe('the removal of a key', () => {
-  it('with an unknown revision removes the present key, and no later one', async () => {
+  it('looks up an unknown revision first, so that it cannot remove a later key', async () => {
     const compared: unknown[] = []
     const kv = {
       range: () => Promise.resolve({ kvs: [{ createRevision: 42n }] }),
@@ -199,7 +202,7 @@ describe('the removal of a key', () => {
 })
 
 it.each(['server', 'connection'])(
-  'a login leaves a silent server in time, and waits for a slow %s',
+  'a login moves on from a silent server in time, but waits for a slow %s',
   async (slow) => {
     const { clock, cluster, endpoints } = stage(2, { user: 'app', password: 'secret' })
     const slowly = () => new Promise((resolve) => clock.setTimer(3000, () => resolve({ token: 't' })))
@@ -214,7 +217,7 @@ it.each(['server', 'connection'])(
   },
 )
 
-it('a login leaves a silent server in time after an outage of all servers', async () => {
+it('a login still moves on from a silent server in time after all servers were down', async () => {
   const { clock, cluster, endpoints } = stage(3, { user: 'app', password: 'secret' })
   const callWithout = async (silent: readonly unknown[]): Promise<string> => {
     for (const endpoint of endpoints) {

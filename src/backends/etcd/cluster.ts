@@ -1,6 +1,6 @@
 /**
- * The endpoints of one etcd cluster. One is in use, and a failure switches to the next. Calls are repeated until they
- * are answered, so each of them must be safe to repeat.
+ * The endpoints of one etcd cluster. One is in use at a time, and a failure switches to the next. Calls are retried
+ * until they are answered, so each must be idempotent.
  */
 import { unauthorized } from '../../clients/etcd/refusals.ts'
 import { SharedLogin } from '../../clients/etcd/shared-login.ts'
@@ -31,24 +31,33 @@ export interface CallContext {
 
 type Ask<T> = (api: EtcdApi, context: CallContext) => Promise<T>
 
-/** Each call is an HTTP/2 stream, and proxies commonly allow 100. Thousands at once would also delay the renewals. */
+/**
+ * The limit on concurrent calls. Each is an HTTP/2 stream, of which proxies commonly allow 100, and thousands at once
+ * would also delay the renewals.
+ */
 export const CALLS_MAX = 64
 
 export interface CallLimits {
-  /** `high` calls go before the waiting `normal` ones. `immediate` calls do not wait. @default 'normal' */
+  /**
+   * A `high` call goes ahead of the queued `normal` ones, and an `immediate` call skips the queue. @default 'normal'
+   */
   readonly priority?: 'normal' | 'high' | 'immediate'
-  /** Also ends an attempt that is under way. */
+  /** Cancels the call, including an attempt that is in flight. */
   readonly signal?: AbortSignal | undefined
-  /** Checked after a wait in the queue, and before each further attempt. An attempt that is under way continues. */
+  /**
+   * Returns false to cancel the call after its wait in the queue or before a retry. An attempt in flight continues.
+   */
   readonly wanted?: () => boolean
-  /** Attempts begin within this time after the first. In an outage it also limits the wait in the queue. */
+  /**
+   * No retry begins later than this after the first attempt. During an outage, it also limits the wait in the queue.
+   */
   readonly withinMs: number
   /** Called if an attempt ended without an answer. It may have taken effect, or may still do so. */
   readonly uncertain?: () => void
 }
 
 export interface EtcdClusterOptions {
-  /** In any order. They are tried in a random one. */
+  /** The endpoints are tried in random order. */
   readonly endpoints: readonly Endpoint[]
   readonly credentials: { readonly user: string; readonly password: string } | undefined
   /** How long one attempt waits for its answer. */
@@ -56,16 +65,16 @@ export interface EtcdClusterOptions {
   readonly clock: Clock
   readonly random: Random
   readonly history: StoreHistory
-  /** The store was rebuilt, or restored from a backup. */
+  /** Called when the store turns out to have been rebuilt or restored from a backup. */
   readonly onWentBack: (error: MandateError) => void
 }
 
-/** The servers calculate a slow hash for each login, one after the other. */
+/** The time limit for a login, which is long because a server computes its slow password hashes one at a time. */
 const LOGIN_MS = 5000
 
 /**
- * The store can take an election from a living leader: an operator deletes its key, or a server that was paused revokes
- * its lease (etcd#15247). Successors wait so long, while the leader's watch reports it.
+ * How long a successor waits, so that the old leader can learn from its watch that it has lost. A live leader loses
+ * its key if an operator deletes it, or if a server that was paused revokes its lease (etcd#15247).
  */
 export const SETTLE_MS = 200
 
@@ -80,7 +89,7 @@ export class EtcdCluster {
   readonly #queue = new Limiter(CALLS_MAX)
   #index = 0
   #silentLogins = 0
-  /** The newest term of the servers' own election in any answer so far. */
+  /** The highest Raft term of etcd itself in any answer so far. */
   #term = 0n
   #leaseEndedMs = -Infinity
   #clusterId: bigint | undefined
@@ -108,9 +117,9 @@ export class EtcdCluster {
   }
 
   /**
-   * Repeats the request until there is an answer, each time at another endpoint.
+   * Retries the request, at another endpoint each time, until it is answered.
    * @throws BACKEND_UNAVAILABLE with the failures, UNAUTHORIZED, FORBIDDEN, PROTOCOL_ERROR, CANCELLED, CLOSED, and
-   * errors that `isLeaseGone` accepts
+   *   errors that `isLeaseGone` accepts
    */
   call<T>(ask: Ask<T>, limits: CallLimits): Promise<T> {
     const send = (hasWaited: boolean): Promise<T> => {
@@ -143,7 +152,7 @@ export class EtcdCluster {
           throw error
         }
         const isGivenUp = signal?.aborted === true
-        // An abort of the caller says nothing about the server, so the connection stays open for other calls.
+        // A caller's abort says nothing about the server, so the connection stays open for other calls.
         if (!isGivenUp) this.failed(endpoint, failure, drops)
         if (isGivenUp || failure.is === 'broken' || failure.is === 'busy') uncertain?.()
         this.#checkOpen(signal)
@@ -151,7 +160,7 @@ export class EtcdCluster {
         if (wanted?.() === false) throw cancelled(signal)
         tried.set(endpoint.link.authority, failure)
         if (failure.is === 'busy' && failure.isFull) throw unavailable(tried)
-        // An earlier answer of etcd proves that the addresses are right, so the call goes on trying.
+        // If etcd has ever answered, the addresses are right, and the call keeps trying.
         if (this.#clusterId === undefined) checkAnyEtcd(tried, this.#endpoints.length)
       }
       const waitMs = attempt === 0 ? 0 : retryDelayMs(this.random, attempt - 1)
@@ -165,8 +174,8 @@ export class EtcdCluster {
   }
 
   /**
-   * As `call`, for a request that reads the present state of the store. Its revisions only grow, unless the store went
-   * back in time.
+   * Like `call`, for a request that reads the store's current state. A revision lower than an earlier one means that
+   * the store was rolled back, which is reported.
    */
   async read<T extends { readonly at: bigint }>(ask: Ask<T>, limits: CallLimits): Promise<T> {
     const before = this.history.revision
@@ -198,7 +207,7 @@ export class EtcdCluster {
     }
   }
 
-  /** Called with the header of every answer before the answer is used. @throws CLUSTER_MISMATCH */
+  /** Call this with the header of every answer, before the answer is used. @throws CLUSTER_MISMATCH */
   heard({ clusterId, raftTerm }: { readonly clusterId: bigint; readonly raftTerm: bigint }): void {
     if (clusterId !== 0n) this.#clusterId ??= clusterId
     if (clusterId !== 0n && clusterId !== this.#clusterId) throw mixed(this.#clusterId ?? 0n, clusterId)
@@ -206,8 +215,8 @@ export class EtcdCluster {
   }
 
   /**
-   * A write that a majority has committed is answered in the present term. So a lower term than before shows that the
-   * store was rebuilt, and its terms begin again.
+   * Runs a write, and adopts the term of its answer even if it is lower. A committed write is always answered in the
+   * current term, so a lower one means that the store was rebuilt and its terms have started over.
    */
   async committed<T extends { readonly header?: { readonly raftTerm: bigint } | undefined }>(
     write: () => Promise<T>,
@@ -218,16 +227,15 @@ export class EtcdCluster {
     return answer
   }
 
-  /**
-   * False for the answer of a server that was replaced as leader and does not know it: another answer had a later term.
-   */
+  /** False if another answer had a later term, so this one comes from a deposed leader that has not noticed yet. */
   isPresent(term: bigint): boolean {
     return term >= this.#term
   }
 
   /**
-   * Switches to the next endpoint, unless another call has done so. Closes a broken connection. A busy server keeps its
-   * streams. `drops` is the count of the link when the call began: a newer connection has not failed.
+   * Switches to the next endpoint after a failure, unless another call already has. A broken connection is closed,
+   * while a busy server keeps its streams. `drops` is the link's count from when the call began. If it has changed,
+   * the failure concerns an older connection, and is ignored.
    */
   failed(endpoint: Endpoint, failure: Failure, drops = endpoint.link.drops): void {
     if (drops !== endpoint.link.drops) return
@@ -242,7 +250,11 @@ export class EtcdCluster {
     this.#leaseEndedMs = this.clock.monotonicMs()
   }
 
-  /** The lease of a leader may have ended together with one of this process. @throws CANCELLED, CLOSED */
+  /**
+   * Waits until `SETTLE_MS` has passed since the store ended a lease of this process, because it may have ended a
+   * live leader's lease at the same time.
+   * @throws CANCELLED, CLOSED
+   */
   async settled(signal: AbortSignal | undefined): Promise<void> {
     await this.pause(this.#leaseEndedMs + SETTLE_MS - this.clock.monotonicMs(), signal)
   }
@@ -255,7 +267,7 @@ export class EtcdCluster {
     this.#checkOpen(signal)
   }
 
-  /** Resolves when every socket is closed. All calls under way fail. */
+  /** Fails all calls in flight, and resolves when every socket is closed. */
   async close(): Promise<void> {
     this.#closed.abort(new MandateError('CLOSED', 'the backend was closed', { what: 'backend' }))
     await Promise.all(this.#endpoints.map(({ link }) => link.close()))
@@ -268,10 +280,11 @@ export class EtcdCluster {
         endpoint.api.auth.authenticate({ name, password }, { signal }),
       )
       reply.catch(() => undefined)
-      // Only a server that has shown life gets the whole time. Otherwise none would be left for the others.
+      // Wait the full `LOGIN_MS` only for a server that has sent something. Otherwise a silent server would leave no
+      // time for the others.
       await this.#within(this.attemptMs, undefined, () => reply).catch((error: unknown) => {
         if (!(error instanceof NoAnswer) || !endpoint.link.awaitsGreeting) return
-        // If most servers seem silent, connections are slow to open.
+        // If most servers seem silent, assume that connections are just slow to open, and keep waiting.
         if (++this.#silentLogins <= this.#endpoints.length / 2) throw error
       })
       const { token } = await reply
@@ -279,10 +292,10 @@ export class EtcdCluster {
       return token
     } catch (error) {
       const failure = failureOf(error)
-      // As etcd's own client does: if the cluster has no users, no token is needed.
+      // If the cluster has no users, go on without a token, as etcd's own client does.
       if (failure.is === 'no-users') return undefined
-      // The whole time has not helped, so the servers were silent, and not slow. Of two servers, the same one
-      // would then get the short time in each round.
+      // Waiting the full time did not help, so the servers were silent rather than slow, and the count starts over.
+      // It must not with only two servers, or the same one would get the short wait in every round.
       const { length } = this.#endpoints
       if (length > 2 && this.#silentLogins > length / 2) this.#silentLogins = 0
       this.failed(endpoint, failure)

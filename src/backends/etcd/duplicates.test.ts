@@ -5,7 +5,7 @@ import type { Queue } from './requests.ts'
 
 const LEASE_MS = 9000
 
-/** Watches another key of the candidate 'a', whose lease is renewed at these times. */
+/** Runs the duplicate check against another key with the id 'a', whose lease is renewed at the given times. */
 function watch(renewalsMs: readonly number[]): Promise<void> {
   let nowMs = 0
   const other = { key: Buffer.from('e/1'), value: Buffer.from('a'), lease: 1n, createRevision: 1n }
@@ -23,10 +23,13 @@ function watch(renewalsMs: readonly number[]): Promise<void> {
   return refuseDuplicate({ cluster, candidateId: 'a', key: 'e/2' }, queue, new AbortController().signal)
 }
 
-it('refuses an id whose lease is renewed again and again', async () => {
+it('rejects an id whose other lease keeps being renewed', async () => {
   await expect(watch([3000, 6000, 9000])).rejects.toMatchObject({ code: 'DUPLICATE_ID' })
 })
 
-it.each([[[]], [[5000]]])('waits for the end of a lease with the late renewals %j', async (renewalsMs) => {
-  await expect(watch(renewalsMs)).resolves.toBeUndefined()
-})
+it.each([[[]], [[5000]]])(
+  'waits for the other lease to expire if it is renewed only at %j ms',
+  async (renewalsMs) => {
+    await expect(watch(renewalsMs)).resolves.toBeUndefined()
+  },
+)

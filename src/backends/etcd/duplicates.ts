@@ -1,4 +1,7 @@
-/** Detects another process with the same candidate id. It may be alive, or dead with a lease that still runs. */
+/**
+ * Detects another process with the same candidate id, and tells a live one from a dead one whose lease has not
+ * expired.
+ */
 import { duplicateId } from '../../errors.ts'
 import type { EtcdCluster } from './cluster.ts'
 import { nameOf } from './key-range.ts'
@@ -7,7 +10,7 @@ import type { Queue } from './requests.ts'
 import type { KeyValue } from './rpc.generated.ts'
 
 const LOOK_MS = 200
-/** Leases end up to half a second late, and their remaining time has whole seconds. */
+/** etcd expires a lease up to half a second late, and reports its remaining time in whole seconds. */
 const SLACK_MS = 2500
 
 interface Candidate {
@@ -50,11 +53,11 @@ async function isAlive(cluster: EtcdCluster, other: KeyValue, signal: AbortSigna
       const term = header?.raftTerm ?? 0n
       const nowMs = cluster.clock.monotonicMs()
       const fresh = { term, endMs: nowMs + Number(left) * 1000 + SLACK_MS }
-      // A new leader of the servers renews every lease.
+      // A new etcd leader refreshes every lease, so start over when the term changes.
       if (since?.term !== term) since = fresh
       else if (nowMs > since.endMs) return true
       else if (left > last) {
-        // One renewal may be the last one of a session that has ended, which an outage delayed.
+        // Wait for a second renewal. A single one may be the last of a dead session, delayed by an outage.
         if (wasRenewed) return true
         wasRenewed = true
         since = fresh

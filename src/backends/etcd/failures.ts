@@ -14,7 +14,7 @@ function isRpcError(error: unknown): error is RpcError {
   return isError(error) && typeof (error as Partial<RpcError>).rawMessage === 'string'
 }
 
-/** The server ended a watch. The reason is its own text. */
+/** The error for a watch that the server has cancelled. `reason` is the server's own text. */
 export class WatchEnded extends Error implements RpcError {
   readonly code = 0
   readonly rawMessage: string
@@ -25,7 +25,7 @@ export class WatchEnded extends Error implements RpcError {
   }
 }
 
-/** The code of gRPC for a call that the server does not know. */
+/** The gRPC status for a method that the server does not know. */
 const UNIMPLEMENTED = 12
 
 export type Failure =
@@ -38,7 +38,7 @@ export type Failure =
 
 export function failureOf(error: unknown): Failure {
   if (isMandateError(error)) return { is: 'final', error }
-  // Our own code threw it while an answer was read.
+  // The gRPC library wraps an error that our own code throws while an answer is being read.
   if (isError(error) && isMandateError(error.cause)) return { is: 'final', error: error.cause }
   if (!isRpcError(error)) return { is: 'broken', reason: reasonOf(error) }
   if (error.code === UNIMPLEMENTED) {
@@ -62,7 +62,7 @@ export function reasonOf(error: unknown): string {
   const inner = cause instanceof AggregateError ? cause.errors[0] : cause
   const why: unknown = isError(inner) ? inner.message : undefined
   const parts = typeof why === 'string' && !text.includes(why) ? [text, why] : [text]
-  // The texts of OpenSSL end with a line break.
+  // OpenSSL's messages end with a line break.
   return parts
     .map((part) => part.trim())
     .filter((part) => part !== '')

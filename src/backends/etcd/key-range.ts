@@ -10,7 +10,7 @@ export interface KeyRangeEvents {
   /** Called after each change with all keys of the range by name, the oldest first. */
   changed(keys: ReadonlyMap<string, KeyValue>): void
   /**
-   * The present state is unknown, because there is no contact or no right to read. `changed` follows when it is known
+   * The keys are unknown, because etcd is unreachable or denies the read. `changed` follows once they are known
    * again.
    */
   unknown(cause: unknown): void
@@ -27,14 +27,17 @@ export class KeyRange {
   readonly #options: KeyRangeOptions
   readonly #target: WatchTarget
   readonly #on: KeyRangeEvents
-  /** A range that was known is read again before new ones are read, because a leader may depend on it. */
+  /**
+   * Becomes `high` once the range has been read, so that rereads go ahead of first reads. A leader may depend on
+   * them.
+   */
   #priority: 'normal' | 'high' = 'normal'
   readonly #abort = new AbortController()
   #keys = new Map<string, KeyValue>()
   #watch: { close(): void } | undefined
   #isKnown = false
 
-  /** `known`: an earlier read of the range. The first event comes in a later turn. */
+  /** `known` is an earlier read of the range to start from. The first event is never delivered synchronously. */
   constructor(options: KeyRangeOptions, target: WatchTarget, on: KeyRangeEvents, known?: Queue) {
     this.#options = options
     this.#target = target
@@ -53,7 +56,8 @@ export class KeyRange {
     const { signal } = this.#abort
     this.#isKnown = false
     this.#watch?.close()
-    // An attempt outlives `close()`. Otherwise callers with short time limits would never leave a server that hangs.
+    // `close()` does not abort an attempt. If it did, callers with short timeouts would never fail over from a hung
+    // server.
     const limits = { wanted: () => !signal.aborted, withinMs: patienceMs, priority: this.#priority }
     while (!signal.aborted) {
       try {
@@ -100,7 +104,7 @@ export class KeyRange {
         this.#keys.delete(name)
       if (is === 'put') this.#keys.set(name, kv)
     }
-    // Without contact, the remaining events may be outdated.
+    // Once contact is lost, late events may be outdated, so they are not reported.
     if (this.#isKnown) this.#on.changed(this.#keys)
   }
 }

@@ -4,16 +4,16 @@ import { layoutOf, rangeEnd } from '../../clients/etcd/layout.ts'
 import { bytes, decodeValue, encodeValue, text } from './key-value.ts'
 
 describe('keys', () => {
-  it("are those of Go's concurrency package: the lease in hexadecimal without zeros before it", () => {
+  it("end with the lease in hexadecimal without leading zeros, as in Go's concurrency package", () => {
     expect(layoutOf('go', '').key('billing', 0xb18a206c9dc2e05n)).toBe('billing/b18a206c9dc2e05')
     expect(layoutOf('go', 'team/jobs').key('billing', 255n)).toBe('team/jobs/billing/ff')
   })
 
-  it('are those of the npm package etcd3: the lease in decimal, all digits of it', () => {
+  it('end with the full decimal lease in the layout of the npm package etcd3', () => {
     expect(layoutOf('etcd3', '').key('expA', 2324035557672801285n)).toBe('election/expA/2324035557672801285')
   })
 
-  it('of one election are a range without those of a longer name', () => {
+  it('of one election form a range that excludes elections with a longer name', () => {
     const prefix = layoutOf('go', '').electionPrefix('job')
     const end = rangeEnd(prefix)
     const inside = (key: string): boolean => key >= prefix && key < end
@@ -50,11 +50,11 @@ describe('values', () => {
     ['a terminal command', '\u001b[2Jx', '\ufffd[2Jx'],
     ['a terminal command before metadata', '\u001b[2Jx\n{"metadata":{}}', '\ufffd[2Jx'],
     ['nothing', '', ''],
-  ])('of other candidates count as their id: %s', (_, value, id) => {
+  ])('written by other programs are read as an id: %s', (_, value, id) => {
     expect(decodeValue(bytes(value))).toEqual({ id, metadata: {} })
   })
 
-  it('of any length and any bytes give a short id', () => {
+  it('yield a short id, whatever their length and content', () => {
     expect(decodeValue(new Uint8Array(10_000).fill(0xff)).id.length).toBeLessThanOrEqual(253)
   })
 })

@@ -19,10 +19,10 @@ export function encodeValue(id: string, metadata: Metadata): Uint8Array {
   return bytes(`${id}${rest}`)
 }
 
-/** The longest part of a foreign value that is shown as an id. */
+/** The maximum length at which another program's value is shown as an id. */
 const FOREIGN_ID_MAX = 253
 
-// oxlint-disable-next-line no-control-regex -- what a terminal would obey is what is looked for
+// oxlint-disable-next-line no-control-regex -- the pattern is meant to find control characters
 const CONTROL = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/gu
 
 export function decodeValue(value: Uint8Array): { readonly id: string; readonly metadata: Metadata } {

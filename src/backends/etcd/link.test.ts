@@ -34,7 +34,7 @@ it('drop() fails a request that waits for the connection', async () => {
   await stream.catch(() => undefined)
 })
 
-it('lets the kernel probe an idle connection, which a firewall would forget', async () => {
+it('turns on TCP keep-alive, because a firewall may drop an idle connection', async () => {
   const setKeepAlive = vi.spyOn(Socket.prototype, 'setKeepAlive')
   onTestFinished(() => setKeepAlive.mockRestore())
   await link.request('POST', '/x', {}).then((stream) => stream.on('error', () => undefined))
@@ -48,7 +48,7 @@ it('close() resolves when all sockets are closed, and prevents new ones', async 
 })
 
 it.each(['close', 'drop'])(
-  '%s() resets a stream only after the handler of Node that called it',
+  '%s() resets a stream only after the Node.js handler that called it has returned',
   async (how) => {
     const stream = await link.request('POST', '/x', {})
     stream.on('error', () => undefined)

@@ -1,6 +1,6 @@
 /**
- * One HTTP/2 connection to one endpoint, opened when it is needed, and again after a loss. It is not left to the gRPC
- * library, because a silent connection has to be dropped at once.
+ * One HTTP/2 connection to one endpoint, which is opened on demand and reopened after a loss. We manage it instead of
+ * the gRPC library, because a silent connection has to be dropped at once.
  */
 import { connect } from 'node:http2'
 import type { ClientHttp2Session, ClientHttp2Stream, OutgoingHttpHeaders } from 'node:http2'
@@ -9,14 +9,14 @@ import { connect as connectTls, type ConnectionOptions } from 'node:tls'
 import { anyServerLookup as lookup, KEEP_ALIVE_MS } from '../../system/store-lookup.ts'
 
 export class Link {
-  /** The name in gRPC requests. */
+  /** The endpoint's origin, as it appears in gRPC requests. */
   readonly authority: string
   /** Counts the calls of `drop`. */
   drops = 0
   readonly #options: () => ConnectionOptions
   /**
-   * Sockets are counted instead of sessions, because Node does not report the end of a session whose TLS handshake was
-   * refused late.
+   * The open sockets. We track them instead of the sessions, because Node does not report the end of a session whose
+   * TLS handshake was refused late.
    */
   readonly #open = new Map<Socket, ClientHttp2Session>()
   #session: Promise<ClientHttp2Session> | undefined
@@ -29,7 +29,7 @@ export class Link {
     this.#options = options
   }
 
-  /** True while a new connection has received nothing of HTTP/2. */
+  /** True while a new connection has not yet received the server's HTTP/2 settings. */
   get awaitsGreeting(): boolean {
     return this.#greeted !== this.#current
   }
@@ -37,7 +37,7 @@ export class Link {
   async request(method: string, path: string, headers: OutgoingHttpHeaders): Promise<ClientHttp2Stream> {
     const session = await (this.#session ??= this.#connect())
     const stream = session.request({ ...headers, ':method': method, ':path': path })
-    // Deferred as in `drop`. The gRPC library calls it.
+    // The gRPC library calls `close`, which must be deferred for the reason given in `drop`.
     const close = stream.close.bind(stream)
     stream.close = (...how) => void setImmediate(() => stream.destroyed || close(...how))
     let answered = false
@@ -51,7 +51,7 @@ export class Link {
   }
 
   notifyResponseByteRead(): void {
-    // The gRPC library calls it.
+    // The gRPC library requires this method, but there is nothing to do.
   }
 
   /** Ends everything on the connection. The next request opens a new one. */
@@ -59,8 +59,8 @@ export class Link {
     this.drops++
     this.#session = undefined
     const dropped = [...this.#open]
-    // The caller may run inside of Node's handler for a reset stream. Another reset there makes Node 20 loop forever,
-    // and Node 22 abort.
+    // Defer this, because the caller may be running inside Node's handler for a reset stream. Another reset there
+    // makes Node 20 loop forever and Node 22 abort.
     setImmediate(() => {
       for (const [socket, session] of dropped) {
         session.destroy(new Error('the connection was dropped'))
@@ -119,7 +119,7 @@ export class Link {
             lookup,
             port: Number(port === '' ? 443 : port),
             ALPNProtocols: ['h2'],
-            // A server chooses its certificate by a host name, never by an IP address.
+            // SNI allows a host name, but not an IP address.
             servername: tls.servername ?? (isIP(host) === 0 ? host : undefined),
           })
         : connectTcp({ host, lookup, port: Number(port === '' ? 80 : port) })

@@ -3,11 +3,11 @@ import type { ObserveEvents } from '../../contract/backend.ts'
 import { LeaderNews } from '../../runtime/leader-updates.ts'
 import { KeyRange, type KeyRangeOptions } from './key-range.ts'
 import { leaderIn } from './key-value.ts'
-import { isStray, strayKey } from './foreign-key.ts'
+import { isStray, strayKey } from './stray-key.ts'
 
 /**
- * Computes the leader from all keys of the election, never from the last event alone. Go's observer and that of the npm
- * package can stay on a wrong leader (etcd#18163).
+ * Observes an election. The leader is computed from all its keys, never from the last event alone, which is how the
+ * observers of Go and of the npm package can get stuck on a wrong leader (etcd#18163).
  */
 export function observeQueue(
   options: KeyRangeOptions & { readonly election: string; readonly tokenBase: bigint },

@@ -1,4 +1,4 @@
-/** The messages that are still to be sent on a stream. The gRPC library takes them from here. */
+/** A queue of outgoing messages for one stream, which the gRPC library consumes. */
 export class Outgoing<T> implements AsyncIterable<T> {
   readonly #waiting: T[] = []
   #wake: (() => void) | undefined

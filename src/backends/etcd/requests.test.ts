@@ -1,4 +1,4 @@
-/** How etcd answers requests that arrive late, or twice. Tests with a real one are in `test/servers/etcd`. */
+/** Tests requests that reach etcd late or twice. `test/servers/etcd` has tests with a real etcd. */
 import { expect, it } from 'vitest'
 import type { CallContext } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'

@@ -25,7 +25,7 @@ export interface Queue {
 }
 
 export interface Joined extends Queue {
-  /** Undefined: the key did not exist, and was created with the given value. */
+  /** The key, if it already existed. Undefined if this request created it. */
   readonly found: KeyValue | undefined
 }
 
@@ -47,12 +47,12 @@ export function join(prefix: string, key: string, value: Uint8Array, lease: bigi
 }
 
 /**
- * Resolves with true if the key belonged to this candidacy, and is removed. Without a revision, the key of an
- * unanswered request is looked up first: a removal that a paused server carries out late must not hit the key of a
- * later candidacy.
+ * Removes the key, and resolves with true if it belonged to this candidacy. If the revision is unknown because the
+ * write was never answered, it is looked up first. An unconditional removal that a paused server executes late could
+ * hit the key of a later candidacy.
  *
- * `next`: the key of the successor, which the same transaction touches. It keeps its value and its lease, but the
- * successor sees that the leader itself gave up the election.
+ * `next` is the successor's key, which the same transaction touches. It keeps its value and lease, but its new mod
+ * revision tells the successor that the leader has resigned.
  */
 export function withdraw(key: string, revision: bigint | undefined, next?: KeyValue): Ask<boolean> {
   const remove: Op = { request: { case: 'deleteRange', value: { key: bytes(key) } } }
@@ -69,7 +69,7 @@ export function withdraw(key: string, revision: bigint | undefined, next?: KeyVa
         const reply = await kv.txn({ compare: [...compare, isThere], success: [remove, touch] }, context)
         if (reply.succeeded) return true
       } catch (error) {
-        // A store that is full still deletes.
+        // A full store rejects the touch but still allows a delete, so fall through.
         if (!isFull(failureOf(error))) throw error
       }
     }
@@ -79,7 +79,7 @@ export function withdraw(key: string, revision: bigint | undefined, next?: KeyVa
   }
 }
 
-/** The result of writing a new value. `at`: when the key was changed last. */
+/** The result of writing a new value. `at` is the key's mod revision. */
 export type Replaced =
   | { readonly is: 'done'; readonly at: bigint }
   /** Another value was written meanwhile. */
@@ -108,7 +108,7 @@ export function replaceValue(
   }
 }
 
-/** `at`: when the key was changed last; 0n: never. */
+/** Writes the key only if its mod revision is still `at`. Pass 0n for a key that must not exist. */
 export function putIfUnchanged(key: string, at: bigint, value: string): Ask<boolean> {
   const compare = [isAt(key, 'modRevision', at)]
   return async ({ kv }, context) =>

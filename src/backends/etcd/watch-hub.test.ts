@@ -16,7 +16,7 @@ interface Stream {
   tell(reply: Told): void
 }
 
-/** One endpoint. The test controls its streams, and `answers` tells whether it answers reads. */
+/** Creates a hub with one endpoint. The test controls its streams, and `answers` says whether it answers reads. */
 function stage() {
   const clock = manualClock()
   const streams: Stream[] = []
@@ -83,7 +83,7 @@ function listener() {
 
 const deletion = { type: 1, kv: { modRevision: 7n } } as unknown as WatchResponse['events'][number]
 
-it('accepts any watch numbers that the server chooses', async () => {
+it('accepts whatever watch ids the server chooses', async () => {
   const { clock, streams, hub } = stage()
   const [first, second] = [listener(), listener()]
   hub.watch(target('a/1'), first.on)
@@ -123,7 +123,7 @@ it('tells the listener if a proxy answers its watch with HTTP 404', async () => 
   hub.close()
 })
 
-it('reports missed events if the revisions of the store went back', async () => {
+it("reports missed events if the store's revision has gone backwards", async () => {
   const { clock, streams, hub } = stage()
   const { told, on } = listener()
   hub.watch(target('a/1'), on)
@@ -135,7 +135,7 @@ it('reports missed events if the revisions of the store went back', async () => 
   hub.close()
 })
 
-describe('a watch that is refused at once, in an answer without its number', () => {
+describe('a watch that is refused at once, in an answer without a watch id', () => {
   it('is requested again on a new stream with a new login if the auth token had expired', async () => {
     const { clock, streams, failures, hub } = stage()
     const { told, on } = listener()
@@ -174,8 +174,8 @@ describe('a watch that is refused at once, in an answer without its number', () 
   })
 })
 
-describe('the last watch that closes and one that begins at the same instant', () => {
-  it('keep the connection', async () => {
+describe('closing the last watch and opening another at the same instant', () => {
+  it('keeps the connection', async () => {
     const { clock, streams, failures, hub } = stage()
     const first = hub.watch(target('a/1'), listener().on)
     await clock.advanceAsync(0)
@@ -187,7 +187,7 @@ describe('the last watch that closes and one that begins at the same instant', (
     hub.close()
   })
 
-  it('keep the check for a silent connection', async () => {
+  it('keeps checking for a silent connection', async () => {
     const { clock, failures, server, hub } = stage()
     const { told, on } = listener()
     const first = hub.watch(target('a/1'), listener().on)
@@ -206,7 +206,7 @@ describe('the last watch that closes and one that begins at the same instant', (
   })
 })
 
-it('leaves a server that cannot read, and has the keys read again', async () => {
+it('moves on from a server that cannot serve reads, and tells its listeners to reread their keys', async () => {
   const { clock, streams, failures, server, hub } = stage()
   const { told, on } = listener()
   hub.watch(target('a/1'), on)
@@ -218,7 +218,7 @@ it('leaves a server that cannot read, and has the keys read again', async () => 
   hub.close()
 })
 
-it('keeps a watch whose user has lost the right to read', async () => {
+it('keeps a watch whose user has lost read permission', async () => {
   const { clock, streams, server, hub } = stage()
   const { told, on } = listener()
   hub.watch(target('a/1'), on)

@@ -1,6 +1,6 @@
 /**
- * All watches of one process on one stream. After a break they continue on a new stream, perhaps at another endpoint.
- * Each goes on after the last revision that it received, so that it neither misses an event nor gets one twice.
+ * Multiplexes all watches of a process on one stream. If it breaks, they resume on a new stream, possibly at another
+ * endpoint. Each resumes after the last revision that it received, so no event is missed or repeated.
  */
 import { rangeEnd } from '../../clients/etcd/layout.ts'
 import { MandateError } from '../../errors.ts'
@@ -16,7 +16,7 @@ const BACKOFF_MS = 100
 
 export interface WatchTarget {
   readonly key: string
-  /** All keys that begin with `key`. */
+  /** Whether to watch all keys that begin with `key`. */
   readonly isPrefix: boolean
 }
 
@@ -29,7 +29,7 @@ export interface WatchEvents {
   events(events: readonly KeyEvent[]): void
   /** Events may be missing, and the watch has ended. The caller reads again, and begins a new watch. */
   missed(): void
-  /** The watch has ended, because the user has no right to it. */
+  /** The watch has ended, because the server refused it, for example for lack of permission. */
   refused(error: MandateError): void
   /** No server answered for so long that the last state may be outdated. `missed` follows with the next answer. */
   lostContact(cause: unknown): void
@@ -38,7 +38,7 @@ export interface WatchEvents {
 interface OpenWatch extends WatchTarget {
   readonly on: WatchEvents
   nextRevision: bigint
-  /** Its number on the newest stream on which it was created. */
+  /** The watch id on the latest stream on which it was created. */
   id?: bigint
 }
 
@@ -55,14 +55,14 @@ interface Stream {
   readonly endpoint: Endpoint
   readonly outgoing: Outgoing<Request>
   readonly abort: AbortController
-  /** Watches that are not created yet. The request for the first one was sent. */
+  /** Watches that have not been created yet. Only the first one has been requested. */
   readonly creating: OpenWatch[]
   readonly created: Map<bigint, OpenWatch>
 }
 
 export class WatchHub {
   readonly #cluster: EtcdCluster
-  /** After this time without data the stream is tested. After three times as long, contact counts as lost. */
+  /** The stream is probed after this much silence. After three times as long, contact counts as lost. */
   readonly #checkMs: number
   readonly #watches = new Set<OpenWatch>()
   #stream: Stream | undefined
@@ -70,7 +70,7 @@ export class WatchHub {
   #check: Timer | undefined
   #heardMs = 0
   #isLost = false
-  /** A test has failed. A server that is behind still accepts new watches, so their keys must be read again. */
+  /** True after a failed probe. A lagging server still accepts new watches, so their keys must be read again. */
   #isDoubted = false
   #cause: unknown
   #isClosed = false
@@ -85,7 +85,8 @@ export class WatchHub {
     const watch: OpenWatch = { ...target, on, nextRevision: target.fromRevision }
     this.#watches.add(watch)
     if (this.#stream !== undefined) create(this.#stream, watch)
-    // The check was cancelled when the last watch closed, and the stream of that time may still be closing.
+    // Restart the check here rather than in `#run`. It was cancelled when the last watch closed, and the run for that
+    // stream may not have finished yet.
     if (this.#check === undefined && !this.#isClosed) {
       this.#heardMs = this.#cluster.clock.monotonicMs()
       this.#checkLater()
@@ -96,7 +97,7 @@ export class WatchHub {
         if (!this.#watches.delete(watch)) return
         const { id = -1n } = watch
         if (this.#stream?.created.get(id) === watch) cancel(this.#stream, id)
-        // Each `current()` opens a watch. Those of candidates must not wait behind the closed ones.
+        // Drop a closed watch from the queue. Each `current()` opens one, and candidates must not wait behind them.
         const place = this.#stream?.creating.indexOf(watch) ?? -1
         if (place > 0) this.#stream?.creating.splice(place, 1)
         if (this.#watches.size === 0) this.#idle()
@@ -142,7 +143,7 @@ export class WatchHub {
         const wasWanted = this.#stream === stream
         this.#endStream()
         if (this.#isClosed || this.#cluster.closed || this.#watches.size === 0) break
-        // There was no watch for a moment, so this process ended the stream itself. That says nothing about the server.
+        // If we ended the stream ourselves because no watch was left, the error says nothing about the server.
         if (wasWanted) this.#failed(current, error, drops)
       }
       if (failures > 0)
@@ -170,7 +171,7 @@ export class WatchHub {
       watch.id = reply.watchId
       stream.created.set(watch.id, watch)
       const revision = reply.header?.revision ?? 0n
-      // A store that was rebuilt or restored from a backup would send nothing until its revisions are as high again.
+      // A store that was rebuilt or restored would send nothing until its revision had caught up with ours.
       if (revision > 0n && revision + 1n < watch.nextRevision) this.#miss(watch)
       return
     }
@@ -231,7 +232,10 @@ export class WatchHub {
     for (const watch of [...this.#watches]) this.#miss(watch)
   }
 
-  /** Tests a silent stream by a request. Renewals prove nothing, because a server whose disk hangs forwards them. */
+  /**
+   * Probes a silent stream with a read. Successful renewals prove nothing, because a server whose disk hangs still
+   * forwards them.
+   */
   #checkLater(): void {
     const { clock } = this.#cluster
     this.#check?.cancel()
@@ -256,7 +260,7 @@ export class WatchHub {
     } catch (error) {
       if (this.#stream !== stream || this.#isClosed) return
       const failure = failureOf(error)
-      // A watch outlives the right to its keys.
+      // A watch keeps working after the permission on its keys is revoked, so a denial counts as a sign of life.
       if (failure.is === 'final' && ['FORBIDDEN', 'UNAUTHORIZED'].includes(failure.error.code))
         return this.#heard()
       this.#cause = error
@@ -276,8 +280,8 @@ export class WatchHub {
 }
 
 /**
- * Requests one watch at a time, and uses the number in the answer, as etcd's own client does. etcd's gRPC proxy chooses
- * numbers of its own (etcd#12819), and a watch that is refused has no number.
+ * Requests one watch at a time, and takes its id from the answer, as etcd's own client does. We cannot choose the
+ * ids, because etcd's gRPC proxy replaces them (etcd#12819), and a refused watch has none.
  */
 function create(stream: Stream, watch: OpenWatch): void {
   if (stream.creating.push(watch) === 1) askFor(stream, watch)

@@ -2,7 +2,10 @@ import { MandateError } from '../../errors.ts'
 import { nameOf } from './key-range.ts'
 import type { KeyValue } from './rpc.generated.ts'
 
-/** A key without a lease is no candidate. Its value is never shown, because it may be a secret of the application. */
+/**
+ * A key without a lease does not belong to a candidate. Its value is never shown, because it may be a secret of the
+ * application.
+ */
 export const isStray = ({ lease }: KeyValue): boolean => lease === 0n
 
 export function strayKey(name: string, key: KeyValue): MandateError<'INVALID_NAME'> {
