@@ -1,8 +1,10 @@
 /**
- * Consul ends the sessions of an agent that leaves. A server first leaves the Raft of the others, so it cannot report
- * that end to its clients. Neither can a failed server, which autopilot removes.
- * A leader at a server therefore names it in the key. If the key became free without a
- * release and that server is gone, a successor waits until the old session would have expired.
+ * Protects a leader whose agent was a Consul server that has left the cluster.
+ *
+ * Consul ends the sessions of an agent that leaves. A server leaves the Raft group first, so it cannot tell its own
+ * clients about that. Neither can a failed server that autopilot removes. A leader whose agent is a server therefore
+ * names that server in the key. If the key is freed without a release and the server is gone, a successor waits until
+ * the old session would have expired.
  */
 import type { KvEntry } from '../../clients/consul/answers.ts'
 import { decode64, durationText, encode64, type ConsulApi } from '../../clients/consul/api.ts'
@@ -20,7 +22,7 @@ export class LeftServerWait {
     this.#clock = clock
   }
 
-  /** How long the last holder of a free key may still count on its lease. */
+  /** Resolves with how long the last holder of a free key may still believe that its lease is valid, in ms. */
   async leftMs(entry: KvEntry | undefined, call: Call): Promise<number> {
     const value = entry && decodeLockValue(decode64(entry.value64))
     if (entry === undefined || value?.server === undefined) return 0
@@ -41,13 +43,19 @@ export class LeftServerWait {
     return Math.max(0, this.#wait.untilMs - this.#clock.monotonicMs())
   }
 
-  /** Neither sign is enough alone. Clocks differ, and a session may end with its agent or be hidden by an ACL. */
+  /**
+   * True if the timer session is old enough and also gone. Neither sign is enough alone, because clocks differ, and a
+   * session may end early with its agent or be hidden by an ACL.
+   */
   async #isOver({ timer, timerAtMs = Infinity, ttlMs }: LockServer, call: Call): Promise<boolean> {
     if (this.#clock.wallMs() < timerAtMs + 2 * ttlMs) return false
     return (await this.#api.sessions(timer, call)).length === 0
   }
 
-  /** A session that is never renewed. Without it, campaigns that are shorter than the wait would never win. */
+  /**
+   * Creates a session that is never renewed, so that the wait carries over from one campaign to the next. Otherwise
+   * campaigns that are shorter than the wait would never win.
+   */
   #startTimer(ttlMs: number, call: Call): Promise<string | undefined> {
     const Name = 'timer of mandate for a server that left'
     return this.#api.createSession(

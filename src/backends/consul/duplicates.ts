@@ -1,4 +1,4 @@
-/** Allows one living session for each candidate id. Of two, the older one stays. */
+/** Allows only one live session for each candidate id. If there are two, the older one wins. */
 import type { SessionInfo } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { duplicateId } from '../../errors.ts'
@@ -8,7 +8,10 @@ import { settledOrAborted } from '../../waiting/abort.ts'
 import { pause } from '../../waiting/pause.ts'
 import { SharedReads } from './shared-reads.ts'
 
-/** Reads all sessions within the given ms. The candidates of a process share the list, which grows with their number. */
+/**
+ * Returns a reader of all sessions, whose argument is a timeout in ms. The candidates of a process share its reads,
+ * because the list grows with their number.
+ */
 export function sessionListOf(api: ConsulApi, { clock }: BackendEnv): Candidate['sessionList'] {
   return new SharedReads(clock, (timeoutMs) => api.sessions(undefined, { timeoutMs }))
 }
@@ -19,23 +22,25 @@ export interface Candidate {
   readonly env: BackendEnv
   readonly candidateId: string
   readonly prefix: string
-  /** Part of the names of all sessions of this process, which are not duplicates of each other. */
+  /** Appears in the name of every session of this process, so that they do not count as duplicates of each other. */
   readonly processId: string
   readonly ttlMs: number
 }
 
 const LOOK_MS = 250
 
-/** The beginning of the name of every session with this candidate id, in all processes. */
+/** Returns the name prefix that all sessions with this candidate id share, in any process. */
 export function namePrefixOf({ candidateId, prefix }: Candidate): string {
   return `Mandate candidate ${JSON.stringify(candidateId)} at ${JSON.stringify(prefix)} `
 }
 
 /**
- * Resolves when no other process has a session with this candidate id that is older than `own`. Without `own`, there
- * must be none at all. Consul does not show when a session was renewed last. So an older session counts as alive if it
- * still exists when Consul would have ended a dead one. After a crash a process therefore waits until its old session
- * has ended, as any successor does. Resolves with the index of the store at which `own` was created.
+ * Waits until no other process has a session with this candidate id that is older than `own`, or any such session if
+ * `own` is undefined. Resolves with the index at which `own` was created.
+ *
+ * Consul does not show when a session was last renewed, so an older session counts as alive if it still exists after
+ * Consul would have expired a dead one. A process that restarts after a crash therefore waits for its old session to
+ * expire, as any successor does.
  *
  * @throws DUPLICATE_ID, CANCELLED, BACKEND_UNAVAILABLE
  */
@@ -63,7 +68,7 @@ export async function waitForOthers(
     // Consul may keep a session for twice its time to live.
     const keptMs = 2 * (other.ttlMs ?? ttlMs) + 2000
     if (leader === undefined) env.report(idInUse(candidateId, keptMs))
-    // A new leader of the servers renews every session. So the wait begins when that leader is first seen.
+    // A new Consul leader restarts the TTL of every session, so the wait starts over when the leader changes.
     const present = await api.leader(call)
     if (present !== leader) fromMs = env.clock.monotonicMs()
     leader = present

@@ -1,4 +1,4 @@
-/** The newest state of one key, and the wait for the next one. */
+/** Holds the latest state of one key, and lets a caller wait for the next one. */
 import { isError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { isRefusal } from '../../runtime/session/failures.ts'
@@ -8,14 +8,14 @@ import { answerWithin } from '../../waiting/within.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 
 export class FollowedKey {
-  /** It may be outdated. */
+  /** The latest known state, which may be outdated. */
   latest: KeyState | undefined
   /** Set if this process may not read the key. */
   refusal: Error | undefined
   readonly #watch: { close(): void }
   #changed = deferred<void>()
 
-  /** `on` is called with each state, before the end of a wait for it. */
+  /** `on` is called with each state, before a caller of `next` is woken. */
   constructor(watches: KeyWatches, key: string, on: (state: KeyState) => void) {
     this.#watch = watches.follow(
       key,

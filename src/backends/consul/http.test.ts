@@ -6,7 +6,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { ConsulHttp } from './http.ts'
 import { consulSettings } from './options.ts'
 
-it('opens a new connection after a time-out, instead of trying the idle ones', async () => {
+it('opens a new connection after a timeout, instead of trying the idle ones', async () => {
   // Each connection is silent after its first answer.
   const used = new Set<Socket>()
   const server = createServer(({ socket }, response) => {

@@ -16,9 +16,9 @@ import { NoAnswer, requestWithin } from '../../waiting/within.ts'
 import type { ConsulSettings } from './options.ts'
 import { connectionKind } from '../../errors/system-errors.ts'
 
-/** Ten thousand elections under one prefix are 5 MB. */
+/** The limit on a response. For scale, listing ten thousand elections takes 5 MB. */
 const REPLY_BYTES_MAX = 64 * 1024 * 1024
-/** For each lane. By default an agent of Consul accepts 200 connections from one host. */
+/** The socket limit of each lane. By default, a Consul agent accepts 200 connections from one host. */
 const SOCKETS_MAX = 16
 
 export class ConsulHttp implements ConsulTransport {
@@ -74,7 +74,7 @@ export class ConsulHttp implements ConsulTransport {
     return pause(this.#clock, ms, signal)
   }
 
-  /** Ends every connection, including those with a request. Resolves when all sockets are closed. */
+  /** Closes every connection, even a busy one, and resolves when all sockets are closed. */
   async close(): Promise<void> {
     this.#closed.abort()
     await destroyAgents(Object.values(this.#agents))

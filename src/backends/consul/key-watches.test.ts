@@ -1,4 +1,4 @@
-/** The queries that follow the keys of several elections, by the rights of the ACL token. */
+/** Tests which queries follow the keys of several elections, depending on what the ACL token permits. */
 import { expect, it } from 'vitest'
 import type { ConsulApi } from '../../clients/consul/api.ts'
 import { MandateError } from '../../errors.ts'
@@ -41,7 +41,7 @@ function stage(mayList: boolean) {
   return { api, clock, asked, reports, seen, follow, watches }
 }
 
-it('more than four keys are followed by one query for all of them', async () => {
+it('follows more than four keys with a single query', async () => {
   const { clock, asked, seen, follow, watches } = stage(true)
   follow(6)
   await clock.advanceAsync(1)
@@ -50,7 +50,7 @@ it('more than four keys are followed by one query for all of them', async () => 
   watches.close()
 })
 
-it('without the right to list them, each has a query of its own, and the missing rule is reported', async () => {
+it('uses one query per key if the token may not list them, and reports the missing rule', async () => {
   const { clock, asked, reports, seen, follow, watches } = stage(false)
   follow(6)
   await clock.advanceAsync(1)
@@ -65,7 +65,7 @@ it('without the right to list them, each has a query of its own, and the missing
   watches.close()
 })
 
-it('answers followers that come faster than a read takes, each with a read that began after it', async () => {
+it('gives each new follower a read that began after it, even if followers arrive faster than reads finish', async () => {
   const clock = manualClock()
   const api = {
     watchKeys: async ({ after }: { after: bigint }, { signal }: { signal: AbortSignal }) => {

@@ -1,6 +1,6 @@
 /**
- * Follows the keys of elections by blocking queries: one query for each of a few keys, or one for everything under the
- * prefix if there are more. An agent of Consul allows 200 connections for each client, too few for a thousand
+ * Follows the keys of elections with blocking queries. A few keys get one query each, and more than that share one
+ * query for the whole prefix. A Consul agent allows 200 connections per client, which is too few for a thousand
  * elections.
  */
 import { backOffMs } from '../../waiting/back-off.ts'
@@ -13,14 +13,14 @@ import type { BackendEnv } from '../../contract/backend.ts'
 import { isForbidden, isRefusal } from '../../runtime/session/failures.ts'
 import { SharedReads } from './shared-reads.ts'
 
-/** The state of one key, by a linearizable read. */
+/** The state of one key, as returned by a linearizable read. */
 export interface KeyState {
   readonly entry: KvEntry | undefined
   /** The index of the store at that state. */
   readonly index: bigint
   /**
-   * The number of the request that returned the state. It includes everything that was done before `now()` returned
-   * this number.
+   * The number of the request that returned this state. If it is above a number that `now()` returned, the state
+   * includes everything that was done before that call.
    */
   readonly request: number
 }
@@ -28,29 +28,32 @@ export interface KeyState {
 export interface KeyFollower {
   /** Called after every answer, even without a change. Never called from inside `follow`. */
   state(state: KeyState): void
-  /** The query failed, so the last state may be outdated. It is repeated until `close`. */
+  /** The query failed, so the last state may be outdated. The query is retried until `close`. */
   failed(error: unknown): void
 }
 
 export interface KeyWatchesOptions {
   readonly api: ConsulApi
   readonly env: BackendEnv
-  /** Ends with a slash; empty: the root of the store. */
+  /** The prefix with a trailing slash, or '' for the root of the store. */
   readonly root: string
-  /** How long one query waits for a change, in ms. A broken connection is noticed that late. */
+  /** How long one query waits for a change, in ms. A broken connection goes unnoticed for that long. */
   readonly waitMs: number
 }
 
-/** So many keys have a query of their own before one query replaces them. */
+/** Up to this many keys get a query each. Beyond that, one query covers the whole prefix. */
 const OWN_QUERIES = 4
-/** The limit if one query for all keys is forbidden, or would read the whole store. */
+/** The limit on single-key queries where a shared query is forbidden, or would read the whole store. */
 const OWN_QUERIES_MAX = 12
 
 const RETRY_MIN_MS = 50
 const RETRY_MAX_MS = 2000
 /** Consul adds up to a sixteenth to the wait, so that not all clients come back at once. */
 const WAIT_SPREAD = 17 / 16
-/** So many failures in a row take about ten seconds. Candidates wait in silence meanwhile, if their renewals work. */
+/**
+ * Report after this many consecutive failures, which take about ten seconds. Nothing else would explain why
+ * candidates are waiting, as long as their renewals work.
+ */
 const REPORTED_FAILURES = 10
 const ANSWER_MS = 3000
 
@@ -64,7 +67,7 @@ export class KeyWatches {
   readonly reads: SharedReads<string, KvEntry | undefined>
   readonly #options: KeyWatchesOptions
   readonly #followers = new Map<string, Set<Follower>>()
-  /** By key; '' is the query for everything. */
+  /** The running queries by key, where '' stands for the whole prefix. */
   readonly #queries = new Map<string, Query>()
   readonly #over = new AbortController()
   /** Whether the ACL token may list the keys under the prefix. */
@@ -80,15 +83,15 @@ export class KeyWatches {
     allowManyListeners(this.#over.signal)
   }
 
-  /** Requests from now on have a higher number. */
+  /** Returns the number of the latest request. Every later request has a higher one. */
   now(): number {
     return this.#requests
   }
 
   /**
-   * `isFresh`: the first state is read after this call, so that it includes everything done before. Otherwise it may be
-   * the last state that other followers received.
-   * @throws LIMIT_EXCEEDED for too many keys that need a query each
+   * Follows a key. With `isFresh`, the first state is read after this call, so it includes everything done before.
+   * Otherwise it may be the last state that other followers received.
+   * @throws LIMIT_EXCEEDED if too many keys need a query each
    */
   follow(key: string, on: KeyFollower, { isFresh }: { readonly isFresh: boolean }): { close(): void } {
     const followers = this.#followers.get(key) ?? new Set()
@@ -118,7 +121,8 @@ export class KeyWatches {
   async #readAnew(key: string, follower: Follower): Promise<void> {
     const { env } = this.#options
     const isOpen = (): boolean => this.#followers.get(key)?.has(follower) === true
-    // A list leaves out what the ACL token may not read. A query for the single key returns the error.
+    // Read the key by itself first. A list silently omits keys that the ACL token may not read, whereas this read
+    // fails.
     while (this.#queries.has('') && isOpen()) {
       try {
         await this.reads.read(key)
@@ -135,7 +139,7 @@ export class KeyWatches {
     query?.askNow()
   }
 
-  /** Begins a query for one key, or for everything in place of all others. */
+  /** Starts a query for one key, or with '', a query for the whole prefix that replaces all others. */
   #begin(key: string): void {
     if (key === '') this.#endQueries()
     const query = new Query(this.#options, key, {
@@ -178,28 +182,31 @@ interface QueryHost {
   next(): number
   /** Calls `answer` for each follower of the query. */
   tell(answer: Answer): void
-  /** Returns true if other queries have replaced this one. */
+  /** Called when the query is denied. Returns true if single-key queries have replaced it. */
   forbidden(error: unknown): boolean
 }
 
 /** Passes the result of a request to a follower of `key`. */
 type Answer = (key: string, follower: Follower) => void
 
-/** Blocking queries one after the other, each from the index of the last answer. */
+/** A loop of blocking queries, each starting from the index of the previous answer. */
 class Query {
   readonly #options: KeyWatchesOptions
   readonly #key: string
   readonly #host: QueryHost
   #isOver = false
-  /** Ends the present request, or the pause before it. */
+  /** Aborts the current request, or the pause before it. */
   #wait = new AbortController()
   #last: Answer | undefined
-  /** The present request is a plain read. If each new follower cancelled it, none would get an answer. */
+  /**
+   * True during a plain read. A new follower must not cancel it, or a steady stream of them would never get an
+   * answer.
+   */
   #isReading = false
   /** The next request must be a plain read, and not a blocking query. */
   #isAsked = false
 
-  /** `key`: '' for everything under the root. */
+  /** A `key` of '' means everything under the root. */
   constructor(options: KeyWatchesOptions, key: string, host: QueryHost) {
     this.#options = options
     this.#key = key
@@ -229,8 +236,8 @@ class Query {
     const key = recurse ? root : this.#key
     let after = 0n
     for (let failures = 0; !this.#isOver;) {
-      // Requests that follow from the last answer are sent first. Also, all followers that begin in one turn share one
-      // request.
+      // Yield first, so that requests prompted by the last answer go out before this one, and so that all followers
+      // that start in one turn share a request.
       await new Promise<void>((resolve) => void env.clock.afterPoll(resolve))
       if (this.#isOver) return
       this.#wait = new AbortController()
@@ -245,20 +252,19 @@ class Query {
         const { entries, index } = await api.watchKeys({ key, recurse, after, waitMs }, { timeoutMs, signal })
         if (signal.aborted) throw signal.reason
         failures = 0
-        // The index went back, because the store was restored or Consul removed old tombstones. Waiting for the old
-        // index could take forever.
+        // The index goes backwards if the store was restored or Consul removed old tombstones. Start over then,
+        // because waiting for the old index could take forever.
         after = index < after ? 0n : index
         const startMs = env.clock.monotonicMs()
         const byKey = new Map(entries.map((each) => [each.key, each]))
         this.#tell((name, { on, since }) => {
           if (request > since) on.state({ entry: byKey.get(name), index, request })
         })
-        // The keys under a busy prefix may change faster than a long list can be read. Reading takes at most a third of
-        // the time.
+        // Rest twice as long as the list took to process, so that a busy prefix uses at most a third of our time.
         const spentMs = env.clock.monotonicMs() - startMs + entries.length / 100
         restMs = recurse && spentMs > 1 ? 2 * spentMs : 0
       } catch (error) {
-        // The next connection may reach another server, which has other indexes.
+        // The next connection may reach another server, whose index differs.
         after = 0n
         if (signal.aborted) continue
         if (isForbidden(error) && this.#host.forbidden(error)) return

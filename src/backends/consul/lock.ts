@@ -1,8 +1,10 @@
 /**
- * The key of one election as a lock. Every transaction that can take it names the index of the entry that it was based
- * on, and an index never returns. So a request that was abandoned has no effect once the entry has changed, and
- * `release` changes it if nothing else did. For the same reason a missing key is created first and locked afterwards: a
- * key can be missing twice.
+ * The key of one election, used as a lock.
+ *
+ * Every transaction that can take the lock checks the ModifyIndex of the entry that it was based on, and an index
+ * never repeats. An abandoned request therefore has no effect once the entry has changed, and `release` changes the
+ * entry if nothing else has. For the same reason, a missing key is created first and locked afterwards: "missing" is
+ * a state that can repeat.
  */
 import type { KvEntry, TxnResult } from '../../clients/consul/answers.ts'
 import { encode64 } from '../../clients/consul/api.ts'
@@ -46,26 +48,28 @@ export interface LockOptions {
 interface Acquired {
   /** ModifyIndex of the acquisition. */
   readonly index: bigint
-  /** The ModifyIndex of the present entry. It grows when the value is rewritten. */
+  /** The entry's current ModifyIndex, which grows when the value is rewritten. */
   current: bigint
-  /** States of earlier requests may be from before the acquisition. */
+  /** The watch's request number at the acquisition. States from requests up to this one may predate it. */
   readonly since: number
 }
 
-/** How soon the next attempt follows. */
+/** The state that decides how soon to try again. */
 interface Pace {
   /** Another session held the key in the last state, so other candidates may wait for it too. */
   isContested: boolean
   jitterMs: number
   delayedMs: number
-  /** The entry in which this session holds the key without a claim, and when it is freed. */
+  /** Set if this session holds the key without a claim: the entry's index, and when to unlock it. */
   own?: { readonly index: bigint; readonly untilMs: number }
 }
 
-/** All waiting candidates wake together. One that loses the race waits a random time, which grows with each attempt. */
+/**
+ * All waiting candidates wake together, so one that loses the race waits a random time that grows with each attempt.
+ */
 const JITTER_FIRST_MS = 2
 const JITTER_MAX_MS = 250
-/** The pause between two attempts during a lock delay. Consul does not report its end. */
+/** The pause between attempts during a lock delay. We have to poll, because Consul does not report its end. */
 const DELAYED_FIRST_MS = 25
 const DELAYED_MAX_MS = 200
 
@@ -89,16 +93,14 @@ export class ConsulLock {
     this.#options = options
     this.#metadata = claim.metadata
     this.#leftServer = new LeftServerWait(options.api, options.env.clock)
-    // The states may be outdated, which is harmless: every write names the index that it was based on.
+    // An outdated state is harmless, because every write checks the index that it was based on.
     this.#followed = new FollowedKey(watches, key, (state) => {
       if (this.#acquired !== undefined) this.#check(this.#acquired, state)
     })
     claim.signal.addEventListener('abort', () => this.#followed.close(), { once: true })
   }
 
-  /**
-   * Resolves with the ModifyIndex of the acquisition. Later `claim.lost` is called when another session has the key.
-   */
+  /** Resolves with the ModifyIndex of the acquisition. If this session loses the key later, calls `claim.lost`. */
   async acquire(): Promise<bigint> {
     const { signal, waiting } = this.#claim
     const { clock } = this.#options.env
@@ -114,8 +116,8 @@ export class ConsulLock {
         const { entry } = state
         this.#refuseForeign(entry)
         if (entry?.session === this.#options.session) {
-          // A transaction whose answer was lost took the key. An older state may still show an earlier candidacy of
-          // this session.
+          // We hold the key. That is a win only if one of our unanswered transactions took it, because an old state
+          // may still show an earlier candidacy of this session.
           if (this.#isTakenUnanswered(entry)) return this.#record(entry.modifyIndex)
           retryMs = await this.#freeRestored(entry, pace)
         } else if (entry?.session !== undefined) {
@@ -123,7 +125,8 @@ export class ConsulLock {
           pace.isContested = true
         } else if (pace.isContested && (entry === undefined || pace.jitterMs > 0)) {
           pace.isContested = false
-          // Consul keeps a lock delay when an operator ends a session, but not when one deletes its key.
+          // Consul applies the lock delay when an operator ends a session, but not when one deletes the key, so we
+          // do.
           const { env, lockDelayMs } = this.#options
           retryMs = entry === undefined ? lockDelayMs : between(env.random, 0, pace.jitterMs)
         } else if ((retryMs = await this.#leftServer.leftMs(entry, call)) > 0) waiting()
@@ -139,8 +142,9 @@ export class ConsulLock {
   }
 
   /**
-   * A restored snapshot may bring back a lock of this session, which would never expire. The leader from before the restore
-   * may still count on its lease, so the lock stays for that long. Resolves with the time until the next look.
+   * Frees a lock of this session that a restored snapshot has brought back, and that would otherwise never expire. It
+   * waits first, because the leader from before the restore may still trust its lease. Resolves with the time until
+   * the next check, in ms.
    */
   async #freeRestored({ modifyIndex }: KvEntry, pace: Pace): Promise<number> {
     const { env, leaseMs, lockDelayMs } = this.#options
@@ -152,7 +156,7 @@ export class ConsulLock {
     return leaseMs
   }
 
-  /** The pause after a refusal. Undefined: wait until the key has changed. */
+  /** Returns the pause after a refused transaction, or undefined to wait until the key changes. */
   #retryMs(why: TxnRefusal, pace: Pace): number | undefined {
     if (why === 'no-session') {
       this.#options.sessionGone()
@@ -169,22 +173,22 @@ export class ConsulLock {
     return undefined
   }
 
-  /** Makes one attempt. */
+  /** Makes one attempt to release the key. */
   async release(): Promise<'released' | 'absent'> {
     this.#followed.close()
-    // This claim holds nothing, so no request is sent. Consul may have refused the key, and a forbidden release ends
-    // the session.
+    // Send no request if this claim holds nothing. Consul may have denied access to the key, and a denied release
+    // would end the session.
     if (this.#acquired === undefined && this.#unanswered === undefined) return 'released'
     if (this.#isOverwritten) {
       this.#isOverwritten = false
-      // The work may still be stopping, and an unlock has no lock delay.
+      // Wait out the lock delay ourselves. The work may still be stopping, and Consul applies no delay after an
+      // unlock.
       const { env, lockDelayMs, closed } = this.#options
       await pauseAtMost(env.clock, lockDelayMs, closed)
       if (closed.aborted) return 'absent'
     }
     for (let held = this.#acquired?.current; ;) {
-      // A released key keeps the flags and the value that the release wrote. Without the flags no Go candidate would
-      // accept it as a lock.
+      // The unlock writes the flags and the value too, because Go candidates reject a key without the lock flags.
       if (
         held !== undefined &&
         (await this.#transact([supposing(held), this.#lock('unlock')])).is === 'applied'
@@ -194,11 +198,11 @@ export class ConsulLock {
       held = entry?.session === this.#options.session ? entry.modifyIndex : undefined
       if (held !== undefined) continue
       if (entry === undefined || entry.modifyIndex !== this.#unanswered) break
-      // The entry is still the one that the unanswered transaction was based on. Writing the same value would not
-      // change its index.
+      // The unanswered transaction could still take this entry, so change it. The value must be new, because writing
+      // the same one would not change the index.
       if ((await this.#transact([supposing(entry.modifyIndex), this.#vacate()])).is === 'applied') break
     }
-    // The lock was taken away, unless the claim was only waiting for it.
+    // We do not hold the key. If we had acquired it, someone has taken it away.
     return this.#acquired === undefined ? 'released' : 'absent'
   }
 
@@ -208,7 +212,7 @@ export class ConsulLock {
     for (;;) {
       const acquired = this.#acquired
       if (acquired === undefined) return false
-      // `lock` by the holder keeps LockIndex. `set` would reset it to 0.
+      // Use `lock`, which keeps LockIndex when the holder sends it. `set` would reset it to 0.
       const rewrite = [supposing(acquired.current), this.#lock('lock', metadata)]
       const result = await this.#transact([{ Verb: 'check-session', Session }, ...rewrite], signal)
       if (result.is === 'applied') {
@@ -233,14 +237,15 @@ export class ConsulLock {
     return index
   }
 
-  /** Checks that the key is still ours, if this state cannot be older than the acquisition. */
+  /** Reports a loss if the key is no longer ours. Ignores a state that may predate the acquisition. */
   #check(acquired: Acquired, { entry, index, request }: KeyState): void {
     if (request <= acquired.since && index < acquired.index) return
     if (entry?.session === this.#options.session) {
-      // The acquisition stays noted, so that the release unlocks the key.
+      // The entry is older than our win. Keep `#acquired`, so that the release still unlocks the key.
       if (entry.modifyIndex < acquired.index)
         this.#claim.lost(undefined, new Error(`the key ${this.key} was restored from a snapshot`))
-      // Guards and observers would take the index of that write for a newer token.
+      // Another program has rewritten the value, and guards and observers would take that write's index for a newer
+      // token.
       else if ((ownLeaderIn(entry)?.token ?? entry.modifyIndex) !== acquired.index) {
         this.#isOverwritten = true
         this.#claim.lost(undefined, new Error(`the key ${this.key} was written by another program`))
@@ -282,7 +287,8 @@ export class ConsulLock {
     this.#unanswered = basis
     try {
       const result = await this.#transact([supposing(basis), this.#lock('lock')], this.#claim.signal)
-      // A transaction that is refused for a lock delay leaves an earlier unanswered one possible.
+      // This transaction is settled, but an earlier unanswered one may still succeed if a lock delay refused this
+      // one.
       this.#unanswered = before
       return result
     } catch (error) {
@@ -309,7 +315,7 @@ export class ConsulLock {
     return { Verb, Value: encode64(value), Session: session, Flags: LOCK_FLAG }
   }
 
-  /** Makes an entry without a holder whose value is unique. */
+  /** Returns a step that writes an unlocked entry with a unique value. */
   #vacate(): Step {
     const value = JSON.stringify({ mandate: 1, vacant: this.#options.env.random.id() })
     return { Verb: 'set', Value: encode64(value), Flags: LOCK_FLAG }

@@ -16,14 +16,14 @@ export interface ObserverHost {
   readonly watches: KeyWatches
 }
 
-/** How long to look for the name of a foreign session. Without a name the leader is shown by its session id. */
+/** How long to spend looking up the name of another program's session. If that fails, its id is shown instead. */
 const INFO_MS = 3000
 
 /**
- * Shows the leader by the key of the election. The session in it may belong to another tool.
+ * Observes the leader through the election's key, which another tool's session may hold.
  *
- * The first state is a plain read, and `current()` ends after it. Following the key cancels a blocking query, and the
- * agent counts that connection until the wait of the query is over.
+ * The first state comes from a plain read, so that `current()` can finish without following the key. Following it
+ * would cancel a blocking query, whose connection the agent keeps counting until the query's wait is over.
  */
 export function observeKey(
   { api, env, settings, watches }: ObserverHost,
@@ -32,7 +32,7 @@ export function observeKey(
 ): { close(): void } {
   const news = new LeaderNews(on)
   /**
-   * The ModifyIndex of the entry whose foreign holder is looked up. Under a busy prefix the same entry arrives many
+   * The ModifyIndex of the entry whose holder was last looked up. Under a busy prefix, the same entry arrives many
    * times.
    */
   let lookedUp: bigint | undefined
@@ -70,7 +70,7 @@ export function observeKey(
     const state = ({ entry }: KeyState): void => void show(entry)
     if (isOpen) following = watches.follow(key, { state, failed }, { isFresh: true })
   }
-  // The name cannot be a key here, or this process follows too many keys.
+  // This fails if the name is not a valid key, or if this process follows too many keys.
   begin().catch(failed)
   return {
     close: () => {
@@ -80,7 +80,7 @@ export function observeKey(
   }
 }
 
-/** Identifies the leader by the value that it wrote, or by its session. */
+/** Identifies another program's leader by the value that it wrote, or else by its session. */
 async function foreignLeader(api: ConsulApi, entry: KvEntry, session: string): Promise<LeaderRecord> {
   const [info] = await api.sessions(session, { timeoutMs: INFO_MS }).catch(() => [])
   const text = decode64(entry.value64)

@@ -30,7 +30,7 @@ describe('options', () => {
     })
   })
 
-  it('keep the lock delay short beside checkMs', () => {
+  it('shorten the lock delay to a quarter of a short checkMs', () => {
     expect(consulSettings({ checkMs: 3000 }).lockDelayMs).toBe(750)
   })
 
@@ -78,7 +78,7 @@ describe('keys', () => {
   })
 
   it.each(['/job', 'job/', 'a//b', '.', 'a/../b'])(
-    'refuse the name %s, which the Consul server would change',
+    'refuse the name %s, which Consul would rewrite',
     (name) => {
       expect(() => keyOf(name, { prefix: 'p', layout: 'lock' })).toThrow(
         expect.objectContaining({ code: 'INVALID_NAME' }),
@@ -96,7 +96,7 @@ describe('values', () => {
   })
 
   it.each(['', 'host-7', '{}', '[]', 'null', '{"mandate":2,"id":"a","session":"s"}', '{"mandate":1,"id":7}'])(
-    'of other programs are not ours: %s',
+    'are not decoded if another program wrote them: %s',
     (text) => expect(decodeLockValue(text)).toBeUndefined(),
   )
 

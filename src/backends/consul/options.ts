@@ -37,8 +37,8 @@ export interface ConsulOptions extends StoreOptions {
   /** The session's time to live, in ms, 10 s to 24 h. Consul may keep a dead session twice as long. @default 10000 */
   readonly ttlMs?: number | undefined
   /**
-   * Links the session to a check at the agent that expires after this many ms without a heartbeat, so that a crash
-   * frees the elections in that time. Needs the address of one agent, not of a load balancer.
+   * Links the session to an agent check that expires after this many ms without a heartbeat, so that a crash frees
+   * the elections within that time. Needs the address of one agent, not of a load balancer.
    * @default off
    */
   readonly checkMs?: number | undefined
@@ -52,9 +52,9 @@ export interface ConsulOptions extends StoreOptions {
    * @default false
    */
   readonly serfHealth?: boolean | undefined
-  /** @default the agent's own */
+  /** The datacenter, which must be that of the agent. @default the agent's own */
   readonly datacenter?: string | undefined
-  /** Enterprise only. */
+  /** The namespace, in Consul Enterprise only. */
   readonly namespace?: string | undefined
   /** ACL token. @default the environment variable CONSUL_HTTP_TOKEN */
   readonly token?: string | undefined
@@ -136,7 +136,7 @@ export function consulSettings(options: ConsulOptions): ConsulSettings {
   checkOptions(Object(options) === options ? given : options, rules, (add) => {
     if (checkMs !== undefined && !isWithin(checkMs, LEASE_MIN_MS, ttlMs))
       add('checkMs', checkMs, `${LEASE_MIN_MS} ms up to ttlMs (${ttlMs} ms)`)
-    // Gossip may report an agent as failed at any instant of a lease. No successor may lead before that lease is over.
+    // Gossip may declare an agent failed at any point in a lease, and no successor may lead until that lease is over.
     if (serfHealth && lockDelayMs < ttlMs)
       add('lockDelayMs', lockDelayMs, `at least ttlMs (${ttlMs} ms) with serfHealth; or leave serfHealth off`)
     if ((tls?.cert === undefined) !== (tls?.key === undefined))

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { SharedReads } from './shared-reads.ts'
 
-it('lets callers share the next read of a key while one is under way', async () => {
+it('lets callers share the next read of a key while one is in flight', async () => {
   const sent: ((error: Error) => void)[] = []
   const reads = new SharedReads(manualClock(), () => new Promise((_, reject) => sent.push(reject)))
   const read = (): Promise<unknown> => reads.read('job').catch((error: Error) => error.message)
@@ -18,7 +18,7 @@ it('lets callers share the next read of a key while one is under way', async () 
   expect(await Promise.all([first, ...later])).toEqual(['first', 'second', 'second'])
 })
 
-it('does not wait for a read that gets no answer', async () => {
+it('does not wait long for an earlier read that gets no answer', async () => {
   const clock = manualClock()
   let sent = 0
   const reads = new SharedReads(clock, () =>

@@ -1,14 +1,14 @@
-/** Callers share a read until it is sent, so that frequent ones take one connection for each key. */
+/** Callers share a read until it is sent, so that frequent reads need only one connection per key. */
 import type { Clock } from '../../seams/clock.ts'
 import { answerWithin } from '../../waiting/within.ts'
 
-/** A read waits no longer for the one before, whose connection may be dead. */
+/** The longest that a read waits for the previous one, whose connection may be dead. */
 const WAIT_MS = 250
 
 export class SharedReads<Key, Answer> {
   readonly #clock: Clock
   readonly #send: (key: Key) => Promise<Answer>
-  /** By key: the newest read, which may wait for the one before. */
+  /** The latest read of each key, which may still be waiting for the previous one. */
   readonly #reads = new Map<Key, { readonly read: Promise<Answer>; isSent: boolean }>()
 
   constructor(clock: Clock, send: (key: Key) => Promise<Answer>) {

@@ -31,7 +31,7 @@ export async function releaseTicket(
     for (const Key of keys) {
       const entry = await api.getKey(Key, call)
       if (entry?.session !== session) continue
-      // A release replaces the flags and the value of the key, so it sends the present ones.
+      // An unlock replaces the key's flags and value, so send the current ones.
       const kept = { Value: entry.value64, Flags: entry.flags }
       const index = { Verb: 'check-index', Key, Index: entry.modifyIndex } as const
       await api.transact([index, { Verb: 'unlock', Key, Session: session, ...kept }], call)
