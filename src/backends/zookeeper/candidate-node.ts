@@ -1,4 +1,4 @@
-/** The znode of one candidacy. Every call makes one attempt, and finds what an earlier one has left. */
+/** The znode of one candidacy. Each call makes one attempt, and picks up whatever an earlier attempt left behind. */
 import { electionPath, ownPath } from '../../clients/zookeeper/layout.ts'
 import type { Metadata } from '../../contract/backend.ts'
 import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-codes.ts'
@@ -29,7 +29,7 @@ export class CandidateNode {
     this.#prefix = `${electionPath(election)}/${dialect.prefix(this.guid)}`
   }
 
-  /** Undefined before it was created. */
+  /** The node's path, or undefined until it has been created. */
   get path(): string | undefined {
     return this.#node?.path
   }
@@ -49,14 +49,16 @@ export class CandidateNode {
     }))
   }
 
-  /** Called when the node surely does not exist any more. */
+  /** Call this once the node is known to be gone. */
   forget(): void {
     this.#node = undefined
     this.#isRequested = false
   }
 
   /**
-   * Writes only as long as the leader's own node exists, so that a former leader writes nothing. @throws ZooKeeperError
+   * Writes the metadata. Once the candidate has a node, the write checks that it still exists, so a former leader
+   * writes nothing.
+   * @throws ZooKeeperError
    */
   async writeMetadata(metadata: Metadata): Promise<void> {
     const { client, acl } = this.#host
@@ -84,7 +86,7 @@ export class CandidateNode {
   async remove(): Promise<'released' | 'absent'> {
     const { client } = this.#host
     const node = this.#node ?? (await this.#find())
-    // The rest is removed with the session.
+    // If this fails, the metadata is removed with the session.
     if (this.#hasMetadata) void client.delete(`${ownPath}/${this.guid}`).catch(() => undefined)
     if (node === undefined) return 'absent'
     try {
@@ -103,7 +105,10 @@ export class CandidateNode {
     return znode(path, stat.czxid)
   }
 
-  /** Creates a container, as Curator does. The servers remove it some time after its last child. */
+  /**
+   * Creates the election as a container znode, as Curator does. The servers remove it some time after its last child
+   * is gone.
+   */
   async #createElection(): Promise<void> {
     const { client, acl } = this.#host
     await client.createChroot(acl)
@@ -112,7 +117,8 @@ export class CandidateNode {
   }
 
   /**
-   * Finds the node by its guid. The `sync` comes first, so that no request of an earlier connection is still under way.
+   * Finds the node by its guid. A `sync` comes first, so that no request from an earlier connection is still in
+   * flight.
    */
   async #find(): Promise<Znode | undefined> {
     if (!this.#isRequested) return undefined
@@ -124,7 +130,7 @@ export class CandidateNode {
     return stat && znode(path, stat.czxid)
   }
 
-  /** The nodes of all candidates. If they may not be listed, those of this session. */
+  /** Lists the nodes of all candidates, or only this session's if the full list is forbidden or too long. */
   async #paths(): Promise<readonly string[]> {
     const { client } = this.#host
     const parent = electionPath(this.#election)

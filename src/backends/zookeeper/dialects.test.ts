@@ -4,8 +4,8 @@ import { candidateTag, checkDialect, dialectAmong, dialects, newGuid, tagOf, tim
 
 const uuid = '6ba7b810-9dad-41d1-80b4-00c04fd430c8'
 
-describe('the order of', () => {
-  it('Curator is by the text behind the last latch- or lock-, or by the whole name without one', () => {
+describe('the order of candidates', () => {
+  it('in Curator follows the text after the last latch- or lock-, or else the whole name', () => {
     const { order } = dialects['curator-latch']
     const names = [
       `_c_${uuid}-latch-0000000002`,
@@ -16,16 +16,16 @@ describe('the order of', () => {
     expect(order(names.toReversed())).toEqual([names[2], names[0], names[1], names[3]])
   })
 
-  it('Curator may put a foreign child before all others', () => {
+  it('in Curator may put an unrelated child before all others', () => {
     expect(dialects['curator-lock'].order([`_c_${uuid}-lock-0000000002`, '-'])[0]).toBe('-')
   })
 
-  it('Curator compares texts, so a negative number comes first', () => {
+  it('in Curator compares strings, so a negative number comes first', () => {
     const names = [`_c_${uuid}-latch-2147483647`, `_c_${uuid}-latch--2147483648`]
     expect(dialects['curator-latch'].order(names)).toEqual(names.toReversed())
   })
 
-  it('kazoo includes only candidates, by their ten digits', () => {
+  it('in kazoo ignores other children, and follows the ten-digit number', () => {
     const guid = uuid.replaceAll('-', '')
     const names = [
       `${guid}__lock__0000000007`,
@@ -37,7 +37,7 @@ describe('the order of', () => {
   })
 })
 
-describe('a name of ours', () => {
+describe('the name of our znode', () => {
   it.each(Object.keys(dialects) as (keyof typeof dialects)[])('in %s is found again by its guid', (name) => {
     const dialect = dialects[name]
     const guid = newGuid('worker-7', 4000, seededRandom(1))
@@ -48,7 +48,7 @@ describe('a name of ours', () => {
     expect(dialect.order([node])).toEqual([node])
   })
 
-  it('differs from that of a native peer by the version of its UUID', () => {
+  it("differs from another library's in the version of its UUID", () => {
     expect(tagOf(uuid.replaceAll('-', ''))).toBeUndefined()
     expect(dialects['curator-latch'].guidOf('latch-0000000001')).toBeUndefined()
   })
@@ -61,7 +61,7 @@ describe('a name of ours', () => {
     expect(tagOf(newGuid('b', 4000, random))).not.toBe(tagOf(guids[0]!))
   })
 
-  it('contains the session timeout, unlike that of a native peer or an older release', () => {
+  it('contains the session timeout, unlike that of another library or an older release', () => {
     for (const timeoutMs of [400, 4000, 86_400_000])
       expect(timeoutOf(newGuid('a', timeoutMs, seededRandom(1)))).toBe(timeoutMs)
     expect(timeoutOf(uuid.replaceAll('-', ''))).toBeUndefined()
@@ -86,7 +86,7 @@ describe('a candidate of one dialect', () => {
   })
 })
 
-it('an observer reads the dialect of the oldest candidate', () => {
+it('an observer uses the dialect of the oldest candidate', () => {
   const [latch, kazoo] = [`_c_${uuid}-latch-0000000002`, 'a__lock__0000000003']
   expect(dialectAmong([latch], dialects.kazoo).name).toBe('curator-latch')
   expect(dialectAmong([kazoo, latch], dialects.kazoo).name).toBe('curator-latch')

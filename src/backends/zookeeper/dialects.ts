@@ -1,8 +1,9 @@
 /**
- * The three layouts in which other libraries write their candidates into ZooKeeper. They do not mix. Curator sorts a
- * child by the text behind the last `latch-` or `lock-` in its name, or by the whole name if there is none
- * (`LockInternalsSorter`). kazoo includes only children that match its pattern, by their ten digits. So each sees the
- * other's nodes in the wrong place or not at all, and no single name satisfies both.
+ * The three layouts in which other libraries write their candidates to ZooKeeper. They cannot be mixed.
+ *
+ * Curator sorts a child by the text after the last `latch-` or `lock-` in its name, or by the whole name if there is
+ * none (`LockInternalsSorter`). kazoo considers only children that match its pattern, and sorts them by their ten
+ * digits. Each therefore sees the other's nodes in the wrong place or not at all, and no single name satisfies both.
  */
 import { createHash } from 'node:crypto'
 import { MandateError } from '../../errors.ts'
@@ -14,16 +15,19 @@ export interface Dialect {
   readonly name: ZooKeeperDialect
   /** The name in the create request. The server appends ten digits. */
   prefix(guid: string): string
-  /** Returns the candidates among the children, the leader first, in exactly the order of the native peers. */
+  /**
+   * Returns the candidates among the children, leader first, in exactly the order that the dialect's own library
+   * uses.
+   */
   order(children: readonly string[]): readonly string[]
   /** Returns the 32 hex digits that were given to `prefix`, if the name is one of ours. */
   guidOf(name: string): string | undefined
   /**
-   * Returns the number that the server appended to a candidate's name. It grows across all dialects of an election.
-   * Infinity for other names.
+   * Returns the sequence number that the server appended to a candidate's name, or Infinity for other names. All
+   * dialects in an election share one sequence.
    */
   numberOf(name: string): number
-  /** The text that a native peer writes to ask a leader to release the election. */
+  /** The text that the dialect's own library writes to ask a leader to resign. */
   readonly revocation: string | undefined
 }
 
@@ -32,7 +36,10 @@ function dialect(o: {
   readonly prefix: (guid: string) => string
   readonly guid: RegExp
   readonly number: RegExp
-  /** Compared by code units, as in Java and Python. Undefined: not a candidate. */
+  /**
+   * Returns the key to sort by, or undefined for a child that is not a candidate. Keys are compared by code unit, as
+   * in Java and Python.
+   */
   readonly sortKey: (child: string) => string | undefined
   readonly revocation?: string | undefined
 }): Dialect {
@@ -80,7 +87,7 @@ export const dialects: Readonly<Record<ZooKeeperDialect, Dialect>> = {
 }
 
 /**
- * Candidates of two dialects do not see each other, so both would lead. The second one is refused.
+ * Rejects a candidate if one of another dialect was there first. They would not see each other, and both would lead.
  * @throws INVALID_OPTIONS
  */
 export function checkDialect(own: Dialect, children: readonly string[], ownChild: string): void {
@@ -95,7 +102,9 @@ export function checkDialect(own: Dialect, children: readonly string[], ownChild
   }
 }
 
-/** The dialect of the oldest candidate among these children, because `checkDialect` refuses the others. By default `own`. */
+/**
+ * Returns the dialect of the oldest candidate, since `checkDialect` rejects the others, or `own` if there is none.
+ */
 export function dialectAmong(children: readonly string[], own: Dialect): Dialect {
   const oldest = (each: Dialect): number =>
     children.reduce((least, child) => Math.min(least, each.numberOf(child)), Infinity)
@@ -106,9 +115,10 @@ export function dialectAmong(children: readonly string[], own: Dialect): Dialect
 const TIMEOUT_STEP_MS = 10
 
 /**
- * Makes a UUID of version 8 (RFC 9562, §5.8). Twelve digits identify the candidate id, so that its nodes are found
- * without reading them. Six contain the session's timeout, after which the node of a dead process is gone. The rest is
- * random, so that a create whose answer was lost is found again. Native peers use version 4.
+ * Makes a version 8 UUID (RFC 9562, §5.8), whereas other libraries use version 4. Twelve digits are a hash of the
+ * candidate id, so that its nodes can be found without reading them. Six hold the session timeout, after which a dead
+ * process's node is gone. The rest is random, so that a node can be found again if the answer to its creation was
+ * lost.
  */
 export function newGuid(candidateId: string, timeoutMs: number, random: Random): string {
   const chance = `${random.id()}${random.id()}`
@@ -118,14 +128,17 @@ export function newGuid(candidateId: string, timeoutMs: number, random: Random):
   return `${candidateTag(candidateId)}8${chance.slice(0, 3)}9${timeout}${chance.slice(-9)}`
 }
 
-/** The timeout of the session that made this guid, in ms. Undefined for a native peer, and for Mandate 0.1. */
+/**
+ * Returns the timeout of the session that made this guid, in ms. Guids of other libraries and of Mandate 0.1 have
+ * none.
+ */
 export function timeoutOf(guid: string): number | undefined {
   return tagOf(guid) !== undefined && guid[16] === '9'
     ? Number.parseInt(guid.slice(17, 23), 16) * TIMEOUT_STEP_MS
     : undefined
 }
 
-/** The twelve digits of the candidate id in a guid of ours. Undefined for a native peer. */
+/** Returns the hash of the candidate id in a guid, or undefined if another library made it. */
 export function tagOf(guid: string): string | undefined {
   return guid[12] === '8' ? guid.slice(0, 12) : undefined
 }

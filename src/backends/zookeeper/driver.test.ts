@@ -1,6 +1,6 @@
 /**
- * Servers that go away during a request, and unusable certificates. Errors come in limited time, and everything is
- * closed.
+ * Tests servers that vanish during a request, and unusable certificates. Each must fail in bounded time and leave
+ * nothing open.
  */
 import { once } from 'node:events'
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net'
@@ -58,7 +58,7 @@ it('servers that fall silent do not block a guard', async () => {
 it('an unreadable certificate causes an error with its reason, and the backend closes', async () => {
   const tls = {}
   const backend = backendOn({ tls })
-  // A renewal assigns them after the options were checked.
+  // Assign them after the options were checked, as a certificate rotation would.
   Object.assign(tls, { cert: '-----BEGIN, and no more', key: '-----BEGIN, and no more' })
   const error: unknown = await backend.share({ candidateId: 'a' }, {}).catch((reason: unknown) => reason)
   expect(error).toMatchObject({ code: 'BACKEND_UNAVAILABLE', message: expect.stringMatching(/PEM/) })

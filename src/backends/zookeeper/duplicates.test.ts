@@ -18,13 +18,13 @@ describe('an older candidate with the same id', () => {
     expect(() => seen.leftMs([node], 'a', 60_000)).toThrow(/'a' is in use by another live process/)
   })
 
-  it('of an older release, without a timeout in its name, counts with ours', () => {
+  it('is assumed to have our timeout if an older release left none in its name', () => {
     const [, digits] = /^_c_(.*)-latch-/.exec(nodeOf('a', 30_000)) ?? []
     const older = `_c_${digits?.slice(0, 19)}8${digits?.slice(20)}-latch-0000000001`
     expect(duplicates().leftMs([older], 'a', 0)).toBe(8000)
   })
 
-  it('is counted from the start after a reconnect, as the servers may do', () => {
+  it('gets its full timeout again after a reconnect, as it may on the servers', () => {
     const seen = duplicates()
     const node = nodeOf('a', 4000)
     seen.leftMs([node], 'a', 0)
@@ -32,7 +32,7 @@ describe('an older candidate with the same id', () => {
     expect(seen.leftMs([node], 'a', 7000)).toBe(8000)
   })
 
-  it('is distinguished from other candidates and native peers', () => {
+  it('is not confused with other ids or with candidates of other libraries', () => {
     const native = '_c_6ba7b810-9dad-41d1-80b4-00c04fd430c8-latch-0000000001'
     expect(duplicates().leftMs([nodeOf('b', 4000), native], 'a', 0)).toBeUndefined()
   })

@@ -1,19 +1,19 @@
 /**
- * Older candidates with this candidate's id. If their process is alive, this candidate is refused. If it is dead, its
- * session expires. Only time shows the difference: without a process, a session is gone after its timeout.
+ * Tracks older candidates with the same id as this one. If their process is alive, this candidate is rejected. Only
+ * time can tell, because a dead process's session is gone after its timeout.
  */
 import { duplicateId } from '../../errors.ts'
 import { tagOf, timeoutOf } from './dialects.ts'
 import type { Dialect } from './dialects.ts'
 
-/** A factor of the session's timeout, because the servers end sessions up to a tick late. */
+/** How many session timeouts to wait. One is not enough, because the servers expire sessions up to a tick late. */
 const SURELY_GONE_AFTER = 2
 
 export class Duplicates {
   readonly #dialect: Dialect
   readonly #guid: string
   readonly #ownTimeoutMs: number
-  /** By node, when it was first seen. */
+  /** When each node was first seen. */
   #since = new Map<string, number>()
 
   constructor(dialect: Dialect, guid: string, ownTimeoutMs: number) {
@@ -22,14 +22,14 @@ export class Duplicates {
     this.#ownTimeoutMs = ownTimeoutMs
   }
 
-  /** After a start, or with a new leader, the servers count the timeout of every session from zero. */
+  /** Starts the wait over. After a restart or an election, the servers restart the timeout of every session. */
   restart(): void {
     this.#since.clear()
   }
 
   /**
-   * The time until the first of them is known to be alive, in ms. Undefined: there is none. `before`: the candidates
-   * before this one.
+   * Returns how long until a duplicate among `before`, the candidates ahead of this one, is known to be alive, in ms.
+   * Returns undefined if there is no duplicate.
    * @throws DUPLICATE_ID
    */
   leftMs(before: readonly string[], candidateId: string, nowMs: number): number | undefined {

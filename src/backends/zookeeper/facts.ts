@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import type { StoreFacts } from '../../contract/store-facts.ts'
 import { parseEndpoint } from '../../input/address.ts'
 
-/** `srvr` is the one command that servers answer by default. */
+/** Asks a server for its version with `srvr`, the only four-letter command that is enabled by default. */
 export async function zookeeperFacts(address: string, signal: AbortSignal): Promise<StoreFacts> {
   const split = parseEndpoint(address)
   if (!split.ok) return {}

@@ -15,6 +15,6 @@ export interface ZooKeeperSessionOptions {
 
 /** The state that the candidacies of one session share. */
 export interface ZooKeeperHost extends ZooKeeperSessionOptions {
-  /** Whether this candidacy needs proof of the session's renewals. */
+  /** Declares whether a candidacy needs proof of the session's renewals. */
   readonly prove: (candidacy: object, isNeeded: boolean) => void
 }

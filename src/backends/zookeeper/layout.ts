@@ -1,6 +1,6 @@
 /**
- * The paths below the chroot. Each election is a container with the name of the election. It holds only the nodes of
- * its dialect, because Curator takes every child for a candidate. Our other data is in `.mandate` beside them.
+ * The paths below the chroot. Each election is a container znode named after it. It holds only candidates, because
+ * Curator takes every child for one. The rest of our data is in `.mandate`, next to the elections.
  */
 import { MandateError } from '../../errors.ts'
 
@@ -24,7 +24,7 @@ export function checkZnodeName(election: string): void {
   })
 }
 
-/** Returns what is wrong with the chroot; undefined: nothing. */
+/** Returns what a valid chroot would look like, or undefined if this one is valid. */
 export function chrootProblem(chroot: string): string | undefined {
   if (chroot === '') return undefined
   if (!chroot.startsWith('/') || chroot.endsWith('/'))

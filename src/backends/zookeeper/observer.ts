@@ -12,7 +12,7 @@ import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-c
 import { endError, refusalOf } from '../../clients/zookeeper/refusals.ts'
 import { LeaderNews } from '../../runtime/leader-updates.ts'
 import { dialectAmong, tagOf, type Dialect } from './dialects.ts'
-import { strayText } from './foreign-node.ts'
+import { strayText } from './stray-node.ts'
 
 /** Reads one election for one observer. */
 class Observation {
@@ -42,7 +42,7 @@ class Observation {
     this.#news.unknown(cause)
   }
 
-  /** Reads once at a time. A change during a read leads to another one. */
+  /** Reads the election, one read at a time. A change during a read triggers another. */
   readonly look = (): void => {
     this.#isOutdated = true
     if (this.#isLooking) return
@@ -74,7 +74,7 @@ class Observation {
     if (this.#isClosed) this.#unwatch()
   }
 
-  /** A refused read leaves no watch, and ZooKeeper sends no event when an ACL changes. */
+  /** Polls after a refused read, which leaves no watch behind. ZooKeeper sends no event when an ACL changes. */
   #refused(cause: unknown): void {
     const { env, silenceMs } = this.#host.options
     if (!this.#isClosed) this.#retry = env.clock.setTimer(silenceMs, this.look)
@@ -96,7 +96,8 @@ class Observation {
       guid === undefined || tagOf(guid) === undefined ? {} : this.#metadata(client, `${ownPath}/${guid}`),
     ])
     if (!stat.isEphemeral) {
-      // A candidate behind it may wait, or may have won before it was created.
+      // The leader is unknown, because a candidate behind this znode may be waiting, or may have won before it was
+      // created.
       if (children.some((child) => dialect.guidOf(child) !== undefined))
         throw new MandateError(
           'BACKEND_UNAVAILABLE',
@@ -118,7 +119,7 @@ class Observation {
     return []
   }
 
-  /** Our metadata lies beside the election, where native peers do not look. */
+  /** Reads a candidate's metadata, which is stored outside the election, where other libraries do not look. */
   async #metadata(client: ZooKeeperClient, path: string): Promise<Metadata> {
     const read = client.exists(path, this.#watch(client, path)).then(() => client.getData(path))
     const found = await unlessRefused(read, 'NONODE', 'NOAUTH')

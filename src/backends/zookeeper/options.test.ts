@@ -17,7 +17,7 @@ function refusal(run: () => unknown): string {
 }
 
 describe('the options', () => {
-  it('need a list of different server addresses', () => {
+  it('need a list of distinct server addresses', () => {
     expect(refusal(() => zookeeper({} as never))).toMatch(/^INVALID_OPTIONS: servers is absent/)
     expect(refusal(() => zookeeper({ servers: [] }))).toMatch(/a list of 1 to 64/)
     expect(refusal(() => zookeeperGuard({ servers: ['zk1:65536'] }))).toMatch(/^INVALID_OPTIONS: servers/)
@@ -74,7 +74,7 @@ describe('the paths', () => {
 })
 
 describe('a ticket', () => {
-  it('keeps id and password in JSON, including the sign of the id', () => {
+  it('keeps the id and password through JSON, including the sign of the id', () => {
     for (const id of [1n, 0x100a0b0c0d0e0f10n, -2n]) {
       const identity = { id, password: Buffer.alloc(16, 9) }
       const session = JSON.parse(JSON.stringify(writeTicket(identity))) as string
@@ -87,7 +87,7 @@ describe('a ticket', () => {
   })
 })
 
-it('a login with a line break at its end is reported', async () => {
+it('warns about credentials that end in a line break', async () => {
   const told: string[] = []
   const logger = { info: () => undefined, warn: (line: string) => void told.push(line) }
   const backend = zookeeper({

@@ -29,8 +29,8 @@ export interface ZooKeeperOptions extends StoreOptions {
    */
   readonly sessionMs?: number | undefined
   /**
-   * The servers' tickTime, in ms, if it is not half of the session timeout. The smaller it is, the longer a leader
-   * survives an interruption. Must not be below the true one.
+   * The servers' tickTime in ms, if it is not half of the session timeout. A smaller value lets a leader survive a
+   * longer interruption, but it must not be below the real tickTime.
    * @default half of the granted timeout
    */
   readonly serverTickMs?: number | undefined

@@ -1,7 +1,7 @@
 /**
- * The scope within which tokens compare. ZooKeeper has no id of its data, so the first process writes a random one, and
- * all others read it. It disappears with the data. It cannot distinguish a copy, or a restored backup, from the
- * original, and both would repeat tokens.
+ * The scope within which tokens are comparable. ZooKeeper has no id for its data set, so the first process writes a
+ * random one, which all others read, and which disappears with the data. It cannot tell a copy or a restored backup
+ * from the original, although both would repeat tokens.
  */
 import { ownPath } from '../../clients/zookeeper/layout.ts'
 import { MandateError } from '../../errors.ts'
@@ -27,7 +27,7 @@ export async function scopeOf(
       } else if (found.data.length > 0) {
         return checked(found.data.toString('utf8'), `${client.chroot}${ownPath}`)
       } else {
-        // An administrator created the node, perhaps without its data.
+        // The node is empty, as when an administrator has created it.
         await client.multi([{ op: 'setData', path: ownPath, data: mine, version: found.stat.version }])
       }
     } catch (error) {
@@ -50,7 +50,7 @@ export function watchScope(client: ZooKeeperClient, scope: string, gone: (cause:
       ),
     )
   }
-  // The session itself reports a lost connection or a refusal.
+  // Ignore errors here, because the session itself reports a lost connection or a refusal.
   const check = (): void =>
     void unlessRefused(client.getData(ownPath, check), 'NONODE').then(compare, () => undefined)
   check()

@@ -2,7 +2,7 @@ import { MandateError } from '../../errors.ts'
 import type { SessionTicket } from '../../contract/backend.ts'
 import type { SessionIdentity } from '../../clients/zookeeper/session-types.ts'
 
-/** The id and the password. A process that has both can close the session. */
+/** Encodes the session's id and password, with which another process can close it. */
 export function writeTicket({ id, password }: SessionIdentity): string {
   return `${BigInt.asUintN(64, id).toString(16)}:${Buffer.from(password).toString('hex')}`
 }

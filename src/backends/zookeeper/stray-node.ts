@@ -1,4 +1,6 @@
-/** Describes a persistent znode among the candidates. Curator's order counts it, and it never expires. */
+/**
+ * Describes a persistent znode among the candidates. It never expires, and Curator's order counts it as a candidate.
+ */
 export function strayText(election: string, path: string): string {
   const reason = `the znode '${path}' is persistent, so it belongs to no candidate and never expires`
   return `no further candidate can win election '${election}' while ${reason}: check the chroot, choose another name, or move that znode`
