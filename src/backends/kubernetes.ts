@@ -62,8 +62,8 @@ export interface KubernetesOptions extends StoreOptions {
    */
   readonly scope?: string | undefined
   /**
-   * A `key=value` label that this process's pod has while it leads an election of this backend, so that a Service can
-   * select the leader. The label is written after the win, so it routes requests but does not fence them. Needs
+   * A `key=value` label that this process's pod carries while it leads an election of this backend, so that a Service
+   * can select the leader. The label is written after the win, so it routes requests but does not fence them. Needs
    * permission to patch `pods/status`.
    * @default none
    */
@@ -85,7 +85,7 @@ export interface KubernetesBackend extends Backend {
   lease(election: string): KubernetesLease | undefined
 }
 
-/** Null means the default, as undefined does. */
+/** An optional string. Null selects the default, as undefined does. */
 const text: OptionRule = [(value: unknown) => value === null || typeof value === 'string', 'a string']
 const rules: OptionRules<KubernetesOptions> = {
   namespace: [

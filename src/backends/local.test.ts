@@ -1,5 +1,6 @@
 /**
- * The kernel is real and the time is virtual. Several backends in one process compete as those of several processes do.
+ * These tests use the real kernel and virtual time. Several backends in one process compete just as separate
+ * processes do.
  */
 import {
   chmodSync,
@@ -62,7 +63,7 @@ function world(): ConformanceWorld {
     candidate: async (id) => {
       const own = clock.sibling()
       clocks.push(own)
-      // So long that a test fails if a notification does not arrive.
+      // The lease is so long that a test fails if a notification does not arrive.
       const leaseMs = 3_600_000
       return Object.assign(local({ folder, clock: own, leaseMs }), { defaultCandidateId: id })
     },
@@ -129,7 +130,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('gives a ticket although the folder was just removed', async () => {
+  it('issues a ticket even if the folder was just removed', async () => {
     const backend = local({ folder, onBackgroundFailure: () => undefined })
     const { session } = await backend.share({ candidateId: 'a' }, {})
     rmSync(folder, { recursive: true })
@@ -137,7 +138,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('gives a ticket without writing, because the disk may be full by then', async () => {
+  it('issues a ticket without writing, because the disk may be full by then', async () => {
     const backend = local({ folder })
     const { session } = await backend.share({ candidateId: 'a' }, {})
     const [id = ''] = readdirSync(join(folder, 'sessions'))
@@ -148,7 +149,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('dates the lease of a session at each renewal, so that no cleaner removes it', async () => {
+  it("touches a session's lease file at each renewal, so that no temp cleaner removes it", async () => {
     const clock = manualClock()
     const backend = local({ folder, clock })
     await createElection({ name: 'billing', backend }).campaign()
@@ -160,7 +161,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('lets a candidate stand again after its socket was removed', async () => {
+  it('lets a candidate campaign again after its socket was removed', async () => {
     const backend = local({ folder, leaseMs: 1500, onBackgroundFailure: () => undefined })
     const election = createElection({ name: 'billing', backend })
     const first = await election.campaign()
@@ -173,7 +174,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('makes no folder for an observer, which sees the leader that comes later', async () => {
+  it('creates no folder for an observer, which still sees a later leader', async () => {
     const missing = join(folder, 'missing')
     const [observer, candidate] = [local({ folder: missing }), local({ folder: missing })]
     for await (const state of createElection({ name: 'billing', backend: observer }).observe()) {
@@ -185,7 +186,7 @@ describe('local', () => {
     await Promise.all([observer.close(), candidate.close()])
   })
 
-  it('shows no ended leadership again while its session wins the next one', async () => {
+  it('does not show an ended leadership again while its session wins the next one', async () => {
     const [observer, candidate] = [local({ folder }), local({ folder })]
     const seen: (bigint | string)[] = []
     const election = createElection({ name: 'billing', backend: candidate })
@@ -237,7 +238,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('gives higher tokens although the file was lost and the clock set back', async () => {
+  it('issues higher tokens even if the file was lost and the clock set back', async () => {
     const clock = manualClock()
     const backend = local({ folder, clock })
     const election = createElection({ name: 'billing', backend })
@@ -275,7 +276,7 @@ describe('local', () => {
     }
   })
 
-  it('does not take a memo with a changed digit', () => {
+  it('detects a memo in which a digit was changed', () => {
     const own = new Folder(folder)
     own.prepare()
     own.writeMemo('jobs', '{"tick":3}')
@@ -292,7 +293,7 @@ describe('local', () => {
     expect(() => new Folder('/proc/billing').prepare()).toThrow(/choose another one/)
   })
 
-  it('names the missing right', () => {
+  it('names the missing permission', () => {
     chmodSync(folder, 0o555)
     const isRoot = process.geteuid?.() === 0
     // Root may write everywhere.
@@ -306,7 +307,7 @@ describe('local', () => {
     }
   })
 
-  it('refuses a session on a full disk with an error after which lead() campaigns again', async () => {
+  it('fails to open a session on a full disk with an error that lead() retries', async () => {
     new Folder(folder).prepare()
     const make = vi.spyOn(Folder.prototype, 'make').mockImplementation((path) => {
       if (path.includes('/.')) throw new Error('ENOSPC: no space left on device')
@@ -334,7 +335,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('refuses a file in the place of the folder', async () => {
+  it('refuses a path that is a file', async () => {
     const file = join(folder, 'file')
     writeFileSync(file, '')
     const backend = local({ folder: file })
@@ -344,7 +345,7 @@ describe('local', () => {
     await backend.close()
   })
 
-  it('refuses options of other backends', () => {
+  it('refuses a folder that is relative, too long or not given', () => {
     expect(() => local({ folder: 'run/billing' })).toThrow(
       /folder is 'run\/billing': expected an absolute path/,
     )

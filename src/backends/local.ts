@@ -33,9 +33,9 @@ export interface LocalOptions extends CommonOptions {
 
 const LEASE_MAX_MS = 3_600_000
 const LEASE_DEFAULT_MS = 10_000
-/** The address of a Unix socket has at most 107 bytes, and a file name in the folder takes 34. */
+/** The path of a Unix socket may have 107 bytes, of which the part below the folder takes 34. */
 const FOLDER_BYTES_MAX = 73
-/** How often a waiting candidate reads the record of a lease. */
+/** How often a waiting candidate reads the lease record, outside Linux. */
 const POLL_MS = 100
 
 const isLinux = (): boolean => process.platform === 'linux'

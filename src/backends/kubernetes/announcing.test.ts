@@ -4,7 +4,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { Announcements } from './announcing.ts'
 import { lockFormats } from './lock-format.ts'
 
-/** The number of events that a leadership causes. The client has no connection, so each event fails and is counted. */
+/** Counts the events that a leadership causes. The client cannot connect, so each event fails and is reported. */
 async function announced(play: (leadership: AbortController, lead: () => void) => void): Promise<number> {
   const clock = manualClock()
   let events = 0

@@ -1,6 +1,6 @@
 /**
- * Announces leaderships in the cluster: by a label on the pod, and by events on the Lease. It has a client of its own,
- * so that it never takes a connection from a renewal. Errors are reported as background failures.
+ * Announces leaderships with a label on the pod and with events on the Lease. It has its own client, so that it never
+ * takes a connection away from a renewal. Errors are reported as background failures.
  */
 import type { BackendEnv } from '../../contract/backend.ts'
 import type { Clock } from '../../seams/clock.ts'
@@ -37,7 +37,10 @@ export class Announcements {
     this.#events = events ? new LeaseEvents({ client, env, ...locks }) : undefined
   }
 
-  /** Called before the first win, because an earlier process of this pod may have died with its label on. */
+  /**
+   * Call this before campaigning. It clears the label once, because an earlier process in this pod may have died with
+   * it.
+   */
   expect(): void {
     if (!this.#isCleared) this.#label?.clear()
     this.#isCleared = true
@@ -45,7 +48,7 @@ export class Announcements {
 
   /** Announces a leadership, and its end when `signal` aborts. */
   lead(about: LeaseEventAbout, predecessor: string, signal: AbortSignal): void {
-    // The candidate is notified first, and may resign at once.
+    // Defer this, so that the candidate hears of its win first. It may resign at once.
     this.#clock.afterPoll(() => {
       if (signal.aborted) return
       this.#label?.add(signal)

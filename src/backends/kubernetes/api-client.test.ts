@@ -43,7 +43,7 @@ it('credentials are renewed once, even if several requests were refused', async 
   expect(loads).toBe(2)
 })
 
-it('has the authorities read again after it has refused a certificate', async () => {
+it('reloads the CAs after it has rejected a certificate', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-authority-'))
   const files = selfSigned(folder, 'server')
   const [cert, key] = [readFileSync(files.cert, 'utf8'), readFileSync(files.key, 'utf8')]

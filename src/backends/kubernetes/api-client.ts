@@ -1,6 +1,6 @@
 /**
- * The few requests that an election sends to an API server. It shares no pool with the application, so that no other
- * request can delay a renewal. A connection that hung once is never used again.
+ * Sends the few requests that an election needs to an API server. It shares no pool with the application, so that no
+ * other request can delay a renewal, and it never reuses a connection that has hung.
  */
 import { messageOf, kindOf, MandateError } from '../../errors.ts'
 import { isReset, textOf } from '../../clients/http.ts'
@@ -29,14 +29,14 @@ interface Exchange {
   readonly pool: ConnectionPool
 }
 
-/** A Lease has a few hundred bytes, or a few thousand with many labels. */
+/** The limit on a response. A Lease takes a few hundred bytes, or a few thousand with many labels. */
 const MAX_BODY_BYTES = 1024 * 1024
 
 export class ApiClient {
   readonly #access: ClusterAccess
   readonly #base: URL
   #current: { readonly key: string; readonly pool: ConnectionPool } | undefined
-  /** Pools that only finish the requests which they have. */
+  /** Pools that get no new requests, and only finish those in flight. */
   #retired: readonly ConnectionPool[] = []
   #isClosed = false
 
@@ -52,7 +52,7 @@ export class ApiClient {
     try {
       return JSON.parse(text) as unknown
     } catch (cause) {
-      // In HTTP/2 the body of a broken connection ends without an error.
+      // With HTTP/2, a broken connection ends the body without an error.
       const isCut = text === '' || text.startsWith('{')
       throw new ApiFailure(
         0,
@@ -67,7 +67,7 @@ export class ApiClient {
     return (await this.#accepted(request)).answer
   }
 
-  /** Ends every connection, including those with a request. Resolves when all are closed. */
+  /** Closes every connection, even a busy one, and resolves when all are closed. */
   async close(): Promise<void> {
     this.#isClosed = true
     this.#distrust(this.#current?.pool)
@@ -80,7 +80,7 @@ export class ApiClient {
       if (request.method !== 'GET' || !(error instanceof ApiFailure) || !isReset(error.cause)) throw error
       return this.#send(request)
     })
-    // Credentials may expire while they are in use. So there is one more attempt with new ones.
+    // Credentials may expire at any time, so try once more with fresh ones.
     if (exchanged.answer.status === 401) {
       exchanged.answer.body.resume()
       exchanged = await this.#send(request, exchanged.credentials)
@@ -88,7 +88,7 @@ export class ApiClient {
     const { status, headers } = exchanged.answer
     if (status >= 200 && status < 300) return exchanged
     const failure = failureOf(status, headers, await this.#textOf(exchanged, request.signal))
-    // A server that is overloaded or shuts down sends this. A new connection may reach another one.
+    // A server sends Retry-After when it is overloaded or shutting down. A new connection may reach another one.
     if (failure.retryAfterMs !== undefined) this.#distrust(exchanged.pool)
     throw failure
   }
@@ -151,7 +151,10 @@ export class ApiClient {
     throw new ApiFailure(0, why, { cause })
   }
 
-  /** One pool for each set of keys, because a connection keeps the keys with which it was opened. */
+  /**
+   * Returns the pool for these CAs and keys. New ones need a new pool, because a connection keeps those that it was
+   * opened with.
+   */
   #poolFor(credentials: Credentials, ca: string | undefined): ConnectionPool {
     const { certificate: cert, key: clientKey } = credentials
     const key = JSON.stringify([ca, cert, clientKey])
@@ -182,8 +185,8 @@ export class ApiClient {
   }
 
   /**
-   * After a failure, the idle connections of the pool may hang as well. So the next request gets a new one. Connections
-   * with other requests stay open, because the time-out of one request must not end a renewal.
+   * Retires a pool after a failure, because its idle connections may hang too. Busy connections stay open, since one
+   * request's timeout must not break a renewal.
    */
   #distrust(pool: ConnectionPool | undefined): void {
     if (pool === undefined || this.#current?.pool !== pool) return
@@ -193,7 +196,7 @@ export class ApiClient {
   }
 }
 
-/** A merge patch names only the changes. */
+/** PATCH requests are merge patches, which contain only the changes. */
 function contentTypeOf(method: ApiRequest['method']): string {
   return method === 'PATCH' ? 'application/merge-patch+json' : 'application/json'
 }

@@ -29,14 +29,16 @@ export class ApiFailure extends Error {
     this.retryAfterMs = o.retryAfterMs
   }
 
-  /** An API server says that an object does not exist. Proxies and wrong paths give a 404, too. */
+  /**
+   * True if an API server says that the object does not exist, as opposed to a 404 from a proxy or for a wrong path.
+   */
   get isAbsent(): boolean {
     const isWrongPath = this.about === '' && this.message.includes('could not find the requested resource')
     return this.status === 404 && this.isStatus && !isWrongPath
   }
 }
 
-/** Makes an error of a failed answer. The body is a `Status` object, or the text of a proxy. */
+/** Turns an error response into an `ApiFailure`. The body is a `Status` object, or a proxy's text. */
 export function failureOf(
   status: number,
   headers: Readonly<Record<string, string | readonly string[] | undefined>>,
@@ -57,7 +59,10 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value.slice(0, 500) : ''
 }
 
-/** The header has seconds, because the API server sends no dates. Limited to a day, so that no timer overflows. */
+/**
+ * Parses Retry-After as seconds, since the API server never sends a date. Caps it at a day, so that no timer
+ * overflows.
+ */
 function retryAfterOf(header: string | readonly string[] | undefined): number | undefined {
   const text = String(header)
   return /^\d{1,9}$/.test(text) ? Math.min(Number(text), 86_400) * 1000 : undefined

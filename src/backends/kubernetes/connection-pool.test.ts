@@ -80,7 +80,7 @@ it.each([
   },
 )
 
-it('after a time-out, a shared connection finishes its requests and gets no new one', async () => {
+it('after a timeout, a shared connection finishes its requests but gets no new ones', async () => {
   const { client, watch, watches, request, echo, openSockets } = await start(100)
   const answers = await watch(10)
   await expect(client.call(request('/hang', AbortSignal.timeout(10)))).rejects.toThrow('no answer in time')
@@ -107,7 +107,7 @@ it('a signal ends a watch on a shared connection', async () => {
   await expect(text(body)).rejects.toThrow('aborted')
 })
 
-it('a request that crosses a GOAWAY is sent again', async () => {
+it('a request that races with a GOAWAY is sent again', async () => {
   const { watch, echo, sessions } = await start(100)
   await watch(9)
   for (const session of sessions) session.goaway()

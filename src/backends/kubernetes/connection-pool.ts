@@ -1,6 +1,7 @@
 /**
- * The connections to an API server with one set of keys. A few requests get a connection each, so that one that hangs
- * delays no other. Further requests share connections, because hundreds of TLS handshakes take longer than a lease.
+ * The connections to an API server for one set of keys. The first few requests get a connection each, so that one
+ * that hangs delays no other. Further requests share HTTP/2 connections, because hundreds of TLS handshakes would
+ * take longer than a lease.
  */
 import type { Agent } from 'node:http'
 import type { ConnectionOptions } from 'node:tls'
@@ -43,7 +44,7 @@ export class ConnectionPool {
     for (const connection of this.#shared) connection.retire()
   }
 
-  /** Ends every connection, including those with a request. Resolves when all are closed. */
+  /** Closes every connection, even a busy one, and resolves when all are closed. */
   async destroy(): Promise<void> {
     await Promise.all([destroyAgents([this.#agent]), ...this.#shared.map((each) => each.destroy())])
   }

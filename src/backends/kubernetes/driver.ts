@@ -1,4 +1,4 @@
-/** The Kubernetes backend over an API client. */
+/** The Kubernetes driver, which runs record sessions on Leases through an API client. */
 import { createHash } from 'node:crypto'
 import type {
   BackendEnv,
@@ -47,7 +47,7 @@ export const kubernetesCapabilities: BackendCapabilities = {
   transfer: 'hint',
   proclaim: true,
   earlyLoss: ['operator'],
-  // One second is the shortest duration in a Lease. Names are DNS-1123 subdomains.
+  // A Lease's duration is at least one second, and its name is a DNS-1123 subdomain.
   limits: { minLeaseMs: 1000, nameBytes: 253, metadataBytes: 4096, nestedNames: false },
 }
 
@@ -55,19 +55,20 @@ export interface KubernetesDriverOptions {
   readonly access: (o: Pick<AccessRequest, 'ended' | 'onSlow'>) => Promise<ClusterAccess>
   readonly start: ServerStart
   readonly namespace: string | undefined
-  /** The name of the Lease for every election, in place of the election's name. */
+  /** If set, every election uses this Lease instead of the one named after it. */
   readonly lease: string | undefined
   readonly lock: LockKind
   readonly scope: string | undefined
   readonly timing: LeaseTiming
   readonly pace: LeasePace
   readonly tokenBase: bigint
-  /** Undefined: nothing is announced. The namespace is that of the connection. */
+  /** Returns the announcement options for the connection's namespace. Undefined if nothing is announced. */
   readonly announce: ((namespace: string) => AnnouncementOptions) | undefined
 }
 
 /**
- * Longer than any lease: a waiting candidate reads after a hint of the watch, or when the present lease has run out.
+ * A poll interval that turns polling off. A waiting candidate reads when its watch fires, or when the current lease
+ * runs out.
  */
 const NEVER_MS = 2 ** 30
 
@@ -106,7 +107,7 @@ export class KubernetesDriver implements StoreDriver {
 
   async start(o: Cancellable): Promise<void> {
     const { timing, pace, tokenBase, announce, start } = this.#options
-    // A KubeConfig of the application may start a program or call another service for its credentials.
+    // This may be slow, because an application's KubeConfig may run a program or call a service for its credentials.
     const access = await settledOrAborted(
       this.#options.access({ ended: this.#ended.signal, onSlow: (problem) => this.#warn(problem) }),
       o.signal,
@@ -187,7 +188,7 @@ export class KubernetesDriver implements StoreDriver {
     })
   }
 
-  /** A scope in the options counts for every election. */
+  /** A scope in the options applies to every election. */
   scopeOf(election: string): string {
     return this.#options.scope ?? this.#connected().store.scopeOf(election)
   }
@@ -219,7 +220,7 @@ export class KubernetesDriver implements StoreDriver {
     await connection?.client.close()
   }
 
-  /** The Lease as this process saw it last; undefined: never. */
+  /** Returns the Lease as this process last saw it, if it has. */
   lease(election: string): KubernetesLease | undefined {
     return this.#connection?.store.report(election)
   }
@@ -238,11 +239,14 @@ export class KubernetesDriver implements StoreDriver {
     throw new MandateError('CLOSED', 'the backend is not started', { what: 'backend' })
   }
 
-  /** Requests the version, which needs no rights. So a wrong address and missing rights cause different errors. */
+  /**
+   * Checks the address by requesting `/version`, which needs no permission. That way, a wrong address and missing
+   * permissions cause different errors.
+   */
   async #reach(client: ApiClient, access: ClusterAccess, { signal }: Cancellable): Promise<void> {
     const startMs = this.#env.clock.monotonicMs()
     try {
-      // A program may need time to log in.
+      // Get the credentials outside the time limit, because an exec program may be slow to log in.
       const login = access.credentials({ renew: false, signal: this.#ended.signal })
       const problem = incompleteCertificate(await settledOrAborted(login, signal))
       if (problem !== undefined) this.#warn(problem)
@@ -256,11 +260,11 @@ export class KubernetesDriver implements StoreDriver {
     } catch (error) {
       if (signal?.aborted === true) throw cancelled(signal)
       if (isMandateError(error)) throw error
-      // A server that starts lets requests wait at its open port, and refuses them until it has read its Roles.
+      // A slow 403 suggests a server that is starting. It holds requests at its open port, and then denies them until
+      // it has loaded its Roles.
       const hasWaited = this.#env.clock.monotonicMs() - startMs >= WAITED_MS
       if (hasWaited && error instanceof ApiFailure && error.status === 403) this.#options.start.missed()
-      // The server exists, although it refuses this request. The first request for a Lease shows which rights there
-      // are.
+      // An API server answered, although with a refusal. The first request for a Lease will show what is permitted.
       if (error instanceof ApiFailure && error.isStatus) return
       throw unreachable(access.server, error)
     }
@@ -270,7 +274,7 @@ export class KubernetesDriver implements StoreDriver {
 const memoOn = ({ metadata }: KubernetesObject): string | undefined =>
   metadata?.annotations?.[MEMO_ANNOTATION]
 
-/** In the Lease itself, so that it takes no further right. */
+/** Keeps the memo in an annotation of the Lease itself, so that it needs no further permission. */
 function annotationOn(
   lease: string,
   { requests, store }: Connection,
@@ -282,7 +286,7 @@ function annotationOn(
       return object === null ? undefined : { value: memoOn(object), version: object }
     },
     replace: async (found, text) => {
-      // The first leader makes the Lease.
+      // There is no Lease to annotate until the first leader creates it.
       if (found === undefined) return false
       const object = (await store.afterRenewal(lease, { signal })) ?? found
       if (memoOn(object) !== memoOn(found)) return false
@@ -292,7 +296,7 @@ function annotationOn(
       try {
         return memoOn(await requests.put(lease, written, metadata?.resourceVersion ?? null, signal)) === text
       } catch (error) {
-        // The leader has renewed it meanwhile.
+        // A conflict means that the leader has renewed the Lease in the meantime.
         if (error instanceof ApiFailure && error.status === 409) return false
         throw requests.told(error, 'update', lease)
       }
@@ -308,15 +312,18 @@ function unreachable(server: string, cause: unknown): MandateError<'BACKEND_UNAV
   return new MandateError('BACKEND_UNAVAILABLE', message, { tried: [{ target: server, reason }] }, { cause })
 }
 
-/** The candidacies of one process look alike in the Lease, so each would take the other's leadership for its own. */
+/**
+ * Two elections cannot share a Lease. Their candidacies would look alike in it, so each would mistake the other's
+ * leadership for its own.
+ */
 function twoElections(lease: string, first: string, second: string): MandateError<'INVALID_OPTIONS'> {
   const message = `the option lease is '${lease}', and both '${first}' and '${second}' would campaign on it: give each its own backend`
   return new MandateError('INVALID_OPTIONS', message, { option: 'lease', value: lease })
 }
 
 /**
- * The scope of an election that has none yet, calculated as in Mandate 0.1. Its leaders and newer ones may alternate,
- * and guards compare their tokens.
+ * The scope for an election that has none yet. It is computed as in Mandate 0.1, because leaders of that version may
+ * alternate with newer ones, and guards compare their tokens.
  */
 function scopeOf({ authorities, server }: ClusterAccess, namespace: string): string {
   const pem = (authorities() ?? server).replace(/\s+/g, '')

@@ -41,7 +41,7 @@ export async function kubeconfigCertificate(
   return certificate
 }
 
-/** Reading an election does not reveal this, because a Lease in a missing namespace looks vacant. */
+/** Checks whether the namespace is missing. Reading an election cannot tell, because it then just looks vacant. */
 function isMissing(client: ApiClient, namespace: string, signal: AbortSignal): Promise<boolean> {
   const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}`
   return client.stream({ method: 'GET', path, signal }).then(

@@ -48,7 +48,7 @@ describe('the known state of a Lease', () => {
     expect(known.version).toBeNull()
   })
 
-  it('keeps the token of our win if the watch reports a later change first', () => {
+  it('keeps the token of our win if the watch reports a later change before our write is answered', () => {
     const known = make()
     // An operator added a label between our write and its answer.
     known.pushed(led(11, 'a', 1, 1), 'changed')
@@ -56,7 +56,7 @@ describe('the known state of a Lease', () => {
     expect(known.seen()).toMatchObject({ version: '11', token: 10n })
   })
 
-  it('keeps the token that it reported before the leader wrote its own', () => {
+  it('keeps the token that it has reported, even if the leader later records a lower one', () => {
     const known = make()
     const leads = (version: number, token: string | null): KubernetesObject => {
       const object = led(version, 'b')

@@ -1,7 +1,7 @@
 /**
- * The state of one Lease as one process knows it, from answers, from a watch and from its own writes. These arrive on
- * several connections and in any order. So the known state goes back in one case only: the API server returns an older
- * state to a request that was sent after all of them. The cluster was then restored from a backup.
+ * What one process knows about one Lease, from reads, from a watch and from its own writes. These arrive on several
+ * connections and in any order, so older states are ignored. The one exception is an older state in answer to a
+ * request that was sent after everything we know, which means that the cluster was restored from a backup.
  */
 import type { LeaseSeen } from '../../runtime/record-store/lease-store.ts'
 import { MandateError } from '../../errors.ts'
@@ -19,11 +19,11 @@ export interface KnownLeaseOptions {
 
 interface State {
   readonly object: KubernetesObject
-  /** Null: the object was deleted. */
+  /** Null if the object was deleted. */
   readonly version: LeaseVersion
   /** The newest resourceVersion so far, including that of a deletion. */
   readonly newest: bigint
-  /** The present leadership and its token. */
+  /** The current leadership and its token. */
   readonly acquisition: { readonly key: string; readonly token: bigint }
 }
 
@@ -36,7 +36,7 @@ export class KnownLease {
     this.#options = options
   }
 
-  /** Null: there was no object so far. */
+  /** The last object seen, or null if there has been none. */
   get object(): KubernetesObject | null {
     return this.#state?.object ?? null
   }
@@ -45,17 +45,20 @@ export class KnownLease {
     return this.#state?.version ?? null
   }
 
-  /** The token of the present leadership. */
+  /** The token of the current leadership. */
   get token(): bigint {
     return this.#state?.acquisition.token ?? 0n
   }
 
-  /** Read this before a request. If it has grown when the answer arrives, the answer may be outdated. */
+  /**
+   * A counter of updates. Read it before a request: if it has grown when the answer arrives, that answer may be
+   * outdated.
+   */
   get news(): number {
     return this.#news
   }
 
-  /** Takes the answer to a request. `askedAt` is the value of `news` when it was sent. */
+  /** Records the answer to a read. `askedAt` is the value that `news` had when it was sent. */
   answered(object: KubernetesObject | null, askedAt: number): LeaseSeen<LeaseVersion> {
     const state = this.#state
     if (object === null) {
@@ -69,7 +72,7 @@ export class KnownLease {
     return this.seen()
   }
 
-  /** Takes an event of a watch. Returns undefined if it brings nothing new. */
+  /** Records a watch event. Returns undefined if it brings nothing new. */
   pushed(object: KubernetesObject, event: 'changed' | 'deleted'): LeaseSeen<LeaseVersion> | undefined {
     const state = this.#state
     const number = numberOf(object)
@@ -80,7 +83,7 @@ export class KnownLease {
     return this.seen()
   }
 
-  /** Takes the answer to our own write. `renews`: the token of the leadership that was renewed. */
+  /** Records the answer to our own write. For a renewal, `renews` is the token of the leadership. */
   wrote(
     object: KubernetesObject,
     renews: bigint | null,
@@ -111,16 +114,16 @@ export class KnownLease {
 
   #adopt(found: KubernetesObject): void {
     const { format, tokenBase, leaseMs } = this.#options
-    // `kubectl replace` with a manifest stops no leader, just as a deletion does not.
+    // Treat a blank object like a deletion. `kubectl replace` with a manifest does not stop the leader either.
     const replaced = isBlank(found, format) ? this.#state : undefined
     const object = replaced === undefined ? found : refilled(found, replaced.object, format)
     const version = versionOf(object)
     const { record, token } = readLease(object, leaseMs, format)
     const key = acquisitionOf(object, format)
     const before = this.#state?.acquisition
-    // A token that was reported once stays. A leader may have written none: client-go never does, and ours does with
-    // its first renewal. It then gets the version that first showed its leadership, which is above its predecessor's
-    // and below its successor's.
+    // A token never changes once it has been reported. If the leader has recorded none (client-go never does, and
+    // ours only with its first renewal), we use the version that first showed its leadership. That is above its
+    // predecessor's token, and below its successor's.
     const written = record.holder === '' ? null : token
     const shown = replaced?.acquisition.token ?? tokenBase + (written ?? BigInt(version))
     const acquisition = { key, token: before?.key === key ? before.token : shown }
@@ -132,7 +135,10 @@ function numberOf(object: KubernetesObject): bigint {
   return BigInt(versionOf(object))
 }
 
-/** The version is a decimal number that grows over the whole cluster (KEP-5504), so it can be a token. */
+/**
+ * Returns the resourceVersion. It is a decimal number that grows across the cluster (KEP-5504), so it can serve as a
+ * token.
+ */
 function versionOf({ metadata }: KubernetesObject): string {
   const version = metadata?.resourceVersion ?? ''
   if (/^[0-9]{1,40}$/.test(version)) return version

@@ -1,7 +1,6 @@
 /**
- * An annotation for what client-go's record does not have: the process that leads, its metadata and its token. It
- * counts only while its holder and acquire time match the election, because client-go and others keep annotations when
- * they take over.
+ * The annotation that adds what client-go's record lacks: the leader's process, metadata and token. It is valid only
+ * while its holder and acquire time match the election's, because other clients keep annotations when they take over.
  */
 import { fieldsOf, isMetadata, jsonIn } from '../../clients/foreign-data.ts'
 import type { Metadata } from '../../contract/backend.ts'
@@ -13,12 +12,12 @@ export const ANNOTATION = 'mandate.dev/leadership'
 interface LeadershipAnnotation {
   readonly incarnation: string
   readonly metadata: Metadata
-  /** Null until the leader's next write, because the answer to the winning write contains the token. */
+  /** Null until the leader's second write, because it learns its token only from the answer to the winning one. */
   readonly token: bigint | null
   readonly preferred?: string
 }
 
-/** Undefined: there is no annotation of the present leadership, or an operator has damaged it. */
+/** Returns undefined if the current leadership has no annotation, or if an operator has damaged it. */
 export function annotationOf(
   object: KubernetesObject,
   { holderIdentity, acquireTime: acquiredAt }: LeaderFields,
@@ -42,7 +41,10 @@ export function withAnnotation(
   terms: {
     readonly acquireTime: string
     readonly token: bigint | null
-    /** The exact time, because some locks have whole seconds. It is written and never read. */
+    /**
+     * The exact renewal time, for locks that store whole seconds. Nobody reads it, but it makes each renewal a
+     * change.
+     */
     readonly renewTime: string | undefined
   },
 ): KubernetesObject {
@@ -52,7 +54,10 @@ export function withAnnotation(
   return annotatedWith(object, ANNOTATION, written)
 }
 
-/** Readers take the version for the token until that is written down. So a write that is no renewal has to keep it. */
+/**
+ * Records the current resourceVersion as the token, if the annotation has none yet. Until then, readers take the
+ * version for the token, so a write other than a renewal must call this or it would change the token.
+ */
 export function withVersionAsToken(object: KubernetesObject): KubernetesObject {
   const { annotations, resourceVersion } = object.metadata ?? {}
   const written = fieldsOf(jsonIn(annotations?.[ANNOTATION] ?? ''))

@@ -20,12 +20,14 @@ export interface LeaseEventsOptions extends LockTarget {
 export interface LeaseEventAbout {
   readonly candidateId: string
   readonly lease: string
-  /** Of the Lease. `kubectl describe` selects events by it. */
+  /** The Lease's uid, by which `kubectl describe` selects events. */
   readonly uid?: string | undefined
 }
 
 const ATTEMPT_MS = 5000
-/** Further events are dropped and reported, so that an election that changes often does not fill etcd. */
+/**
+ * The limit on queued events. Further ones are dropped and reported, so that a flapping election does not fill etcd.
+ */
 const WAITING_MAX = 100
 
 export class LeaseEvents {

@@ -51,7 +51,7 @@ describe('a Lease that we write', () => {
     expect(acquired(null, { ...record, leaseMs: 500 }).spec?.['leaseDurationSeconds']).toBe(1)
   })
 
-  it('is released as by client-go: no holder, one second, present times, same transitions', () => {
+  it('is released as client-go does it: no holder, one second, current times, same transitions', () => {
     const free = { ...record, holder: '', incarnation: '', metadata: {}, transitions: 5 }
     expect(
       writeLease({ ...terms, base: acquired(), next: free, wallMs: at + 1000, token: null }).spec,
@@ -101,12 +101,12 @@ describe('a Lease that others wrote', () => {
     expect(readLease(object, 1000).record.holder).toBe('')
   })
 
-  it('without duration and transitions counts with our duration and no transitions', () => {
+  it('falls back to our duration and zero transitions if it has neither', () => {
     const { record: read } = readLease({ spec: { holderIdentity: 'x' } }, 4000)
     expect(read).toMatchObject({ holder: 'x', leaseMs: 4000, transitions: 1, incarnation: '' })
   })
 
-  it('counts with its own duration', () => {
+  it('keeps its own duration', () => {
     const object = { spec: { holderIdentity: 'x', leaseDurationSeconds: 3, leaseTransitions: 8 } }
     expect(readLease(object, 15_000).record).toMatchObject({ leaseMs: 3000, transitions: 9 })
   })
@@ -139,7 +139,7 @@ describe.each(['endpoints', 'configmaps'] as const)('the annotation of %s', (kin
     JSON.parse(object.metadata?.annotations?.[LEADER_ANNOTATION] ?? 'null')
   const written = writeLease({ ...terms, format, base: null, next: record, token: null })
 
-  it('is that of client-go, with its name for the transitions and times in whole seconds', () => {
+  it("matches client-go's, with leaderTransitions and times in whole seconds", () => {
     expect(annotation(written)).toEqual({
       holderIdentity: 'worker-7',
       leaseDurationSeconds: 15,
@@ -180,7 +180,7 @@ describe.each(['endpoints', 'configmaps'] as const)('the annotation of %s', (kin
   })
 
   it.each([undefined, 'null', '{', '[]', '{"holderIdentity":null}'])(
-    'of %s means a vacant election',
+    'means a vacant election if it is %s',
     (text) => {
       const annotations = text === undefined ? {} : { [LEADER_ANNOTATION]: text }
       expect(readLease({ metadata: { annotations } }, 1000, format).record).toMatchObject({
@@ -190,7 +190,7 @@ describe.each(['endpoints', 'configmaps'] as const)('the annotation of %s', (kin
     },
   )
 
-  it('of the Python client, with a duration as text, counts with that duration', () => {
+  it('may have its duration as a string, as the Python client writes it', () => {
     const annotations = { [LEADER_ANNOTATION]: '{"holderIdentity":"x","leaseDurationSeconds":"17"}' }
     expect(readLease({ metadata: { annotations } }, 1000, format).record.leaseMs).toBe(17_000)
   })

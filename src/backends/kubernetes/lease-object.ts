@@ -1,4 +1,4 @@
-/** Converts between the record of `lease/` and an object of Kubernetes. These are pure functions. */
+/** Pure functions that convert between the record of `lease/` and a Kubernetes object. */
 import type { LeaseRecord } from '../../runtime/record-store/lease-store.ts'
 import { ANNOTATION, annotationOf, withAnnotation } from './leadership-annotation.ts'
 import { lockFormats, microTime, type KubernetesObject, type LockFormat } from './lock-format.ts'
@@ -7,10 +7,10 @@ import { lockFormats, microTime, type KubernetesObject, type LockFormat } from '
 export const SCOPE_ANNOTATION = 'mandate.dev/scope'
 
 /**
- * Reads an object. `token` belongs to the present leadership, if its leader has written it.
+ * Reads the record from an object. `token` is that of the current leadership, if its leader has recorded it.
  *
- * `defaultLeaseMs` counts for a Lease without a duration, which some clients write. The record counts wins from 1,
- * Kubernetes counts changes from 0.
+ * `defaultLeaseMs` applies to a Lease without a duration, which some clients write. The record counts wins from 1,
+ * whereas Kubernetes counts transitions from 0.
  */
 export function readLease(
   object: KubernetesObject,
@@ -32,7 +32,7 @@ export function readLease(
 
 export interface LeaseWriting {
   readonly format?: LockFormat
-  /** The object that was read or written last; null: create one. */
+  /** The object that was last read or written, or null to create one. */
   readonly base: KubernetesObject | null
   readonly next: LeaseRecord
   readonly name: string
@@ -66,8 +66,8 @@ export function writeLease(writing: LeaseWriting): KubernetesObject {
       transitions: Math.max(0, next.transitions - 1),
     },
   )
-  // The API server gives an unchanged object no new version. If times had whole seconds, waiting candidates would not
-  // see a second renewal within one second, and its sender would still rely on it.
+  // The API server gives an unchanged object no new version. With times in whole seconds, a second renewal in the
+  // same second would be invisible to waiting candidates, although the leader relies on it. So add the exact time.
   const exact = microTime(wallMs)
   return withAnnotation(led, next, { acquireTime, token, renewTime: exact === now ? undefined : exact })
 }
@@ -79,14 +79,18 @@ export function acquisitionOf(object: KubernetesObject, format: LockFormat): str
 }
 
 /**
- * Prepares a deleted object to be written again, without parts that belonged to the old one only, such as its owners.
+ * Prepares a deleted object for being created again, by dropping what belonged only to the old one, such as its
+ * owners.
  */
 export function unborn({ metadata, spec }: KubernetesObject): KubernetesObject {
   const { labels, annotations } = metadata ?? {}
   return { metadata: { labels, annotations }, spec }
 }
 
-/** True for an object as a manifest declares it. A released one still has its times or its count. */
+/**
+ * True for an object that has never been led, as a manifest declares it. A released one still has its times or its
+ * transitions.
+ */
 export function isBlank(object: KubernetesObject, format: LockFormat): boolean {
   const { holderIdentity, acquireTime, renewTime, transitions } = format.fieldsOf(object)
   return holderIdentity === '' && acquireTime === null && renewTime === null && transitions === 0

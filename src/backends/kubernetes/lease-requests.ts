@@ -1,7 +1,4 @@
-/**
- * The requests for the Leases of one namespace. They wait as long as the API server asks for, and their errors name the
- * fix.
- */
+/** The requests for the Leases of one namespace. They honour Retry-After, and their errors name the fix. */
 import type { Readable } from 'node:stream'
 import { pause } from '../../waiting/pause.ts'
 import type { Clock } from '../../seams/clock.ts'
@@ -29,7 +26,7 @@ export class LeaseRequests {
   readonly namespace: string
   readonly #options: LeaseRequestsOptions
   readonly #path: string
-  /** Counted separately, because a refused watch says nothing about renewals. */
+  /** The Retry-After state, kept separately for watches, because a throttled watch says nothing about renewals. */
   readonly #refused = new Map<'lease' | 'watch', { readonly times: number; readonly untilMs: number }>()
 
   constructor(options: LeaseRequestsOptions) {
@@ -92,8 +89,8 @@ export class LeaseRequests {
   }
 
   /**
-   * Waits as long as the server has asked for, within the caller's time. After each further refusal it waits at most
-   * half as long, so that a leader always has time for another attempt before its deadline.
+   * Sends a request after waiting out the last Retry-After. The limit on that wait halves with each further refusal,
+   * so that a leader always has time for another attempt before its deadline.
    */
   async #politely<T>(kind: 'lease' | 'watch', signal: AbortSignal, send: () => Promise<T>): Promise<T> {
     const { clock, patienceMs, start } = this.#options

@@ -21,7 +21,7 @@ afterEach(async () => {
   for (const end of ends.splice(0)) await end()
 })
 
-/** An API server whose answers the test gives, for cases that a real one does not show on demand. */
+/** A scripted API server, for cases that a real one does not produce on demand. */
 async function scripted(answer: Answer) {
   const asked: string[] = []
   const server: Server = createServer((request, response) => {
@@ -152,7 +152,7 @@ describe('the token of a leadership', () => {
     })
   })
 
-  it('of another program is the version that first showed it, and stays', async () => {
+  it('of another program is the version at which it was first seen, and does not change', async () => {
     let version = 70
     const { store } = await scripted((_, response) => json(response, 200, held(String(version++))))
     expect((await store.read('billing', call)).token).toBe(1070n)
@@ -177,7 +177,7 @@ describe('a write', () => {
     [429, 'rejected', 'BACKEND_UNAVAILABLE'],
     [500, 'unknown', 'BACKEND_UNAVAILABLE'],
     [503, 'unknown', 'BACKEND_UNAVAILABLE'],
-  ])('with the answer %i is %s', async (status, is, code) => {
+  ])('that gets status %i is %s', async (status, is, code) => {
     const { store } = await scripted((request, response) =>
       request.method === 'GET'
         ? json(response, 200, held('5'))
@@ -208,7 +208,7 @@ describe('a write', () => {
     expect(await store.write('billing', ourRecord, '5', call)).toMatchObject({ is: 'unknown' })
   })
 
-  it('that is forbidden shows the Role that would allow it', async () => {
+  it('that is forbidden names the Role that would allow it', async () => {
     const message =
       'leases.coordination.k8s.io "billing" is forbidden: User "jane" cannot get resource "leases" in API group "coordination.k8s.io"'
     const { store } = await scripted((_, response) => json(response, 403, { message }))
@@ -249,7 +249,7 @@ describe('the scope of tokens', () => {
 })
 
 describe('404', () => {
-  it('for a Lease that is created means that its namespace is missing', async () => {
+  it('on creating a Lease means that its namespace is missing', async () => {
     const missing = { message: 'namespaces "jobs" not found', details: { kind: 'namespaces', name: 'jobs' } }
     const { store } = await scripted((_, response) => json(response, 404, missing))
     expect(await store.read('billing', call)).toMatchObject({ record: null })
@@ -259,7 +259,7 @@ describe('404', () => {
     })
   })
 
-  it('of another web server does not count as a missing Lease', async () => {
+  it('from another web server does not count as a missing Lease', async () => {
     const { store } = await scripted((_, response) => response.writeHead(404).end('<h1>Not found</h1>'))
     await expect(store.read('billing', call)).rejects.toMatchObject({
       code: 'BACKEND_UNAVAILABLE',
@@ -281,7 +281,7 @@ it.each([
 })
 
 describe('Retry-After', () => {
-  it('delays the next request, but not beyond the time of the caller', async () => {
+  it("delays the next request, but not beyond the caller's time limit", async () => {
     let now = performance.now()
     const gaps: number[] = []
     const { store } = await scripted((_, response) => {
@@ -313,7 +313,7 @@ describe('credentials', () => {
 })
 
 describe('a Lease that is deleted', () => {
-  it('does not free the election: the known record counts until its lease has run out', async () => {
+  it('does not free the election until the last known lease has run out', async () => {
     let isThere = true
     const { store, asked } = await scripted((request, response) => {
       if (request.method === 'POST') return json(response, 201, lease('9', { holderIdentity: 'me' }))
@@ -337,7 +337,7 @@ describe('a Lease that is deleted', () => {
 describe('a watch', () => {
   const line = (type: string, object: unknown): string => `${JSON.stringify({ type, object })}\n`
 
-  it('reports each change once, and no known one', async () => {
+  it('reports each change once, and skips those that are already known', async () => {
     const open: ServerResponse[] = []
     const { store, asked } = await scripted((request, response) => {
       if (!request.url?.includes('watch=true')) return json(response, 200, held('5'))
@@ -361,7 +361,7 @@ describe('a watch', () => {
     await expect(watching).rejects.toBeDefined()
   })
 
-  it('continues at its last version, or starts again if the server has forgotten that', async () => {
+  it('resumes from its last version, or starts over if the server has forgotten that version', async () => {
     const from: (string | null)[] = []
     const { store } = await scripted((request, response) => {
       from.push(new URL(request.url ?? '', 'http://x').searchParams.get('resourceVersion'))
@@ -391,7 +391,7 @@ describe('a watch', () => {
     await expect(watching).rejects.toBeDefined()
   })
 
-  it('that is forbidden is reported once, and replaced by reads in intervals', async () => {
+  it('that is forbidden is reported once, and replaced by polling', async () => {
     const { store, failures } = await scripted((_, response) => json(response, 403, {}))
     const controller = new AbortController()
     let hints = 0
@@ -403,7 +403,7 @@ describe('a watch', () => {
   })
 })
 
-it('gives no advice about Roles while a restarted server reads them', async () => {
+it('treats a 403 as temporary while a restarted server loads its Roles', async () => {
   let isDown = false
   const { store } = await scripted((request, response) =>
     isDown

@@ -1,7 +1,7 @@
 /**
- * The Leases of one namespace, or the older kinds of lock, as a store of records with conditional writes. The version
- * of a record is the `resourceVersion` of its object. Events of a watch are passed on unchecked, because a write is
- * conditional on its version anyway. An outdated watch can delay a takeover, but never cause two leaders.
+ * The Leases of one namespace, or the older kinds of lock, as a record store with conditional writes. A record's
+ * version is the `resourceVersion` of its object. Watch events are passed on unchecked, because every write is
+ * conditional on its version anyway. A stale watch can delay a takeover, but never cause two leaders.
  */
 import type { BackendEnv } from '../../contract/backend.ts'
 import type {
@@ -27,7 +27,7 @@ export interface LeaseStoreOptions {
   readonly requests: LeaseRequests
   readonly env: BackendEnv
   readonly format: LockFormat
-  /** The Lease of an election. */
+  /** Returns the name of an election's Lease. */
   readonly leaseOf: (election: string) => string
   /** The token scope of elections that have none yet. */
   readonly scope: string
@@ -41,7 +41,10 @@ export interface LeaseStoreOptions {
   readonly retryMs: number
 }
 
-/** A dead process has at most one write under way. If a Lease changes more often, its owner is alive. */
+/**
+ * The limit on attempts to release for a dead process. It has at most one write in flight, so a Lease that keeps
+ * changing has a live owner.
+ */
 const RELEASE_ATTEMPTS = 10
 
 type Changed = (seen?: LeaseSeen<LeaseVersion>) => void
@@ -53,7 +56,7 @@ interface Followed {
   readonly watchers: Set<Changed>
   /** The holder that this process last tried to replace. Empty if the Lease was free. */
   predecessor?: string
-  /** Set from a renewal that met a conflict until a write meets none. */
+  /** Set when a renewal hits a conflict, and resolved by the next write that does not. */
   contested?: Deferred<void> | undefined
 }
 
@@ -74,7 +77,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     const object = await this.#options.requests.get(lease, signal)
     const before = known.version
     const seen = known.answered(object, askedAt)
-    // This answer was faster than the watch, whose event will bring nothing new.
+    // Notify the watchers if this read saw a change first, because the watch's event will then be dropped as old.
     if (seen.version !== before) for (const changed of watchers) changed(seen)
     return seen
   }
@@ -97,8 +100,8 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   }
 
   /**
-   * Gives renewals priority over the other writes of this process. After a renewal has met a conflict, this waits
-   * for the next renewal, and resolves with the newest Lease. Without a conflict it resolves with null at once.
+   * Gives renewals priority over this process's other writes. If a renewal has hit a conflict, this waits for the
+   * next one and resolves with the latest Lease. Otherwise it resolves with null at once.
    */
   async afterRenewal(lease: string, { signal }: Call): Promise<KubernetesObject | null> {
     const { contested, known } = this.#lease(lease)
@@ -134,12 +137,11 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     })
     try {
       const written = await requests.put(lease, object, expect, signal)
-      // Waiting candidates measure how long a version stays the same. For them, a write without a new version did not
-      // happen.
+      // Waiting candidates measure how long a version stays unchanged, so a write without a new version renews
+      // nothing.
       if (written.metadata?.resourceVersion === expect) return { is: 'rejected', error: unchanged(lease) }
       const applied = known.wrote(written, renews)
-      // The watch's own event of this write brings nothing new, so the other listeners of this process are notified
-      // here.
+      // Notify this process's other listeners here, because the watch's event for this write will be dropped as old.
       for (const changed of watchers) changed(known.seen())
       return { is: 'applied', ...applied }
     } catch (error) {
@@ -147,7 +149,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     }
   }
 
-  /** Ends only by its signal. It reconnects by itself, and reads in intervals if watching is forbidden. */
+  /** Watches until the signal aborts. It reconnects by itself, and polls if watching is forbidden. */
   async watch(election: string, from: LeaseVersion, changed: Changed, { signal }: Call): Promise<never> {
     const { requests, env, retryMs, leaseMs } = this.#options
     const lease = this.#options.leaseOf(election)
@@ -174,7 +176,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     }
   }
 
-  /** For the guard of a dead leader: releases the Lease if that process still holds it. */
+  /** Releases the Lease if the given process still holds it. The guard of a dead leader calls this. */
   async release(
     lease: string,
     { id, incarnation }: Identity,
@@ -202,20 +204,20 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   }
 
   /**
-   * The scope within which the election's tokens compare. It is kept in the Lease, because everything that could be
-   * calculated from the cluster may change: authorities rotate, and addresses differ between pods and kubeconfigs.
+   * Returns the scope within which the election's tokens are comparable. It is stored in the Lease, because anything
+   * derived from the cluster may change: CAs rotate, and addresses differ between pods and kubeconfigs.
    */
   scopeOf(election: string): string {
     const object = this.#leases.get(this.#options.leaseOf(election))?.known.object
     return object?.metadata?.annotations?.[SCOPE_ANNOTATION] ?? this.scope
   }
 
-  /** After a win: the candidate whose lease ran out. Empty if the Lease was free. */
+  /** After a win, returns the candidate whose lease ran out, or '' if the Lease was free. */
   predecessorIn(lease: string): string {
     return this.#lease(lease).predecessor ?? ''
   }
 
-  /** The Lease as this process saw it last; undefined: never. */
+  /** Returns the Lease as this process last saw it, if it has. */
   report(election: string): KubernetesLease | undefined {
     const { leaseOf, format, requests } = this.#options
     const name = leaseOf(election)
@@ -236,7 +238,10 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   }
 }
 
-/** Possible if the wall clock was set back to the very instant of the last write. */
+/**
+ * The error for a write that changed nothing, which can happen if the wall clock was set back to the instant of the
+ * last write.
+ */
 function unchanged(lease: string): MandateError<'PROTOCOL_ERROR'> {
   const reason = `the write of '${lease}' changed nothing`
   return new MandateError('PROTOCOL_ERROR', `${reason}: the API server gave it no new version`, { reason })
@@ -248,10 +253,11 @@ function isRenewal(record: LeaseRecord | null, { holder, incarnation, transition
 
 function notApplied(error: unknown, told: unknown, expect: LeaseVersion): LeaseWrite<LeaseVersion> {
   const status = error instanceof ApiFailure ? error.status : 0
-  // 404: the object was deleted since it was read, unless this write was to create it. 409: another write or creation
-  // came first.
+  // A 404 means that the object was deleted since it was read, unless this write was to create it. A 409 means that
+  // another write came first.
   if ((status === 404 && expect !== null) || status === 409) return { is: 'conflict' }
-  // The server sends these before it does anything. A 5xx may come from a server that wrote and then failed.
+  // The server sends a 4xx before it changes anything, whereas a 5xx may come from a server that wrote and then
+  // failed.
   const surelyNot = status >= 400 && status < 500 && status !== 408
   return surelyNot ? { is: 'rejected', error: told } : { is: 'unknown', error: told }
 }

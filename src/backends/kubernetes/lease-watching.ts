@@ -14,25 +14,27 @@ export interface LeaseWatch {
   readonly env: BackendEnv
   readonly lease: string
   readonly from: LeaseVersion
-  /** The pause between two hints if watching is forbidden, and half of the longest pause after failures, in ms. */
+  /** The poll interval if watching is forbidden, in ms. The back-off after failures grows to twice this. */
   readonly retryMs: number
-  /** A watch without data for so long is opened again. */
+  /** How long a watch may be silent before it is reopened. */
   silenceMs(): number
   readonly signal: AbortSignal
-  /** The present Lease; `deleted`: its last state. */
+  /** Called with the current Lease, or with its last state if it was deleted. */
   told(object: KubernetesObject, event: 'changed' | 'deleted'): void
   /** An event may have been missed, so the listener has to read. */
   lost(): void
 }
 
-/** The server ends a watch after a random time in this range, so that watches spread over its replicas. */
+/**
+ * We ask the server to end each watch after a random time in this range, so that watches spread over its replicas.
+ */
 const TIMEOUT_SECONDS = [300, 600] as const
 
 const MAX_LINE_BYTES = 1024 * 1024
 
 const FIRST_PAUSE_MS = 250
 
-/** A watch that ends sooner and brought no event counts as failed. Something on the way does not let it stay open. */
+/** A watch that ends sooner than this without any event counts as failed, because something is cutting it off. */
 const SHORTEST_MS = 1000
 
 type WatchEnd = 'ended' | 'expired' | 'forbidden' | 'failed'
@@ -50,7 +52,7 @@ export async function watchLease(watch: LeaseWatch): Promise<never> {
         failures = 0
         reports.delete('failed')
       },
-      // Each kind of error is reported once, because the candidate then reads in intervals and works.
+      // Report each kind of error only once, because the candidate falls back to polling and keeps working.
       report: (kind, error) => {
         if (!reports.has(kind)) env.report({ during: `watch of lease ${watch.lease}`, error })
         reports.add(kind)
@@ -61,7 +63,7 @@ export async function watchLease(watch: LeaseWatch): Promise<never> {
       await pause(env.clock, between(env.random, 0, 50), signal)
       continue
     }
-    // The server may have forgotten the events after `from`, so the watch starts with the present state.
+    // The server may have forgotten the events after `from`, so the next watch starts from the current state.
     from = null
     failures++
     watch.lost()
@@ -106,7 +108,7 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
     }
     return isSilent && env.clock.monotonicMs() - sinceMs < SHORTEST_MS ? 'failed' : 'ended'
   } catch {
-    // The watch was cut off, or silent for too long. The next one continues where this one stopped.
+    // The watch was cut off, or was silent for too long.
     return 'failed'
   } finally {
     quiet.cancel()
@@ -114,7 +116,10 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
   }
 }
 
-/** A balancer may accept the connection and never answer. Afterwards `signal` still ends the stream. */
+/**
+ * Opens the stream with a time limit, because a load balancer may accept the connection and never answer. `signal`
+ * still ends the stream afterwards.
+ */
 async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>): Promise<Readable> {
   const { requests, env, lease, signal } = watch
   const over = new AbortController()
@@ -133,7 +138,7 @@ async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>):
   }
 }
 
-/** Returns undefined to continue. */
+/** Handles one event, and returns undefined if the watch should continue. */
 function handle(watch: LeaseWatch, line: string, at: (version: string) => void): WatchEnd | undefined {
   let event: { readonly type?: unknown; readonly object?: unknown }
   try {

@@ -20,14 +20,14 @@ export interface KubernetesObject {
   readonly [unknown: string]: unknown
 }
 
-/** An object's `resourceVersion`. Null: there is no object. */
+/** An object's `resourceVersion`, or null if there is no object. */
 export type LeaseVersion = string | null
 
 /** The fields that client-go writes. Some other clients leave fields out, or write null. */
 export interface LeaderFields {
-  /** Empty: there is no leader. */
+  /** Empty if there is no leader. */
   readonly holderIdentity: string
-  /** 0: the lock has no duration. */
+  /** 0 if the lock has no duration. */
   readonly leaseDurationSeconds: number
   readonly acquireTime: string | null
   readonly renewTime: string | null

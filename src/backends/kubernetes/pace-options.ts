@@ -33,7 +33,7 @@ export function resolvePace({ preset = 'default', ...numbers }: PaceOptions): Le
   throw new MandateError('INVALID_OPTIONS', expected, { option: 'timing', value: pace, expected })
 }
 
-/** The same proportions for another lease. */
+/** Scales a pace to another lease duration, keeping its proportions. */
 export function scaledPace(pace: LeasePace, leaseMs: number): LeasePace {
   const ratio = leaseMs / pace.leaseMs
   return { leaseMs, renewDeadlineMs: pace.renewDeadlineMs * ratio, retryMs: pace.retryMs * ratio }

@@ -15,7 +15,7 @@ interface Asked {
   answerWith(pod: object): void
 }
 
-/** A server whose answers the test gives. */
+/** A label on a server whose answers the test controls. */
 function stage() {
   const clock = manualClock()
   const failures: BackgroundFailure[] = []
@@ -50,7 +50,7 @@ function stage() {
 }
 
 describe('the label of the pod', () => {
-  it('is written through the status, one request at a time, and only in its last state', async () => {
+  it('is written through the status subresource, one request at a time, skipping intermediate states', async () => {
     const { clock, label, values, last, asked } = stage()
     const [a, b] = [{}, {}]
     label.add(a)
@@ -76,7 +76,7 @@ describe('the label of the pod', () => {
     ['leader', ['read', null], []],
     [undefined, ['read'], []],
     ['worker', ['read'], [expect.stringContaining('has the label role=worker')]],
-  ])('is removed at the start only if it has the value of a leader: %s', async (role, requests, reports) => {
+  ])("is removed at startup only if it has the leader's value: %s", async (role, requests, reports) => {
     const { clock, label, values, failures, last } = stage()
     label.clear()
     last().answerWith({ metadata: { labels: { role } } })
@@ -98,7 +98,7 @@ describe('the label of the pod', () => {
     expect(values()).toEqual(['leader', null])
   })
 
-  it.each([400, 404])('is removed after HTTP %i of a proxy, if it was set before', async (status) => {
+  it.each([400, 404])('is still removed after HTTP %i from a proxy, if it was set before', async (status) => {
     const { clock, label, values, last } = stage()
     const leadership = {}
     label.add(leadership)
@@ -155,7 +155,7 @@ describe('the label of the pod', () => {
     expect(values()).toEqual(['leader', 'leader', null])
   })
 
-  it('is repeated until the right to it is given, and one error names that right', async () => {
+  it('is retried until the permission is granted, and one error names that permission', async () => {
     const { clock, label, values, failures, last } = stage()
     label.add({})
     await clock.advanceAsync(0)
@@ -168,7 +168,7 @@ describe('the label of the pod', () => {
     expect(String(failures[0]?.error)).toContain("resources: ['pods/status'], verbs: ['patch']")
   })
 
-  it('is written again while the process leads, because another one may remove it', async () => {
+  it('is rewritten while the process leads, because another process may remove it', async () => {
     const { clock, label, values, last } = stage()
     const holder = {}
     label.add(holder)
@@ -208,7 +208,7 @@ describe('the label of the pod', () => {
     expect(values()).toEqual(['leader', ...Array<string | null>(removals).fill(request)])
   })
 
-  it('does not delay the end without the right to remove it, and may stay', async () => {
+  it('does not delay closing if its removal is forbidden, and is reported as left behind', async () => {
     const { clock, label, failures, last } = stage()
     label.clear()
     const closed = label.close(2000)
@@ -218,7 +218,7 @@ describe('the label of the pod', () => {
     expect(String(failures[0]?.error)).toContain('may still have the label')
   })
 
-  it('is removed at the end, within the given time', async () => {
+  it('is removed on close, which waits no longer than the given time', async () => {
     const { clock, label, values } = stage()
     label.add({})
     await clock.advanceAsync(0)
@@ -232,7 +232,7 @@ describe('the label of the pod', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
-  it('sends no request at the end if there was no candidate', async () => {
+  it('sends no request on close if it was never used', async () => {
     const { label, asked } = stage()
     await label.close(2000)
     expect(asked).toEqual([])
@@ -240,7 +240,7 @@ describe('the label of the pod', () => {
 })
 
 describe('events', () => {
-  it('are sent in order, dropped if there are too many, and finished at the end', async () => {
+  it('are sent in order, dropped if there are too many, and awaited on close', async () => {
     const { client, env, clock, asked, failures, last } = stage()
     const events = new LeaseEvents({ client, env, namespace: 'jobs', format: lockFormats.lease })
     const about = { candidateId: 'a', lease: 'billing' }
@@ -295,14 +295,14 @@ describe('the label of a predecessor', () => {
     ['blue', 'green', []],
     ['..', 'web-1', []],
     ['', 'web-1', []],
-  ])("after '%s', '%s' removes it from %j", async (predecessor, self, pods) => {
+  ])("with predecessor '%s' and leader '%s', is removed from %j", async (predecessor, self, pods) => {
     const { clock, label, asked } = stage()
     void label.removeFrom(predecessor, self, new AbortController().signal)
     await clock.advanceAsync(0)
     expect(asked.map(({ request }) => request.path.split('/').at(-2))).toEqual(pods)
   })
 
-  it('is tried again until the leadership ends, with one report', async () => {
+  it('is retried until the leadership ends, and its failure is reported once', async () => {
     const { clock, label, values, failures } = stage()
     const led = new AbortController()
     void label.removeFrom('web-2', 'web-1', led.signal)

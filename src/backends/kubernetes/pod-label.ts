@@ -1,9 +1,9 @@
 /**
- * Puts a label on this process's pod while it leads. The label is only for routing: it appears after the win and goes
- * after the loss. A failure is reported and repeated, and has no effect on the election.
+ * Puts a label on this process's pod while it leads. The label is only for routing: it is added after the win, and
+ * removed after the loss. A failure is reported and retried, and has no effect on the election.
  *
- * The label is written through the pod's `status` subresource, which accepts labels but no change of the specification.
- * This is the smallest right that can label a pod.
+ * The label is written through the pod's `status` subresource, which accepts labels but no change to the spec. This
+ * is the smallest permission that can label a pod.
  */
 import { messageOf } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
@@ -18,7 +18,7 @@ import { lacksRight } from './refusals.ts'
 import { labelRoleFor } from './role.ts'
 
 export interface PodLabelOptions {
-  /** A client of its own, because a request that hangs here must not take a renewal's connection with it. */
+  /** A separate client, so that a request that hangs here cannot take down a renewal's connection. */
   readonly client: Pick<ApiClient, 'call'>
   readonly env: BackendEnv
   readonly namespace: string
@@ -33,12 +33,18 @@ interface Pod {
 const ATTEMPT_MS = 5000
 const AGAIN_FIRST_MS = 1000
 const AGAIN_MAX_MS = 30_000
-/** The longest pause for the label of an earlier process. Otherwise a program without the right could not end. */
+/**
+ * We stop trying to remove an earlier process's label once the back-off exceeds this. Otherwise a program without the
+ * permission could never exit.
+ */
 const LEFT_OVER_MAX_MS = 4000
 /** A leader writes its label again this often, because another process of its pod may have removed it. */
 const REWRITE_MS = 30_000
 
-/** The pod's name in a candidate id: the whole id, as the manifests set it, or the host name in a default id. */
+/**
+ * Extracts the pod's name from a candidate id. That is the whole id as our manifests set it, or the host name in a
+ * default id.
+ */
 const podIn = (id: string): string | undefined => /^([a-z\d][a-z\d.-]*?)(-[\da-f]{16})?$/.exec(id)?.[1]
 
 export class PodLabel {
@@ -46,11 +52,11 @@ export class PodLabel {
   readonly #closed = new AbortController()
   /** One entry for each election that this process leads. */
   readonly #held = new Set<object>()
-  /** The present label of the pod. Null: none. Undefined: unknown. */
+  /** The label's value on the pod: null if there is none, and undefined if we do not know. */
   #written: string | null | undefined
   #writing: Promise<void> | undefined
   #rewrite: Timer | undefined
-  /** A patch has worked, so the name of the pod is right. */
+  /** True once a patch has succeeded, which proves that the pod's name is right. */
   #hasWorked = false
   /** A request of this process may have put the label on the pod. */
   #mayHaveSet = false
@@ -68,7 +74,7 @@ export class PodLabel {
     this.#write()
   }
 
-  /** `holder` is the leadership. Each is counted once. */
+  /** Adds the label on behalf of a leadership, `holder`. It stays until every holder has been removed. */
   add(holder: object): void {
     this.#held.add(holder)
     this.#write()
@@ -122,7 +128,10 @@ export class PodLabel {
     this.#writing ??= this.#writeEachChange()
   }
 
-  /** The wanted label may change between the end of `#writeUntilDone` and the next microtask. */
+  /**
+   * Writes until the label is as wanted. It checks again after each round, because the wanted label may change
+   * between the end of `#writeUntilDone` and the next microtask.
+   */
   async #writeEachChange(): Promise<void> {
     let handled = await this.#writeUntilDone()
     while (handled !== this.#wanted) handled = await this.#writeUntilDone()
@@ -130,14 +139,14 @@ export class PodLabel {
   }
 
   /**
-   * Sends one request at a time, so that an older one never takes effect after a newer one.
-   * Resolves with the label that it has written or given up.
+   * Sends one request at a time, so that an older one never takes effect after a newer one. Resolves with the value
+   * that it has written or given up on.
    */
   async #writeUntilDone(): Promise<string | null> {
     const { env, pod } = this.#options
     const { signal } = this.#closed
     let againMs = AGAIN_FIRST_MS
-    /** The last write that the server refused, with the status. It is reported once. */
+    /** The status and value of the last write that the server refused, so that it is reported only once. */
     let refused: string | undefined
     while (this.#written !== this.#wanted && !signal.aborted) {
       const wanted = this.#wanted
@@ -195,7 +204,7 @@ export class PodLabel {
     }
   }
 
-  /** In a merge patch null removes a label, and is valid if there is none. */
+  /** In a merge patch, null removes a label, and is harmless if there is none. */
   #patch(value: string | null, pod: string): Promise<unknown> {
     return this.#send({ metadata: { labels: { [this.#options.label.key]: value } } }, pod)
   }

@@ -19,8 +19,8 @@ interface Refused extends Target {
 }
 
 /**
- * Recognizes the text of the authorizer for a user without the right. Quotas, webhooks, policies and a namespace that is being
- * deleted also cause a 403. A Role does not help there, nor without credentials.
+ * Recognizes the authorizer's message for a user who lacks a permission. Quotas, webhooks, policies, a terminating
+ * namespace and missing credentials also cause a 403, but a Role does not help there.
  */
 export const lacksRight = (message: string): boolean =>
   /User "(?!system:anonymous")[^"]*" cannot /.test(message)
@@ -69,7 +69,10 @@ function invalid({ server, namespace, lease, what, error }: Refused): MandateErr
   return new MandateError('INVALID_OPTIONS', message, details, { cause: error })
 }
 
-/** `isStarting`: the server may not know its users and Roles yet. */
+/**
+ * Translates a failed request. With `isStarting`, a 401 or 403 counts as temporary, because the server may not have
+ * loaded its users and Roles yet.
+ */
 export function asMandateError(error: unknown, verb: string, target: Target, isStarting = false): unknown {
   if (isMandateError(error) || !(error instanceof ApiFailure)) return error
   const what = `${verb} of ${target.format.kind} ${target.namespace}/${target.lease}`

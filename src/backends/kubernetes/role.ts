@@ -1,16 +1,16 @@
-/** The YAML that grants a candidate its rights. */
+/** Generates the Role that grants a candidate its permissions, as YAML. */
 import { lockFormats, type LockFormat } from './lock-format.ts'
 
 export interface RoleTarget {
   readonly namespace: string
   readonly lease: string
-  /** Further objects to grant. A Role cannot name them by a pattern. */
+  /** Further objects to grant access to. They must be listed, because a Role has no wildcards for names. */
   readonly otherLeases?: readonly string[]
   /** @default a Lease */
   readonly format?: Pick<LockFormat, 'apiGroup' | 'resource'>
-  /** Includes the right to label the leader's pod. */
+  /** Includes the permission to label the leader's pod. */
   readonly leaderLabel?: boolean
-  /** Includes the right to write events. */
+  /** Includes the permission to write events. */
   readonly events?: boolean
 }
 
@@ -22,7 +22,9 @@ export function yamlName(name: string): string {
   return /^(\d.*|y|n|yes|no|on|off|true|false|null)$/i.test(name) ? `'${name}'` : name
 }
 
-/** `create` cannot be limited to a name, because Kubernetes does not know the name yet when it checks the right. */
+/**
+ * Returns the Role. `create` cannot be limited to a name, because Kubernetes authorizes it before it knows the name.
+ */
 export function roleFor(target: RoleTarget): string {
   const { namespace, lease, format = lockFormats.lease, leaderLabel = false, events = false } = target
   const { apiGroup, resource } = format
@@ -42,10 +44,10 @@ export function roleFor(target: RoleTarget): string {
   ].join('\n')
 }
 
-/** The status accepts labels but no specification, so this right changes no image and no command. */
+/** The status subresource accepts labels but no spec, so this permission cannot change an image or a command. */
 const labelRule = "  - { apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] }"
 
-/** For pods that are not in the namespace of the Lease. */
+/** Returns a separate Role for labelling, for pods that are not in the Lease's namespace. */
 export function labelRoleFor(namespace: string): string {
   return [
     'apiVersion: rbac.authorization.k8s.io/v1',

@@ -1,9 +1,12 @@
 import type { Clock } from '../../seams/clock.ts'
 
-/** Ten times as long as a small API server needs. */
+/** How long a server that has come back may still be starting. This is ten times what a small API server needs. */
 const STARTING_MS = 10_000
 
-/** An API server that starts refuses everybody until it has read its Roles. Shared by the attempts to reach it. */
+/**
+ * Tracks whether the API server may still be starting, during which it denies everybody until it has loaded its
+ * Roles. All attempts to reach the server share one instance.
+ */
 export class ServerStart {
   readonly #clock: Clock
   #wasAway = false

@@ -1,4 +1,4 @@
-/** One connection of HTTP/2, which carries many requests. */
+/** One HTTP/2 connection, which carries many requests. */
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http'
 import { connect, constants, type ClientHttp2Session } from 'node:http2'
 import { isIP } from 'node:net'
@@ -22,13 +22,16 @@ export interface HttpAnswer {
   readonly body: Readable
 }
 
-/** RFC 9113, section 6.5.2, recommends that servers allow at least so many. */
+/** RFC 9113, section 6.5.2, recommends that servers allow at least this many streams. */
 const STREAMS_MAX = 100
 
 export const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, '')
 
 export class SharedConnection {
-  /** Above the limit of the server, a request would wait behind watches that never end. 0: it has no HTTP/2. */
+  /**
+   * How many concurrent requests the server allows, or 0 if it has no HTTP/2. Beyond that, a request would queue
+   * behind watches that never end.
+   */
   capacity = STREAMS_MAX
   readonly #socket: TLSSocket
   readonly #opened: Promise<void>
@@ -121,7 +124,7 @@ export class SharedConnection {
     })
   }
 
-  /** An idle connection does not keep the process alive. */
+  /** Counts the requests in flight, and unrefs an idle connection so that it does not keep the process alive. */
   #count(change: number): void {
     this.#requests += change
     if (this.#requests === 0 && this.#isRetired) void this.destroy()

@@ -34,9 +34,9 @@ export const localCapabilities: BackendCapabilities = {
   limits: { minLeaseMs: 100, nameBytes: 253, metadataBytes: 4096, nestedNames: true },
 }
 
-/** The pause between two reads if the kernel gives no notices, because the user has too many watches. */
+/** The poll interval if file notifications are unavailable, as when the user has too many inotify watches. */
 const POLL_MS = 100
-/** How often the path is compared with the folder that is watched. */
+/** How often to check that the path still leads to the folder that is being watched. */
 const MOVED_LOOK_MS = 250
 /** The pause between two attempts while the guard of a dead process still holds the candidate id. */
 const ID_RETRY_MS = 50
@@ -69,7 +69,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
     this.#leaseMs = leaseMs
   }
 
-  /** Observers create no folder, because it would belong to their user. They read until there is one. */
+  /** Does not create the folder, which would then belong to an observer's user. Observers poll until it exists. */
   async scope(): Promise<string> {
     return this.folder.isMissing ? this.folder.firstScope : this.#prepare()
   }
@@ -131,7 +131,8 @@ export class LocalDriver implements StoreDriver, LocalHost {
       const holder = await this.holderOf(place)
       if (before !== undefined && before.session !== holder) endedToken = before.token
       const record = this.folder.read(place)
-      // A session that has just won writes its record next. Until then the record may be of its last leadership.
+      // A session writes its record just after it has won. Until then, the record may describe its previous
+      // leadership.
       if (record === undefined || record.session !== holder || record.token === endedToken) return null
       return { id: record.id, token: BigInt(record.token), metadata: record.metadata }
     }
@@ -166,7 +167,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
     }
   }
 
-  /** Removes dead sessions. Other processes notice the death of a session only if it led. */
+  /** Removes the files of dead sessions. Nobody else would, because only the death of a leader is noticed. */
   async #removeDead(): Promise<void> {
     for (const session of this.folder.sessions())
       if ((await this.#lives.of(session)) === 'gone') this.folder.remove(session)
@@ -189,9 +190,12 @@ export class LocalDriver implements StoreDriver, LocalHost {
     }
   }
 
-  /** The watcher follows the folder if a deploy renames one above it, or turns a link. The path then names another one. */
+  /**
+   * Notices that the path now leads to another folder, as when a deploy renames a parent or switches a symlink. The
+   * watcher would keep following the old one.
+   */
   readonly #looked = ({ ino }: Stats): void => {
-    // While the path cannot be read, the watcher stays, so that this is called again.
+    // Keep the watcher while the path is unreadable, so that this is called again.
     if (ino !== this.#watchedInode && this.#changed(undefined)) this.#unwatch()
   }
 
@@ -201,7 +205,10 @@ export class LocalDriver implements StoreDriver, LocalHost {
     unwatchFile(this.folder.at('elections'), this.#looked)
   }
 
-  /** False: the folder cannot be read, which the next renewal reports. */
+  /**
+   * Wakes the readers and checks the sessions. Returns false if the folder is unreadable, which the next renewal
+   * reports.
+   */
   #changed(place: string | undefined): boolean {
     this.notices.wake(place)
     try {

@@ -34,7 +34,7 @@ it('lets exactly one of several concurrent writers replace a version, and keeps 
   expect(await readdir(join(folder, placeOf('leases', 'job')))).toHaveLength(8)
 })
 
-it.each([1, 8, 9, 20])('confirms no write that was paused during %i newer ones', async (count) => {
+it.each([1, 8, 9, 20])('does not confirm a write that was paused during %i newer ones', async (count) => {
   const store = fileRecords(folder)
   let version = await store.write('job', 'first', null, call)
   vi.mocked(link).mockImplementationOnce(async (from, to) => {

@@ -25,7 +25,7 @@ export function fileRecords(folder: string): RecordStore {
     throw folderFailure(error, folder)
   }
   return {
-    // Without the host name, which changes when a laptop joins another network.
+    // The scope leaves out the host name, which changes when a laptop joins another network.
     scope: `local:${folder}`,
     read: (name) => readNewest(pathOf(name)).catch(explain),
     write: (name, text, expected) => writeNext(pathOf(name), text, expected).catch(explain),
@@ -52,7 +52,10 @@ async function writeNext(path: string, text: string, expected: string | null): P
   return versionOf(number, text)
 }
 
-/** The file appears with its whole text or not at all, even after a power failure. False if it exists already. */
+/**
+ * Creates a file atomically, so that it is never incomplete, even after a power failure. Returns false if it already
+ * exists.
+ */
 async function create(file: string, text: string): Promise<boolean> {
   const draft = `${file}.${randomUUID()}`
   try {

@@ -6,11 +6,12 @@
  *     candidates/ID/SESSION         the session that uses this candidate id
  *     elections/ELECTION/SESSION    the session that leads
  *     elections/ELECTION.json       the last leader, and its token
- *     elections/ELECTION.memo       what leaders wrote down for the next ones
+ *     elections/ELECTION.memo       the memo that leaders leave for their successors
  *
- * `candidates/ID` and `elections/ELECTION` are places that hold one session at most. A session writes its name into a
- * new folder and renames that to the place. The kernel refuses this unless the place is missing or empty, so one
- * session wins. A name is never used again, so removing the name of a dead session cannot remove a living one.
+ * `candidates/ID` and `elections/ELECTION` are called places, and hold at most one session. To take one, a session
+ * writes its name into a new folder and renames that folder to the place. The kernel allows this only if the place is
+ * missing or empty, so exactly one session wins. Session names are never reused, so removing a dead session's name
+ * cannot remove a live one.
  */
 import { createHash } from 'node:crypto'
 import * as fs from 'node:fs'
@@ -30,19 +31,22 @@ export interface LocalRecord {
   readonly metadata: Metadata
 }
 
-/** The types of ext, xfs, btrfs, f2fs, zfs, bcachefs, tmpfs and overlayfs. Only one machine mounts these at a time. */
+/**
+ * The filesystem types of ext, xfs, btrfs, f2fs, zfs, bcachefs, tmpfs and overlayfs, which only one machine mounts at
+ * a time.
+ */
 const LOCAL_DISKS = [
   0xef53, 0x58465342, 0x9123683e, 0xf2f52010, 0x2fc12fc1, 0xca451a4e, 0x01021994, 0x794c7630,
 ]
 const SHOWN_LENGTH = 40
-/** These errors say nothing about a file. With the first two, no descriptor is free. */
+/** True for an error that says nothing about the file itself, such as running out of descriptors or memory. */
 export const isFailedRead = (error: unknown): boolean =>
   ['EMFILE', 'ENFILE', 'ENOMEM', 'EIO'].includes((error as NodeJS.ErrnoException).code ?? '')
 
 export class Folder {
   readonly path: string
   #rights = { mode: 0, uid: 0, gid: 0 }
-  /** The highest token that this process has read. It counts if the files are lost. */
+  /** The highest token that this process has seen, which keeps tokens growing if the files are lost. */
   #highest = 0n
 
   constructor(path: string) {
@@ -53,7 +57,7 @@ export class Folder {
     return join(this.path, ...names)
   }
 
-  /** False after other errors, which `prepare` explains. */
+  /** True only if the folder does not exist. `prepare` reports any other error. */
   get isMissing(): boolean {
     try {
       return fs.statSync(this.path, { throwIfNoEntry: false }) === undefined
@@ -77,7 +81,8 @@ export class Folder {
         this.make(this.at(part))
         fs.accessSync(this.at(part), fs.constants.R_OK | fs.constants.W_OK | fs.constants.X_OK)
       }
-      // Unlike a file, a link is never empty. Its text is the same after a reboot that emptied the folder, because tokens grow by the clock.
+      // The scope is stored in a symlink, which unlike a file is never seen half written. It stays the same after a
+      // reboot has emptied the folder, which is safe because tokens follow the clock.
       unless(['EEXIST'], () => fs.symlinkSync(this.firstScope, this.at('scope')))
       return fs.readlinkSync(this.at('scope'))
     } catch (error) {
@@ -90,13 +95,13 @@ export class Folder {
     try {
       this.#share(path, 0o2777)
     } catch (error) {
-      // It would lock the other users out.
+      // Remove the folder, because with the wrong permissions it would lock out the other users.
       unless(['ENOENT', 'ENOTEMPTY'], () => fs.rmdirSync(path))
       throw error
     }
   }
 
-  /** False: another session holds the place. */
+  /** Takes a place for a session. Returns false if another session holds it. */
   take(place: string, session: string): boolean {
     const draft = this.at('sessions', session, 'draft')
     this.make(draft)
@@ -104,39 +109,47 @@ export class Folder {
     return unless(['ENOTEMPTY', 'EEXIST'], () => fs.renameSync(draft, this.at(place)))
   }
 
-  /** This file keeps its owner, because only the owner may set its date. */
+  /**
+   * Writes the lease file. It is not given to the folder's owner, because only a file's owner may set its timestamp.
+   */
   writeLease(session: string, leaseMs: number): void {
     const file = this.at('sessions', session, 'lease')
     this.#needsRoom(() => fs.writeFileSync(file, String(leaseMs)))
     fs.chmodSync(file, 0o644)
   }
 
-  /** Works on a full disk. Does nothing if the session is marked already, or was removed. */
+  /**
+   * Marks a session as guarded with a rename, which works on a full disk. Does nothing if it is already marked, or
+   * gone.
+   */
   markGuarded(session: string): void {
     const own = this.at('sessions', session)
     unless(['ENOENT'], () => fs.renameSync(join(own, 'lease'), join(own, 'guard')))
   }
 
-  /** The names in a folder. A place contains the name of its holder, or nothing. */
+  /** Lists a folder. A place contains the name of its holder, or nothing. */
   list(part: string): readonly string[] {
     let names: readonly string[] = []
     unless(['ENOENT'], () => (names = fs.readdirSync(this.at(part))))
     return names
   }
 
-  /** The application may keep its own files in a folder `sessions`. */
+  /** Lists our sessions, ignoring any files that the application keeps in its own `sessions` folder. */
   sessions(): readonly string[] {
     return this.list('sessions').filter(
       (name) => /^[\da-f]{16}$/.test(name) && fs.existsSync(this.at('sessions', name, 'socket')),
     )
   }
 
-  /** Returns whether the file exists. Gives it a new date, because programs that clean /tmp remove old files. */
+  /** Touches a file, because temp cleaners remove old ones. Returns whether it exists. */
   keep(file: string, wallMs: number): boolean {
     return unless(['ENOENT'], () => fs.utimesSync(this.at(file), wallMs / 1000, wallMs / 1000))
   }
 
-  /** Each renewal dates the socket and the places that the session holds. A backup has no sockets. Infinity: unknown. */
+  /**
+   * Returns when a session was last renewed, or Infinity if that is unknown. Each renewal touches its socket and its
+   * places. The places are checked too, because a restored backup has no sockets.
+   */
   renewedAtMs(session: string): number {
     const own = ['socket', 'guard'].map((name) => this.at('sessions', session, name))
     try {
@@ -152,10 +165,10 @@ export class Folder {
     }
   }
 
-  /** False: the session did not hold the place. */
+  /** Frees a place. Returns false if the session did not hold it. */
   leave(place: string, session: string): boolean {
     if (!unless(['ENOENT', 'ENOTDIR'], () => fs.unlinkSync(this.at(place, session)))) return false
-    // Other processes watch `elections`, not the places in it.
+    // Remove the folder too, because other processes watch only `elections`, not the places in it.
     unless(['ENOENT', 'ENOTEMPTY', 'EEXIST'], () => fs.rmdirSync(this.at(place)))
     return true
   }
@@ -181,7 +194,10 @@ export class Folder {
     }
   }
 
-  /** Returns a token above every earlier one. If a reboot removed the files, the clock is above them. */
+  /**
+   * Returns a token above every earlier one. Tokens follow the clock, so this holds even if a reboot has removed the
+   * files.
+   */
   nextToken(place: string, wallMs: number): bigint {
     this.read(place)
     const now = BigInt(Math.floor(wallMs * 1000))
@@ -199,11 +215,14 @@ export class Folder {
   readMemo(place: string): string | null {
     let text: string | null = null
     unless(['ENOENT'], () => (text = fs.readFileSync(this.at(`${place}.memo`), 'utf8')))
-    // A schedule takes a text that is not JSON for damaged.
+    // Return something that is not JSON, so that a schedule treats the memo as damaged.
     return text === null ? null : (withoutChecksum(text) ?? 'wrong checksum')
   }
 
-  /** Only a leader writes, and a stopped process keeps its election, so no write comes late. */
+  /**
+   * Needs no lock, because only the leader writes, and a paused process keeps its election, so no write can come
+   * late.
+   */
   writeMemo(place: string, text: string): void {
     const [draft, file] = [this.at(`${place}.memo.new`), this.at(`${place}.memo`)]
     // A write that failed may have left a draft that belongs to another user.
@@ -219,7 +238,7 @@ export class Folder {
     this.#share(path, 0o666)
   }
 
-  /** Node's error for a full disk does not say which disk it is. */
+  /** Runs a write, and adds the folder to an ENOSPC error, because Node does not say which disk is full. */
   #needsRoom(write: () => void): void {
     try {
       write()
@@ -228,7 +247,10 @@ export class Folder {
     }
   }
 
-  /** Every user of the folder must be able to remove the files of the others, including those of root. */
+  /**
+   * Gives a file the folder's mode and owner, so that every user of the folder can remove it, even if root created
+   * it.
+   */
   #share(path: string, mask: number): void {
     const { mode, uid, gid } = this.#rights
     const isRoot = process.geteuid?.() === 0
@@ -246,7 +268,7 @@ export class Folder {
   }
 }
 
-/** Maps any name to a place, even a long one or one with a slash. */
+/** Maps any name to a valid path, even a long name or one with a slash. */
 export function placeOf(part: 'candidates' | 'elections' | 'leases', name: string): string {
   const shown = name.replaceAll(/[^\w-]/g, '_').slice(0, SHOWN_LENGTH)
   return join(part, `${shown}-${createHash('sha256').update(name).digest('hex').slice(0, 32)}`)
@@ -272,11 +294,12 @@ function unless(codes: readonly string[], action: () => unknown): boolean {
   }
 }
 
-/** After a plain error, such as that of a full disk, `lead()` would not campaign again. */
+/** Wraps a filesystem error in a `MandateError`, because `lead()` would not campaign again after a plain one. */
 export function folderFailure(error: unknown, folder: string): unknown {
   if (error instanceof MandateError) return error
   const { code = '', message: reason } = error as NodeJS.ErrnoException
-  // The text of ENOSPC has a random file name, so each repetition would be reported as new.
+  // Replace the text of ENOSPC. It contains a random file name, so each repetition would be reported as a new
+  // failure.
   const message = `the folder ${folder} cannot be used: ${code === 'ENOSPC' ? 'its disk is full (ENOSPC)' : reason}`
   if (!['EACCES', 'EPERM', 'EROFS', 'EEXIST', 'ENOTDIR'].includes(code))
     return new MandateError(

@@ -34,7 +34,7 @@ it.each([
 it.each([
   ['remove', 'ending'],
   ['renewedAtMs', 'alive'],
-] as const)('a guarded session is gone after its lease although %s has failed once', async (method, life) => {
+] as const)('a guarded session is gone after its lease, even if %s has failed once', async (method, life) => {
   const { folder, clock, look } = guardedSession(500)
   vi.spyOn(folder, method).mockImplementationOnce(() => {
     throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })

@@ -11,7 +11,7 @@ import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { pause } from '../../waiting/pause.ts'
 import { isFailedRead, type Folder } from './folder.ts'
 
-/** `ending`: the process is dead, and its guard may still have to stop what it started. */
+/** `ending` means that the process is dead, but its guard may still be stopping the commands that it started. */
 type Life = 'alive' | 'ending' | 'gone'
 
 /** The pause between the end of a connection and the next attempt. */
@@ -25,12 +25,13 @@ export async function listen(folder: Folder, session: string): Promise<{ close()
     socket.on('error', () => undefined).on('close', () => sockets.delete(socket))
     socket.write('.')
   })
-  // The folder has another name until the socket listens, because a socket that does not listen looks dead.
+  // Use a temporary folder name until the socket listens, because a socket that is not listening looks dead.
   const draft = folder.at('sessions', `.${session}`)
   folder.make(draft)
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
-    // `exclusive`: workers of node:cluster would share one socket. `writableAll`: connecting needs the right to write.
+    // Without `exclusive`, the workers of node:cluster would share one socket. `writableAll` lets other users
+    // connect.
     server.listen({ path: join(draft, 'socket'), exclusive: true, writableAll: true }, resolve)
   })
   try {
@@ -85,8 +86,8 @@ export class Lives {
     socket.on('error', ({ code = '' }: NodeJS.ErrnoException) => {
       isDead = ['ECONNREFUSED', 'ENOENT'].includes(code)
     })
-    // A session writes on its connections just before it ends. If a connection closes without that, the session may
-    // live.
+    // A session greets each connection, so an orderly end after the greeting means that it is over. A connection that
+    // closes without a greeting proves nothing.
     socket.once('data', () => socket.once('end', () => (isDead = true)))
     return new Promise((resolve) => {
       socket.once('connect', () => {
@@ -103,8 +104,8 @@ export class Lives {
         resolve(life)
         this.#known.set(session, Promise.resolve(life))
         if (life === 'gone') this.#changed()
-        // The session is checked again, because the kernel closes the listening socket of a dead process last, and a
-        // process without free descriptors closes each connection.
+        // Check again later. The kernel closes a dead process's listening socket last, and a live process that has
+        // run out of descriptors drops each connection.
         pause(this.#clock, guardMs || RETRY_MS, this.#closed.signal)
           .then(() => {
             this.#known.delete(session)
@@ -119,12 +120,16 @@ export class Lives {
     })
   }
 
-  /** How long the guard of a dead process may take, in ms; 0: it has no guard, or its lease is over; undefined: unknown. */
+  /**
+   * Returns how long a dead process's guard may take, in ms. That is 0 if it has no guard or its lease is over, and
+   * undefined if it is unknown.
+   */
   #guardMsOf(session: string): number | undefined {
     try {
       const leaseMs = Number(readFileSync(this.#folder.at('sessions', session, 'guard'), 'utf8'))
       if (this.#answered.has(session)) return leaseMs
-      // Without this, a process that waits less than a lease would never win.
+      // Skip the wait if the lease ran out long ago. Otherwise a process that waits less than a lease would never
+      // win.
       return this.#clock.wallMs() - this.#folder.renewedAtMs(session) > leaseMs ? 0 : leaseMs
     } catch (error) {
       return isFailedRead(error) ? undefined : 0

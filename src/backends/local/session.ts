@@ -10,11 +10,11 @@ import type { Folder } from './folder.ts'
 export interface LocalHost {
   readonly env: BackendEnv
   readonly folder: Folder
-  /** The notices, by place. */
+  /** Wakes the readers of a place when it changes. */
   readonly notices: Notices
   /** Resolves with the session that holds the place. Frees the place of a dead session first. */
   holderOf(place: string): Promise<string | undefined>
-  /** The time until the next read without a notice, in ms. */
+  /** How long to wait before reading again if no notification arrives, in ms. */
   againInMs(): number
 }
 
@@ -28,8 +28,8 @@ interface OpenSession {
 }
 
 /**
- * When a process dies, everything that its session holds becomes free. The lease only limits how long the process
- * trusts its last check.
+ * A session whose elections are freed when its process dies. The lease only limits how long the process trusts its
+ * last check.
  */
 export class LocalSession implements SessionDriver {
   readonly scope: string
@@ -93,8 +93,8 @@ export class LocalSession implements SessionDriver {
       this.check()
       return this.grantedMs
     }
-    // Processes that are still connected take this session for alive. Its id is free for the next session at once, and its
-    // elections after a lease, in which their work can stop.
+    // Our socket was removed, but processes that are still connected take this session for alive. Free its id at once
+    // for the next session, and its elections after a lease, so that their work has time to stop.
     const { folder, env } = this.#host
     folder.leave(placeOf('candidates', this.#open.candidateId), this.#open.id)
     const close = (): void =>
@@ -103,7 +103,8 @@ export class LocalSession implements SessionDriver {
       )
     this.#closeTimer ??= env.clock.setTimer(this.grantedMs, close)
     this.check()
-    // A process that starts now waits only for a guard. Without one it may lead at once, which is a revocation.
+    // A process that starts now waits only if there is a guard. Without one it may lead at once, so the loss counts
+    // as a revocation.
     if (this.#isKept(`sessions/${this.#open.id}/guard`)) this.#on.ended('session-lost', sessionGone())
     return undefined
   }
@@ -119,8 +120,8 @@ export class LocalSession implements SessionDriver {
   }
 
   /**
-   * From now on the death of this process alone frees nothing. Its guard first stops the commands that the process
-   * started.
+   * Marks the session as guarded. From now on, this process's death frees nothing until its guard has stopped the
+   * commands that it started.
    */
   ticket(): SessionTicket {
     this.#host.folder.markGuarded(this.#open.id)

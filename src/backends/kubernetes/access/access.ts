@@ -1,4 +1,4 @@
-/** The connection to one API server, wherever its settings come from. */
+/** Describes how to connect to one API server, wherever the settings came from. */
 
 export interface Credentials {
   /** Value of the `Authorization` header. */
@@ -13,19 +13,19 @@ export interface Credentials {
 export interface ClusterAccess {
   /** `https://host:port/base` without a slash at the end. */
   readonly server: string
-  /** The namespace of the Leases, unless the user names one. */
+  /** The default namespace for Leases. */
   readonly namespace: string
   /**
-   * PEM of the CAs to trust; undefined: those of the system. Read again for each connection, because it
-   * rotates.
+   * Returns the CAs to trust as PEM, or undefined for the system's. It is called for each connection, because CAs
+   * rotate.
    */
   readonly authorities: () => string | undefined
-  /** The server's certificate was refused. Resolves when the authorities were read again. */
+  /** Call this after rejecting the server's certificate. Resolves when the CAs have been read again. */
   distrusted?(): Promise<void>
   /** Accepts any certificate of the server. */
   readonly skipVerification: boolean
   /** The name that the server's certificate must have, if it differs from the host. */
   readonly serverName?: string | undefined
-  /** The credentials for the next request. `renew`: the server refused the last ones. */
+  /** Returns the credentials for the next request. Set `renew` if the server rejected the previous ones. */
   credentials(o: { readonly renew: boolean; readonly signal: AbortSignal }): Promise<Credentials>
 }

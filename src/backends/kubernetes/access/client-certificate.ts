@@ -1,14 +1,14 @@
 import type { Credentials } from './access.ts'
 import { keyPairProblem } from '../../../system/tls/inspect.ts'
 
-/** Why no connection can be made with this certificate and key. */
+/** Explains why this certificate and key cannot be used, or returns undefined if they can. */
 export function unusableCertificate({ certificate, key }: Credentials): string | undefined {
   const problem = keyPairProblem(certificate, key)
   if (problem === undefined) return undefined
   return `the client certificate or its key cannot be used (${problem}): provide a matching pair without a passphrase, as \`kubectl config view --raw\` writes it`
 }
 
-/** TLS silently uses neither a certificate without its key, nor a key alone. */
+/** Describes a certificate without its key, or a key without its certificate, which TLS would silently ignore. */
 export function incompleteCertificate({ certificate, key, authorization }: Credentials): string | undefined {
   if (authorization !== undefined || !certificate === !key) return undefined
   const [given, missing] = key ? ['key', 'certificate'] : ['certificate', 'key']

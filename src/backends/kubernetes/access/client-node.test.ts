@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { fromClientNode, type KubeConfigLike } from './client-node.ts'
 import { findAccess } from './find-access.ts'
 
-/** Answers as `KubeConfig` 1.4 does: authorities and keys as buffers, the token as a header, a password as `auth`. */
+/**
+ * Behaves like `KubeConfig` 1.4, which gives CAs and keys as buffers, a token as a header, and a password as `auth`.
+ */
 function configured(apply: () => RequestOptions, cluster: object = {}): KubeConfigLike {
   return {
     getCurrentContext: () => 'here',
@@ -19,7 +21,7 @@ function configured(apply: () => RequestOptions, cluster: object = {}): KubeConf
 const signal = new AbortController().signal
 
 describe('a KubeConfig of @kubernetes/client-node', () => {
-  it('gives server, namespace, authorities, keys, and a new token for each request', async () => {
+  it('provides the server, namespace, CAs and keys, and a fresh token for each request', async () => {
     let token = 0
     const access = await fromClientNode(
       configured(
@@ -46,7 +48,7 @@ describe('a KubeConfig of @kubernetes/client-node', () => {
       key: 'KEY',
       headers: {},
     })
-    // The next token is loaded during the request. The request waits for it only if the last one was refused.
+    // The next token loads in the background. A request waits for it only if the previous one was rejected.
     expect(await access.credentials(asked)).toMatchObject({ authorization: 'Bearer t2' })
     await new Promise((resolve) => setImmediate(resolve))
     expect(await access.credentials(asked)).toMatchObject({ authorization: 'Bearer t3' })
@@ -78,7 +80,7 @@ describe('a KubeConfig of @kubernetes/client-node', () => {
     await expect(fromClientNode(config)).rejects.toMatchObject({ code: 'UNSUPPORTED' })
   })
 
-  it('whose login fails causes an error with the reason, without the arguments', async () => {
+  it("reports a failed login with its reason, but without the program's arguments", async () => {
     const error = Object.assign(new Error('the session has expired\n'), { spawnargs: ['--secret=hunter2'] })
     const failing = { ...configured(() => ({})), applyToHTTPSOptions: () => Promise.reject(error) }
     const told: unknown = await fromClientNode(failing).catch((thrown: unknown) => thrown)

@@ -1,10 +1,10 @@
-/** The connection that an application has already configured with `@kubernetes/client-node`. */
+/** Reuses the connection settings that an application has configured with `@kubernetes/client-node`. */
 import type { RequestOptions } from 'node:https'
 import { MandateError, messageOf } from '../../../errors.ts'
 import type { ClusterAccess, Credentials } from './access.ts'
 import { refreshing } from './refreshing.ts'
 
-/** The members that Mandate uses of a `KubeConfig` from `@kubernetes/client-node` 1.0 or newer. */
+/** The part of a `KubeConfig` from `@kubernetes/client-node` 1.0 or newer that Mandate uses. */
 export interface KubeConfigLike {
   getCurrentContext(): string
   getContextObject(name: string): { readonly namespace?: string | undefined } | null
@@ -19,7 +19,7 @@ export interface KubeConfigLike {
 }
 
 /**
- * The object is asked for credentials before each request, because it knows when they expire.
+ * Adapts a `KubeConfig`. It is asked for credentials on each request, because only it knows when they expire.
  * @throws INVALID_OPTIONS, UNSUPPORTED, BACKEND_UNAVAILABLE if its login fails
  */
 export async function fromClientNode(config: KubeConfigLike): Promise<ClusterAccess> {
@@ -31,7 +31,7 @@ export async function fromClientNode(config: KubeConfigLike): Promise<ClusterAcc
   }
   if (cluster.proxyUrl !== undefined) throw proxied()
   let options = await applied(config)
-  // The object does not show when its credentials expire. So each request loads the next ones.
+  // The object does not reveal when its credentials expire, so each request starts loading the next ones.
   const credentials = refreshing(async () => {
     options = await applied(config)
     return { value: credentialsOf(options), staleAtMs: 0, expiresAtMs: Number.POSITIVE_INFINITY }
@@ -85,7 +85,7 @@ function withoutLogin(config: KubeConfigLike, error: unknown): MandateError<'BAC
   const said = messageOf(error)
   const reason = `the KubeConfig gives no credentials: ${said.trim().slice(0, 500) || 'its login failed'}`
   const details = { tried: [{ target: config.getCurrentCluster()?.server ?? '', reason }] }
-  // The cause is left out, because Node names all arguments of a program in it. A client's secret may be one of them.
+  // Leave out the cause. Node lists the program's arguments in it, and they may include a client secret.
   return new MandateError('BACKEND_UNAVAILABLE', reason, details)
 }
 

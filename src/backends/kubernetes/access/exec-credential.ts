@@ -1,4 +1,4 @@
-/** Credentials that the program in the kubeconfig's `exec` entry prints (client.authentication.k8s.io). */
+/** Gets credentials by running the program in the kubeconfig's `exec` entry (client.authentication.k8s.io). */
 import { execFile } from 'node:child_process'
 import { fieldsOf, jsonIn, textIn } from '../../../clients/foreign-data.ts'
 import { ApiFailure } from '../api-failure.ts'
@@ -16,28 +16,25 @@ export interface ExecEntry {
   readonly installHint: string
   /** The folder that a relative `command` refers to. */
   readonly folder: string
-  /**
-   * The program's input contains this as `spec.cluster`. Undefined: the entry does not request it
-   * (`provideClusterInfo`).
-   */
+  /** Passed to the program as `spec.cluster`. Undefined unless the entry sets `provideClusterInfo`. */
   readonly cluster: Readonly<Record<string, unknown>> | undefined
 }
 
 export interface ExecSurroundings {
   readonly wallMs: () => number
-  /** Ends a program that was started for credentials. */
+  /** Kills a running credential program when it aborts. */
   readonly ended?: AbortSignal | undefined
-  /** Called once if that program takes long. */
+  /** Called once if the credential program is slow. */
   readonly onSlow?: ((problem: string) => void) | undefined
 }
 
-/** Less than the time for which commands wait for an answer. */
+/** When to warn about a slow program. This is shorter than the CLI's timeout, so that the user sees the warning. */
 const SLOW_MS = 5000
 
-/** Enough for a request to a cloud. A login in a browser is impossible here. */
+/** Long enough for a request to a cloud provider. An interactive login in a browser is not supported. */
 const TIMEOUT_MS = 60_000
 
-/** New credentials are loaded so long before the old ones expire, so that no request arrives with expired ones. */
+/** How long before their expiry credentials are reloaded, so that no request arrives with expired ones. */
 const EARLY_MS = 30_000
 
 export function execCredentials(
@@ -77,12 +74,12 @@ function run(
         if (error === null) return resolve(stdout)
         const why = excerptOf(stderr) || `${error.signal ?? error.code}`
         const problem = error.code === 'ENOENT' ? `is not there. ${entry.installHint}` : `failed: ${why}`
-        // The cause is left out, because Node names all arguments in it. A client's secret may be one of them.
+        // Leave out the cause. Node lists the program's arguments in it, and they may include a client secret.
         reject(new ApiFailure(0, `the kubeconfig's exec program '${entry.command}' ${problem.trim()}`))
       },
     )
     child.stderr?.on('data', (text: string) => (printed += text))
-    // A program that asks a question would wait for the answer until the time limit.
+    // Close stdin, or a program that prompts for input would hang until the timeout.
     child.stdin?.end()
   })
 }

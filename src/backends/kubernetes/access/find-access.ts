@@ -9,8 +9,8 @@ export interface AccessRequest extends KubeconfigSurroundings {
 }
 
 /**
- * The order is that of kubectl: a kubeconfig named by an option or by `KUBECONFIG`, then the pod's service account,
- * then ~/.kube/config.
+ * Finds the API server in kubectl's order: a kubeconfig named by the option or by `KUBECONFIG`, then the pod's
+ * service account, then ~/.kube/config.
  * @throws INVALID_OPTIONS if none of them exists
  */
 export async function findAccess(request: AccessRequest): Promise<ClusterAccess> {

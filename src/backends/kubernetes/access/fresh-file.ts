@@ -1,15 +1,15 @@
 import { encodingOf } from '../../../input/text-file.ts'
 import { readFileOrPipe } from '../../../system/files/stat-workaround.ts'
 
-/** Far below the hour after which Kubernetes replaces a token. */
+/** How long a file's text is cached. This is far below the hour after which Kubernetes rotates a token. */
 const MAX_AGE_MS = 10_000
 
 /**
- * A small file that another program replaces from time to time. It is read synchronously and seldom. libuv's pool is
- * shared with the application, so a renewal that reads asynchronously could wait too long behind the application's
- * `pbkdf2` calls.
+ * Returns a reader for a small file that another program replaces from time to time. It reads rarely and
+ * synchronously, because libuv's thread pool is shared with the application, and an asynchronous read could delay a
+ * renewal behind the application's `pbkdf2` calls.
  *
- * If the file is empty or cannot be read, its last text is returned. `renew` discards that text.
+ * If the file is empty or unreadable, the reader returns its last text, unless `renew` is set.
  */
 export function freshFile(
   path: string,

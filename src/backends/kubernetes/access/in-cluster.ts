@@ -1,6 +1,4 @@
-/**
- * The API server of the pod in which this process runs, from the files and variables that Kubernetes provides there.
- */
+/** Finds the API server from inside a pod, using the files and variables that Kubernetes provides there. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ApiFailure } from '../api-failure.ts'
@@ -38,7 +36,7 @@ export function inCluster({ env, nowMs, folder = SERVICE_ACCOUNT }: Surroundings
   }
 }
 
-/** In a pod, the reason why its service account cannot be used. */
+/** Explains why a pod's service account token cannot be read. Returns undefined if it can, and outside a pod. */
 export function missingToken({ env, folder = SERVICE_ACCOUNT }: Surroundings): string | undefined {
   try {
     if (env['KUBERNETES_SERVICE_HOST']) readFileSync(join(folder, 'token'))

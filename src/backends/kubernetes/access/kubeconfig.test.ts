@@ -40,7 +40,7 @@ users:
 `
 
 describe('a kubeconfig', () => {
-  it('may end with the mark of another document', async () => {
+  it('may end with a YAML document separator', async () => {
     const text = `---${config('{ token: first }')}---\n# Source: empty.yaml\n---\n`
     expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })
   })
@@ -50,7 +50,7 @@ describe('a kubeconfig', () => {
     ['tokenFile', 'abcdef.0123456789abcdef', 'token'],
     ['tokenFile', 'sha256~kq3vXw0pLm9sTz', 'token'],
     ['tokenFile', 'eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJtZSJ9.c2ln', 'token'],
-  ])('does not show a secret that stands in %s', async (key, secret, right) => {
+  ])('does not reveal a secret that was put into %s by mistake', async (key, secret, right) => {
     const error: unknown = await read(file('config', config(`{ ${key}: ${secret} }`))).catch(
       (thrown: unknown) => thrown,
     )
@@ -64,20 +64,23 @@ describe('a kubeconfig', () => {
     [config('{ token: REDACTED }'), 'kubectl has left out token'],
     [config('{ token: {{hunter2}} }'), 'token is not a string'],
     [config(String.raw`{ password: "\Uhunter2" }`), 'Invalid escape sequence at line'],
-  ])('names a credential that cannot be one, and does not show it (%#)', async (text, words) => {
-    const warned = vi.spyOn(process, 'emitWarning')
-    onTestFinished(() => warned.mockRestore())
-    const error: unknown = await read(file('config', text)).catch((thrown: unknown) => thrown)
-    expect(String(error)).toContain(words)
-    expect(inspect([error, warned.mock.calls])).not.toContain('hunter2')
-  })
+  ])(
+    'names a credential that is a placeholder or malformed, without showing it (%#)',
+    async (text, words) => {
+      const warned = vi.spyOn(process, 'emitWarning')
+      onTestFinished(() => warned.mockRestore())
+      const error: unknown = await read(file('config', text)).catch((thrown: unknown) => thrown)
+      expect(String(error)).toContain(words)
+      expect(inspect([error, warned.mock.calls])).not.toContain('hunter2')
+    },
+  )
 
   it('may have the empty values and merge keys of a template', async () => {
     const text = `common: &common { token: first }${config("{ <<: *common, as: '', as-groups: [] }")}`
     expect(await shown(await read(file('config', text)))).toMatchObject({ authorization: 'Bearer first' })
   })
 
-  it('is read again when its token is refused, unless the context names another server then', async () => {
+  it('is read again when its token is rejected, unless the context now names another server', async () => {
     const access = await read(file('config', config('{ token: first }')))
     file('config', config('{ token: second }'))
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer first' })
@@ -93,12 +96,12 @@ describe('a kubeconfig', () => {
     expect(access?.authorities()).toBe('NEW')
   })
 
-  it('leaves out a login in the address, which messages would show', async () => {
+  it("drops credentials from the server's URL, because messages would show them", async () => {
     const access = await read(file('config', config('{}').replace('10.0.0.1', 'admin:hunter2@10.0.0.1')))
     expect(access?.server).toBe('https://10.0.0.1:6443')
   })
 
-  it('gives server, namespace, authorities and token', async () => {
+  it('provides the server, namespace, CAs and token', async () => {
     const access = await read(file('config', config('{ token: secret }')))
     expect(access).toMatchObject({
       server: 'https://10.0.0.1:6443',
@@ -119,7 +122,7 @@ describe('a kubeconfig', () => {
     })
   })
 
-  it('is merged from a list, in which the first value counts and missing files are skipped', async () => {
+  it('is merged from a list of files, where the first value wins and missing files are skipped', async () => {
     const first = file('first', 'current-context: there\nusers: [{ name: me, user: { token: first } }]')
     const second = file('second', config('{ token: second }'))
     const access = await read([join(folder, 'absent'), first, second].join(delimiter))
@@ -191,7 +194,7 @@ describe('a kubeconfig', () => {
     expect(await shown(access)).toMatchObject({ authorization: 'Bearer t' })
   })
 
-  it('reports once that its exec program takes long', async () => {
+  it('warns once if its exec program is slow', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     onTestFinished(() => void vi.useRealTimers())
     const [onSlow, ended] = [vi.fn(), new AbortController()]
@@ -217,7 +220,7 @@ describe('a kubeconfig', () => {
     expect(await told(false)).toBeUndefined()
   })
 
-  it('keeps texts that YAML reads as numbers, booleans or times', async () => {
+  it('keeps values as strings even if YAML would read them as numbers, booleans or dates', async () => {
     const text = config('{ username: 0123, password: 1e3 }').replace(/namespace: \w+/, 'namespace: 2024')
     const access = await read(file('config', text))
     expect(access?.namespace).toBe('2024')
@@ -344,12 +347,12 @@ users: [{ name: u, user: { token: t${userEntry} } }]`
 describe('in a pod', () => {
   const env = { KUBERNETES_SERVICE_HOST: 'fd00::1', KUBERNETES_SERVICE_PORT: '443' }
 
-  it('a token that cannot be read is named', async () => {
+  it('an unreadable token is named in the error', async () => {
     const request = { env: { ...env, HOME: folder }, folder: join(folder, 'unmounted'), ...clocks }
     await expect(findAccess(request)).rejects.toThrow(/unmounted.token.*automountServiceAccountToken/)
   })
 
-  it('the service account gives everything, and IPv6 addresses get brackets', async () => {
+  it('the service account provides all settings, and an IPv6 address gets brackets', async () => {
     file('token', 'pod-token\n')
     file('ca.crt', 'CA')
     file('namespace', 'jobs\n')
@@ -359,7 +362,7 @@ describe('in a pod', () => {
     expect(await shown(access)).toEqual({ authorization: 'Bearer pod-token' })
   })
 
-  it('a rotated token and rotated authorities are used', async () => {
+  it('a rotated token and rotated CAs are picked up', async () => {
     const token = file('token', 'old')
     const ca = file('ca.crt', 'old CA')
     const access = inCluster({ env, folder, nowMs: clocks.nowMs })
@@ -371,7 +374,7 @@ describe('in a pod', () => {
     expect(access?.authorities()).toBe('new CA')
   })
 
-  it('without a service account, and outside of a pod, there is no connection', () => {
+  it('no access is found without a service account, or without the variables of a pod', () => {
     expect(inCluster({ env, folder, nowMs: clocks.nowMs })).toBeUndefined()
     file('token', 'x')
     expect(inCluster({ env: {}, folder, nowMs: clocks.nowMs })).toBeUndefined()
@@ -384,7 +387,7 @@ it.each([
   'aHVudGVyMg'.repeat(40),
   config('token: hunter2').replace(/\s+/g, ' '),
   btoa('users: [{ user: { token: hunter2 } }]'),
-])('does not show the content of a kubeconfig that stands in place of its path', async (KUBECONFIG) => {
+])("does not reveal a kubeconfig's content that was given instead of its path", async (KUBECONFIG) => {
   const error: unknown = await fromKubeconfig({ env: { KUBECONFIG } } as never).catch(
     (thrown: unknown) => thrown,
   )

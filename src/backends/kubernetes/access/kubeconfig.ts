@@ -1,4 +1,6 @@
-/** The API server of a kubeconfig: `KUBECONFIG`, a list that is merged as kubectl does, or `~/.kube/config`. */
+/**
+ * Reads the API server's settings from `KUBECONFIG`, whose files are merged as in kubectl, or from `~/.kube/config`.
+ */
 import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, textIn, type Fields } from '../../../clients/foreign-data.ts'
@@ -72,7 +74,7 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   let known = user
   let credentials = credentialsOf(user, cluster, o)
   let authorities = textOrFile(cluster, 'certificate-authority', o.nowMs)
-  /** A login may have written a new token into the file, or a new authority. */
+  /** Rereads the files, because a login may have written a new token or a new CA into them. */
   const readAgain = async (): Promise<void> => {
     const again = await mergedFiles(merged.files)
     const { fields } = entryOf(again, 'contexts', name)
@@ -85,7 +87,7 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
       credentials = credentialsOf((known = newUser), newCluster, o)
   }
   return {
-    // No request uses a login in the address, and messages show the address.
+    // Strip credentials from the URL. No request uses them, and messages show the URL.
     server: server.replace(/\/+$/, '').replace(/(?<=^\w+:\/\/)[^/]*@/, ''),
     namespace: textIn(context, 'namespace') ?? 'default',
     authorities: () => authorities(),
@@ -108,7 +110,8 @@ function isKubeconfig(text: string): boolean {
 }
 
 /**
- * Completes an address as client-go does: without a scheme it is `https` if any entry is about TLS, otherwise `http`.
+ * Completes a server address as client-go does. The default scheme is `https` if any TLS setting is present, and
+ * `http` otherwise.
  */
 function serverOf(cluster: Entry, user: Entry): string | undefined {
   const text = textIn(cluster.fields, 'server') ?? ''
@@ -127,7 +130,7 @@ function skipsVerification({ fields }: Entry): boolean {
   return /^(true|yes|on)$/i.test(textIn(fields, 'insecure-skip-tls-verify') ?? '')
 }
 
-/** Finds what kubectl or a template has left in the place of a credential. */
+/** Describes a placeholder that kubectl or a template has left instead of a credential, if there is one. */
 function placeholderIn(fields: Fields): string | undefined {
   // Only the first of these logins is used.
   const login = ['tokenFile', 'token', 'password'].filter((key) => isSet(fields[key])).slice(0, 1)
@@ -140,11 +143,11 @@ function placeholderIn(fields: Fields): string | undefined {
   return undefined
 }
 
-/** Templates write empty texts, lists and maps. */
+/** Treats empty strings, lists and maps as unset, because templates write them. */
 const isSet = (value: unknown): boolean => Object.keys(value ?? {}).length > 0
 
 const IMPERSONATION = "use that user's own credentials"
-/** Without these fields, requests would go to another server, or act as another user. */
+/** These fields are rejected. Ignoring them would send requests to the wrong server, or as the wrong user. */
 const UNSUPPORTED = {
   'proxy-url': 'use a direct connection to the server',
   'auth-provider': 'kubectl dropped it in 1.26, use an exec program',
@@ -154,7 +157,7 @@ const UNSUPPORTED = {
   'as-user-extra': IMPERSONATION,
 }
 
-/** Merges files as kubectl does: the first value counts, and missing files are skipped. */
+/** Merges files as kubectl does: the first value wins, and missing files are skipped. */
 async function mergedFiles(paths: readonly string[]): Promise<Merged> {
   const files: string[] = []
   let currentContext: string | undefined
@@ -192,7 +195,7 @@ async function parsedFile(path: string): Promise<Fields | undefined> {
     )
   })
   try {
-    // The warnings of the parser quote the file.
+    // Suppress the parser's warnings, because they quote the file, which holds secrets.
     const document = parseDocument(oneDocument(source), { merge: true, logLevel: 'error' })
     const [error] = document.errors
     if (error !== undefined) throw error
@@ -263,7 +266,7 @@ function execEntryOf(exec: Fields, folder: string, cluster: Entry, nowMs: () => 
   }
 }
 
-/** The `Cluster` of client.authentication.k8s.io. */
+/** Builds the `Cluster` object of client.authentication.k8s.io. */
 function clusterInfoOf(cluster: Entry, nowMs: () => number): Fields {
   const authorities = textOrFile(cluster, 'certificate-authority', nowMs)()
   const config = fieldsIn(cluster.fields['extensions']).find(
@@ -278,7 +281,7 @@ function clusterInfoOf(cluster: Entry, nowMs: () => number): Fields {
   }
 }
 
-/** `KEY-data` is base64, `KEY` is a path. The data has priority, as in client-go. */
+/** Reads `KEY-data` as base64, or else the file that `KEY` names. This is client-go's precedence. */
 function textOrFile(entry: Entry, key: string, nowMs: () => number): () => string | undefined {
   const data = textIn(entry.fields, `${key}-data`)
   if (data === undefined) return fileOf(entry, key, nowMs)
@@ -287,8 +290,7 @@ function textOrFile(entry: Entry, key: string, nowMs: () => number): () => strin
 }
 
 /**
- * The content of the file that an entry names. @throws INVALID_OPTIONS if the file must exist at the start, and does
- * not
+ * Returns a reader for the file that an entry names. @throws INVALID_OPTIONS if a required file cannot be read now
  */
 function fileOf(
   { fields, folder }: Entry,
@@ -301,7 +303,7 @@ function fileOf(
   const path = resolve(folder, name)
   const file = freshFile(path, nowMs)
   if (file() === undefined && !mayBeAbsent) {
-    // Tokens have many forms, and most of them have no slash.
+    // The name may be a token that was pasted by mistake. Tokens have many forms, but most contain no slash.
     const mayBeSecret = isContent(name, folder) || (key === 'tokenFile' && /^[^/\\]{16,}$/.test(name))
     const value = mayBeSecret ? join(folder, '…') : path
     const hint = mayBeSecret

@@ -2,7 +2,10 @@ import type { BackendEnv } from '../../../contract/backend.ts'
 import { MandateError } from '../../../errors.ts'
 import type { ClusterAccess } from './access.ts'
 
-/** Warns once, before the first token is sent to an `http://` server. Without a token, as for `kubectl proxy`, it is silent. */
+/**
+ * Warns once, before the first token is sent to an `http://` server. It stays silent if there is no token, as with
+ * `kubectl proxy`.
+ */
 export function warningOfPlainHttp(access: ClusterAccess, env: Pick<BackendEnv, 'report'>): ClusterAccess {
   if (!/^http:/i.test(access.server)) return access
   let hasWarned = false

@@ -7,8 +7,8 @@ export interface Refreshed<T> {
 }
 
 /**
- * A value that has to be replaced from time to time, and takes a while to load. One load runs at a time, during other
- * work. The last value is used until it has expired.
+ * Caches a value that goes stale and is slow to load. One load runs at a time, in the background, and the previous
+ * value is used until it expires.
  */
 export function refreshing<T>(
   load: () => Promise<Refreshed<T>>,
@@ -22,7 +22,7 @@ export function refreshing<T>(
     if (!renew && known !== undefined && nowMs < known.staleAtMs) return known.value
     loading ??= refresh().finally(() => (loading = undefined))
     if (renew || known === undefined || nowMs >= known.expiresAtMs) return loading
-    // If this fails, the next request loads again. The last one before the expiry reports the error.
+    // If this load fails, the next request tries again. The error surfaces only once the old value has expired.
     loading.catch(() => undefined)
     return known.value
   }
