@@ -57,6 +57,8 @@ export interface BackgroundFailure {
   readonly stopped?: true
   /** Nothing has failed, but something looks like a mistake. It goes to the logger, not to `onBackgroundFailure`. */
   readonly isAdvice?: true
+  /** One of many similar failures. `onBackgroundFailure` gets each of them, but the log only gets their number. */
+  readonly isCounted?: true
 }
 
 /** Compatible with `console`, pino and winston. */

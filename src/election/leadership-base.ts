@@ -1,4 +1,5 @@
 import { checkCandidateId } from '../contract/backend.ts'
+import { releaseOf } from '../contract/spread-names.ts'
 import { signalIn } from '../waiting/call-signal.ts'
 import type {
   Cancellable,
@@ -349,6 +350,6 @@ export async function leave(candidacy: Candidacy, { name, backend }: ElectionSet
       {},
     )
   } catch (error) {
-    backend.env.report({ during: `release of election '${name}'`, activity: 'release', error })
+    backend.env.report({ during: releaseOf(name), activity: 'release', error })
   }
 }

@@ -61,3 +61,12 @@ export function formatDuration(ms: number): string {
   if (ms % unitMs.s === 0) return `${ms / unitMs.s}s`
   return `${Math.round(ms)}ms`
 }
+
+/** For people, in the largest unit that keeps it informative: `0.3 s`, `45 s`, `12 min`, `5 h`, `3 days`. */
+export function roughDuration(ms: number): string {
+  const seconds = Math.max(0, ms / 1000)
+  if (seconds < 9.95) return `${seconds.toFixed(1)} s`
+  if (seconds < 119.5) return `${Math.round(seconds)} s`
+  if (seconds < 7170) return `${Math.round(seconds / 60)} min`
+  return seconds < 171_000 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds / 86_400)} days`
+}

@@ -36,6 +36,7 @@ export class Repetitions {
 export function warnSparingly(clock: Clock): (failure: BackgroundFailure) => void {
   const repetitions = new Repetitions()
   return (failure) => {
+    if (failure.isCounted === true) return
     if (failure.fromCallback === true) return warn(failure)
     const during = repetitions.toShow(failure.during, messageOf(failure.error), clock.monotonicMs())
     if (during !== undefined) warn({ ...failure, during })

@@ -19,6 +19,8 @@ export interface ReplicaContext {
   readonly plan: Plan | undefined
   /** Ends `lead()` with this error. */
   readonly fail: (error: unknown) => void
+  /** Logs a sentence whose subject is this replica. */
+  readonly log: (level: 'info' | 'warn', news: string) => void
 }
 
 /** Creates one of the spread's elections. They all share one session, because they have the same candidate and lease. */

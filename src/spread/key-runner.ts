@@ -6,6 +6,8 @@ import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
 import type { ReplicaContext } from './context.ts'
+import { FailureLog } from './failure-log.ts'
+import { KeyFailures, RECOVERED_MS } from './key-failures.ts'
 import { HeldKeyLeadership } from './key-leadership.ts'
 import type { KeyLeadership } from './key-leadership.ts'
 import type { KeyWork, SpreadLeadOptions } from './options.ts'
@@ -13,8 +15,6 @@ import type { Stop } from './task-set.ts'
 
 const RETRY_FIRST_MS = 1000
 const RETRY_MAX_MS = 30_000
-/** Work that has run for this long has recovered, so its next failure counts as the first. */
-const RECOVERED_MS = 60_000
 
 export interface WorkOptions {
   readonly work: KeyWork
@@ -29,11 +29,15 @@ export class KeyRunner {
   readonly leaderships = new Map<string, KeyLeadership>()
   /** The keys that wait for their next attempt. */
   readonly failing = new Set<string>()
+  readonly failures: KeyFailures
+  readonly log: FailureLog
   readonly #context: ReplicaContext
   readonly #options: WorkOptions
   readonly #changed: () => void
 
   constructor(context: ReplicaContext, options: WorkOptions, changed: () => void) {
+    this.failures = new KeyFailures(context.env.clock)
+    this.log = new FailureLog(context)
     this.#context = context
     this.#options = options
     this.#changed = changed
@@ -41,19 +45,30 @@ export class KeyRunner {
 
   /** Leads `key` until it is told to stop. @throws the error of the work, if `onError` returned `stop` */
   async run(key: string, slot: Leadership, stop: Stop): Promise<void> {
+    try {
+      await this.#runWithRetries(key, slot, stop)
+    } finally {
+      this.failures.left(key)
+    }
+  }
+
+  async #runWithRetries(key: string, slot: Leadership, stop: Stop): Promise<void> {
     const { clock } = this.#context.env
     let attempt = 0
     let lastMessage: string | undefined
     while (!stop.isRequested && slot.isValid()) {
       const startedAtMs = clock.monotonicMs()
+      this.failures.started(key)
       const outcome = await this.#runOnce(new HeldKeyLeadership(key, slot), stop)
       if (outcome === 'ended') return
       const { error } = outcome
-      attempt = clock.monotonicMs() - startedAtMs >= RECOVERED_MS ? 1 : attempt + 1
+      const durationMs = clock.monotonicMs() - startedAtMs
+      attempt = durationMs >= RECOVERED_MS ? 1 : attempt + 1
+      this.failures.failed(key, error, attempt, durationMs)
       const isNews = attempt === 1 || messageOf(error) !== lastMessage
       lastMessage = messageOf(error)
       if (isNews && this.#options.onError === undefined)
-        this.#context.env.report({
+        this.log.report(key, {
           during: `${this.#during(key)}, which runs again`,
           error,
           fromCallback: true,
@@ -107,11 +122,11 @@ export class KeyRunner {
     const { drainMs } = this.#options
     const stopped = working.then((outcome) => {
       if (outcome !== 'ended' && !isAbort(outcome.error, signal))
-        env.report({ during: this.#during(key), error: outcome.error })
+        this.log.report(key, { during: this.#during(key), error: outcome.error })
     })
     if ((await answerWithin(stopped, 'late', { clock: env.clock, ms: drainMs })) !== 'late') return
     const message = `it did not stop within ${drainMs} ms after its signal aborted`
-    env.report({
+    this.log.report(key, {
       during: this.#during(key),
       error: new MandateError('TIMEOUT', message, { afterMs: drainMs }),
     })

@@ -9,6 +9,7 @@ import { answerWithin } from '../waiting/within.ts'
 import type { ReplicaContext } from './context.ts'
 import { publishPlans } from './planner.ts'
 import { holdSeat } from './seat.ts'
+import type { SelfCheck } from './self-check.ts'
 
 /**
  * A replica that knows no plan waits this long before it offers to make one. Replicas that know the last plan go first, and
@@ -31,15 +32,17 @@ export class Membership {
   seat: number | undefined
   readonly #context: ReplicaContext
   readonly #planning: Election
+  readonly #selfCheck: SelfCheck
   readonly #events: MembershipEvents
   readonly #health: HealthWatch | null
   #former: number | undefined
   #suspectsOutage = false
 
-  constructor(context: ReplicaContext, planning: Election, events: MembershipEvents) {
+  constructor(context: ReplicaContext, planning: Election, selfCheck: SelfCheck, events: MembershipEvents) {
     const { health, candidateId } = context.settings
     this.#context = context
     this.#planning = planning
+    this.#selfCheck = selfCheck
     this.#events = events
     this.#health =
       health && new HealthWatch(health, context.env, `health check of candidate '${candidateId}'`)
@@ -81,6 +84,7 @@ export class Membership {
     await Promise.all([
       this.#offerToPlan(seat, leadership.signal).catch(this.#context.fail),
       this.#moveIfOverlooked(seat, leadership),
+      this.#selfCheck.run(seat, leadership),
     ])
     const reason = await leadership.lost
     this.#suspectsOutage = !isGivenUp(reason)
@@ -107,7 +111,8 @@ export class Membership {
     for (let misses = 0; misses < 2;) {
       await pauseAtMost(env.clock, settings.leaseMs + RETURN_MS, signal)
       if (signal.aborted) return
-      misses = this.#context.plan?.seats.includes(seat) === false ? misses + 1 : 0
+      const isMissing = this.#context.plan?.seats.includes(seat) === false
+      misses = isMissing && !this.#selfCheck.isAway ? misses + 1 : 0
     }
     this.#former = undefined
     await resign()

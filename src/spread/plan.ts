@@ -15,16 +15,19 @@ export function isMember({ metadata }: { readonly metadata: Metadata }): boolean
 
 /** Says who should campaign for which slot. It is only advice: the election of a slot decides who leads it. */
 export interface Plan {
-  /** The seats of the live replicas, in ascending order. */
+  /** The seats of the replicas that take slots, in ascending order. */
   readonly seats: readonly number[]
   /** The seat that each slot is assigned to. */
   readonly owners: readonly number[]
   /** The number of keys in each slot, for tools that do not know the keys. */
   readonly weights: readonly number[]
+  /** Whether the keys of some replica run, so that failures are not everywhere. A planner of 0.3.0 never says so. */
+  readonly isAnyRunning?: true
 }
 
-export function encodePlan({ seats, owners, weights }: Plan): Metadata {
-  return { seats: seats.join(), owners: owners.join(), weights: weights.join() }
+export function encodePlan({ seats, owners, weights, isAnyRunning }: Plan): Metadata {
+  const lists = { seats: seats.join(), owners: owners.join(), weights: weights.join() }
+  return isAnyRunning === true ? { ...lists, running: 'true' } : lists
 }
 
 /** Returns undefined if the metadata holds no plan, as with a planner that has only just been elected. */
@@ -33,7 +36,8 @@ export function decodePlan(metadata: Metadata): Plan | undefined {
   const owners = numbersIn(metadata['owners'], SEAT_COUNT - 1)
   const weights = numbersIn(metadata['weights'], KEYS_MAX)
   const isComplete = seats.length > 0 && owners.length === SLOT_COUNT && weights.length === SLOT_COUNT
-  return isComplete ? { seats, owners, weights } : undefined
+  if (!isComplete) return undefined
+  return { seats, owners, weights, ...(metadata['running'] === 'true' && { isAnyRunning: true }) }
 }
 
 function numbersIn(text: string | undefined, max: number): number[] {

@@ -61,5 +61,6 @@ function nextPlan(
   const { weights } = context.keys
   const seats = [...agesMs.keys()].toSorted((a, b) => a - b)
   const settled = settledSeats(agesMs, context.settings.settleMs)
-  return { seats, owners: assignSlots({ owners: last?.owners ?? [], weights, seats, settled }), weights }
+  const owners = assignSlots({ owners: last?.owners ?? [], weights, seats, settled })
+  return { seats, owners, weights, ...(roster.isAnyRunning && { isAnyRunning: true }) }
 }

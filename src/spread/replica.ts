@@ -15,13 +15,14 @@ import { Membership } from './membership.ts'
 import type { SpreadSettings } from './options.ts'
 import { decodePlan } from './plan.ts'
 import type { Plan } from './plan.ts'
+import { SelfCheck } from './self-check.ts'
 import { SlotRunner } from './slot-runner.ts'
 
 /** This replica's part in a spread, as far as it knows without a request. */
 export interface SpreadState {
   /**
    * Whether the plan includes this replica. False while it is starting, unhealthy, drained or partitioned from the
-   * store.
+   * store, and while it has stepped aside because all its keys fail.
    */
   readonly isJoined: boolean
   /** The number of replicas in the last plan. */
@@ -62,10 +63,11 @@ export class Replica implements ReplicaContext {
     this.#planning = electionOf(settings, 'plan')
     this.#keyRunner = new KeyRunner(this, work, () => this.#stateChanged())
     this.#slotRunner = new SlotRunner(this, this.#keyRunner)
-    this.#membership = new Membership(this, this.#planning, {
+    const selfCheck = new SelfCheck(this, this.#keyRunner.failures)
+    this.#membership = new Membership(this, this.#planning, selfCheck, {
       planSeen: this.#planSeen.promise,
       seatChanged: () => this.#applyPlan(),
-      left: (reason) => this.#log(isGivenUp(reason) ? 'info' : 'warn', `has left: ${reason}`),
+      left: (reason) => this.log(isGivenUp(reason) ? 'info' : 'warn', `has left: ${reason}`),
     })
   }
 
@@ -112,6 +114,7 @@ export class Replica implements ReplicaContext {
       this.#join(signal).catch(this.fail),
     ])
     await this.#slotRunner.stop()
+    this.#keyRunner.log.flush()
     await this.#planning.close()
     await standBy?.leave()
     this.#publishState()
@@ -120,7 +123,7 @@ export class Replica implements ReplicaContext {
 
   async #join(signal: AbortSignal): Promise<void> {
     // A replica that does not know the keys would be given slots, and leave them unled.
-    if (!this.#hasKeys) this.#log('info', 'waits for setKeys() before it joins')
+    if (!this.#hasKeys) this.log('info', 'waits for setKeys() before it joins')
     await orAborted(this.#keysGiven.promise, signal)
     await this.#membership.run(signal)
   }
@@ -150,10 +153,10 @@ export class Replica implements ReplicaContext {
     if (this.#loggedSlots === slots.join()) return
     this.#loggedSlots = slots.join()
     const share = slots.reduce((sum, slot) => sum + this.keys.inSlot(slot).length, 0)
-    this.#log('info', `is assigned ${share} of ${this.keys.size} keys (replicas: ${this.state.replicas})`)
+    this.log('info', `is assigned ${share} of ${this.keys.size} keys (replicas: ${this.state.replicas})`)
   }
 
-  #log(level: 'info' | 'warn', news: string): void {
+  log(level: 'info' | 'warn', news: string): void {
     const { logger, name, candidateId } = this.settings
     const logged = (async () => logger?.[level](`spread '${name}': '${candidateId}' ${news}`))()
     logged.catch((error: unknown) =>

@@ -1,8 +1,10 @@
+import type { Metadata } from '../contract/backend.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { electionOf } from './context.ts'
 import type { ReplicaContext } from './context.ts'
 import { isMember, SEAT_COUNT } from './plan.ts'
+import { decodeSeat } from './seat-report.ts'
 import { TaskSet } from './task-set.ts'
 
 /** How many seats above the highest taken one are watched for newcomers. */
@@ -11,7 +13,10 @@ const CLEAR_AGAIN_MS = 100
 
 interface Member {
   readonly token: bigint
+  /** When it took the seat, stepped aside or came back. */
   readonly sinceMs: number
+  readonly isAway: boolean
+  readonly isRunning: boolean
 }
 
 /** The planner's view of which seats have a live replica. */
@@ -34,11 +39,20 @@ export class Roster {
     this.#adjust()
   }
 
-  /** How long each seat's replica has been seen, in ms. Undefined until every watched seat has been read. */
+  get isAnyRunning(): boolean {
+    return [...this.#members.values()].some(({ isRunning }) => isRunning)
+  }
+
+  /**
+   * The seats that can take slots, with how long each has been ready to, in ms. Replicas that have stepped aside count only
+   * if no others are left. Undefined until every watched seat has been read.
+   */
   agesMs(): ReadonlyMap<number, number> | undefined {
     if (this.#answered.size < this.#watchedCount || !this.#members.has(this.#ownSeat)) return undefined
     const nowMs = this.#context.env.clock.monotonicMs()
-    return new Map([...this.#members].map(([seat, { sinceMs }]) => [seat, nowMs - sinceMs]))
+    const willing = [...this.#members].filter(([, { isAway }]) => !isAway)
+    const members = willing.length > 0 ? willing : [...this.#members]
+    return new Map(members.map(([seat, { sinceMs }]) => [seat, nowMs - sinceMs]))
   }
 
   async close(): Promise<void> {
@@ -54,12 +68,19 @@ export class Roster {
     this.#clearings.want(taken.filter((seat) => seat !== this.#ownSeat))
   }
 
-  /** `token` is that of the replica on the seat, or undefined if it has none. */
-  #note(seat: number, token: bigint | undefined): void {
+  /** `replica` is undefined if the seat has none. */
+  #note(seat: number, replica: { readonly token: bigint; readonly metadata: Metadata } | undefined): void {
     this.#answered.add(seat)
-    if (token === undefined) this.#members.delete(seat)
-    else if (token !== this.#members.get(seat)?.token)
-      this.#members.set(seat, { token, sinceMs: this.#context.env.clock.monotonicMs() })
+    if (replica === undefined) this.#members.delete(seat)
+    else {
+      const { token, metadata } = replica
+      const { aside, isRunning } = decodeSeat(metadata)
+      const isAway = aside === 'away'
+      const known = this.#members.get(seat)
+      const isSame = known?.token === token && known.isAway === isAway
+      const sinceMs = isSame ? known.sinceMs : this.#context.env.clock.monotonicMs()
+      this.#members.set(seat, { token, sinceMs, isAway, isRunning })
+    }
     this.#adjust()
     this.#changed()
   }
@@ -69,7 +90,7 @@ export class Roster {
     try {
       for await (const state of election.observe({ signal })) {
         if (state.type === 'unknown' || signal.aborted) continue
-        this.#note(seat, state.type === 'led' && isMember(state.leader) ? state.leader.token : undefined)
+        this.#note(seat, state.type === 'led' && isMember(state.leader) ? state.leader : undefined)
       }
     } finally {
       await election.close()

@@ -1,5 +1,6 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { SpreadWorld, tenants } from '../../test/support/spread-world.ts'
+import { LEASE_MS, SpreadWorld, tenants } from '../../test/support/spread-world.ts'
 import { memory } from '../backends/memory.ts'
 import { fenceOf } from '../fencing/index.ts'
 import { createSpread } from './index.ts'
@@ -104,6 +105,14 @@ describe('the work of a key', () => {
     ])
   })
 
+  it('is invalid as soon as a pause has outlasted the lease, before any timer has fired', async () => {
+    const { process, spread } = world.add()
+    await world.untilAllLed()
+    process.clock.stall(2 * LEASE_MS)
+    expect(spread.leadershipOf('acme')).toBeUndefined()
+    expect(startsOf('globex')[0]!.isValid()).toBe(false)
+  })
+
   it('learns why it lost the key, and its fence is older than that of its successor', async () => {
     const { process } = world.add()
     await world.untilAllLed()
@@ -148,6 +157,29 @@ describe('a spread', () => {
     void spread.lead(() => undefined)
     await world.cluster.run(spread.joined)
     await expect(spread.lead(() => undefined)).rejects.toMatchObject({ code: 'DUPLICATE_ID' })
+  })
+
+  it('runs each callback in the async context of the call that handed it over', async () => {
+    const caller = new AsyncLocalStorage<string>()
+    const seen = new Set<string>()
+    const note = (callback: string) => void seen.add(`${callback} in ${caller.getStore()}`)
+    const spread = caller.run('create', create, {
+      candidate: { health: () => note('health') },
+      logger: { info: () => note('logger'), warn: () => note('logger') },
+    })
+    const work = (): never => {
+      note('work')
+      throw failure
+    }
+    const onError = () => (note('onError'), 'retry' as const)
+    void caller.run('lead', spread.lead, work, { onError })
+    for (const keys of [['acme'], ['acme', neighbour]]) {
+      caller.run('request', spread.setKeys, keys)
+      await world.cluster.advance(3000)
+    }
+    await world.cluster.run(spread.close())
+    caller.disable()
+    expect(seen).toEqual(new Set(['health in create', 'logger in create', 'work in lead', 'onError in lead']))
   })
 
   it('ends with its backend', async () => {

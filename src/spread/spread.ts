@@ -6,6 +6,7 @@ import { checkCallback, signalOf } from '../election/options.ts'
 import { MandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
 import { cancelled, onAbort } from '../waiting/abort.ts'
+import { inCurrentContext } from '../waiting/async-context.ts'
 import { deferred } from '../waiting/deferred.ts'
 import type { Deferred } from '../waiting/deferred.ts'
 import { electionOf } from './context.ts'
@@ -96,7 +97,8 @@ export class ReplicaSpread implements Spread {
     if (this.#closing !== undefined) throw this.#closedError()
     if (this.#replica !== undefined) throw this.#alreadyLeads()
     if (this.#running !== undefined) this.#joined = optionalPromise()
-    const replica = new Replica(this.#settings, this.#drain, { work, onError, drainMs }, this.#joined.resolve)
+    const callbacks = { work: inCurrentContext(work), onError: onError && inCurrentContext(onError) }
+    const replica = new Replica(this.#settings, this.#drain, { ...callbacks, drainMs }, this.#joined.resolve)
     this.#replica = replica
     if (this.#keys !== undefined) replica.setKeys(this.#keys)
     const unlisten = onAbort(signal, replica.stop)

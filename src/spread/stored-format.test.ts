@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { spreadElectionName, spreadOfElection } from '../contract/spread-names.ts'
 import { KEYS_MAX } from './key-set.ts'
 import { decodePlan, encodePlan, MEMBER, SEAT_COUNT } from './plan.ts'
+import { decodeSeat, encodeSeat } from './seat-report.ts'
 import { SLOT_COUNT, slotOf } from './slots.ts'
 
 const perSlot = (value: number): number[] => Array.from({ length: SLOT_COUNT }, () => value)
@@ -33,9 +34,39 @@ describe('the stored format of a spread', () => {
     expect(metadata).toEqual({ seats: '0,2', owners: '2,0', weights: '5,6' })
   })
 
+  it("writes a replica's report beside its role, and reads the seat of 0.3.0 as silence", () => {
+    const examples = [{ key: 'acme', error: 'revoked' }]
+    const report = { isRunning: true, failingKeys: 7, examples, aside: 'away' } as const
+    const metadata = {
+      role: 'member',
+      running: 'true',
+      failing: '7',
+      aside: 'away',
+      key0: 'acme',
+      error0: 'revoked',
+    }
+    expect(encodeSeat(report)).toEqual(metadata)
+    expect(decodeSeat(metadata)).toEqual(report)
+    expect(decodeSeat(MEMBER)).toEqual({ isRunning: false, failingKeys: 0, examples: [], aside: null })
+  })
+
+  it.each(['語', '\0', 'x🦊'])('fits a report with long texts of %j into the metadata', (text) => {
+    const examples = Array.from({ length: 9 }, () => ({ key: text.repeat(1024), error: text.repeat(9999) }))
+    const json = JSON.stringify(
+      encodeSeat({ isRunning: true, failingKeys: KEYS_MAX, examples, aside: 'retrying' }),
+    )
+    expect(Buffer.byteLength(json)).toBeLessThan(4096)
+    expect(json).not.toContain('\\u')
+  })
+
   it('fits the largest plan into the 4096 bytes that backends keep', () => {
     const seats = Array.from({ length: SEAT_COUNT }, (_, seat) => seat)
-    const plan = { seats, owners: perSlot(SEAT_COUNT - 1), weights: perSlot(KEYS_MAX) }
+    const plan = {
+      seats,
+      owners: perSlot(SEAT_COUNT - 1),
+      weights: perSlot(KEYS_MAX),
+      isAnyRunning: true,
+    } as const
     expect(JSON.stringify(encodePlan(plan)).length).toBeLessThan(4096)
     expect(decodePlan(encodePlan(plan))).toEqual(plan)
   })

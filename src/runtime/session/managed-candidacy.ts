@@ -10,6 +10,7 @@ import type {
   OperatorRequest,
   Renewal,
 } from '../../contract/backend.ts'
+import { releaseOf } from '../../contract/spread-names.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { LateSignal } from '../../seams/late-signal.ts'
 import { deferred } from '../../waiting/deferred.ts'
@@ -290,11 +291,7 @@ export class ManagedCandidacy implements Candidacy {
         this.hasReported = true
         answer('unknown')
         if (isNews(error))
-          report(
-            `release of election '${this.claim.election}'`,
-            over.aborted ? asOutage(error) : error,
-            'release',
-          )
+          report(releaseOf(this.claim.election), over.aborted ? asOutage(error) : error, 'release')
         if (isForbidden(error)) return abandon(error)
         await pause(tries)
       }

@@ -1,0 +1,87 @@
+import { messageOf } from '../errors.ts'
+import type { Clock } from '../seams/clock.ts'
+import { EXAMPLES_MAX } from './seat-report.ts'
+import type { KeyFailure } from './seat-report.ts'
+import { slotOf } from './slots.ts'
+
+/** A key keeps failing after this many failures in a row. Fewer are normal for a connection that is reopened. */
+const FAILURES_MIN = 3
+/** An attempt has recovered once it has run for this long, and for twice as long as the attempt that failed. */
+const RECOVERED_MIN_MS = 10_000
+/** Work that has run for this long has recovered in any case, so its next failure counts as the first. */
+export const RECOVERED_MS = 60_000
+
+interface Streak {
+  readonly error: unknown
+  readonly failures: number
+  readonly failedAtMs: number
+  readonly proofMs: number
+  /** Infinity while the key waits for its next attempt. */
+  recoveredAtMs: number
+}
+
+export interface FailureSummary {
+  /** How many keys this replica holds, failing or not. */
+  readonly heldKeys: number
+  readonly isRunning: boolean
+  readonly failingKeys: number
+  readonly examples: readonly KeyFailure[]
+  /**
+   * If all keys keep failing, and in more than one slot, the monotonic time since which each of them has failed again.
+   * A single slot says nothing about the replica, because one bad key may be all that it has.
+   */
+  readonly allFailedSinceMs: number | undefined
+}
+
+/** Tells the keys of this replica that keep failing from those that run. */
+export class KeyFailures {
+  readonly #clock: Clock
+  readonly #held = new Set<string>()
+  readonly #streaks = new Map<string, Streak>()
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  started(key: string): void {
+    this.#held.add(key)
+    const streak = this.#streaks.get(key)
+    if (streak !== undefined) streak.recoveredAtMs = this.#clock.monotonicMs() + streak.proofMs
+  }
+
+  /** `failures` counts those in a row, and `durationMs` is how long the attempt took. */
+  failed(key: string, error: unknown, failures: number, durationMs: number): void {
+    const proofMs = Math.min(RECOVERED_MS, Math.max(RECOVERED_MIN_MS, 2 * durationMs))
+    const failedAtMs = this.#clock.monotonicMs()
+    this.#streaks.set(key, { error, failures, failedAtMs, proofMs, recoveredAtMs: Infinity })
+  }
+
+  left(key: string): void {
+    this.#held.delete(key)
+    this.#streaks.delete(key)
+  }
+
+  summary(): FailureSummary {
+    const nowMs = this.#clock.monotonicMs()
+    for (const [key, { recoveredAtMs }] of this.#streaks)
+      if (recoveredAtMs <= nowMs) this.#streaks.delete(key)
+    const failing = [...this.#streaks].filter(([, { failures }]) => failures >= FAILURES_MIN)
+    const heldKeys = this.#held.size
+    const isBroken = failing.length === heldKeys && spansSlots(this.#held)
+    return {
+      heldKeys,
+      isRunning: heldKeys > 0 && 2 * this.#streaks.size <= heldKeys,
+      failingKeys: failing.length,
+      examples: failing.slice(0, EXAMPLES_MAX).map(([key, { error }]) => ({ key, error: messageOf(error) })),
+      allFailedSinceMs: isBroken
+        ? failing.reduce((oldestMs, [, { failedAtMs }]) => Math.min(oldestMs, failedAtMs), nowMs)
+        : undefined,
+    }
+  }
+}
+
+function spansSlots(keys: Iterable<string>): boolean {
+  const slots = new Set<number>()
+  for (const key of keys) if (slots.add(slotOf(key)).size > 1) return true
+  return false
+}

@@ -1,0 +1,61 @@
+/** What a replica says about its keys in the metadata of its seat. This is a stored format. */
+import type { Metadata } from '../contract/backend.ts'
+import { printable } from '../input/control-characters.ts'
+import { MEMBER } from './plan.ts'
+
+export const EXAMPLES_MAX = 3
+/** At three bytes for each character, all examples fit into the 4096 bytes that backends keep. */
+const KEY_LENGTH_MAX = 100
+const ERROR_LENGTH_MAX = 300
+
+export interface KeyFailure {
+  readonly key: string
+  readonly error: string
+}
+
+/** A replica of 0.3.0 says nothing, so it has no failing keys, and is no proof that keys can run either. */
+export interface SeatReport {
+  /** Whether at least half of its keys run without failures. */
+  readonly isRunning: boolean
+  /** How many of its keys keep failing. */
+  readonly failingKeys: number
+  /** Some of those keys, or of the keys that made it step aside. */
+  readonly examples: readonly KeyFailure[]
+  /** `away`: it has stepped aside, and wants no slots. `retrying`: it is back, but its keys have yet to run. */
+  readonly aside: 'away' | 'retrying' | null
+}
+
+export function encodeSeat({ isRunning, failingKeys, examples, aside }: SeatReport): Metadata {
+  const texts = examples.slice(0, EXAMPLES_MAX).flatMap(({ key, error }, at): [string, string][] => [
+    [`key${at}`, shortened(key, KEY_LENGTH_MAX)],
+    [`error${at}`, shortened(error, ERROR_LENGTH_MAX)],
+  ])
+  return {
+    ...MEMBER,
+    ...(isRunning && { running: 'true' }),
+    ...(failingKeys > 0 && { failing: String(failingKeys) }),
+    ...(aside !== null && { aside }),
+    ...Object.fromEntries(texts),
+  }
+}
+
+export function decodeSeat(metadata: Metadata): SeatReport {
+  const { running, failing = '', aside } = metadata
+  const examples = Array.from({ length: EXAMPLES_MAX }, (_, at) => ({
+    key: metadata[`key${at}`] ?? '',
+    error: metadata[`error${at}`] ?? '',
+  }))
+  return {
+    isRunning: running === 'true',
+    failingKeys: /^\d{1,9}$/.test(failing) ? Number(failing) : 0,
+    examples: examples.filter(({ key }) => key !== ''),
+    aside: aside === 'away' || aside === 'retrying' ? aside : null,
+  }
+}
+
+/** Some stores refuse control characters, or half of a surrogate pair. */
+function shortened(text: string, lengthMax: number): string {
+  return printable(text.slice(0, lengthMax))
+    .slice(0, lengthMax)
+    .replaceAll(/\p{Surrogate}/gu, '')
+}

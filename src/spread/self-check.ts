@@ -1,0 +1,110 @@
+/** A replica reports on its seat how its keys are doing, and steps aside if the fault must be its own. */
+import type { Leadership } from '../election/leadership.ts'
+import { roughDuration } from '../input/duration.ts'
+import { exponentialMs } from '../waiting/back-off.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
+import type { ReplicaContext } from './context.ts'
+import { RECOVERED_MS } from './key-failures.ts'
+import type { FailureSummary, KeyFailures } from './key-failures.ts'
+import { MEMBER } from './plan.ts'
+import { encodeSeat } from './seat-report.ts'
+import type { KeyFailure, SeatReport } from './seat-report.ts'
+
+/** A review that finds nothing new sends no request. */
+const REVIEW_MS = 2000
+/** An outage reaches the replicas one by one, so the first to notice it has to wait for the others. */
+const SUSPICION_MS = 15_000
+/** Each return costs a share of the keys some failed attempts, so the returns become rare. */
+const AWAY_FIRST_MS = 120_000
+const AWAY_MAX_MS = 3_600_000
+
+interface Absence {
+  /** How often in a row this replica has stepped aside. */
+  readonly count: number
+  readonly untilMs: number
+  readonly examples: readonly KeyFailure[]
+}
+
+export class SelfCheck {
+  readonly #context: ReplicaContext
+  readonly #failures: KeyFailures
+  /** Since when all keys have been failing here while those of another replica run. */
+  #suspectSinceMs: number | undefined
+  /** Kept after the return, until keys have run here. */
+  #absence: Absence | undefined
+
+  constructor(context: ReplicaContext, failures: KeyFailures) {
+    this.#context = context
+    this.#failures = failures
+  }
+
+  get isAway(): boolean {
+    return this.#context.env.clock.monotonicMs() < (this.#absence?.untilMs ?? -Infinity)
+  }
+
+  /** Runs until the leadership of the seat ends. */
+  async run(seat: number, { signal, proclaim }: Leadership): Promise<void> {
+    let published: string | undefined = JSON.stringify(MEMBER)
+    while (!signal.aborted) {
+      const metadata = encodeSeat(this.#review(seat))
+      if (JSON.stringify(metadata) !== published) {
+        // The keys run without a report, and a seat that the store refuses ends by itself.
+        const answer = await proclaim(metadata, { signal }).catch(() => 'unknown')
+        published = answer === 'done' ? JSON.stringify(metadata) : undefined
+      }
+      await pauseAtMost(this.#context.env.clock, REVIEW_MS, signal)
+    }
+  }
+
+  #review(seat: number): SeatReport {
+    const summary = this.#failures.summary()
+    if (this.isAway) this.#returnIfNeeded(seat)
+    else if (this.#isAtFault(summary)) this.#stepAside(summary)
+    else this.#forgiveIfRecovered(summary)
+    const { isRunning, failingKeys, examples } = summary
+    if (this.#absence === undefined) return { isRunning, failingKeys, examples, aside: null }
+    // A replica under suspicion is no proof for another one that its keys could run elsewhere.
+    return {
+      isRunning: false,
+      failingKeys,
+      examples: failingKeys > 0 ? examples : this.#absence.examples,
+      aside: this.isAway ? 'away' : 'retrying',
+    }
+  }
+
+  #isAtFault({ allFailedSinceMs }: FailureSummary): boolean {
+    const { env, plan } = this.#context
+    const nowMs = env.clock.monotonicMs()
+    if (allFailedSinceMs === undefined || plan?.isAnyRunning !== true) {
+      this.#suspectSinceMs = undefined
+      return false
+    }
+    this.#suspectSinceMs ??= nowMs
+    // When a common outage ends, the keys of this replica may merely be the last to try again.
+    const hasFailedAgain = allFailedSinceMs > this.#suspectSinceMs
+    return hasFailedAgain && nowMs - this.#suspectSinceMs >= SUSPICION_MS
+  }
+
+  #stepAside({ failingKeys, examples }: FailureSummary): void {
+    const count = (this.#absence?.count ?? 0) + 1
+    const awayMs = exponentialMs(count, AWAY_FIRST_MS, AWAY_MAX_MS)
+    this.#absence = { count, examples, untilMs: this.#context.env.clock.monotonicMs() + awayMs }
+    this.#suspectSinceMs = undefined
+    const why = `all its ${failingKeys} keys keep failing while those of other replicas run`
+    this.#context.log('warn', `steps aside for ${roughDuration(awayMs)}, because ${why}`)
+  }
+
+  /** The planner falls back on the replicas that are away when no others are left. */
+  #returnIfNeeded(seat: number): void {
+    const { env, plan } = this.#context
+    if (this.#absence !== undefined && plan?.seats.includes(seat) === true && plan.isAnyRunning !== true)
+      this.#absence = { ...this.#absence, untilMs: env.clock.monotonicMs() }
+  }
+
+  #forgiveIfRecovered({ isRunning, heldKeys }: FailureSummary): void {
+    const { env, settings } = this.#context
+    const backForMs = env.clock.monotonicMs() - (this.#absence?.untilMs ?? Infinity)
+    if (backForMs >= settings.settleMs + RECOVERED_MS && (isRunning || heldKeys === 0))
+      this.#absence = undefined
+  }
+}
