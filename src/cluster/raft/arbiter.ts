@@ -1,9 +1,10 @@
 /**
- * The Raft leader's duties beyond Raft: it admits sessions, grants vacant elections to waiters that are alive, asks
- * for the withdrawal of silent sessions and proposes what a majority withdrew. It decides on `ahead`, the registry as
- * it will be when everything in its own log is applied, so that a grant stands right behind the release that made room.
+ * The arbiter runs on the Raft leader. It admits sessions, grants vacant elections to live waiters, asks the voters to
+ * withdraw from silent sessions, and proposes their expiry once a majority has. It decides on `ahead`, which is the
+ * registry as it will be once the leader's whole log is applied, so that a grant can directly follow the release that
+ * made room for it.
  *
- * Nothing here is trusted: the state machine checks every command again, and safety never depends on this room.
+ * Its proposals are not trusted: the state machine checks each command's preconditions again when it applies it.
  */
 import { duplicateIdMessage } from '../../errors.ts'
 import { grantorSilenceMs } from '../../lease/deadline.ts'
@@ -40,13 +41,13 @@ export interface ArbiterOptions {
   readonly heartbeatMs: number
 }
 
-/** The peer, as the arbiter uses it. Times by `clock.monotonicMs()`. */
+/** What the arbiter needs from its peer. Times are `clock.monotonicMs()` readings. */
 export interface ArbiterHost {
-  /** When this peer, as a voter, last received a keepalive of the session; null: never since it started. */
+  /** When this peer last received a keepalive from the session, or null if it has not since it started. */
   lastHeardMs(session: SessionKey): number | null
-  /** There is evidence that the process of the session is dead. */
+  /** Whether there is evidence that the session's process is dead. */
   isDead(host: SessionHost | null): boolean
-  /** The refusal of new campaigns when the log is full; null: there is room. */
+  /** The error for new campaigns if the log is full, or null if there is room. */
   refusal(): ErrorReply | null
   propose(commands: readonly Command[]): void
   askForWithdrawal(session: SessionKey, epoch: number): void
@@ -59,10 +60,10 @@ interface ParkedOpen {
   readonly since: number
 }
 
-/** After so many heartbeats without a keepalive a session is silent. It gets no grants, and may be suspected. */
+/** After this many heartbeats without a keepalive a session is silent. It gets no grants, and may be suspected. */
 const silentHeartbeats = 2.5
 
-/** So an entry with the longest names stays below 64 KiB, as all others do. */
+/** Keeps an entry below 64 KiB like all others, even with the longest names. */
 const grantsPerEntry = 100
 
 export class Arbiter {
@@ -77,11 +78,11 @@ export class Arbiter {
   readonly #firstSeen = new Map<SessionKey, number>()
   readonly #parkedOpens = new Map<SessionKey, ParkedOpen>()
   readonly #withdrawals: Withdrawals = createWithdrawals()
-  /** Withdrawals are counted since this change of the voters. */
+  /** The time of the change of voters since which withdrawals have been counted. */
   #countedSince = -Infinity
   readonly #since: number
 
-  /** `applied` includes everything in the leader's log. */
+  /** `start.entries` must be all the entries in the leader's log after `start.appliedIndex`. */
   constructor(
     options: ArbiterOptions,
     host: ArbiterHost,
@@ -100,7 +101,7 @@ export class Arbiter {
     this.appended(start.entries)
   }
 
-  /** The entries are in this leader's log. */
+  /** Applies entries that the leader has just appended to `ahead`. */
   appended(entries: readonly Entry<Command>[]): void {
     for (const entry of entries) {
       if (entry.index <= this.#aheadIndex) continue
@@ -119,13 +120,13 @@ export class Arbiter {
         this.#parkedOpens.set(proposal.request.session, {
           gateway,
           request: proposal.request,
-          // A gateway repeats its proposals. The time of the first one counts.
+          // Gateways repeat their proposals, so keep the time of the first one.
           since: this.#parkedOpens.get(proposal.request.session)?.since ?? now,
         })
         this.#admit(now)
         return
       case 'batch': {
-        // The log has this batch already, or lacks the one before. If this is a repetition, the log answers it.
+        // Drop a batch that the log already has, or whose predecessor it lacks. Applying the log answers a repeat.
         if (this.#ahead.sessions.get(proposal.session)?.number !== proposal.number - 1) return
         this.#host.propose([{ ...proposal, requests: this.#admitted(proposal.requests, now) }])
         return
@@ -152,12 +153,12 @@ export class Arbiter {
     const open = this.#ahead.sessions.get(session)
     if (open?.epoch !== epoch) return
     const { changedMs = -Infinity } = members
-    // A voter may have a new folder, which has withdrawn from nothing. So all voters are asked again.
+    // After a change, a voter may have a new data directory that has withdrawn from nothing, so count afresh.
     if (changedMs !== this.#countedSince) this.#withdrawals.sessions.clear()
     this.#countedSince = changedMs
     withdrew(this.#withdrawals, { session, epoch, voter })
     if (withdrawalResult(this.#withdrawals, members.configuration, session, epoch) !== 'won') return
-    // The holder may still count on voters of an earlier configuration, which acknowledged before this one (A9).
+    // The holder may still be relying on acknowledgements from the voters of an earlier configuration (A9).
     if (now - changedMs < grantorSilenceMs(open.leaseMs, bounds)) return
     this.#host.propose([{ type: 'expire', session, epoch }])
   }
@@ -218,7 +219,8 @@ export class Arbiter {
 
   /**
    * Opens the sessions that ask for it. If a live session has the same candidate id, the new one is refused as a
-   * duplicate. If the earlier session is silent, the new one is opened beside it, and waits for its grants.
+   * duplicate. If the earlier session is silent, the new one is opened too, and waits for the earlier one's grants to
+   * expire.
    */
   #admit(now: number): void {
     for (const [key, parked] of this.#parkedOpens) {
@@ -241,7 +243,7 @@ export class Arbiter {
     }
   }
 
-  /** A new session would only campaign. While campaigns are refused, it must not let the log grow either. */
+  /** Returns the error for a new session, if any. While campaigns are refused, a session would only grow the log. */
   #noRoom(): ErrorReply | null {
     const { limits } = this.#ahead
     return this.#host.refusal() ?? (isFull(this.#ahead) ? tooManySessions(limits.sessions) : null)
@@ -253,7 +255,9 @@ export class Arbiter {
     return !this.#isSilent(key, now)
   }
 
-  /** A session is judged by its own heartbeat. Peers may hold keepalives back for one of theirs, so that is the minimum. */
+  /**
+   * A session is judged by its own heartbeat, but at least by the peers', since they may delay keepalives that long.
+   */
   #isSilent(key: SessionKey, now: number): boolean {
     const { heartbeatMs = 0, leaseMs = 0 } = this.#ahead.sessions.get(key) ?? {}
     const ownMs = Math.min(silentHeartbeats * heartbeatMs, leaseMs)

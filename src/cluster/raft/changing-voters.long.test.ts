@@ -1,7 +1,7 @@
 /**
- * Random walks of a session's lease through changes of the voters. Voters, holder and arbiter are the product's. The Raft below
- * them is as small as can be: elections, truncated logs, joint changes, restarts and cut networks among six peers. A session must
- * not expire before its holder's deadline, and nothing may support it afterwards.
+ * Random walks of a session's lease through changes of the voters. The voters, the holder and the arbiter are the real
+ * ones. They run on a minimal model of Raft, with elections, truncated logs, joint changes, restarts and partitions
+ * among six peers. A session must not expire before its holder's deadline, and nothing may support it afterwards.
  */
 import { expect, it } from 'vitest'
 import { voteResult } from '../../protocols/quorum/majority.ts'
@@ -38,7 +38,7 @@ interface Peer {
   term: number
   log: readonly LogEntry[]
   commit: number
-  /** While it leads: what each peer has of its log. */
+  /** While this peer leads, how much of its log each peer has. */
   match: Map<PeerId, number> | null
   registry: Registry
   voter: Voter
@@ -102,7 +102,7 @@ class Walk {
     return shuffled.slice(0, least + this.#below(3)).map(({ id }) => id)
   }
 
-  /** Whatever is committed of the session, no holder may count on it any more. */
+  /** Checks that the holder no longer relies on its session once the expiry is committed. */
   #judge(): void {
     const since = supportedSince(this.#holder)
     const until = since === null ? -Infinity : since + leaseMs

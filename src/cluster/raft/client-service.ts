@@ -1,6 +1,6 @@
 /**
- * Serves the observers and operators that are connected to this peer, in its process or from another one. Its gateway
- * serves the sessions.
+ * Serves the observers and operators that are connected to this peer, whether local or remote. Its gateway serves the
+ * sessions.
  */
 import { isMandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
@@ -28,14 +28,14 @@ import type { StepTime } from './step-time.ts'
 import type { VoterReply, VoterRunner } from './voter-runner.ts'
 
 /**
- * How long a status request looks for a quorum. It is answered at the heartbeat after that, and a client waits for 4 s
+ * How long a status request waits for a quorum. It is answered at the heartbeat after that, and a client waits for 4 s
  * or eight heartbeats.
  */
 function statusWaitMs({ electionTimeoutMs, heartbeatMs }: PeerOptions['timing']): number {
   return Math.min(electionTimeoutMs[1], Math.max(1250, 6 * heartbeatMs) - heartbeatMs)
 }
 
-/** Messages of other peers for observers and operators. */
+/** The messages between peers that concern observers and operators. */
 type MessageForClients = Extract<
   PeerMessage,
   { kind: 'read-index' | 'read-index-reply' | 'operator-asks' | 'holder-answers' }
@@ -53,7 +53,7 @@ interface ClientServiceParts {
   memoQuorums(): MemoField['quorums']
   /** The Raft leader, if this peer knows it. */
   leader(): PeerId | null
-  /** Null: this peer does not lead. */
+  /** Returns null unless this peer is the Raft leader. */
   arbiter(): Arbiter | null
 }
 
@@ -92,7 +92,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
         if (leader !== null) sender.send(leader, { kind: 'propose', proposal })
       },
       keepalive: (keepalive) => {
-        // Voters answer a batch at once, so that all answers to a keepalive are in the next batch.
+        // Have the voters answer immediately, so that all answers to a keepalive make the next batch.
         if (this.#crowd.includes(keepalive.session))
           this.#crowd.add(() => relay.send({ ...keepalive, patient: false }))
         else relay.send(keepalive)
@@ -193,7 +193,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
       role: raft.role.name === 'pre-candidate' ? 'candidate' : raft.role.name,
       term: raft.term,
       leader: leader(),
-      // An operator who restarts the peers one after the other waits until this one is a voter again.
+      // During a rolling restart, this makes the operator wait until this peer is a voter again.
       quorum:
         quorum && host.disk.problem === undefined && (isVoter || changes.shown.wanted[self] === undefined),
       commitIndex: raft.commitIndex,
@@ -248,11 +248,11 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
     this.#observers.regainedContact()
   }
 
-  /** Repeats messages that may be lost. `reachesLeader`: the leader receives the messages of this peer. */
+  /** Resends messages that may have been lost. `reachesLeader` says whether the leader hears this peer. */
   everyHeartbeat(reachesLeader: boolean, now: number): void {
     this.gateway.retry()
     if (this.#reads.waiting) this.#reads.retry(this.#parts.leader(), now)
-    // A follower that confirms no entries gets none after a while, so its sessions would not learn of their wins.
+    // A follower whose disk hangs soon stops receiving entries, so its sessions would not learn of their wins.
     const isStalled = this.#parts.host.disk.problem !== undefined && this.#parts.arbiter() === null
     this.#leaderContact.heartbeat(reachesLeader && !isStalled, now)
     const outOfContactMs = this.#leaderContact.outOfContactMs(now)

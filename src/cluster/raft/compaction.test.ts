@@ -7,7 +7,7 @@ import { Compaction } from './compaction.ts'
 
 const MIB = 1024 * 1024
 
-/** A log of 1.25 MiB with 200 entries. `compacted`: the index of each attempt. */
+/** A log of 1.25 MiB with 200 entries. `compacted` collects the index of each attempt. */
 function scene({ error, place = 0 }: { error?: Error; place?: number } = {}) {
   const compacted: number[] = []
   const failures: unknown[] = []
@@ -42,7 +42,7 @@ function scene({ error, place = 0 }: { error?: Error; place?: number } = {}) {
 }
 
 describe('a long log is compacted', () => {
-  it('once everything is applied that was in it at the start', () => {
+  it('only after all recovered entries have been applied', () => {
     const { compaction, compacted } = scene()
     compaction.compactIfLong(199)
     expect(compacted).toEqual([])

@@ -9,13 +9,10 @@ import type { LogRecord } from '../wire/messages.ts'
 import type { RaftRunner } from './raft-runner.ts'
 
 const GROWTH_MIN = 1.2
-/**
- * The number of entries that stay in memory for followers that are a little behind. If the log has to be short, fewer
- * stay.
- */
+/** How many entries stay in memory for followers that lag slightly. A small `logBytesMax` lowers this. */
 const KEPT_ENTRIES = 5000
 const ENTRY_BYTES = 4096
-/** After a failure, such as a full disk, the next attempt follows after so many entries. */
+/** After a failure, such as a full disk, the next attempt follows after this many entries. */
 const RETRY_ENTRIES = 100
 
 export interface CompactionHost {
@@ -23,11 +20,11 @@ export interface CompactionHost {
   readonly logBytesMax: number
   readonly registry: Registry
   readonly raft: Pick<RaftRunner, 'raft' | 'entriesBehind' | 'feed'>
-  /** The place of this peer in the list of all members. */
+  /** This peer's position in the list of members, which staggers the peers' compactions. */
   place(): number
   /** The records about the cluster and its peers. */
   memberRecords(): readonly LogRecord[]
-  /** False: a peer may have a version that cannot read snapshots. */
+  /** False if some peer may run a version that cannot read snapshots. */
   allKnowSnapshots(): boolean
   withdrawals(): Iterable<Withdrawal>
   failed(error: unknown): void
@@ -38,7 +35,7 @@ export class Compaction {
   #isCompacting = false
   /** The size after the last compaction. It is unknown at the start. */
   #shortBytes = 0
-  /** All entries from before the start must be applied first. */
+  /** No compaction happens before this index is applied. Initially it is the end of the recovered log. */
   #notBeforeIndex: number
 
   constructor(host: CompactionHost) {
@@ -74,7 +71,7 @@ export class Compaction {
     // If the snapshot is large, the log is compacted before it reaches its limit.
     const grown = Math.min(later * GROWTH * short, Math.max((short + logBytesMax) / 2, GROWTH_MIN * short))
     if (bytes <= Math.max(grown, Math.min(later * LOG_BYTES_MIN, logBytesMax / 4))) return false
-    // A peer that is away must not fill the disks of the others.
+    // Eventually compact anyway, so that an absent peer cannot make the others' disks fill up.
     return allKnowSnapshots() || bytes > logBytesMax / 3
   }
 

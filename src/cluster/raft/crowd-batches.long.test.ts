@@ -6,7 +6,7 @@ import { CROWD_SESSIONS } from './crowd-batches.ts'
 let world: RaftWorld
 let leader: Recorded
 let waiting: Recorded[]
-/** By candidate id, the instants of its renewals. */
+/** The times of each candidate's renewals. */
 const renewals = new Map<string, number[]>()
 
 async function stand(id: string): Promise<Recorded> {

@@ -1,12 +1,12 @@
 /**
- * Lets the keepalives of many waiting clients share their writes. Most of the time of a peer with hundreds of clients goes
- * into system calls: without batches each keepalive causes a write to every other peer, and each answer one to its client.
+ * Batches the keepalives of waiting clients. A peer with hundreds of clients spends most of its time in system calls,
+ * because each keepalive would cause a write to every other peer, and each answer a write to its client.
  */
 import type { Registry } from '../../registry/registry.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { EngineHost } from '../peer/peer-engine.ts'
 
-/** A cluster with more sessions is crowded. */
+/** Batching starts above this number of sessions. */
 export const CROWD_SESSIONS = 100
 const BATCHES_PER_HEARTBEAT = 5
 

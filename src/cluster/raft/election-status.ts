@@ -16,7 +16,7 @@ interface ElectionStatusSource {
  */
 const ELECTIONS_MAX_BYTES = 512 * 1024
 
-/** `name` null: all elections. */
+/** Returns the status of one election, or of all if `name` is null. */
 export function electionStatuses(
   source: ElectionStatusSource,
   name: string | null,
@@ -45,7 +45,7 @@ function formerElection({ endings }: ElectionStatusSource, name: string): readon
   return [{ name, exclusivity: 'time', ...nothing, lastReason }]
 }
 
-/** An estimate. Characters that JSON escapes may take up to six times as much. */
+/** Estimates an election's size in JSON. Escaped characters can take up to six times as much. */
 function jsonBytes({ name, holder, queue }: ElectionState): number {
   let bytes = 200 + name.length + 100 * queue.size
   for (const [key, value] of Object.entries(holder?.metadata ?? {})) bytes += key.length + value.length

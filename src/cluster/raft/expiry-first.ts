@@ -1,6 +1,6 @@
 /**
- * After a change of the voters no session expires for a lease, so the successor of a dead leader waits. These rules let
- * such a session expire first. Neither changes nor expiries can keep the other from happening.
+ * After the voters change, no session can expire for a lease, which delays the successor of a dead leader. These rules
+ * let such a session expire before the change. Neither changes nor expiries can starve the other.
  */
 
 /** A session that sends no keepalives, and has not expired. */
@@ -9,7 +9,7 @@ export interface SilentSession {
   readonly leaseMs: number
 }
 
-/** An expiry delays a change for at most so many leases of its session. */
+/** An expiry delays a change for at most this many leases of its session. */
 export const EXPIRY_LEASES = 2
 
 /**
@@ -20,7 +20,7 @@ export function delaysChange({ silentMs, leaseMs }: SilentSession, dueMs: number
   return silentMs >= dueMs && silentMs < EXPIRY_LEASES * leaseMs
 }
 
-/** The lease has passed, so the expiry is under way, or an earlier change has put it off. */
+/** Whether the session's lease has passed, so that its expiry is in progress or was delayed by an earlier change. */
 export function isOverdue({ silentMs, leaseMs }: SilentSession): boolean {
   return silentMs >= leaseMs && silentMs < (1 + EXPIRY_LEASES) * leaseMs
 }

@@ -1,4 +1,4 @@
-/** With which voters a cluster began. Raft goes back to them if a change in its log was never decided. */
+/** Finds a cluster's original voters, to which Raft falls back if the first change in its log is never committed. */
 import { MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { isMembersChange } from '../../protocols/raft/log.ts'
@@ -8,8 +8,8 @@ import type { PeerOptions } from '../peer/peer-options.ts'
 import type { RecoveredPeer } from './recovery.ts'
 
 /**
- * `hasJoined`: this peer joined a cluster that ran, and learns from its log who the voters are.
- * @throws CLUSTER_MISMATCH if the peers of this process are others, and its folder does not show the first ones
+ * `hasJoined` means that this peer joined a running cluster, and learns the voters from its log.
+ * @throws CLUSTER_MISMATCH if this process lists other peers, and its data directory does not reveal the original ones
  */
 export function firstVoters(
   { self, peers, listed = peers, firstAmong = (ids) => ids }: PeerOptions,

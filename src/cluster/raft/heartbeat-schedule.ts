@@ -6,8 +6,8 @@ import type { Clock } from '../../seams/clock.ts'
 import type { NamedTimers } from '../peer/timers.ts'
 
 /**
- * The leader sends its heartbeat by this share sooner than the timer of any peer would fire. Keepalives, answers and
- * the periodic work of all peers follow it, and share turns and frames.
+ * The leader's interval as a fraction of the configured one. Its heartbeat thus arrives just before any peer's own
+ * timer would fire, and triggers keepalives, answers and periodic work, which then share turns and frames.
  */
 export const LEADER_INTERVAL_FACTOR = 15 / 16
 
@@ -20,13 +20,13 @@ interface ScheduleOptions {
 }
 
 interface ScheduleCallbacks {
-  /** This peer is the Raft leader. */
+  /** Whether this peer is the Raft leader. */
   isLeader(): boolean
-  /** This peer leads, and no session is silent. */
+  /** Whether this peer leads and no session is silent. */
   isQuiet(): boolean
-  /** The interval between the heartbeats of a tuned leader, in ms; null: as configured. */
+  /** The interval between the heartbeats of a tuned leader, in ms, or null if the configured one applies. */
   intervalMs(): number | null
-  /** Called just before the heartbeat leaves, so that the keepalives of this process leave with it. */
+  /** Called just before the heartbeat is sent, so that this process's keepalives are sent with it. */
   beatHolders(): void
   /** Does the periodic work. */
   run(now: number): void
@@ -44,16 +44,13 @@ export class HeartbeatSchedule {
     this.#ranAt = options.clock.monotonicMs()
   }
 
-  /** For a peer that does not lead. Each heartbeat of the leader postpones the timer. */
+  /** Starts a follower's fallback timer, which each heartbeat from the leader postpones. */
   startTimer(): void {
     const { timers, heartbeatMs, enqueue } = this.#options
     timers.setAccusation('beat', heartbeatMs, () => enqueue(() => this.#run()))
   }
 
-  /**
-   * This peer leads, and its heartbeat is due. It reads all messages that have arrived before it looks for silent
-   * sessions.
-   */
+  /** Called on the leader when its heartbeat is due. Pending messages are read before it looks for silent sessions. */
   heartbeatDue(): void {
     if (this.#isEarly) return
     if (this.#callbacks.isQuiet()) return this.#run()
@@ -63,7 +60,7 @@ export class HeartbeatSchedule {
   }
 
   heartbeatReceived(): void {
-    // A new leader, or a link that was lost before, causes extra heartbeats.
+    // Ignore the extra heartbeats that a new leader or a restored link causes.
     if (this.#sinceMs >= this.#options.heartbeatMs / 2 && !this.#isEarly) this.#run()
   }
 
@@ -71,7 +68,7 @@ export class HeartbeatSchedule {
     return this.#options.clock.monotonicMs() - this.#ranAt
   }
 
-  /** A tuned leader sends heartbeats more often. Only those near the configured interval count here. */
+  /** Whether it is too early for the periodic work. A tuned leader sends extra heartbeats, which do not trigger it. */
   get #isEarly(): boolean {
     const intervalMs = this.#callbacks.intervalMs()
     const dueMs = this.#options.heartbeatMs * LEADER_INTERVAL_FACTOR

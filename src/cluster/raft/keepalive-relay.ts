@@ -9,9 +9,8 @@ import type { StepTime } from './step-time.ts'
 import type { VoterRunner } from './voter-runner.ts'
 
 /**
- * A peer sends no more keepalives for its sessions after so many of the longest election timeouts without contact to
- * the leader. A majority of the voters may still receive the keepalives, and the sessions would keep elections that
- * they cannot release.
+ * A peer stops relaying keepalives after this many maximum election timeouts without contact to the leader. If a
+ * majority still received them, its sessions would keep elections that they have no way to release.
  */
 const OUT_OF_CONTACT_TIMEOUTS = 4
 
@@ -49,9 +48,9 @@ export class KeepaliveRelay {
   }
 
   /**
-   * A client may still have a session of a cluster that started over. Voters treat an unknown higher epoch as a future
-   * one, and would support that session beside the new leader. An epoch is the index of an entry, so the log shows
-   * whether it exists.
+   * A client may still have a session from before the cluster was reinitialized. Voters treat an unknown higher epoch
+   * as a future one, and would support that session alongside the new leader. An epoch is the index of an entry, so the
+   * log shows whether it exists.
    */
   #isOfThisCluster({ session, epoch }: Keepalive): boolean {
     const { raft, machine } = this.#parts

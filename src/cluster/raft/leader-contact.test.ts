@@ -11,7 +11,7 @@ test('a peer is out of contact until it follows a leader, and again while it fol
   expect(contact.outOfContactMs(400)).toBe(100)
 })
 
-test('a peer is out of contact while the leader receives nothing from it, also under a new leader', () => {
+test('a peer is out of contact while the leader receives nothing from it, even under a new leader', () => {
   const contact = new LeaderContact(0)
   contact.follows('a', 0)
   contact.heartbeat(false, 100)

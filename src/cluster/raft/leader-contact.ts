@@ -1,6 +1,6 @@
 /**
- * Notes whether this peer and the Raft leader receive each other's messages. Otherwise this peer does not learn of
- * commits and cannot release elections, even if a majority of the voters receives its keepalives.
+ * Tracks whether this peer and the Raft leader can hear each other. If not, this peer learns of no commits and cannot
+ * release elections, even if a majority of the voters receives its keepalives.
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 
@@ -8,7 +8,7 @@ export class LeaderContact {
   #leaderlessSince: number | null
   #unreachedSince: number | null = null
 
-  /** Times by `clock.monotonicMs()`. */
+  /** All times are `clock.monotonicMs()` readings. */
   constructor(now: number) {
     this.#leaderlessSince = now
   }
@@ -18,13 +18,13 @@ export class LeaderContact {
     else this.#leaderlessSince ??= now
   }
 
-  /** `reachesLeader`: the leader receives the messages of this peer, as its heartbeats say. */
+  /** `reachesLeader` says whether the leader hears this peer, according to the leader's heartbeats. */
   heartbeat(reachesLeader: boolean, now: number): void {
     if (reachesLeader) this.#unreachedSince = null
     else this.#unreachedSince ??= now
   }
 
-  /** The time since contact was lost; 0: there is contact. */
+  /** Returns the time since contact was lost, or 0 while there is contact. */
   outOfContactMs(now: number): number {
     return now - Math.min(this.#leaderlessSince ?? now, this.#unreachedSince ?? now)
   }

@@ -27,7 +27,7 @@ export class LeaderDuties {
   readonly #options: PeerOptions
   readonly #parts: LeaderDutiesParts
   #arbiter: Arbiter | null = null
-  /** Ends `handOver`. */
+  /** Resolves the promise that `handOver` returned. */
   #handedOver: (() => void) | null = null
 
   constructor(options: PeerOptions, parts: LeaderDutiesParts) {
@@ -35,7 +35,7 @@ export class LeaderDuties {
     this.#parts = parts
   }
 
-  /** Null: this peer does not lead. */
+  /** Null unless this peer is the Raft leader. */
   get arbiter(): Arbiter | null {
     return this.#arbiter
   }
@@ -82,7 +82,9 @@ export class LeaderDuties {
 
   // ---- handing over ---------------------------------------------------------------------------------------------
 
-  /** The handover costs the other peers a round trip. Without it, they would wait for an election timeout. */
+  /**
+   * Transfers the Raft leadership before a stop, which costs the others a round trip instead of an election timeout.
+   */
   handOver(): Promise<void> {
     if (this.#arbiter === null || this.#parts.members.configuration.voters.length === 1)
       return Promise.resolve()
@@ -94,7 +96,7 @@ export class LeaderDuties {
     })
   }
 
-  /** This peer has stopped by itself. */
+  /** Called when this peer has stopped because of an error, so that `handOver` does not keep waiting. */
   failed(): void {
     this.#handedOver?.()
   }

@@ -5,7 +5,7 @@ import { MandateError } from '../../errors.ts'
 import type { ErrorReply } from '../wire/messages.ts'
 import type { PeerOptions } from '../peer/peer-options.ts'
 
-/** The shares of the limit at which a warning is reported. */
+/** The fractions of the limit at which a warning is reported. */
 const WARNINGS = [0.5, 0.75, 0.9] as const
 
 export class LogLimit {
@@ -16,7 +16,7 @@ export class LogLimit {
     this.#options = options
   }
 
-  /** The refusal for new campaigns; null: there is room. */
+  /** The error for new campaigns if the log is full, or null if there is room. */
   get refusal(): ErrorReply | null {
     const { storage, logBytesMax: max } = this.#options
     const bytes = storage.bytes()
@@ -31,7 +31,7 @@ export class LogLimit {
   warn(): void {
     const { storage, logBytesMax: max, report } = this.#options
     const bytes = storage.bytes()
-    // Called at the end of every turn.
+    // Return early, because this runs at the end of every turn.
     if (bytes <= WARNINGS[0] * max) return
     const part = WARNINGS.findLast((each) => bytes > each * max) ?? 0
     if (part <= this.#warnedAt) return

@@ -1,4 +1,4 @@
-/** A member shows its peers to blank ones if its log names other members than the first ones. */
+/** A member reports its peers to blank ones only if its log names other members than the original ones. */
 import { expect, it, vi } from 'vitest'
 import { createRaft } from '../../protocols/raft/state.ts'
 import type { Members as Named } from '../../protocols/raft/types.ts'

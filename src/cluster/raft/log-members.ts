@@ -15,7 +15,7 @@ interface LogMembersParts {
   readonly members: Members
   readonly raft: RaftRunner
   readonly returning: ReturningMembers
-  /** The voters with which the cluster began. Empty: this peer does not know them. */
+  /** The cluster's original voters, or an empty list if this peer does not know them. */
   readonly first: readonly PeerId[]
   /** The Raft leader, if this peer knows it. */
   leader(): PeerId | null
@@ -37,7 +37,7 @@ export class LogMembers implements EngineMembers {
     return membersOf(this.#parts.raft.raft)
   }
 
-  /** The log names other members. */
+  /** Called when the membership in the log has changed. */
   follow(): void {
     const { host, members, raft } = this.#parts
     const named = this.#named
@@ -54,7 +54,7 @@ export class LogMembers implements EngineMembers {
     return wanted !== undefined && wanted[this.#options.self] === undefined
   }
 
-  /** The list of this process may leave out a peer that still votes. That one dials this peer, so it must be known. */
+  /** Updates the peers to connect to. A voter that this process's list omits still dials in, so it is included. */
   #followPeers(wanted?: Readonly<Record<PeerId, string>>): void {
     const { peers, roster } = this.#options
     // `RosterMember` keeps the links of a discovered cluster.
@@ -62,7 +62,7 @@ export class LogMembers implements EngineMembers {
     const { host, members } = this.#parts
     const now = wanted ?? peers
     const others = members.all.filter((peer) => now[peer] === undefined)
-    // After a start-over this process may know an added peer already, and its clients do not.
+    // After a reinitialization this process may already know an added peer, but its clients still need to be told.
     if (others.length === 0 && this.movedPeers() === undefined) return
     host.followPeers?.({ ...Object.fromEntries(others.map((peer) => [peer, peers[peer] ?? ''])), ...now })
   }
@@ -75,7 +75,10 @@ export class LogMembers implements EngineMembers {
     return this.#parts.members.isJoining
   }
 
-  /** A cluster that has started over lets added peers in again. Then the log has other members, and no `wanted`. */
+  /**
+   * Returns the current peers if they differ from the original ones. After a reinitialization, added peers are admitted
+   * again, so the log can have other members without having `wanted`.
+   */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined {
     const { members, first } = this.#parts
     const hasMoved = this.#named.wanted !== undefined || members.all.some((peer) => !first.includes(peer))
@@ -91,7 +94,7 @@ export class LogMembers implements EngineMembers {
     return this.#named.voters.length < this.#parts.first.length
   }
 
-  /** Also without a leader: either one is elected soon, or a majority is lost. */
+  /** Can be true even without a leader, because either one is elected soon or the majority is lost. */
   canReplace(isKnown: boolean): boolean {
     const { members, returning } = this.#parts
     return !members.isJoining && returning.canReplace(isKnown)

@@ -1,4 +1,4 @@
-/** What the leader makes of requests, and of the lists with which the voters were started. */
+/** Tests how the leader handles operators' requests, and the peer lists that the voters were started with. */
 import { expect, it } from 'vitest'
 import { createRaft, newProgress } from '../../protocols/raft/state.ts'
 import type { Members, RaftInput } from '../../protocols/raft/types.ts'
@@ -43,7 +43,7 @@ function leader(listed: string, members?: Members) {
   return { changes, wanted, raft, progress, asked }
 }
 
-it('a new list counts once most voters were started with it', () => {
+it('a new list is adopted once most voters were started with it', () => {
   const { changes, wanted } = leader('abcde')
   changes.adoptList()
   changes.startedWith('d', recordOf('abcde'))
@@ -55,7 +55,7 @@ it('a new list counts once most voters were started with it', () => {
   expect(wanted()).toBe('abcde')
 })
 
-it('a list that was adopted before takes nothing back that an operator wants', () => {
+it("a previously adopted list does not undo an operator's change", () => {
   const list = ['a', 'b', 'c', 'd', 'e']
   const { changes, wanted } = leader('abcde', { voters: ['a', 'b', 'c'], wanted: recordOf('abc'), list })
   changes.startedWith('b', recordOf('abcde'))
@@ -63,7 +63,7 @@ it('a list that was adopted before takes nothing back that an operator wants', (
   expect(wanted()).toBeUndefined()
 })
 
-it('a peer that restarts tells its list anew', () => {
+it("a peer's list is forgotten when it restarts", () => {
   const { changes, wanted } = leader('abcde')
   changes.startedWith('b', recordOf('abcde'))
   changes.startedWith('b', undefined)
@@ -76,13 +76,13 @@ it('an operator cannot move a peer that the list names', () => {
   expect(() => changes.request({ add: { c: 'elsewhere:1' }, remove: [] })).toThrow("'c' at c:1")
 })
 
-it('an operator who adds a peer removes none, if an older version left out of the log who is wanted', () => {
+it('adding a peer removes no other, even if an older version left the wanted voters out of the log', () => {
   const { changes, wanted } = leader('abcde', { voters: ['a', 'b', 'c', 'd', 'e'] })
   changes.request({ add: { f: 'f:1' }, remove: [] })
   expect(wanted()).toBe('abcdef')
 })
 
-it('a list that is new to the log brings no peer back that an operator has removed', () => {
+it('a new list does not bring back a peer that an operator has removed', () => {
   const members = { voters: ['a', 'b', 'c'], wanted: recordOf('ac'), list: ['a', 'b', 'c'] }
   const { changes, wanted } = leader('abcd', members)
   changes.startedWith('c', recordOf('abcd'))
@@ -90,7 +90,7 @@ it('a list that is new to the log brings no peer back that an operator has remov
   expect(wanted()).toBe('acd')
 })
 
-it('a new list counts although the leader was started with the former one', () => {
+it('a new list is adopted although the leader was started with the former one', () => {
   const { changes, wanted } = leader('abc')
   changes.startedWith('b', recordOf('bc'))
   changes.adoptList()
@@ -103,7 +103,7 @@ it('a new list counts although the leader was started with the former one', () =
   expect(wanted()).toBe('bc')
 })
 
-it('a list brings no peer back that commands have added and removed', () => {
+it('a list does not bring back a peer that an operator has added and then removed', () => {
   const voters = ['a', 'b', 'c']
   const { changes, wanted, raft } = leader('abcd', { voters, wanted: recordOf('abcd') })
   changes.adoptList()
@@ -128,7 +128,7 @@ it.each([
   expect(wanted()).toBeUndefined()
 })
 
-it('all voters can take back a list whose new peers never started', () => {
+it('the voters can unanimously revert a list whose new peers never started', () => {
   const members = { voters: ['a', 'b', 'c'], wanted: recordOf('abcdefg'), list: 'abcdefg'.split('') }
   const { changes, wanted } = leader('abc', members)
   for (const peer of ['b', 'c']) changes.startedWith(peer, recordOf('abc'))

@@ -1,6 +1,6 @@
 /**
- * Changes the members while this peer leads: as operators want it, as most voters were started, and in place of dead voters. What
- * is wanted is in the log, so the next leader goes on with it.
+ * Changes the members while this peer leads: at an operator's request, when most voters were started with a new peer
+ * list, and to replace dead voters. The wanted voters are in the log, so the next leader continues the change.
  */
 import { isMandateError, MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
@@ -15,15 +15,15 @@ import type { PiggybackSender } from './piggyback-sender.ts'
 import type { RaftRunner } from './raft-runner.ts'
 import { nextChange, type MemberHealth, type WantedVoters } from './replacement.ts'
 
-/** As many as a list of peers may have. */
+/** The same limit as for a peer list. */
 const VOTERS_MAX = 63
-/** Handshakes show the peers. */
+/** Limits the size of the peers' ids and addresses, because handshakes carry them. */
 const TEXT_MAX = 8 * 1024
-/** A peer that was started with a new list repeats it as often. */
+/** How often a peer that was started with a new list reports it to the leader. */
 const TELL_MS = 1000
 
 export interface MembersRequest {
-  /** id → address. */
+  /** The addresses of the peers to add, by id. */
   readonly add: Readonly<Record<PeerId, string>>
   readonly remove: readonly PeerId[]
 }
@@ -32,15 +32,15 @@ export class MemberChanges {
   readonly #options: Pick<PeerOptions, 'peers' | 'listed' | 'wantedVoters'>
   readonly #first: readonly PeerId[]
   readonly #raft: RaftRunner
-  /** Lists that the log does not have, as other peers were started with them. */
   #toldAt = -Infinity
+  /** The peer lists that other peers were started with, where they differ from the one in the log. */
   readonly #lists = new Map<PeerId, Readonly<Record<PeerId, string>>>()
-  /** Peers that this process has seen as added by a command. A list that names one does not bring it back. */
+  /** Peers that this process has seen an operator add. Once removed, a list that names one does not bring it back. */
   readonly #addedByCommand = new Set<PeerId>()
-  /** Since when the leader of this term has had voters to change. */
+  /** Since when a change of voters has been due in this term. */
   #due: { readonly term: number; readonly since: number } | null = null
 
-  /** `first`: the voters with which the cluster began. */
+  /** `first` lists the cluster's original voters. */
   constructor(
     options: Pick<PeerOptions, 'peers' | 'listed' | 'wantedVoters'>,
     first: readonly PeerId[],
@@ -55,7 +55,7 @@ export class MemberChanges {
     const { raft } = this.#raft
     const { voters, learners, outgoing, since } = membersOf(raft)
     const isCommitted = outgoing === undefined && since.index <= raft.commitIndex
-    // The log keeps the address with which a peer was added. The list of this process comes first.
+    // The log keeps the address with which a peer was added. The list of this process takes precedence.
     const { listed = {} } = this.#options
     const wanted = Object.entries(this.#wanted).map(
       ([peer, address]) => [peer, listed[peer] ?? address] as const,
@@ -64,8 +64,9 @@ export class MemberChanges {
   }
 
   /**
-   * Until an operator asks for others, the first voters are wanted. One that lost its folder comes back. A peer that joined later
-   * does not know them, and a log that passed through an older version may name voters without saying that they are wanted.
+   * The original voters are wanted until an operator asks for others, so one that lost its data is readmitted. The
+   * current voters are added because a peer that joined later does not know the original ones, and a log written by an
+   * older version may name voters without listing them as wanted.
    */
   get #wanted(): Readonly<Record<PeerId, string>> {
     const { peers } = this.#options
@@ -75,7 +76,8 @@ export class MemberChanges {
   }
 
   /**
-   * True: it is decided, and peers that are only removed do not vote. Until then the operator asks again.
+   * Handles an operator's request, which is repeated until this returns true. That happens once the change is committed
+   * and, if it only removes peers, once they no longer vote.
    * @throws INVALID_OPTIONS
    */
   request({ add, remove }: MembersRequest, list = this.#list): boolean {
@@ -116,13 +118,13 @@ export class MemberChanges {
     for (const peer of Object.keys(wanted)) if (!this.#list.includes(peer)) this.#addedByCommand.add(peer)
   }
 
-  /** With which peers this process was started, if the log has another list. */
+  /** The peer list that this process was started with, if it differs from the one in the log. */
   get #newList(): Readonly<Record<PeerId, string>> | undefined {
     const { listed } = this.#options
     return listed === undefined || isSame(Object.keys(listed), this.#list) ? undefined : listed
   }
 
-  /** Tells the leader with which peers this process was started, until the log has that list. */
+  /** Reports this process's peer list to the leader, until the log has that list. */
   tellLeader(leader: PeerId, sender: PiggybackSender, now: number): void {
     this.#noteAdded()
     const peers = this.#newList
@@ -131,19 +133,19 @@ export class MemberChanges {
     sender.send(leader, { kind: 'started-with', peers })
   }
 
-  /** Another peer was started with this list. Undefined: it was restarted, and tells its list anew. */
+  /** Records another peer's list. Undefined forgets it, because that peer may have restarted with a different one. */
   startedWith(peer: PeerId, peers: Readonly<Record<PeerId, string>> | undefined): void {
     if (peers === undefined) this.#lists.delete(peer)
     else this.#lists.set(peer, peers)
   }
 
-  /** Once most voters were started with a new list, it counts, also if this peer was not. */
+  /** Adopts a new list once most voters were started with it, even if this peer was not. */
   adoptList(): void {
     this.#noteAdded()
     const { raft } = this.#raft
     const { voters } = membersOf(raft)
     const others = voters.filter((peer) => peer !== raft.self).map((peer) => this.#lists.get(peer))
-    // The addresses of this peer's own list come first.
+    // This peer's own list comes first, so that its addresses take precedence.
     const lists = [voters.includes(raft.self) ? this.#newList : undefined, ...others].filter(
       (list) => list !== undefined,
     )
@@ -153,7 +155,7 @@ export class MemberChanges {
     if (newList === undefined) return
     const ids = Object.keys(newList)
     if (isSame(ids, this.#list)) return
-    // Only what is new in the list counts. An operator may have removed some of the others since.
+    // Add only the peers that are new in the list, because an operator may have removed some of the others since.
     const [wanted, before] = [this.#wanted, this.#list]
     const add = Object.entries(newList).filter(
       ([peer]) => wanted[peer] !== undefined || !(before.includes(peer) || this.#addedByCommand.has(peer)),
@@ -162,14 +164,14 @@ export class MemberChanges {
     try {
       this.request({ add: Object.fromEntries(add), remove }, ids.toSorted())
     } catch (error) {
-      // The list of other peers may name other addresses. It counts when this peer was started with it, too.
+      // The other peers' list may have different addresses. It is then adopted once this peer has been started with it.
       if (!isMandateError(error, 'INVALID_OPTIONS')) throw error
     }
   }
 
   /**
-   * Peers that still have an earlier list may become a majority when others are removed or lose their disks. So a list
-   * that removes a peer needs as many voters as a majority of the present list has, or all members.
+   * Returns how many voters must agree on a list. Peers with an outdated list can become a majority when others are
+   * removed or lose their disks, so a list that removes a peer needs a majority of the current list, or all members.
    */
   #votersNeededFor(list: Readonly<Record<PeerId, string>>): number {
     const { voters, learners } = membersOf(this.#raft.raft)
@@ -181,7 +183,7 @@ export class MemberChanges {
 
   // ---- voters -----------------------------------------------------------------------------------------------------
 
-  /** Once a heartbeat. */
+  /** Takes the next step towards the wanted voters. Called once per heartbeat. */
   replaceVoters(silentSessions: readonly SilentSession[], now: number): void {
     const { raft } = this.#raft
     const { role } = raft
@@ -212,7 +214,7 @@ export class MemberChanges {
     const change = silentSessions.some((session) => delaysChange(session, dueMs)) ? null : due
     if (change?.type === 'hand-over') return this.#raft.feed({ type: 'transfer', to: change.to })
     const next = change?.voters ?? voters
-    // Peers that are removed are not members any more.
+    // A removed peer is dropped entirely, rather than kept as a learner.
     const rest = present.filter((peer) => !next.includes(peer) && names?.includes(peer) !== false)
     if (change !== null || rest.length < learners.length)
       this.#change({ voters: next, learners: rest, ...(disks && { disks }) })

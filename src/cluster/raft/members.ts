@@ -9,14 +9,14 @@ export class Members {
   #all: readonly PeerId[]
   #changedMs: number | undefined
   /**
-   * This peer was let in again after it lost its disk. Earlier entries of the log name its id as well. Until the log
-   * has the entry that let it in, this peer must not support any session.
+   * Whether this peer is rejoining after losing its disk. Earlier log entries name its id too, so it must not support
+   * any session until its log has the entry that readmitted it.
    */
   isJoining = false
-  /** The log names the members. Until then they are those with which the cluster began. */
+  /** Whether the log names the members. Until it does, they are the original ones. */
   areNamed = false
 
-  /** `first`: the voters until the log names others. */
+  /** `first` lists the voters until the log names others. */
   constructor(first: readonly PeerId[], clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock
     this.#configuration = { term: 0, index: 0, voters: first }
@@ -28,7 +28,7 @@ export class Members {
     return this.#configuration
   }
 
-  /** Including those that are being removed. */
+  /** The voters, including those that are being removed. */
   get voters(): readonly PeerId[] {
     return voters(this.#configuration)
   }
@@ -40,7 +40,7 @@ export class Members {
 
   /**
    * When the newest configuration was added to the log, or when this process read it there, by `clock.monotonicMs()`.
-   * Undefined: the voters never changed.
+   * Undefined if the voters have never changed.
    */
   get changedMs(): number | undefined {
     return this.#changedMs
@@ -49,10 +49,10 @@ export class Members {
   /** Must be called whenever the log names other members: after an append, a truncation, a snapshot or a recovery. */
   changed(configuration: LoggedConfiguration, learners: readonly PeerId[] = []): void {
     const { term, index, outgoing, disks } = configuration
-    // Learners do not count for majorities.
+    // A change of learners alone keeps the term and index, because they do not count towards majorities.
     if (term !== this.#configuration.term || index !== this.#configuration.index)
       this.#changedMs = this.#clock.monotonicMs()
-    // Acknowledgements carry this object, so it has no other fields.
+    // This object is sent in acknowledgements, so it must have no other fields.
     this.#configuration = {
       term,
       index,

@@ -11,9 +11,9 @@ interface Observer {
   readonly link: Link
   readonly id: number
   readonly election: string
-  /** `stale`: the present state must be read before the next change is sent. */
+  /** `stale` means that the current state must be read before any change is sent. */
   state: 'stale' | 'following' | 'lost'
-  /** The observer knows that the state is unknown, so it is not told again. */
+  /** Whether the observer has been told that the state is unknown, so that it is told only once. */
   toldUnknown: boolean
 }
 
@@ -62,19 +62,19 @@ export class Observers {
     }
   }
 
-  /** A snapshot has replaced everything that was applied. */
+  /** Called when a snapshot has replaced the applied state. */
   restored(): void {
     for (const observer of this.#all()) if (observer.state === 'following') this.#tell(observer)
   }
 
-  /** No leader has been known for longer than an election takes, so the last states may be old. */
+  /** Called when no leader has been known for longer than an election takes, so the last states may be stale. */
   lostContact(reason: string): void {
     for (const observer of this.#all()) this.#lose(observer, reason)
   }
 
   /**
-   * A leader is known, so observers without a state get the present one. Repeated, because this peer may not have
-   * reached the leader before.
+   * Sends the current state to observers that lost it. Called repeatedly while a leader is known, because an earlier
+   * attempt may not have reached the leader.
    */
   regainedContact(): void {
     for (const observer of this.#all()) if (observer.state === 'lost') this.#refresh(observer)

@@ -17,7 +17,7 @@ async function leaderOf(world: RaftWorld): Promise<string> {
 
 /** The connections that are cut, as `[from, to]`. */
 const partitions: Record<string, (leader: string) => readonly (readonly [string, string])[]> = {
-  // The leader commits its grant, and does not know that the peer a has to tell it.
+  // The leader commits the grant, without knowing that the gateway a cannot reach it.
   'whose gateway does not reach the Raft leader': (leader) => [['a', leader]],
   // All voters receive its keepalives, and none of their answers arrive.
   'whose gateway receives messages of the Raft leader only': (leader) =>

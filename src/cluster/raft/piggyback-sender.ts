@@ -1,6 +1,6 @@
 /**
- * Sends messages to the other peers. Messages that can wait travel with urgent ones. A message of its own would wake a
- * process at each end, and an idle cluster sends little else.
+ * Sends messages to the other peers. Messages that can wait travel with urgent ones. Sent separately, each would wake a
+ * process at both ends, and an idle cluster sends little else.
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Lane } from '../../seams/transport.ts'
@@ -8,7 +8,7 @@ import type { PeerMessage } from '../wire/messages.ts'
 
 export class PiggybackSender {
   readonly #send: (to: PeerId, message: PeerMessage, lane: Lane) => void
-  /** By peer and key, oldest first. */
+  /** The waiting messages by peer and key, oldest first. */
   readonly #waiting = new Map<PeerId, Map<string, PeerMessage>>()
 
   constructor(send: (to: PeerId, message: PeerMessage, lane: Lane) => void) {

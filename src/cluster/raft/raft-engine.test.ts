@@ -16,7 +16,7 @@ describe('three peers', () => {
     await world.until(() => [...a!.events, ...b!.events].includes('waiting'), 'a waiter')
   })
 
-  it('relay only keepalives of sessions that this cluster opened, not of one that led before it started over', async () => {
+  it("relay keepalives only for this cluster's sessions, not for one from before a reinitialization", async () => {
     world = raftWorld()
     await world.start()
     await world.until(led(campaign(world.session('a', 'a'), 'job')), 'a leads')
@@ -32,7 +32,7 @@ describe('three peers', () => {
     ])
   })
 
-  it('take an election from a follower whose disk hangs, and say so', async () => {
+  it('take an election away from a follower whose disk hangs, and report that', async () => {
     world = raftWorld()
     await world.start()
     const { holder } = await holderOn('leader', 'time')
@@ -94,7 +94,7 @@ describe('three peers', () => {
     })
   }
 
-  it('keep a leader without a log entry as long as nothing fails', async () => {
+  it('keep a leader without writing log entries as long as nothing fails', async () => {
     world = raftWorld()
     await world.start()
     const a = campaign(world.session('a', 'a'), 'job')
@@ -148,7 +148,7 @@ describe('three peers', () => {
     expect(moments.size).toBeLessThanOrEqual(beats * 1.1)
   })
 
-  it('keep a waiting session alive without a limit, and it leads at once when it is granted', async () => {
+  it('keep a waiting session alive indefinitely, and let it lead as soon as it is granted', async () => {
     world = raftWorld()
     await world.start()
     const a = campaign(world.session('a', 'a'), 'job')
@@ -214,7 +214,7 @@ describe('three peers', () => {
     expect(second.token).toBeGreaterThan(token as bigint)
   })
 
-  it('refuse another exclusivity beside a live leader, and admit it once a dead leader has expired', async () => {
+  it('refuse another exclusivity while a leader is alive, and admit it once a dead leader has expired', async () => {
     world = raftWorld()
     await world.start()
     await world.until(led(campaign(world.session('a', 'a'), 'job')), 'a leads')
@@ -230,7 +230,7 @@ describe('three peers', () => {
     await world.until(led(next), 'c leads', 5 * world.timing.leaseMs)
   })
 
-  it('admit time mode only after the lease of a leader in token mode that is cut off', async () => {
+  it('admit time mode only after the lease of a partitioned token-mode leader', async () => {
     world = raftWorld({ timing: 'default' })
     await world.start()
     const old = campaign(world.session('old', undefined, 10_000), 'job', { exclusivity: 'token' })
@@ -293,7 +293,7 @@ describe('three peers', () => {
     await world.until(() => seen.at(-1) === 'vacant', 'known again')
   })
 
-  it('do not trust a client that claims to live in a peer, or that refuses campaigns', async () => {
+  it('do not trust a client that claims to run inside a peer, or that sends a turn-away', async () => {
     world = raftWorld()
     await world.start()
     await world.advance(1000)
@@ -320,7 +320,7 @@ describe('three peers', () => {
     } as const
     client.send({ type: 'batch', session: 's', number: 1, requests: [campaign] })
     await world.advance(50)
-    // If the claim counted, an older incarnation of b than the present one would be evidence of death.
+    // If the claim were believed, its outdated incarnation of b would count as evidence of death.
     expect(world.failures).toEqual([])
     client.send({
       type: 'batch',
@@ -357,7 +357,7 @@ describe('three peers', () => {
     expect(sizes.size).toBe(1)
   })
 
-  it('report the size of their log long before its limit, once for each step', async () => {
+  it('warn about the size of their log well before the limit, once per threshold', async () => {
     world = raftWorld({ peers: ['a'], logBytesMax: 40 })
     await world.start()
     const session = world.session('a', 'a')
@@ -392,7 +392,7 @@ describe('three peers', () => {
     await world.until(led(b), 'the election is free', 50)
   })
 
-  it('end in order even if a session releases elections with waiting candidates during the handover of the Raft leader', async () => {
+  it('shut down cleanly even if a session releases elections with waiting candidates during the handover of the Raft leader', async () => {
     world = raftWorld()
     await world.start()
     await world.advance(1000)
@@ -446,13 +446,14 @@ describe('three peers', () => {
       world.network.cut(id, 'client')
     }
     void holder.candidacy.leave({})
-    // Granted at once. Suspected after 2.5 heartbeats. The client changes its gateway after 4. The session lives on.
+    // The client is granted the election immediately, is suspected after 2.5 heartbeats, and changes its gateway after
+    // 4. Its session survives.
     await world.advance(600)
     world.network.heal()
     await world.until(led(client), 'the client leads', 2000)
   })
 
-  it('notify the sessions in their process when they stop by themselves, and can be closed meanwhile', async () => {
+  it('notify the sessions in their process when they stop because of an error, and can be closed meanwhile', async () => {
     world = raftWorld()
     await world.start()
     const session = world.session('a', 'a')
@@ -533,7 +534,7 @@ describe('three peers', () => {
     expect(unserved).toEqual([])
     const refused = handOvers.filter(({ outcome }) => outcome === 'refused')
     expect(refused.filter(({ events }) => events.includes('won'))).toEqual([])
-    // The successor left after the question and before the handover. This must happen in some of the runs.
+    // The successor left after the check and before the handover. This must happen in some of the runs.
     expect(refused.map(({ ended }) => ended)).toContain('transferred')
     expect(handOvers.map(({ outcome }) => outcome)).toContain('done')
   })
@@ -658,7 +659,9 @@ async function holderOn(
   return { holder: { id, record }, next }
 }
 
-/** A turn that never ends hangs the whole test run: better that this peer's clock breaks, and the peer with it. */
+/**
+ * Makes a peer's clock fail after `max` readings, so that an endless turn stops that peer instead of hanging the run.
+ */
 function failAfterReadings(id: string, max: number): void {
   const clock = world.clockOf(id)
   const monotonicMs = clock.monotonicMs.bind(clock)

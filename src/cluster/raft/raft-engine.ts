@@ -39,7 +39,7 @@ import { VoterRunner, type VoterReply } from './voter-runner.ts'
 
 export type Peer = EmbeddedPeer<PeerMessage, HolderMessage, GatewayMessage>
 
-/** Opens the folder, recovers and listens. Resolves when the peer votes. It does not wait for a quorum. */
+/** Opens the data directory, recovers and listens. Resolves when the peer can vote, without waiting for a quorum. */
 export function startPeer(options: PeerOptions): Promise<Peer> {
   return startEmbeddedPeer(options, (host) => new RaftEngine(options, host))
 }
@@ -65,7 +65,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
   /** In a discovered cluster, it changes the members in place of `#returning` and `#changes`. */
   readonly #roster: RosterMember | undefined
   readonly #stepTime = new StepTime()
-  /** Null: timeouts as configured. */
+  /** Null if the configured timeouts apply. */
   readonly #tuning: Tuning | null
   #leader: PeerId | null = null
 
@@ -170,7 +170,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     return this.#options.clock.monotonicMs()
   }
 
-  // ---- the peer around it ---------------------------------------------------------------------------------------
+  // ---- calls from the peer ---------------------------------------------------------------------------------------
 
   started(): void {
     this.#host.enqueue(() => {
@@ -181,9 +181,9 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
   }
 
   peerUp(peer: PeerId): void {
-    // Another process may answer, which has received no parts.
+    // This may be a new process, which has received none of the snapshot's parts.
     this.#snapshots.forget(peer)
-    // The peer may have another folder than before. Then it asks again.
+    // The peer may have a different data directory now, in which case it asks to join again.
     this.#returning.forget(peer)
     this.#changes.startedWith(peer, undefined)
     this.#raft.feed({ type: 'contact', peer })
@@ -218,7 +218,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
 
   /** Grants vacant elections before everything that must be durable is written. */
   settle(): boolean {
-    // During a transfer Raft refuses each grant, and this would propose it forever. The turn after the transfer grants.
+    // During a transfer Raft refuses proposals, so this would retry forever. The turn after the transfer grants.
     const { arbiter } = this.#duties
     if (arbiter !== null && this.#raft.acceptsProposals) {
       arbiter.grant(this.#now)
@@ -271,7 +271,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
         if (message.message.type === 'heartbeat') this.#schedule.heartbeatReceived()
         return
       case 'support':
-        // A withdrawal binds only the folder that wrote it.
+        // A withdrawal binds only the data directory that wrote it.
         if (message.message.type === 'withdraw-answer' && isOtherDisk(this.#raft.raft, from, storageId))
           return
         return this.#voter.received(from, message.message)

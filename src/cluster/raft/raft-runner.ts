@@ -21,12 +21,12 @@ import type { Tuning } from './tuning.ts'
 
 /** The shortest time between the campaigns of two possible successors of a leader. */
 const RANK_STEP_MS = 10
-/** A batch fits a frame of a client, so twelve entries fit a frame of the bulk lane. */
+/** Each batch fits into a client's frame, so twelve entries fit into a frame of the bulk lane. */
 const ENTRIES_PER_APPEND = 12
 
 export interface RaftCallbacks {
   send(to: PeerId, message: RaftMessage<Command>, lane: Lane): void
-  /** This peer leads, and sends its heartbeat after this call. */
+  /** Called on the leader just before it sends a heartbeat. */
   heartbeatLeaves(): void
   /** The snapshot to write and to restore. */
   receivedSnapshot(): RegistrySnapshot
@@ -37,7 +37,7 @@ export interface RaftCallbacks {
   membersChanged(): void
   became(leads: boolean, leader: PeerId | null): void
   readAnswered(id: number, index: number | null): void
-  /** A peer has sent an impossible message. It was dropped, and changed nothing. */
+  /** A peer has sent a message that no correct peer sends. It was dropped, and changed nothing. */
   refused(from: PeerId, error: unknown): void
 }
 
@@ -48,7 +48,7 @@ interface RaftParts {
     'contacts' | 'disk' | 'timers' | 'enqueue' | 'founder' | 'replacedBy'
   >
   readonly voters: readonly PeerId[]
-  /** Null: timeouts as configured. */
+  /** Null if the configured timeouts apply. */
   readonly tuning: Tuning | null
 }
 
@@ -64,7 +64,7 @@ export class RaftRunner {
     const { host, voters, tuning } = parts
     const raftOptions = {
       self: options.self,
-      // This peer has lost an earlier folder, which belonged to a member. It learns the members from the log.
+      // A peer that replaces a member's lost data directory starts without voters, and learns them from the log.
       configuration: { voters: host.replacedBy === undefined ? voters : [] },
       disk: host.replacedBy,
       heartbeatMs: heartbeatMs * LEADER_INTERVAL_FACTOR,
@@ -81,13 +81,13 @@ export class RaftRunner {
     this.#on = on
   }
 
-  /** `disk`: the storage id of the sender. */
+  /** `disk` is the sender's storage id. */
   received(from: PeerId, message: RaftMessage<Command>, disk: string | undefined): void {
     this.#measure(from, message)
     this.feed({ type: 'message', from, disk, message })
   }
 
-  /** The next `drain` handles the input. So an input that an effect causes waits until all earlier effects are done. */
+  /** Queues an input for the next `drain`, so that an input caused by an effect waits for all earlier effects. */
   feed(input: RaftInput<Command>): void {
     this.#inputs.push(input)
   }
@@ -108,7 +108,7 @@ export class RaftRunner {
     this.feed({ type: 'propose', data: commands.filter((command) => this.#isReadable(command)) })
   }
 
-  /** Requests of sessions in this process were not checked by a codec. */
+  /** Checks that peers can decode a command, since requests from local sessions have not passed through a codec. */
   #isReadable(command: Command): boolean {
     const error = command.type === 'open' || command.type === 'batch' ? unreadable(command) : undefined
     if (error !== undefined) this.#options.report({ during: 'a request that no peer could read', error })
@@ -129,20 +129,19 @@ export class RaftRunner {
     try {
       return (this.#options.tap?.step ?? step)(this.raft, input)
     } catch (error) {
-      // Impossible messages are refused before they change anything. After any other error, the state may be half
-      // changed.
+      // Invalid messages are refused before they change anything. After any other error, the state may be half changed.
       if (input.type !== 'message' || !isMandateError(error, 'PROTOCOL_ERROR')) throw error
       this.#on.refused(input.from, error)
       return []
     }
   }
 
-  /** This peer leads, and is not handing over. */
+  /** Whether this peer leads and is not handing over. */
   get acceptsProposals(): boolean {
     return this.raft.role.name === 'leader' && this.raft.transfer === null
   }
 
-  /** False: the leader receives no messages of this peer, and so does not name it as its successor. */
+  /** False if the leader does not hear this peer, which shows in its omission from the order of succession. */
   get reachesLeader(): boolean {
     const { successors, self } = this.raft
     return successors.length === 0 || successors.includes(self)
@@ -231,7 +230,7 @@ export class RaftRunner {
     }
     this.#parts.host.timers.setAccusation(timer, delayMs, (lateMs) => {
       const graceMs = this.#parts.tuning?.graceMs(lateMs) ?? 0
-      // Only once. Otherwise a process that is always late would never suspect a leader.
+      // Grant the grace period only once, or a process that is always late would never suspect a leader.
       if (graceMs > 0) this.#parts.host.timers.setAccusation(timer, graceMs, fire)
       else fire()
     })
@@ -262,6 +261,6 @@ export class RaftRunner {
 }
 
 function laneOf(message: RaftMessage<Command>): Lane {
-  // A few entries are as small as a heartbeat, and may carry grants. Many entries let a follower catch up.
+  // A short append is as small as a heartbeat and may carry grants, while a long one is for catching up.
   return message.type === 'append' && message.entries.length > 8 ? 'bulk' : 'urgent'
 }

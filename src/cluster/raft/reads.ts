@@ -10,7 +10,10 @@ export interface ReadDuties {
   askLeader(leader: PeerId, id: number): void
 }
 
-/** More than a process ever needs. With 2^21 starts of a peer, the numbers stay safe integers. */
+/**
+ * The range of read ids for each start of a peer, which is more than a process ever needs. The ids remain safe integers
+ * for 2^21 starts.
+ */
 const readsPerProcess = 2 ** 32
 
 interface PendingRead {
@@ -29,10 +32,7 @@ export class Reads {
   #next: number
   #applied = 0
 
-  /**
-   * `incarnation` distinguishes the numbers of each process. The answer to an earlier process may arrive now, and is
-   * too old.
-   */
+  /** `incarnation` gives each process its own read ids, so that a late answer to an earlier one is not accepted. */
   constructor(self: PeerId, incarnation: number, duties: ReadDuties) {
     this.#self = self
     this.#next = incarnation * readsPerProcess
@@ -49,7 +49,7 @@ export class Reads {
     this.#ask(leader, id)
   }
 
-  /** Another peer reads through this one, which may lead. */
+  /** Starts a read on behalf of another peer, which takes this one for the leader. */
   requestFor(answer: (index: number | null) => void): void {
     const id = this.#next++
     this.#foreign.set(id, answer)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { foldRecords } from './recovery.ts'
 
-it('the newest record of term and vote counts, also when only the vote is new', () => {
+it('the newest record of term and vote applies, even if only the vote changed', () => {
   const { hardState } = foldRecords([
     { type: 'hard-state', term: 1, votedFor: null },
     { type: 'hard-state', term: 1, votedFor: 'b' },

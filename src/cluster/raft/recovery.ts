@@ -1,4 +1,4 @@
-/** Restores the state of the Raft cores from the records of a folder. */
+/** Restores the state of the Raft cores from the records of a data directory. */
 import { MandateError } from '../../errors.ts'
 import type { Entry, HardState, SnapshotBase } from '../../protocols/raft/types.ts'
 import type { Withdrawal } from '../../protocols/support/types.ts'
@@ -19,7 +19,7 @@ export interface RecoveredPeer {
   readonly withdrawals: readonly Withdrawal[]
 }
 
-/** @throws DATA_CORRUPT if entries are missing in between */
+/** @throws DATA_CORRUPT if entries are missing from the middle of the log */
 export function foldRecords(records: readonly LogRecord[]): RecoveredPeer {
   let hardState: HardState = { term: 0, votedFor: null }
   let snapshot: Snapshot | undefined
@@ -31,7 +31,7 @@ export function foldRecords(records: readonly LogRecord[]): RecoveredPeer {
       case 'incarnation':
       case 'founding':
       case 'peer':
-      // A record of another engine. The identity of the folder prevents it.
+      // Another engine's record, which cannot occur because the data directory's identity names its engine.
       case 'engine':
         break
       case 'hard-state':

@@ -17,7 +17,7 @@ interface Scene {
   readonly lagging?: string
 }
 
-/** Members are letters. The new voters, in order; null: no change. */
+/** Members are single letters. Returns the new voters in order, or null if nothing changes. */
 function changeOf(scene: Scene): string | null {
   const { voters, outgoing, spares = '', wanted = 3 } = scene
   const { dead = '', silent = '', leaving = '', lagging = '' } = scene

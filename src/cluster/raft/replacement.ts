@@ -2,12 +2,12 @@
 import { voteResult } from '../../protocols/quorum/majority.ts'
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 
-/** A voter is replaced after so long a silence, or at once if it has left for good. */
+/** A voter is replaced after this much silence, or immediately if it has left for good. */
 export const DEAD_AFTER_MS = 10_000
 
 export interface WantedVoters {
   readonly count: number
-  /** Only these peers may vote, because the list is fixed. Absent: every peer may. */
+  /** The only peers that may vote, if the list is fixed. If absent, every peer may. */
   readonly names?: readonly string[]
 }
 
@@ -33,10 +33,10 @@ export interface ClusterHealth {
 
 export type MemberChange =
   | { readonly type: 'change-voters'; readonly voters: readonly PeerId[] }
-  /** The leader itself is to be replaced. The next leader, which stays, does that. */
+  /** The leader itself is to be replaced, so it hands over to a voter that stays, which then makes the change. */
   | { readonly type: 'hand-over'; readonly to: PeerId | null }
 
-/** Returns null if nothing has to change, or not yet. */
+/** Returns the next change, or null if none is needed or possible yet. */
 export function nextChange(
   { voters, outgoing }: Configuration,
   wanted: WantedVoters,
@@ -55,7 +55,7 @@ export function nextChange(
   }
 }
 
-/** Healthy voters stay. Spare members replace the others. If there are too few, the others stay as well. */
+/** Keeps healthy voters and replaces the others with spare members, as far as there are enough spares. */
 function bestVoters(
   voters: readonly PeerId[],
   { count, names }: WantedVoters,
@@ -71,7 +71,7 @@ function bestVoters(
   const spares = [...members.keys()].filter(
     (peer) => !voters.includes(peer) && mayVote(peer) && members.get(peer)?.hasCaughtUp === true,
   )
-  // Those that are no longer wanted give way first.
+  // Voters that are no longer wanted are replaced first.
   const isWanted = (peer: PeerId): boolean => names?.includes(members.get(peer)?.name ?? peer) !== false
   const others = voters
     .filter((peer) => !healthy.includes(peer))

@@ -1,4 +1,4 @@
-/** A folder that was replaced comes back, and a new folder is not a voter before its time. */
+/** Tests that a replaced data directory cannot come back, and that a new one does not vote too early. */
 import { expect, it } from 'vitest'
 import { createRaft, newProgress } from '../../protocols/raft/state.ts'
 import type { Members } from '../../protocols/raft/types.ts'
@@ -10,7 +10,7 @@ import { ReturningMembers } from './returning-members.ts'
 
 const peers = ['a', 'b', 'c']
 
-/** The peer c with its first folder, and `members` in its log. */
+/** The peer c with its first data directory, and `members` in its log. */
 function peerC(members: Members = { voters: peers }, replacedBy?: string) {
   const startedOver: string[] = []
   const fed: string[] = []
@@ -50,7 +50,7 @@ function peerC(members: Members = { voters: peers }, replacedBy?: string) {
   return { raft, returning, startedOver, fed }
 }
 
-it('a replaced folder starts over once the present leader names another one', () => {
+it('a replaced data directory is reinitialized once the current leader names another one', () => {
   const { returning, startedOver } = peerC()
   const heartbeat = { type: 'heartbeat', commit: 0, round: 1, successors: [] } as const
   expect(returning.leaveIfReplaced({ ...heartbeat, term: 3 })).toBe(false)
@@ -61,7 +61,7 @@ it('a replaced folder starts over once the present leader names another one', ()
   expect(startedOver).toHaveLength(1)
 })
 
-it('a replaced folder starts over if it was removed, and the new one is not a member yet', () => {
+it('a replaced data directory is reinitialized if it was removed before the new one became a member', () => {
   const { raft, returning, startedOver } = peerC()
   returning.ask(null, 0)
   expect(startedOver).toEqual([])
@@ -73,13 +73,13 @@ it('a replaced folder starts over if it was removed, and the new one is not a me
 it.each([
   ['starts over if it is wanted', { a: 'a', b: 'b', c: 'c' }, 1],
   ['keeps its log if it was removed', { a: 'a', b: 'b' }, 0],
-])('a peer with a new folder that has no vote and no leader %s', (_, wanted, times) => {
+])('a peer with a new data directory that has no vote and no leader %s', (_, wanted, times) => {
   const { returning, startedOver } = peerC({ voters: ['a', 'b'], wanted }, 'old')
   returning.ask(null, 60_000)
   expect(startedOver).toHaveLength(times)
 })
 
-it('a new folder counts once the joint change is over', () => {
+it('a new data directory counts once the joint change is over', () => {
   const disks = { b: 'new' }
   const isReplaced = (members: Members): boolean => peerC(members).returning.isReplaced('b', 'new')
   expect(isReplaced({ voters: ['a', 'c'], learners: ['b'], disks })).toBe(false)
@@ -91,7 +91,7 @@ it.each([
   ['at once beside a session that has just fallen silent', 500, ['change-members']],
   ['after the expiry that an earlier change has put off', 3000, []],
   ['beside a session that never expires', 6000, ['change-members']],
-])('a new folder is let in %s', (_, silentMs, expected) => {
+])('a new data directory is admitted %s', (_, silentMs, expected) => {
   const { raft, returning, fed } = peerC()
   const progress = new Map(['a', 'b'].map((peer) => [peer, { ...newProgress('replicate', 2), round: 1 }]))
   raft.role = { name: 'leader', progress, firstIndex: 0, round: 1, successors: [], reads: [] }
@@ -104,7 +104,7 @@ it.each([
 it.each([
   ['loses its vote', peers, ['change-members']],
   ['is not let in again', ['a', 'c'], []],
-])('a peer that is being replaced, and comes back without its folder, %s', (_, voters, expected) => {
+])('a peer that is being replaced, and comes back without its data, %s', (_, voters, expected) => {
   const { raft, returning, fed } = peerC({ voters, wanted: { a: 'a', c: 'c', d: 'd' } })
   const progress = new Map([['a', { ...newProgress('replicate', 2), round: 1 }]])
   raft.role = { name: 'leader', progress, firstIndex: 0, round: 1, successors: [], reads: [] }

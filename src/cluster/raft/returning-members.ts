@@ -1,7 +1,7 @@
 /**
- * Lets members in that come back without data. The leader removes the lost folder from the voters, makes the new one a
- * learner, and then a voter. Promises belong to a folder, so the new one makes none until the log names it
- * (`protocols/raft/members.ts`).
+ * Readmits members that come back without their data. The leader removes the lost data directory from the voters, adds
+ * the new one as a learner, and then promotes it. Promises belong to a directory, so the new one makes none until the
+ * log names it (`protocols/raft/members.ts`).
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { admission, changeObstacle, isJoining, isRemoved } from '../../protocols/raft/members.ts'
@@ -21,11 +21,11 @@ interface Waiting {
 }
 
 /**
- * After this time without a leader, a peer that came back starts over, because the others may have lost their majority
- * for good.
+ * After this time without a leader, a peer that came back reinitializes, because the others may have lost their
+ * majority for good.
  */
 const STUCK_MS = 10_000
-/** With slow timing an election takes longer. */
+/** The same limit in election timeouts, for slow timings. */
 const STUCK_ELECTIONS = 4
 
 const NOT_LET_IN =
@@ -55,10 +55,7 @@ export class ReturningMembers {
     this.#ledAt = now
   }
 
-  /**
-   * A peer that came back and does not vote again yet sends a request to the leader, or to all peers if `leader` is
-   * null.
-   */
+  /** Asks to be readmitted if this peer does not vote yet. Asks the leader, or all peers if `leader` is null. */
   ask(leader: PeerId | null, now: number): void {
     const { self, peers, host } = this.#parts
     const { replacedBy: storageId } = host
@@ -70,7 +67,7 @@ export class ReturningMembers {
       if (isStuck) host.leaderless?.()
       return
     }
-    // A peer that was removed keeps its log. With an empty folder it could found a second cluster.
+    // A removed peer keeps its log, because with an empty data directory it could bootstrap a second cluster.
     const { wanted = { [self]: '' } } = membersOf(this.#parts.raft.raft)
     if (isStuck && wanted[self] !== undefined) return host.startOver?.(NOT_LET_IN)
     for (const peer of leader === null ? Object.keys(peers) : [leader])
@@ -78,8 +75,8 @@ export class ReturningMembers {
   }
 
   /**
-   * A replaced folder has come back, for example from a volume that was not mounted for a while. The leader names the
-   * folder that counts. So this peer starts over, and is let in with a new one.
+   * Reinitializes this peer if the leader names a different data directory for it, so that it rejoins with a new one.
+   * That happens when a replaced directory comes back, for example on a volume that failed to mount earlier.
    */
   leaveIfReplaced(message: RaftMessage<Command>): boolean {
     const { host, raft } = this.#parts
@@ -89,7 +86,7 @@ export class ReturningMembers {
     return true
   }
 
-  /** True if this folder of the peer votes in place of a lost one. During the joint change that is not decided yet. */
+  /** Whether this data directory has replaced the peer's lost one as a voter. False until the joint change is over. */
   isReplaced(peer: PeerId, storageId: string): boolean {
     const { voters, outgoing, disks } = membersOf(this.#parts.raft.raft)
     return voters.includes(peer) && outgoing?.includes(peer) !== false && disks?.[peer] === storageId
@@ -99,33 +96,33 @@ export class ReturningMembers {
     if (this.#waiting.get(peer)?.storageId !== storageId) this.#waiting.set(peer, { storageId, since: now })
   }
 
-  /** Without `peer`: forgets all requests. */
+  /** Forgets the request of `peer`, or all requests if it is omitted. */
   forget(peer?: PeerId): void {
     if (peer === undefined) this.#waiting.clear()
     else this.#waiting.delete(peer)
   }
 
-  /** Called in a turn of the leader. */
+  /** Takes the next step towards readmitting a waiting peer. Called in each turn of the leader. */
   letIn(arbiter: Pick<Arbiter, 'silentSessions'>, now: number): void {
     const { raft } = this.#parts
     for (const [peer, { storageId, since }] of this.#waiting) {
       const members = admission(raft.raft, peer, storageId)
       const { wanted = { [peer]: '' }, voters } = membersOf(raft.raft)
-      // A peer that is being replaced is not let in again, but its lost folder must not count as a voter.
+      // A peer that is no longer wanted is not readmitted, but its lost directory is still removed from the voters.
       if (members === undefined || (wanted[peer] === undefined && !voters.includes(peer))) {
         this.#waiting.delete(peer)
         continue
       }
       if (now - since < EXPIRY_LEASES * this.#longestDeadLeaseMs(peer)) continue
       if (changeObstacle(raft.raft, members) !== null) continue
-      // Otherwise a peer that loses its folder again and again would keep a dead leader in office.
+      // Let overdue sessions expire first, or a peer that keeps losing its data would keep a dead leader in office.
       if (arbiter.silentSessions(now).some(isOverdue)) return
       raft.feed({ type: 'change-members', members })
       return
     }
   }
 
-  /** The longest lease of sessions from an earlier process of `peer`; 0 if all of them have ended. */
+  /** The longest lease of sessions from an earlier process of `peer`, or 0 if all of them have ended. */
   #longestDeadLeaseMs(peer: PeerId): number {
     const { host, registry } = this.#parts
     let longestMs = 0
@@ -135,8 +132,9 @@ export class ReturningMembers {
   }
 
   /**
-   * The first time, every peer has to be of a version that knows changes of the members. Later a peer that nobody remembers may
-   * have been a member, too, because those who knew it may have lost their folders.
+   * Whether a peer without data can be readmitted. Before the first membership change, it must be a known peer, and all
+   * peers must run a version that supports such changes. After that, even a peer that nobody remembers may have been a
+   * member, because those that knew it may have lost their data.
    */
   canReplace(isKnown: boolean): boolean {
     const { host, raft } = this.#parts

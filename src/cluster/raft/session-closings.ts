@@ -1,6 +1,6 @@
 /**
- * Closes sessions, also for a link that is not attached to them: it may come from a process that ends the session of a
- * dead one. Each link is told when its session has ended.
+ * Closes sessions, and tells each link that asked when the session has ended. That link need not be attached to the
+ * session, because one process may be closing the session of a dead one.
  */
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { Registry } from '../../registry/registry.ts'
@@ -9,7 +9,7 @@ import type { Link as HolderLink } from '../peer/peer-engine.ts'
 
 type Link = HolderLink<GatewayMessage>
 
-/** What the process of a session is told at its end. */
+/** The errors that tell a process why its session has ended. */
 export const ENDS = {
   closed: { code: 'CLOSED', message: 'the session was closed', details: { what: 'session' } },
   expired: {
@@ -53,7 +53,7 @@ export class SessionClosings {
     for (const session of this.#links.keys()) this.#duties.propose(session)
   }
 
-  /** A snapshot has replaced everything that was applied, so the ends of sessions may be missing. */
+  /** Called when a snapshot has replaced the applied state, and may have skipped the ends of sessions. */
   restored(): void {
     for (const [session, links] of this.#links)
       if (!this.#registry.sessions.has(session)) for (const link of links) this.close(link, session)

@@ -23,7 +23,7 @@ export type MessageOfOthers = Exclude<HolderMessage, { session: SessionKey } | {
 export interface GatewayDuties {
   readonly members: Pick<Members, 'configuration' | 'areNamed'>
   readonly others: HolderGateway<MessageOfOthers, GatewayMessage>
-  /** Null: this peer does not lead. */
+  /** Returns null unless this peer is the Raft leader. */
   arbiter(): Pick<Arbiter, 'received'> | null
   /** Sends the proposal to the Raft leader, if this peer knows it. */
   sendToLeader(proposal: Proposal): void
@@ -36,8 +36,8 @@ export interface GatewayDuties {
 interface Attached {
   link: Link
   /**
-   * The session knows everything that this peer has applied. False while this peer may be behind another gateway,
-   * because old events would take back what the session holds.
+   * Whether the session knows everything that this peer has applied. It is false while this peer may lag behind the
+   * session's previous gateway, because old events would then take back what the session holds.
    */
   synced: boolean
   /** Requests that the log has not answered. They are proposed again at each retry. */
@@ -70,12 +70,11 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
   fromHolder(link: Link, message: HolderMessage): void {
     switch (message.type) {
       case 'open':
-        // Only this peer knows in which process the session lives.
+        // Use the link's host, because only this peer knows which process the session is in.
         this.#open(link, { ...message.request, host: link.host }, message.reattach)
         return
       case 'keepalive':
-        // This message attaches nothing. An `open` came before it, and a keepalive may arrive after the end of its
-        // session.
+        // A keepalive does not attach its session. An `open` has done that, and the session may have ended since.
         this.#duties.keepalive(message)
         return
       case 'batch': {
@@ -121,7 +120,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     this.#attached.get(message.session)?.link.send({ type: 'support', message })
   }
 
-  /** After a new leader or some time, proposals may be lost. The log ignores repeated ones. */
+  /** Resends pending proposals, which may have been lost. The log ignores duplicates. */
   retry(): void {
     for (const attached of this.#attached.values()) {
       for (const proposal of attached.pending.values()) this.#sendToArbiter(proposal)
@@ -147,7 +146,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
         return
       case 'batch-applied': {
         const { session, number, results } = event
-        // The log has an older batch twice. The newer one may still be lost.
+        // This may be a duplicate of an older batch, in which case the newer one must stay pending.
         const pending = this.#attached.get(session)?.pending.get('batch')
         if (pending?.type === 'batch' && pending.number <= number) this.#answered(session, 'batch')
         this.#tell(session, { type: 'results', session, number, results })
@@ -169,7 +168,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     }
   }
 
-  /** A snapshot has replaced everything that was applied, so events are missing. */
+  /** Called when a snapshot has replaced the applied state, and has skipped events. */
   restored(): void {
     for (const [key, { pending, synced }] of this.#attached) {
       const session = this.#registry.sessions.get(key)
@@ -203,10 +202,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     else this.#propose(link, session, { type: 'open', request })
   }
 
-  /**
-   * The session was opened before. It gets its state, or its end, by a linearizable read, because this peer may be
-   * behind.
-   */
+  /** Sends a reattached session its state or its end. That takes a linearizable read, because this peer may lag. */
   #sync(session: SessionKey, link: Link): void {
     this.#duties.read((ok) => {
       const attached = this.#attached.get(session)
@@ -271,7 +267,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     })
   }
 
-  /** Always reported, because a session that has ended never comes back. */
+  /** Reports a session's end even if it is not synced, because an ended session never comes back. */
   #end(session: SessionKey, error: ErrorReply): void {
     const links = new Set(this.#closings.forget(session))
     const attached = this.#attached.get(session)

@@ -74,7 +74,7 @@ export class SnapshotExchange {
     })
   }
 
-  /** Without `peer`: stops all transfers. */
+  /** Stops the transfer to `peer`, or all transfers if it is omitted. */
   forget(peer?: PeerId): void {
     this.#snapshots.forget(peer)
   }

@@ -11,7 +11,7 @@ import type { PeerMessage } from '../wire/messages.ts'
 export type SnapshotPart = Extract<PeerMessage, { kind: 'snapshot-part' }>
 export type SnapshotPartReceived = Extract<PeerMessage, { kind: 'snapshot-part-received' }>
 
-/** So a part fits a frame, even if JSON escapes every character. */
+/** Small enough that a part fits into a frame even if JSON escapes every character. */
 const PART_LENGTH = 256 * 1024
 /** A part without a confirmation is sent again after this time. */
 const REPEAT_MS = 1000
@@ -20,7 +20,7 @@ const INSTALL_MS = 30_000
 
 interface Transfer {
   readonly base: SnapshotBase
-  /** Null: all parts have arrived, and the peer installs the snapshot. */
+  /** Null once all parts have arrived and the peer is installing the snapshot. */
   parts: readonly string[] | null
   next: number
   sentMs: number
@@ -35,8 +35,8 @@ export class SnapshotSender {
   }
 
   /**
-   * Starts the transfer, or repeats parts that may be lost. `take` makes the snapshot. `covered`: the last entry that
-   * was removed from the log.
+   * Starts the transfer, or repeats parts that may be lost. `take` creates the snapshot, and `covered` is the last
+   * entry that was removed from the log.
    */
   to(
     peer: PeerId,
@@ -61,7 +61,7 @@ export class SnapshotSender {
     }
   }
 
-  /** Returns the entries that the snapshot covers, once `peer` has all parts. */
+  /** Returns the snapshot's base, once `peer` has all parts. */
   received(peer: PeerId, { index, part }: SnapshotPartReceived, now: number): SnapshotBase | undefined {
     const transfer = this.#transfers.get(peer)
     if (transfer?.base.index !== index || transfer.parts === null || transfer.next !== part) return undefined
@@ -123,7 +123,6 @@ export class SnapshotReceiver {
     return this.has({ index, term: lastTerm })
   }
 
-  /** The received snapshot. */
   get state(): RegistrySnapshot {
     if (this.#state === undefined) throw new Error('no snapshot has arrived')
     return this.#state

@@ -5,7 +5,7 @@ import type { Command, FreedReason, RegistryEvent } from '../../registry/types.t
 import type { PeerOptions } from '../peer/peer-options.ts'
 import type { VoterRunner } from './voter-runner.ts'
 
-/** Is told the changes of sessions and elections. */
+/** Receives the changes to sessions and elections. */
 interface RegistryListener {
   applied(event: RegistryEvent): void
   /** All changes up to `index` were reported. */
@@ -14,7 +14,7 @@ interface RegistryListener {
   restored?(index: number): void
 }
 
-/** The registry forgets an election without candidates. So many are remembered for `mandate status`. */
+/** How many elections' last endings are kept for `mandate status`, since the registry forgets empty elections. */
 const ENDINGS_MAX = 1000
 
 export class StateMachine {
@@ -22,7 +22,7 @@ export class StateMachine {
   appliedIndex = 0
   /** When each grant was applied here, by election. */
   readonly heldSince = new Map<string, number>()
-  /** Why each election was freed last, as far as this process has applied it. The latest is the last. */
+  /** Why each election was last freed, as far as this process has seen. Oldest first. */
   readonly endings = new Map<string, FreedReason>()
   readonly listeners: RegistryListener[] = []
   readonly #options: Pick<PeerOptions, 'clock' | 'tap'>

@@ -1,6 +1,6 @@
 /**
- * Measures one step of the protocol: a round trip to another peer, and a write to the disk. Raft delays the second
- * possible successor of a leader by it, so that the first one can win.
+ * Measures one step of the protocol: a round trip to another peer, and a write to the disk. Raft spaces out the
+ * campaigns of a leader's successors by this time, so that the first can win.
  */
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { RegistryEvent } from '../../registry/types.ts'

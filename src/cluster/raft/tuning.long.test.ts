@@ -1,4 +1,4 @@
-/** `tuning: 'adaptive'` in whole peers, on virtual time. */
+/** Tests `tuning: 'adaptive'` with complete peers, in virtual time. */
 import { afterEach, describe, expect, it } from 'vitest'
 import type { RaftMessage } from '../../protocols/raft/types.ts'
 import { raftWorld, type RaftWorld, type RaftWorldOptions } from '../../../test/support/raft-world.ts'
@@ -93,12 +93,12 @@ describe('adaptive tuning', () => {
     expect(asked).toEqual([])
   })
 
-  it('waits again after a pause of its own process, because messages from meanwhile arrive late', async () => {
+  it('waits longer after its own process was paused, because messages from that time arrive late', async () => {
     const { heard, leader } = await settled({ tuning: 'adaptive' })
     for (const paused of ['a', 'b', 'c'].filter((id) => id !== leader)) {
       world.network.cut(leader, paused)
       await world.clockOf(paused).stallAsync(400)
-      // As with TCP when the other end is back: first nothing, and then everything.
+      // As with TCP after an outage, nothing arrives for a while, and then everything at once.
       await world.advance(300)
       world.network.heal(leader, paused)
       await world.advance(5000)

@@ -20,7 +20,7 @@ export interface TuningOptions {
   readonly electionTimeoutMs: readonly [min: number, max: number]
 }
 
-/** Null: timeouts as configured. */
+/** Returns null if the configured timeouts apply. */
 export function tuningOf({ self, peers, timing, tuning }: PeerOptions): Tuning | null {
   if (tuning !== 'adaptive') return null
   const followers = Object.keys(peers).filter((peer) => peer !== self)
@@ -61,7 +61,7 @@ export class Tuning {
     return this.#intervalMs
   }
 
-  /** A timer of this process fired so late. */
+  /** Records that a timer of this process fired `lateMs` late. */
   lagged(lateMs: number, now: number): void {
     this.#health.late(lateMs, now)
   }
@@ -95,7 +95,7 @@ export class Tuning {
     this.#tuner?.answered(from, round, now)
   }
 
-  /** The tuning in the heartbeat of this round; null: this peer does not lead. */
+  /** Returns the tuning for the heartbeat of this round, or null if this peer does not lead. */
   next(round: number, now: number): HeartbeatTuning | null {
     if (this.#tuner === null) return null
     const tuning = this.#tuner.next(round, now, this.#health.marginMs(now))
@@ -105,16 +105,16 @@ export class Tuning {
 
   // ---- follower ---------------------------------------------------------------------------------------------------
 
-  /** A heartbeat of the leader was read. Returns the shortest silence that is suspicious. */
+  /** Records a heartbeat from the leader, and returns the timeout that this peer's own measurements suggest. */
   heard({ term, round, pulse }: Heartbeat, now: number): number {
     if (term !== this.#term) this.#forget()
     this.#term = term
     const intervalMs = pulse?.intervalMs ?? this.#options.beatMs
     if (intervalMs !== this.#intervalMs) this.#heard.reset()
     this.#intervalMs = intervalMs
-    // A second heartbeat in a round is an extra one.
+    // Only the first heartbeat of each round is a sample.
     if (round > this.#heardRound) {
-      // The frames waited because this process was late.
+      // If this process lagged, the gap reflects that rather than the leader or the network.
       if (this.#health.lateSince(this.#heardAt)) this.#heard.resumed(now)
       else this.#heard.heard(now)
       this.#heardRound = round

@@ -8,7 +8,7 @@ import { Members } from './members.ts'
 import { PiggybackSender } from './piggyback-sender.ts'
 import { VoterRunner } from './voter-runner.ts'
 
-/** The voter `v` beside `w`. `done`: what it sent and wrote, in order. */
+/** Creates the voter `v` in a cluster with `w`. `done` lists what it sent and wrote, in order. */
 function scene({ withdrawals = [] }: { withdrawals?: { session: string; epoch: number }[] } = {}) {
   const clock = manualClock()
   const done: string[] = []
@@ -48,7 +48,7 @@ function scene({ withdrawals = [] }: { withdrawals?: { session: string; epoch: n
   return { clock, disk, done, members, named, runner }
 }
 
-test('a delayed acknowledgement leaves before the withdrawal that may follow it', async () => {
+test('a delayed acknowledgement is sent before the withdrawal that may follow it', async () => {
   const { clock, disk, done, runner } = scene()
   runner.step({ type: 'opened', session: 's', epoch: 1, leaseMs: 100 })
   runner.received('w', { type: 'keepalive', session: 's', epoch: 1, sequence: 1, patient: true })
@@ -93,7 +93,7 @@ test('after a snapshot the voter forgets sessions that have ended', () => {
   const { sessions, parked, withdrawn } = runner.voter
   expect([...sessions.keys()]).toEqual(['alive'])
   expect([...parked.keys()]).toEqual([])
-  // Its entry is behind the snapshot.
+  // Its entry is after the snapshot.
   expect([...withdrawn.keys()]).toEqual(['later'])
 })
 

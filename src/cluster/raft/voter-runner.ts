@@ -17,7 +17,7 @@ interface VoterParts {
   readonly clock: Clock
   readonly host: Pick<EngineHost<never, never>, 'disk' | 'timers' | 'enqueue'>
   readonly sender: PiggybackSender
-  /** For a cluster with many learners, whose keepalives to each other would grow quadratically. @default false */
+  /** Sends learners no keepalives, whose number would grow quadratically with many learners. @default false */
   readonly skipsLearners?: boolean
   /** Called for the answers of all voters, including this one. */
   replied(reply: VoterReply): void
@@ -32,8 +32,8 @@ interface RestoredSession {
 export class VoterRunner {
   readonly voter: Voter
   /**
-   * False until Raft's start has applied what is surely committed. Former voters may have agreed to the expiry of a session there,
-   * and this one must not support it again.
+   * False until Raft has started and applied the entries known to be committed. Those may include the expiry of a
+   * session by former voters, and this voter must not support that session again.
    */
   hasStarted = false
   readonly #parts: VoterParts
@@ -80,7 +80,7 @@ export class VoterRunner {
     }
   }
 
-  /** Learners get it as well, so that they support the session as soon as they are voters. */
+  /** Sends to learners as well as voters, so that they support the session as soon as they are promoted. */
   toEveryMember(message: VoterRequest): void {
     const { members, skipsLearners = false } = this.#parts
     for (const member of skipsLearners ? members.voters : members.all) {
@@ -89,7 +89,7 @@ export class VoterRunner {
     }
   }
 
-  /** Empty until the log names the members. */
+  /** Returns the configuration to put in an acknowledgement, which is none until the log names the members. */
   #named(): Pick<Extract<VoterInput, { type: 'keepalive' }>, 'configuration'> {
     const { changedMs, configuration, areNamed } = this.#parts.members
     return changedMs === undefined && !areNamed ? {} : { configuration }
@@ -105,7 +105,7 @@ export class VoterRunner {
         return
       }
       case 'persist':
-        // A voter sends no acknowledgement after it has written a withdrawal (A2). So those that wait are sent first.
+        // Flush delayed acknowledgements first, because none may be sent after a withdrawal has been written (A2).
         sender.flush()
         host.disk.write('support', effect.sequence, [{ type: 'withdrawal', ...effect.withdrawal }])
         return
@@ -127,7 +127,7 @@ export class VoterRunner {
     else sender.send(to, { kind: 'support', message })
   }
 
-  /** A voter may withdraw from a silent session then, so keepalives that wait in the sockets are read first. */
+  /** The voter may withdraw when it wakes, so the timer first reads any keepalives that are waiting in sockets. */
   #wakeAt(at: number): void {
     const { host, clock } = this.#parts
     host.timers.setAccusation('support', Math.max(0, at - clock.monotonicMs()), () =>

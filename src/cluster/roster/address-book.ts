@@ -46,7 +46,7 @@ export class AddressBook {
     return this.#introduced.has(peer)
   }
 
-  /** Every replica that needs a link, with its address. Forgets guests whose time is up. */
+  /** Returns the address of every replica that needs a link, and forgets non-members after `GUEST_MS`. */
   addresses(roster: readonly Pick<RosterEntry, 'id' | 'address'>[]): Record<PeerId, string> {
     const now = this.#clock.monotonicMs()
     const addresses = new Map(roster.map(({ id, address }) => [id, address]))

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { nextStep, type Health, type Situation } from './next-step.ts'
 
-/** The voters are a, b and c, and a leads. `roster` lists the members from the oldest on, in capitals if they stop. */
+/** The voters are a, b and c, and a leads. `roster` lists the members oldest first, with stopping ones in capitals. */
 function situation(roster: string, health: Record<string, Health> = {}, expected = 3): Situation {
   const replicas = roster.split('').map((letter) => {
     const id = letter.toLowerCase()

@@ -74,12 +74,15 @@ function bestVoters({ self, voters, replicas, healthOf }: Situation): readonly P
   ]
   const best = ranked.slice(0, count)
   if (2 * best.filter(answers).length > best.length) return best
-  // A voter leaves, and would take the majority with it. The cluster continues with the replicas that answer.
+  // Losing a departing voter would leave no responsive majority, so continue with only the replicas that answer.
   const rest = ranked.filter(answers).slice(0, count)
   return kept.length < voters.length && rest.length > 0 ? rest : voters
 }
 
-/** Whether a member without a vote can be taken off the roster. One that stops has to learn first that it may. */
+/**
+ * Whether a member without a vote can be taken off the roster. A stopping one stays until it has learned that it may
+ * exit.
+ */
 export function isRemovable({ isStopping }: RosterEntry, health: Health): boolean {
   return !isAnswering(health) && (isStopping || health !== 'quiet')
 }

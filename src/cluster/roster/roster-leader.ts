@@ -25,7 +25,7 @@ export class RosterLeader {
   readonly #parts: RosterLeaderParts
   /** Replicas repeat their announcements until the log agrees, so old ones are dropped. */
   readonly #announced = new Map<PeerId, Announcement & { readonly at: number }>()
-  /** Since when the voters have had to change. */
+  /** Since when a change of voters has been due. */
   #dueSince: number | undefined
 
   constructor(parts: RosterLeaderParts) {
@@ -88,7 +88,7 @@ export class RosterLeader {
     }
   }
 
-  /** Such a member could not reach the replicas that a change names. */
+  /** Whether a member runs a release without rosters, which could not reach the replicas that a change names. */
   #hasOlderRelease(health: ReadonlyMap<PeerId, Health>): boolean {
     const { raft, book, contacts } = this.#parts
     return [...health].some(

@@ -20,9 +20,9 @@ import { hasRoom } from './next-step.ts'
 import { agrees, RosterLeader } from './roster-leader.ts'
 import type { RosterOptions, Standing } from './roster-options.ts'
 
-/** A replica that stops waits for so many of the longest election timeouts for a leader. */
+/** How many maximum election timeouts a stopping replica waits for a leader. */
 const LEADERLESS_TIMEOUTS = 3
-/** Replicas that wait for room on the roster have joined within this time. */
+/** Replicas that are waiting for room on the roster join within this time. */
 const ROOM_NOTICED_MS = 5000
 
 interface RosterMemberParts {
@@ -39,7 +39,7 @@ export function chosenByLeader(): MandateError<'UNSUPPORTED'> {
 export class RosterMember implements Standing {
   readonly #options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>
   readonly #parts: RosterMemberParts
-  /** By member, the storage id with which its process has ended. */
+  /** The members whose process has ended, with the storage id that it had. */
   readonly #ended = new Map<PeerId, string>()
   #leading: RosterLeader | undefined
   /** The leader may have a step to take. */
@@ -66,7 +66,7 @@ export class RosterMember implements Standing {
     return membersOf(this.#parts.raft.raft)
   }
 
-  /** Empty while this peer joins, because the rosters in the log up to then are history. */
+  /** The current roster. It is empty while this peer is joining, because the rosters in its log are then outdated. */
   get #replicas(): readonly RosterEntry[] {
     if (isJoining(this.#parts.raft.raft)) return []
     const logged = this.#logged
@@ -138,7 +138,7 @@ export class RosterMember implements Standing {
     return { voters, learners, wanted: Object.fromEntries(wanted), expect, isCommitted }
   }
 
-  /** As `MemoField.quorums`. */
+  /** See `MemoField.quorums`. */
   get memoQuorums(): readonly (readonly PeerId[])[] | undefined {
     if (isJoining(this.#parts.raft.raft)) return []
     const { voters, outgoing, roster } = this.#logged
@@ -153,7 +153,7 @@ export class RosterMember implements Standing {
 
   // ---- events ---------------------------------------------------------------------------------------------------
 
-  /** The log names other members. */
+  /** Called when the membership in the log has changed. */
   follow(): void {
     this.#isDue = true
     this.#link()
@@ -221,7 +221,7 @@ export class RosterMember implements Standing {
         host.transport.send(peer, { kind: 'announce', announcement }, 'urgent')
   }
 
-  /** A memo that this peer stores from now on needs a majority of the next voters anyway (`memoQuorums`). */
+  /** Copies the existing memos to the next voters. Later ones need a majority of those anyway (`memoQuorums`). */
   #copyMemos(): void {
     const { voters, roster } = this.#logged
     const isVoter = voters.includes(this.#options.self) && !isJoining(this.#parts.raft.raft)

@@ -19,14 +19,14 @@ export interface RosterOptions {
   changed(): void
 }
 
-/** The place of a peer in its cluster. The values are always current. */
+/** A peer's status in its cluster. The values are always current. */
 export interface Standing {
   /** The members according to the log. Undefined until the log has admitted this peer. */
   readonly members: KnownMembers | undefined
   readonly hasLeader: boolean
-  /** The cluster has committed that this replica stops, and has no vote. */
+  /** Whether a committed entry marks this replica as stopping and gives it no vote. */
   readonly isReleased: boolean
-  /** For a replica that is stopping: it is released, or waiting would not help the cluster. */
+  /** Whether a stopping replica may exit, because it is released or because waiting would not help the cluster. */
   readonly mayExit: boolean
   /** Tells the leader immediately that the wish has changed. */
   announce(): void
