@@ -2,10 +2,10 @@ import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import { isError, messageOf } from './errors.ts'
 
-/** Jest runs the tests in another context than Node.js itself. */
+/** An error from another realm. Jest runs tests in a different realm from Node.js itself. */
 const foreign: unknown = runInNewContext("new Error('connect ECONNREFUSED')")
 
-it('knows an error of another context', () => {
+it('recognizes an error from another realm', () => {
   expect([foreign, { message: 'no' }, 'no', null].map(isError)).toEqual([true, false, false, false])
   expect([foreign, 'no'].map(messageOf)).toEqual(['connect ECONNREFUSED', 'no'])
 })
@@ -19,7 +19,7 @@ it('names the fields of a thrown object without a message, and not their values'
   expect(messageOf({ status: 500, body: 'no' })).toBe('an object with no message: { status, body }')
 })
 
-it('the message of a failed fetch has its cause', () => {
+it('includes the cause in the message of a failed fetch', () => {
   const error = new TypeError('fetch failed', { cause: new Error('connect ECONNREFUSED') })
   expect(messageOf(error)).toBe('fetch failed: connect ECONNREFUSED')
 })

@@ -1,6 +1,6 @@
 /**
- * The one error class of Mandate. Match on `code` and `kind`, never on the message.
- * Expected outcomes (a refused transfer, a lost leadership) are returned as unions; what is thrown is one of these.
+ * Mandate's one error class. Match on `code` and `kind`, never on the message. Expected outcomes, such as a refused
+ * transfer or a lost leadership, are returned as unions instead of being thrown.
  */
 import { isTlsFailure, type FailureKind } from './errors/kinds.ts'
 import { systemKind, isFetchFailure } from './errors/system-errors.ts'
@@ -74,7 +74,7 @@ export const mandateErrorCodes = [
   'INTERNAL',
 ] as const satisfies readonly MandateErrorCode[]
 
-/** The kind of an error that names none. */
+/** The default kind for each code. */
 export const kindOfCode: Readonly<Record<MandateErrorCode, FailureKind>> = {
   INVALID_OPTIONS: 'invalid-input',
   INVALID_NAME: 'invalid-input',
@@ -126,16 +126,22 @@ export class MandateError<Code extends MandateErrorCode = MandateErrorCode> exte
   }
 }
 
-/** An unavailable backend has the kind of its cause, unless that cause only says that somebody stopped waiting. */
+/**
+ * A BACKEND_UNAVAILABLE error inherits the kind of its cause, unless that cause only says that the caller stopped
+ * waiting.
+ */
 function inheritedKind(code: MandateErrorCode, cause: unknown): FailureKind | undefined {
   const kind = code === 'BACKEND_UNAVAILABLE' ? kindOf(cause) : undefined
   return kind === 'cancelled' || kind === 'closed' || kind === 'timeout' ? undefined : kind
 }
 
-/** An error may be its own cause. */
+/** How far to follow a chain of causes, which may be circular. */
 const CAUSES_MAX = 5
 
-/** The kind of any thrown value. Undefined unless it, or one of its causes, comes from Mandate or from the system. */
+/**
+ * Returns the kind of any thrown value, or undefined if neither it nor one of its causes comes from Mandate or the
+ * system.
+ */
 export function kindOf(thrown: unknown): FailureKind | undefined {
   let kind: FailureKind | undefined
   let error = thrown
@@ -148,7 +154,9 @@ export function kindOf(thrown: unknown): FailureKind | undefined {
   return kind
 }
 
-/** The message for two live processes that use one candidate id. `other`: what is known of the other process. */
+/**
+ * The message for two live processes with the same candidate id. `other` describes the other process, if it is known.
+ */
 export function duplicateIdMessage(id: string, other = ''): string {
   return `candidate id '${id}' is in use by another live process${other}; give each process an id of its own (two backends in one process count as two)`
 }
@@ -170,7 +178,7 @@ export function isMandateError<Code extends MandateErrorCode = MandateErrorCode>
   return code === undefined || (error as { code?: unknown }).code === code
 }
 
-/** Like `instanceof Error`, which is false in Jest for the errors of Node.js itself. */
+/** Like `instanceof Error`, but also true in Jest for errors that Node.js itself throws. */
 export function isError(value: unknown): value is Error {
   return (
     value instanceof Error || /^\[object (Error|DOMException)\]$/.test(Object.prototype.toString.call(value))
@@ -189,13 +197,13 @@ const lastingKinds: ReadonlySet<FailureKind | undefined> = new Set([
   'peer-identity',
 ] as const)
 
-/** The kind of a failure that needs an operator. Undefined for an outage, which may end by itself. */
+/** Returns the kind of a failure that needs an operator, or undefined for an outage, which may end by itself. */
 export function lastingCause(error: unknown): FailureKind | undefined {
   const kind = kindOf(error)
   return lastingKinds.has(kind) || isTlsFailure(kind) ? kind : undefined
 }
 
-/** The text of an error, also of a thrown object. Undefined if it has none. */
+/** Returns the text of an error or any thrown object, or undefined if it has none. */
 export function textOfError(thrown: unknown): string | undefined {
   const { message, errors, code, cause } = Object(thrown) as Readonly<Record<string, unknown>>
   if (isFetchFailure(message) && isError(cause) && cause.message !== message)
@@ -213,11 +221,13 @@ export function messageOf(thrown: unknown): string {
   const isPlain =
     Object(thrown) === thrown && [null, Object.prototype].includes(Object.getPrototypeOf(thrown))
   if (!isPlain || Object.hasOwn(Object(thrown), 'toString')) return String(thrown)
-  // The values of an unknown object may be secret.
+  // Show only the keys, because the values may be secret.
   return `an object with no message: { ${Object.keys(Object(thrown)).join(', ')} }`
 }
 
-/** A wrong value in a message. A variable gives '5000' as text, which looks like a number. */
+/**
+ * Formats an invalid value for a message. A numeric string, as from an environment variable, is pointed out as text.
+ */
 export function shown(value: unknown): string {
   if (typeof value !== 'string') return String(value)
   return /^\s*-?[\d.]+\s*$/.test(value) ? `the text '${value}'` : `'${value}'`

@@ -15,7 +15,7 @@ it('an unavailable backend has the kind of its cause, also through errors of oth
   expect(unavailable(new Error('query failed', { cause })).kind).toBe('read-only')
 })
 
-it('a request that was given up is still an outage', () => {
+it('a cancelled request still counts as an outage', () => {
   expect(unavailable(new MandateError('CANCELLED', 'no', {})).kind).toBe('unavailable')
 })
 
@@ -31,7 +31,7 @@ it.each([
   expect(kindOf(new Error(message))).toBe(kind)
 })
 
-it('a peer that refuses explains more than one that is down', () => {
+it('prefers the kind of a peer that refuses to that of one that is down', () => {
   const down = { kind: 'unreachable', reason: '' } as const
   expect(commonKind([down, { kind: 'peer-credentials', reason: '' }])).toBe('peer-credentials')
 })

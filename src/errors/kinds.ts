@@ -63,7 +63,7 @@ export const failureKinds = [
  */
 export type FailureKind = (typeof failureKinds)[number]
 
-/** A failure that is passed on as data instead of being thrown. Code decides by `kind`, and people read `reason`. */
+/** A failure that is passed on as data instead of being thrown. `kind` is for programs, and `reason` for people. */
 export interface Problem {
   readonly kind: FailureKind
   readonly reason: string
@@ -91,7 +91,9 @@ const tlsFailures: ReadonlySet<FailureKind | undefined> = new Set([
 
 export const isTlsFailure = (kind: FailureKind | undefined): boolean => tlsFailures.has(kind)
 
-/** The kinds that explain best why no peer serves a process, in that order. The other peers may just be down. */
+/**
+ * The kinds that best explain why no peer serves a process, most informative first. The other peers may just be down.
+ */
 const telling: readonly FailureKind[] = [
   'other-peer-list',
   'other-cluster-name',
@@ -99,7 +101,7 @@ const telling: readonly FailureKind[] = [
   'handshake-closed',
 ]
 
-/** One kind for an attempt that failed at every peer. */
+/** Returns one kind that sums up an attempt that failed at every peer. */
 export function commonKind(problems: readonly Problem[]): FailureKind {
   const kinds = problems.map(({ kind }) => kind)
   return telling.find((kind) => kinds.includes(kind)) ?? kinds.find(isTlsFailure) ?? 'unavailable'

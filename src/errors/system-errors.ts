@@ -4,7 +4,7 @@
  */
 import type { FailureKind } from './kinds.ts'
 
-/** The first match counts. */
+/** The first match wins. */
 const KINDS: readonly (readonly [RegExp, FailureKind])[] = [
   [/\bENOTFOUND\b/, 'unknown-host'],
   [/\bE(CONNREFUSED|CONNRESET|TIMEDOUT|HOSTUNREACH|NETUNREACH|AI_AGAIN|PIPE)\b/, 'unreachable'],

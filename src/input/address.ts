@@ -1,4 +1,4 @@
-/** The one grammar of network addresses: `[http[s]://]host[:port]`, with IPv6 addresses in brackets. */
+/** The grammar of all network addresses: `[http[s]://]host[:port]`, with IPv6 addresses in brackets. */
 import type { Parsed } from './values.ts'
 
 export interface Address {
@@ -7,7 +7,7 @@ export interface Address {
   readonly port: number
 }
 
-/** A server as users name it. The caller knows the defaults for the parts that are left out. */
+/** A server as a user wrote it. The caller supplies the defaults for missing parts. */
 export interface Endpoint {
   readonly scheme: 'http' | 'https' | undefined
   readonly host: string

@@ -7,11 +7,11 @@ export function holdsControl(text: string): boolean {
   return controls.test(text)
 }
 
-/** All control characters, separators of lines, and characters that change the direction of text. */
+/** All control characters, line and paragraph separators, and bidirectional controls. */
 const unprintable = /[\p{Cc}\u2028\u2029\u202A-\u202E\u2066-\u2069]/gu
 const shortEscapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }
 
-/** Text of other programs in one line, which cannot control a terminal: `\n`, `\x1b` and `\u202e` are written out. */
+/** Makes untrusted text safe to print on one line, by escaping characters such as `\n`, `\x1b` and `\u202e`. */
 export function printable(text: string): string {
   return text.replace(unprintable, (character) => {
     const code = character.charCodeAt(0).toString(16)
@@ -19,12 +19,14 @@ export function printable(text: string): string {
   })
 }
 
-/** The start of a server's answer, such as the error page of a proxy, for a message. */
+/** Returns the start of a server's response, such as a proxy's error page, for use in a message. */
 export function excerpt(text: string, lengthMax: number): string {
   return printable(text.trim().replace(/\s+/g, ' ').slice(0, lengthMax))
 }
 
-/** JSON that cannot control a terminal. `JSON.stringify` leaves some of these characters as they are. */
+/**
+ * Returns JSON that is safe to print on a terminal. `JSON.stringify` alone leaves some control characters unescaped.
+ */
 export function printableJson(value: object): string {
   return JSON.stringify(value).replace(
     unprintable,

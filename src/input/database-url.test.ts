@@ -38,7 +38,7 @@ it.each([
   ...['postgres://h:5432/shop?role=app@corp', 'redis://h:6379?keyPrefix=a@b:'],
 ])('%s is accepted', (url) => expect(DatabaseUrl.parse(url)?.reveal()).toBe(url))
 
-it('reports the keys of the commands, unless the options say the same', async () => {
+it('warns about URL parameters that only the CLI reads, unless the options have the same values', async () => {
   const database = 'postgres://127.0.0.1:1/shop?lease=5s&prefix=shop'
   const reports: string[] = []
   const backend = postgres({ database, onBackgroundFailure: ({ error }) => void reports.push(String(error)) })
@@ -63,13 +63,13 @@ it.each([
   expect(() => postgres({ database })).not.toThrow('hunter2')
 })
 
-it('reports a path of a Redis URL that is no number', () => {
+it('warns if the path of a Redis URL is not a number', () => {
   expect(String(ignoredKeys({ database: 'redis://h/shop' }))).toContain('number of a database')
   for (const database of ['redis://h', 'redis://h/', 'rediss://:a@h:1/2?family=0', 'redis://h?path=/a'])
     expect(ignoredKeys({ database })).toEqual([])
 })
 
-it("reports Prisma's schema, unless the prefix names one", () => {
+it("warns about Prisma's schema parameter, unless the prefix names a schema", () => {
   const database = 'postgres://h/shop?schema=staging'
   expect(String(ignoredKeys({ database }))).toContain("'staging.mandate'")
   expect(ignoredKeys({ database, prefix: 'staging.mandate' })).toEqual([])

@@ -22,7 +22,7 @@ export class DatabaseUrl {
     this.#pairs = pairs
   }
 
-  /** Returns undefined if clients cannot read the text, or if they would take part of a password for something else. */
+  /** Returns undefined if clients cannot read the text, or would mistake part of a password for something else. */
   static parse(text: string): DatabaseUrl | undefined {
     if (!isReadable(text)) return undefined
     const [address = '', query = ''] = text.split(/\?(.*)/s)
@@ -55,7 +55,7 @@ export class DatabaseUrl {
   }
 
   toString(): string {
-    // `encodeURIComponent('user:password')` also encodes the colon.
+    // Also match `%3A`, because `encodeURIComponent('user:password')` encodes the colon too.
     const address = this.#address.replace(/^([^:]*:\/\/[^/]*?(?::|%3A)).*@/is, `$1${hidden}@`)
     return withQuery(hideSecrets(address), this.#shownQuery())
   }
@@ -71,7 +71,10 @@ export class DatabaseUrl {
   }
 }
 
-/** Any URL in a form that is safe to print. If it cannot be parsed, nobody knows where its password ends. */
+/**
+ * Returns any URL in a form that is safe to print. If it cannot be parsed, only its scheme is shown, because we
+ * cannot tell where its password ends.
+ */
 export function printableUrl(text: string): string {
   return DatabaseUrl.parse(text)?.toString() ?? `${/^[\w+.-]+:\/\//.exec(text)?.[0] ?? ''}${hidden}`
 }
@@ -117,14 +120,14 @@ function isReadable(text: string): boolean {
     /^[^:]+:((?!\/\/)|\/{3}[^?]*:)[^?]*@/.test(text) || /(&[\w-]+|password|passphrase)=/i.test(pathname)
   if ((host !== '' && isCut) || lacksSeparator) return false
   const [escaped = ''] = isRedis ? [`${username}:${password}`] : text.split(/[?#]/)
-  // In a URL with a blank or a stray %, `pg` decodes only a % before two digits.
+  // If a URL has a space or a stray %, `pg` decodes a % only before two digits.
   const isLenient = protocol.startsWith('postgres') && / |%[\da-f]?[^\da-f]/i.test(text)
   return isDecodable(isLenient ? escaped.replaceAll(/%(?!\d\d)/g, '%25') : escaped)
 }
 
 export function isDecodable(text: string): boolean {
   try {
-    // The bundler drops this call if its result is not used.
+    // Use the result, because the bundler would otherwise drop the call.
     return decodeURIComponent(text) !== ''
   } catch {
     return false

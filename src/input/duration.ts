@@ -12,7 +12,7 @@ const unitMs = {
   d: 86_400_000,
 } as const
 
-/** A timer of Node.js with a longer delay fires at once. */
+/** The longest delay of a Node.js timer. With a longer one, it fires at once. */
 const maxDurationMs = 2 ** 31 - 1
 
 /** Reads a duration in Go's format, plus `d` for 24 hours: `1m0.5s` is 60500. Undefined for any other text. */

@@ -5,11 +5,11 @@ import { resolve } from 'node:path'
 export const NOT_A_PATH = 'takes the path of a file, and this looks like its content: save it first'
 
 /**
- * True for PEM, also in base64, for a JSON web token, a limited key, and a long random text.
- * A text that begins with an existing file or folder is a path.
+ * True if the text looks like a secret rather than a path: PEM, plain or in base64, a JSON web token, a limited key,
+ * or a long random string. A random-looking text is still a path if it begins with an existing file or folder.
  */
 export function isContent(text: string, baseDir: string): boolean {
-  // Hex, a UUID, padded base64, or letters that change their case often and name no folder.
+  // Matches hex, a UUID, padded base64, or mixed-case letters without anything that looks like a folder name.
   const isRandom =
     /^([\da-fA-F-]{32,}|[\w+/-]{30,}==?|(?=(.*[a-z\d][A-Z]){2})(?=.*[a-z])(?!(.*\/)?[a-z]{3,}\/)[\w+/-]{30,})$/.test(
       text.trim(),

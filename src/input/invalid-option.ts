@@ -26,7 +26,9 @@ function inWords(value: unknown): string {
   return inspect(value, { depth: 1, breakLength: Infinity })
 }
 
-/** True for a login, for a key with a secret's name, and for bytes, which are usually the content of a file. */
+/**
+ * True for credentials in a URL, for a key with a secret's name, and for bytes, which are usually a file's content.
+ */
 function mayContainSecret(value: unknown): boolean {
   const text = inspect(value, { depth: 3 })
   return /:.*@|<Buffer |Array\(\d+\) \[/s.test(text) || hideSecrets(text) !== text

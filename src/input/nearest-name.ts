@@ -1,4 +1,7 @@
-/** The name that a misspelt one was meant to be. At most two characters differ, or one if the name is very short. */
+/**
+ * Returns the name that a misspelt one most likely meant. It may differ by two characters, or by one if it is very
+ * short.
+ */
 export function nearestName(misspelt: string, names: readonly string[]): string | undefined {
   const [nearest] = names
     .map((name) => ({ name, edits: editsBetween(misspelt, name) }))

@@ -17,7 +17,7 @@ describe('names of secrets', () => {
     'client_secret',
     'accessKeyId',
     'AccountKey',
-  ])('%s is one', (name) => expect(isSecretName(name)).toBe(true))
+  ])('%s is a secret', (name) => expect(isSecretName(name)).toBe(true))
 
   test.each([
     'tokenBase',
@@ -29,7 +29,7 @@ describe('names of secrets', () => {
     'author',
     'compass',
     'key',
-  ])('%s is none', (name) => expect(isSecretName(name)).toBe(false))
+  ])('%s is not a secret', (name) => expect(isSecretName(name)).toBe(false))
 })
 
 describe('secrets in a text', () => {
@@ -71,13 +71,13 @@ describe('secrets in a text', () => {
     ["curl -H 'Authorization: Bearer 0123456789abcdef' h", "curl -H 'Authorization: Bearer ***' h"],
   ])('%s', (text, shown) => expect(hideSecrets(text)).toBe(shown))
 
-  // Others write much of what is printed. With steps that grow with the square of its length this would not end in time.
+  // Much of what we print is untrusted. With an algorithm that takes quadratic time, this test would time out.
   test.each(['a', 'a://x:', '"name":', 'bearer ', 'a='])('a long text is read to its end: %s…', (part) => {
     const text = part.repeat(100_000 / part.length)
     expect(hideSecrets(`${text} redis://:hunter2@r`)).toBe(`${text} redis://:***@r`)
   })
 
-  test('what a secret variable holds', () => {
+  test('hides the value of a secret environment variable', () => {
     const env = { CONSUL_HTTP_TOKEN: '0123456789\n', MANDATE_ETCD_PASSWORD: 'a' }
     expect(hideSecrets('a bad token: 0123456789', env)).toBe('a bad token: ***')
   })
@@ -93,21 +93,24 @@ describe('secrets in a text', () => {
     'handed over to b, token: 5 leads',
     '{"election":"billing","token":"42"}, as --if-token=42 says',
     'no answer from a at 127.0.0.1:7401 (connect ECONNREFUSED)',
-  ])('none in %s', (text) => {
+  ])('hides nothing in %s', (text) => {
     expect(hideSecrets(text)).toBe(text)
     expect(hasLogin(text)).toBe(false)
   })
 })
 
 describe('secrets in the URL of a database', () => {
-  test.each(['correct horse battery', "it's", 'a"b', '1,a', 'a@b', 'a:b'])('the password %s', (password) => {
-    for (const user of ['app', 'admin@server', ''])
-      expect(printableUrl(`postgres://${user}:${password}@db:5432/x?lease=5s`)).toBe(
-        `postgres://${user}:***@db:5432/x?lease=5s`,
-      )
-  })
+  test.each(['correct horse battery', "it's", 'a"b', '1,a', 'a@b', 'a:b'])(
+    'hides the password %s',
+    (password) => {
+      for (const user of ['app', 'admin@server', ''])
+        expect(printableUrl(`postgres://${user}:${password}@db:5432/x?lease=5s`)).toBe(
+          `postgres://${user}:***@db:5432/x?lease=5s`,
+        )
+    },
+  )
 
-  test('values of its query', () => {
+  test('hides secret values in the query', () => {
     expect(printableUrl("postgres://db/x?sslpassword=a b&user=app&password=a;b'c")).toBe(
       'postgres://db/x?sslpassword=***&user=app&password=***',
     )
@@ -124,7 +127,7 @@ describe('secrets in the URL of a database', () => {
     'redis://[::1]:6379',
     'redis://cache/0?name=a@b',
     'local:///run/a:b@c',
-  ])('none in %s', (url) => expect(printableUrl(url)).toBe(url))
+  ])('hides nothing in %s', (url) => expect(printableUrl(url)).toBe(url))
 })
 
 test('hides a Redis login without a colon, because it may be the password', () => {

@@ -1,8 +1,8 @@
 /** Recognizes secrets, and hides them in all output. */
 
 /**
- * Variables with a secret of a backend or of `serve`. No flag has one, because every user of the machine can read a
- * command line.
+ * The environment variables that hold a secret of a backend or of `serve`. No flag takes a secret, because every user
+ * of the machine can read a command line.
  */
 export const secretVariables = [
   'MANDATE_ETCD_PASSWORD',
@@ -11,7 +11,7 @@ export const secretVariables = [
   'MANDATE_HTTP_TOKEN',
 ] as const
 
-/** The message does not repeat the secret, because it may end in a log. */
+/** The message for a secret on a command line. It does not repeat the secret, because it may end up in a log. */
 export function refusedSecret(what: string): string {
   return `${what}, and everybody on this machine can read a command line: set an environment variable instead (${secretVariables.slice(0, 3).join(', ')}), or for peers write secret-file=PATH`
 }
@@ -23,7 +23,10 @@ const secretWords =
 /** As in `secretFile` and `tokenBase`, which are not secrets. */
 const harmlessEndings = ['file', 'path', 'base', 'scope']
 
-/** For names of keys and variables: `authToken`, `api-key`, `DB_PASSWORD`, `PGPASSWORD`. */
+/**
+ * True if a key or variable with this name holds a secret, as with `authToken`, `api-key`, `DB_PASSWORD` or
+ * `PGPASSWORD`.
+ */
 export function isSecretName(name: string): boolean {
   const words = name
     .replace(/([a-z\d])([A-Z])/g, '$1-$2')
@@ -37,16 +40,17 @@ export function isSecretName(name: string): boolean {
 }
 
 /**
- * `user:password@` in a URL, up to the last `@`, because a password may hold any character. `raft://a:7401,b@b:7401`
- * has no password, because a port follows the colon. Lengths are bounded, because other programs write much of this
- * text.
+ * Matches `user:password@` in a URL, up to the last `@`, because a password may hold any character.
+ * `raft://a:7401,b@b:7401` has no password, because a port follows the colon. Lengths are bounded, because much of
+ * the input is untrusted.
  */
 const login = String.raw`(?<![a-z\d+.-])[a-z][a-z\d+.-]{0,30}:\/\/[^\s@:,/?#'"[\]]*:(?!\d{1,5}(?:[,/?#\s]|$))`
 const loginAtStart = new RegExp(`^${login}[^@]*@`, 'i')
 const loginAnywhere = new RegExp(String.raw`(${login})[^\s'"]{0,500}@`, 'gi')
 /**
- * A login with `name@server` as its user, or with quotes in its password. In the URL of a cluster that would be a peer
- * with its host. This pattern is used last, because it may cover the name of a secret key, and not all of its value.
+ * Matches a login whose user is `name@server`, or whose password has quotes. Cluster URLs are excluded, because there
+ * it would be a peer and its host. Apply this pattern last, because it could swallow the name of a secret key and
+ * leave part of its value visible.
  */
 const unusualLogin =
   /(\w(?<!raft|paxos|bully):\/\/[^\s:,/?#'"[\]]{0,500}:)(?!\d{1,5}(?:[,/?#\s]|$))(?:(?!','|(?<!\\)"[,:}\]])\S){0,500}@/gi
@@ -58,14 +62,16 @@ export function hasLogin(url: string): boolean {
 /** `password=x` in a query, and `"password": "x"` in JSON. */
 const settingName = /(?<![\w-])(["']?)([\w-]+)\1(?:(?:=|: ?)(\\?["'])(?!\3|[:,] |$)|=(?=[^\s&;,'"#]))/g
 const settingEnd = /[\s&;,'"#]|$/g
-/** `redis-cli` takes a login without a colon for the password. */
+/** `redis-cli` treats a login without a colon as the password. */
 const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\?[\w-]+=)[^\s:@]{1,500}@/gi
-/** Ends at a closing quote. `digest:2181,` is a host. */
+/**
+ * Matches ZooKeeper's `digest:user:password`, up to a closing quote. `digest:2181,` is a host, and does not match.
+ */
 const zookeeperLogin =
   /(?<![\w-])(digest:(?!\d+,)[^\s:"]{1,200}:).+?(?=(?<!\\)['"](?:[:,;.)]?(?:\s|$)|,"|[}\]])|$)/gm
 /** In a sentence such as "Basic authentication is required", the next word is no secret. */
 const httpLogin = /\b(bearer|basic) +(?!(?:authentication|authorization|credentials)\b)[\w.~+/=-]{8,}/gi
-/** Shorter values may be ordinary words in a message. */
+/** Shorter values of secret variables are not hidden, because they may be ordinary words in a message. */
 const secretLengthMin = 8
 
 /**
@@ -88,7 +94,7 @@ export function hideSecrets(
   return hideSettings(hiding).replace(unusualLogin, `$1${hidden}@`)
 }
 
-/** A value may hold more settings, as in `options=password=x`. */
+/** Hides the values of secret settings. Settings may be nested, as in `options=password=x`. */
 function hideSettings(text: string): string {
   let shown = ''
   let from = 0
@@ -97,7 +103,8 @@ function hideSettings(text: string): string {
     const isFlag = start.startsWith('--') && start.includes(': ')
     if (isFlag || !isSecretName(name)) continue
     const valueAt = index + start.length
-    // A quote that was misread as the end of a value may begin the next one. So only hidden values are skipped.
+    // Skip only the values that were hidden, because a quote that looked like the end of one value may begin the
+    // next.
     if (valueAt < from) continue
     const end = endOfValue(text, valueAt, quote)
     // A number is a fencing token, which is not a secret.

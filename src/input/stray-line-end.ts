@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 
 /**
- * True for a path from a variable that ends in a carriage return. It would name a new, empty place beside the one that
- * is meant. A place that exists under such a name has data, so it stays in use.
+ * True if a path ends in a stray line break, as from an env file with Windows line endings. It would name a new,
+ * empty location next to the intended one. If such a path already exists, it holds data and stays in use.
  */
 export const hasStrayLineEnd = (path: string): boolean => /[\r\n]$/.test(path) && !existsSync(path)

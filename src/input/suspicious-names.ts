@@ -1,4 +1,7 @@
-/** Names and paths that look like a mistake. They are not refused, because running replicas may rely on them. */
+/**
+ * Warnings for names and paths that look like a mistake. They are not rejected, because running replicas may rely on
+ * them.
+ */
 import { MandateError } from '../errors.ts'
 
 export type Warning = MandateError<'INVALID_OPTIONS'> | undefined
@@ -6,18 +9,18 @@ export type Warning = MandateError<'INVALID_OPTIONS'> | undefined
 const OTHER_LEADER = 'so other replicas may elect another leader: stop this one, and remove those characters'
 const OTHER_FOLDER =
   'so the path without them is another directory: stop this peer, move its data, and remove those characters'
-/** An env file of Docker keeps blanks and quotes. Editors and chat programs add the invisible characters. */
+/** Docker's env files keep spaces and quotes, and editors and chat programs add invisible characters. */
 const unseen = /^\s|\s$|[\u00ad\u200b\u200e\u200f\u2060\ufeff]/
 /** Quotes around the whole text, or a single one at an end. */
 const quotes = /^(["'])(.*\1$|(?!.*\1))|^[^"]*"$|^[^']*'$/
 const isOdd = (text: string): boolean => unseen.test(text) || quotes.test(text)
 
-/** Characters of a name that its user probably does not see. */
+/** Warns about characters in a name that its user probably cannot see. */
 export function oddName(name: string): Warning {
   return isOdd(name) ? stray('name', name, 'the election name') : undefined
 }
 
-/** As `oddName`, and blanks beside a slash. */
+/** Like `oddName`, but also warns about spaces next to a slash. */
 export function oddPath(option: string, path: string): Warning {
   return isOdd(path) || /\/\s|\s\//.test(path) ? stray(option, path, option) : undefined
 }
@@ -36,7 +39,7 @@ export const oddDataDir = (value = ''): readonly Warning[] => [
   shellPath('dataDir', value),
 ]
 
-/** A path that was written for a shell. The commands have their own warning, and pass on absolute paths. */
+/** Warns about a path that needs a shell to expand it. The CLI has its own warning, and passes on absolute paths. */
 function shellPath(option: string, value: string): Warning {
   if (!/^(~(\/|$)|\$)/.test(value)) return undefined
   const message = `${option} '${value}' is below the current directory, because only a shell expands ~ and variables: stop this peer, move its data, and write the full path`

@@ -15,10 +15,10 @@ describe('a file is read the same however it was saved', () => {
     ['UTF-16, big-endian, without a byte-order mark', Buffer.from(utf16le).swap16()],
   ])('%s', (_, bytes) => expect(decodeText(bytes)).toBe(text))
 
-  test('nothing at all is an empty text', () => expect(decodeText(new Uint8Array())).toBe(''))
+  test('an empty file is an empty string', () => expect(decodeText(new Uint8Array())).toBe(''))
 })
 
-test('a code page is refused, because nobody can say which one: the message names the line and the fix', () => {
+test('refuses a legacy code page, which cannot be identified, and names the line and the fix', () => {
   expect(() => decodeText(Buffer.from('a: 1\ncity: Zürich\n', 'latin1'))).toThrow(
     'it is not valid UTF-8, see line 2: save it as UTF-8',
   )

@@ -1,8 +1,8 @@
-/** Reads text files of any editor or shell. */
+/** Decodes text files, whichever editor or shell wrote them. */
 
 /**
- * Reads UTF-8 and UTF-16, with or without a byte-order mark.
- * @throws Error with the line of the first byte that is neither. Other encodings cannot be told apart
+ * Decodes UTF-8 and UTF-16, with or without a byte-order mark. Other encodings cannot be told apart.
+ * @throws Error with the line of the first invalid byte
  */
 export function decodeText(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes)
@@ -16,23 +16,27 @@ export function decodeText(bytes: Uint8Array): string {
   }
 }
 
-/** With line feeds only. Old editors of the Mac end lines with a carriage return, which YAML takes for a blank. */
+/**
+ * Decodes a file and normalizes its line endings. Old Mac editors use a lone carriage return, which YAML reads as a
+ * space.
+ */
 export function decodeLines(bytes: Uint8Array): string {
   return decodeText(bytes).replace(/\r\n?/g, '\n')
 }
 
-/** A `---` at the end begins a second, empty document, which the YAML parser refuses. */
+/** Removes a trailing `---`, which would begin a second, empty document that the YAML parser rejects. */
 export const oneDocument = (yaml: string): string =>
   yaml.replace(/\n---(?: +#.*| *)(?:\n(?:--- |---$)? *(?:#.*)?)*(?![^])/m, '\n')
 
-/** The message of the YAML parser with its place, and without the excerpt of the file, which may hold secrets. */
+/** Returns the YAML parser's message and position, without its excerpt of the file, which may hold secrets. */
 export function yamlProblem({ message }: Error): string {
   const [what = ''] = message.split(/:?\n/)
   return what.replace(/((?<=\S)[:;]|(?<=escape sequence)) .*?(?= at line \d+, column \d+$|$)/, '')
 }
 
 /**
- * PowerShell writes UTF-16. The first character of a file is ASCII, so in UTF-16 one of the first two bytes is zero.
+ * Detects UTF-16, which PowerShell writes. A file's first character is ASCII, so in UTF-16 one of its first two bytes
+ * is zero.
  */
 export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le'
@@ -40,7 +44,7 @@ export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 
   return 'utf-8'
 }
 
-/** The first line that is not valid. */
+/** Returns the number of the first line that is not valid UTF-8. */
 function lineOfInvalid(bytes: Uint8Array): number {
   const decoder = new TextDecoder('utf-8', { fatal: true })
   let line = 1

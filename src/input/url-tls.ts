@@ -17,7 +17,7 @@ export interface UrlTls {
   readonly rest: DatabaseUrl
 }
 
-/** What one key asks for. `on` demands TLS, and leaves the level to the other keys. */
+/** What one key asks for. `on` requires TLS, and leaves the level of verification to the other keys. */
 type Request = Exclude<UrlTls['mode'], 'client'> | 'on' | 'require'
 
 // Keys and values are compared in lower case, without dashes and underscores.
@@ -49,7 +49,7 @@ export function tlsOf(url: DatabaseUrl): UrlTls {
   const values = valuesOf(url)
   const first = (keys: readonly string[]) => keys.map((key) => values.get(key)).find(Boolean)
   const [ca, cert, keyFile] = [CA_KEYS, CERT_KEYS, KEY_KEYS].map(first)
-  // Prisma calls the authority `sslcert`. Without a key, that file cannot be a client certificate.
+  // Prisma's `sslcert` is the CA. Without a key, that file cannot be a client certificate anyway.
   const isPrisma = url.scheme === 'mysql' && ca === undefined && keyFile === undefined
   const [authority, certFile] = isPrisma ? [cert, undefined] : [ca, cert]
   const caFile = authority === 'system' ? undefined : authority
@@ -85,14 +85,20 @@ function modeOfPg(
   return sslmode === 'verify-ca' ? 'verify-ca' : 'verify-full'
 }
 
-/** `mysql2` takes JSON or the name of a profile, and `ioredis` has profiles too. Both then insist on TLS. */
+/**
+ * Returns the key that is left for the client to read, if any. `mysql2` takes JSON or a profile name in `ssl`, and
+ * `ioredis` takes a profile in `tls`. Both then insist on TLS.
+ */
 function keyForClient(url: DatabaseUrl): string | undefined {
   const { ssl, tls } = Object.fromEntries(url.keys())
   if (url.scheme === 'mysql' && ssl && requestIn(ssl) === undefined) return 'ssl'
   return url.scheme.startsWith('redis') && tls?.startsWith('RedisCloud') === true ? 'tls' : undefined
 }
 
-/** A key also counts after a second `?` or after `&amp;`, because such a slip must not turn encryption off. */
+/**
+ * Reads the query leniently. A key also counts after a second `?` or after `&amp;`, because such a slip must not turn
+ * encryption off.
+ */
 function valuesOf(url: DatabaseUrl): ReadonlyMap<string, string> {
   const values = new Map<string, string>()
   for (const [key, value] of url.keys()) {
@@ -110,15 +116,15 @@ const isDisabled = (values: ReadonlyMap<string, string>): boolean =>
 function requestsOf(url: DatabaseUrl, values: ReadonlyMap<string, string>, hasAuthority: boolean): Request[] {
   if (isDisabled(values)) return ['off']
   const isPostgres = url.scheme.startsWith('postgres')
-  // MySQL defines `require` as encryption without a check.
+  // MySQL defines `require` as encryption without verification.
   const isLenient = url.scheme === 'mysql'
   const lenient = hasAuthority ? 'verify-ca' : 'encrypt'
   return MODE_KEYS.flatMap((key): Request[] => {
     const value = values.get(key)
     if (value === undefined) return []
-    // A misspelt value gets the safest reading.
+    // A misspelt value gets the strictest mode.
     const request = requestIn(value) ?? 'verify-full'
-    // Only the keys of `pg` override the variable PGSSLMODE.
+    // Only `ssl`, which is one of `pg`'s own keys, may override PGSSLMODE to turn TLS off.
     if (request === 'off') return key === 'ssl' ? ['off'] : []
     if (request === 'optional' && isPostgres) return ['on']
     const isJdbc = ['usessl', 'requiressl'].includes(key) && values.get('verifyservercertificate') !== 'true'

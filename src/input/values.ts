@@ -8,7 +8,7 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** A short form for messages, with quotes around a text only. */
+/** Describes a value briefly for a message. Only strings are quoted. */
 export function describe(value: unknown): string {
   if (typeof value === 'string') return `'${value}'`
   if (Array.isArray(value)) return 'a list'
@@ -16,13 +16,16 @@ export function describe(value: unknown): string {
   return String(value)
 }
 
-/** For a value that should be a text. `007` and `1e5` without quotes are numbers in YAML, and would change. */
+/**
+ * The error message for a value that is not a string. YAML reads an unquoted `007` or `1e5` as a number, which
+ * changes it.
+ */
 export function notText(value: unknown): string {
   const fix = typeof value === 'number' || typeof value === 'boolean' ? ': put it in quotes' : ''
   return `${describe(value)} where a string is expected${fix}`
 }
 
-/** Also as Python, older YAML and shells write it. */
+/** Parses a boolean, including the spellings of Python, YAML 1.1 and shells. */
 export function parseBoolean(value: unknown): Parsed<boolean> {
   const text = typeof value === 'string' || typeof value === 'boolean' ? String(value).toLowerCase() : ''
   if (['true', 'yes', 'on', '1'].includes(text)) return { ok: true, value: true }

@@ -1,6 +1,7 @@
 /**
- * A leader must never count too little time, so it uses `holderInstant()` and `elapsedMs()`, which also see a suspended
- * machine. A voter or candidate that waits for a leader's lease must never count too much, so it uses `monotonicMs()`.
+ * A leader must never underestimate how much time has passed, so it uses `holderInstant()` and `elapsedMs()`, which
+ * also notice a suspended machine. A voter or candidate that waits out a leader's lease must never overestimate it,
+ * so it uses `monotonicMs()`.
  */
 
 /** A clock reading taken just before a request is sent. It has no meaning in another process. */
@@ -21,15 +22,18 @@ export interface Clock {
   /** Reads all three clocks. Call it once for each request. */
   holderInstant(): Instant
   /**
-   * An upper bound on the time elapsed since `since`, in ms; `Infinity` when a suspend or (by policy) a clock step was
-   * seen. Reads two clocks, allocates nothing, about 90 ns.
+   * Returns an upper bound on the time since `since`, in ms. That is `Infinity` after a suspend, or after a clock
+   * step if the policy says so. It reads two clocks, allocates nothing, and takes about 90 ns.
    */
   elapsedMs(since: Instant): number
   /** Monotonic time in ms, which stops while the machine is suspended. Only differences are meaningful. */
   monotonicMs(): number
   /** Wall clock in ms since 1970, for logs, and for tokens that must increase even after all data was lost. */
   wallMs(): number
-  /** Calls `fire` once, not before `delayMs` by `monotonicMs()` (an implementation whose timers fire early re-arms). */
+  /**
+   * Calls `fire` once, no earlier than `delayMs` by `monotonicMs()`. An implementation whose timers fire early must
+   * re-arm them.
+   */
   setTimer(delayMs: number, fire: () => void): Timer
   /**
    * Calls `run` after all pending input has been read. After a stall, timers fire before input is read, so a process

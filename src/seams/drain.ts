@@ -1,4 +1,7 @@
-/** An operator may drain this machine (`mandate drain`). Then no candidate of it leads. */
+/**
+ * Tells whether an operator has drained this machine with `mandate drain`, in which case none of its candidates
+ * leads.
+ */
 export interface Drain {
   /** The machine is drained while this folder exists. */
   readonly folder: string
@@ -6,7 +9,10 @@ export interface Drain {
   readonly isDrained: boolean
   /** Calls `changed` when `isDrained` has changed, until the returned function is called. */
   watch(changed: () => void): () => void
-  /** Why `isDrained` may be wrong. Gives each reason once, so that one candidate of this process reports it. */
+  /**
+   * Returns why `isDrained` may be wrong. Each reason is returned once, so that only one candidate of this process
+   * reports it.
+   */
   takeProblem(): Error | undefined
   /** Notes that this process leads an election. `mandate drain` waits until the returned function is called. */
   lead(election: string): () => void

@@ -1,6 +1,6 @@
 /**
- * An AbortSignal that is made when it is first read. To make and abort one takes a tenth of the processor time of a whole
- * campaign, and most are never read.
+ * An AbortSignal that is created only when it is first read. Creating and aborting one takes a tenth of a whole
+ * campaign's CPU time, and most are never read.
  */
 export class LateSignal {
   #controller: AbortController | undefined
@@ -14,7 +14,7 @@ export class LateSignal {
     return this.#controller.signal
   }
 
-  /** To be called once. */
+  /** Call this only once. */
   abort(reason: () => unknown): void {
     this.#reason = reason
     this.#controller?.abort(reason())

@@ -1,37 +1,36 @@
 /** The durable records of one peer. */
 
-/** One open of a folder. */
+/** Identifies one opening of a data folder. */
 export interface Start {
   /** Grows by one with every open. */
   readonly incarnation: number
-  /** Random. Two copies of a folder have the same incarnation, and differ here. */
+  /** A random id. It tells apart two copies of a folder, which have the same incarnation. */
   readonly run: string
 }
 
 /** One process of a peer, and the earlier starts of its folder. */
 export interface ProcessIdentity extends Start {
-  /** Random, and fixed when the folder was made. It shows that a folder was swapped. */
+  /** A random id that is fixed when the folder is created. It reveals that a folder was swapped. */
   readonly storageId: string
-  /** Oldest first, without the present one. They show that a folder was restored or copied. */
+  /** The earlier starts, oldest first. They reveal that a folder was restored or copied. */
   readonly earlier: readonly Start[]
 }
 
-/** Its start is durable before `open` resolves. */
+/** What `open` found. The new start is durable before `open` resolves. */
 export interface Recovered<Record> extends ProcessIdentity {
   /** All acknowledged records, and perhaps some that were written but not acknowledged. */
   readonly records: readonly Record[]
   /**
-   * This folder never took part in a cluster. `new`: it was made when this process, or one before it, found none.
-   * `again`: it was made by `renew`. Absent: it has taken part.
+   * True if this folder has never taken part in a cluster, because it was just created or `renew` has replaced it.
    */
   readonly blank?: boolean | undefined
 }
 
 /** A file that is replaced as a whole: a crash leaves the old content or the new one. */
 export interface StoredFile {
-  /** Undefined: nothing was written yet. */
+  /** Returns undefined if nothing has been written yet. */
   read(): Uint8Array | undefined
-  /** Resolves when the content is durable. Called once at a time. */
+  /** Resolves when the content is durable. Calls must not overlap. */
   write(content: Uint8Array): Promise<void>
 }
 
@@ -39,21 +38,25 @@ export interface Storage<Record> {
   /** Locks, reads and repairs. @throws DATA_DIR_IN_USE, DATA_CORRUPT, CLUSTER_MISMATCH, DISK_FULL */
   open(): Promise<Recovered<Record>>
   /**
-   * Writes in call order; `done` is called in that order, once the batch and all before it are on disk, or with the
-   * error that stops the log for good (after a failed fsync nothing more is written).
+   * Appends a batch. Batches are written, and `done` is called, in call order. `done` is called once the batch and
+   * all before it are on disk, or with an error that stops the log for good, because nothing is written after a
+   * failed fsync.
    */
   append(batch: readonly Record[], done: (error?: unknown) => void): void
   /**
-   * Replaces everything that was appended before by `records`, at once: a crash leaves the old content or the new one. What is
-   * appended later follows them. After an error the old content stays, and the storage works on.
+   * Atomically replaces everything appended so far with `records`, so a crash leaves either the old content or the
+   * new. Later appends follow them. After an error the old content stays, and the storage keeps working.
    */
   compact?(records: readonly Record[], done: (error?: unknown) => void): void
-  /** Moves everything aside and begins as another folder, with another `storageId`. Only while nothing is being appended. */
+  /** Moves the contents aside, and starts over with a new `storageId`. No append may be in progress. */
   renew?(): Promise<Recovered<Record>>
-  /** Beside the records: what clients ask this peer to remember. `compact` and `renew` leave it. Absent: it is not kept. */
+  /**
+   * The memos that clients ask this peer to remember, stored apart from the records. `compact` and `renew` leave them
+   * alone. Absent if this storage does not keep memos.
+   */
   readonly memos?: StoredFile
   /** Size of what is stored, in bytes. */
   bytes(): number
-  /** Waits for what was appended, releases the folder. Idempotent. */
+  /** Waits for pending appends, and releases the folder. Idempotent. */
   close(): Promise<void>
 }

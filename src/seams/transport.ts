@@ -3,7 +3,9 @@
 import type { Role } from './connector.ts'
 import type { FailureKind } from '../errors/kinds.ts'
 
-/** `urgent`: votes, heartbeats, keepalives. `bulk`: log entries. Bulk never delays urgent. */
+/**
+ * Votes, heartbeats and keepalives are `urgent`, and log entries are `bulk`. Bulk messages never delay urgent ones.
+ */
 export type Lane = 'urgent' | 'bulk'
 
 /** One connection of a client, as the peer that accepted it knows it. */
@@ -14,7 +16,9 @@ export interface TransportEvents<PeerMessage, FromClient> {
   peerUp(peer: string, incarnation: number): void
   /** The link to `peer` broke. The peer may be alive. */
   peerDown(peer: string, reason: string): void
-  /** The link broke, and the peer's host refused to connect again at once: evidence of death. */
+  /**
+   * The link broke, and the peer's host refused a new connection at once, which is evidence that the peer has died.
+   */
   peerRefused(peer: string): void
   peerMessage(from: string, message: PeerMessage): void
   clientMessage(client: ClientId, message: FromClient): void
@@ -27,17 +31,17 @@ export interface Transport<PeerMessage, FromClient, ToClient> {
   /** The message is dropped while the link is down or its queue is full. */
   send(to: string, message: PeerMessage, lane: Lane): void
   sendToClient(client: ClientId, message: ToClient): void
-  /** Why a peer is not connected, for `status` and the no-quorum line; undefined while it is. */
+  /** Returns why a peer is not connected, for `status` and the no-quorum warning, or undefined if it is connected. */
   problem(peer: string): string | undefined
   /** The kind of `problem`. */
   problemKind?(peer: string): FailureKind | undefined
   /** Whether the peer has a connection on which it sends to this one. @default true */
   receivesFrom?(peer: string): boolean
-  /** Other peers are the members: connects to the new ones, and refuses those that are gone. */
+  /** Call this after a membership change. It connects to new members, and refuses those that were removed. */
   followPeers?(): void
-  /** Ends the connections of all clients. They go on at the next peer. */
+  /** Disconnects all clients, which then move on to another peer. */
   disconnectClients?(): void
-  /** The handshake of this peer has changed, so it connects to every peer again. */
+  /** Reconnects to every peer, because this peer's handshake has changed. */
   reconnect?(): void
   /** Ends every connection and the listener. Idempotent. */
   close(): Promise<void>
@@ -46,7 +50,7 @@ export interface Transport<PeerMessage, FromClient, ToClient> {
 /** The messages that a client gets from its peer. */
 export interface ClientEvents<ToClient> {
   message(message: ToClient): void
-  /** Once, unless the client closed the connection itself. Nothing is called after it. */
+  /** Called once when the connection ends, unless the client closed it. Nothing is called afterwards. */
   closed(reason: string): void
 }
 
@@ -55,23 +59,26 @@ export interface ClientConnection<FromClient> {
   /** The peer that answered. */
   readonly peer: string
   readonly cluster: string
-  /** The peers of today, id → address. Absent: those that the client was started with. */
+  /** The current peers' addresses by id. If absent, those that the client was started with still apply. */
   readonly peers?: Readonly<Record<string, string>> | undefined
-  /** The message is lost if the connection breaks. @throws LIMIT_EXCEEDED for more than fits a frame */
+  /** Sends a message, which is lost if the connection breaks. @throws LIMIT_EXCEEDED if it does not fit in a frame */
   send(message: FromClient): void
-  /** Idempotent; no event afterwards. */
+  /** Idempotent. No event follows. */
   close(): void
 }
 
 export interface ConnectRequest<ToClient> {
   readonly address: string
-  /** Refused by a peer of another cluster; undefined = any. */
+  /** The expected cluster. A peer of another one refuses the client. Undefined accepts any cluster. */
   readonly cluster?: string | undefined
   /** The role that the client needs. @default 'observer' */
   readonly role?: Role | undefined
   readonly events: ClientEvents<ToClient>
   readonly signal?: AbortSignal | undefined
-  /** `patient`: the client has no other peer to try. `hurried`: it has enough others, and its lease runs out. */
+  /**
+   * `patient` if the client has no other peer to try, and `hurried` if it has enough others and its lease is running
+   * out.
+   */
   readonly pace?: 'patient' | 'hurried' | undefined
   /** Called with true while the attempt waits for the DNS server, and then with false. */
   resolving?(isResolving: boolean): void

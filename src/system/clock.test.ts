@@ -80,7 +80,7 @@ describe('elapsedMs', () => {
     expect(clock.elapsedMs(since)).toBe(Number.POSITIVE_INFINITY)
   })
 
-  it('after a backward clock step counts by boot time, and a step of it more', () => {
+  it('counts by boot time after a backward clock step, plus one tick of the boot clock', () => {
     const fake = fakeTime()
     const clock = systemClock({ time: fake.time })
     const ignoring = systemClock({ time: fake.time, onClockStep: 'ignore' })
@@ -91,14 +91,14 @@ describe('elapsedMs', () => {
     expect(ignoring.elapsedMs(since)).toBe(10)
   })
 
-  it('counts a suspend that is too short for certainty, also behind a backward clock step', () => {
+  it('counts a suspend that is too short to be certain, even if a backward clock step hides it', () => {
     const fake = fakeTime()
     const clock = systemClock({ time: fake.time })
     const since = clock.holderInstant()
     fake.pass(100)
     fake.at.wallMs -= 5_000
     fake.at.wallMs += 17
-    // Of 17 ms boot time may show 10, if it moves in steps.
+    // Boot time moves in steps, so it may show only 10 of the 17 ms.
     fake.at.bootMs += 10
     expect(clock.elapsedMs(since)).toBeGreaterThanOrEqual(117)
   })
@@ -122,7 +122,7 @@ describe('elapsedMs', () => {
     expect(clock.elapsedMs(clock.holderInstant())).toBe(Number.POSITIVE_INFINITY)
   })
 
-  it('reads boot time once for many anchors, and again after a suspend or a step, which each anchor counts from', () => {
+  it('reads boot time once for many anchors, and again only after a suspend or a clock step', () => {
     const fake = fakeTime()
     const clock = systemClock({ time: fake.time })
     for (let beat = 0; beat < 1000; beat++) {
@@ -154,7 +154,7 @@ describe('elapsedMs', () => {
     expect(clock.elapsedMs(since)).toBe(Number.POSITIVE_INFINITY)
   })
 
-  it('takes no step for a suspend with an anchor whose boot time was not read', () => {
+  it("does not mistake a clock step for a suspend if the anchor's boot time was not read", () => {
     const fake = fakeTime()
     const clock = systemClock({ time: fake.time, onClockStep: 'ignore' })
     clock.holderInstant()
@@ -165,7 +165,7 @@ describe('elapsedMs', () => {
     expect(clock.elapsedMs(since)).toBe(10)
   })
 
-  it('takes a long preemption between its two reads for none of these', () => {
+  it('does not mistake a long preemption between its two reads for a suspend', () => {
     const fake = fakeTime()
     let preempts = false
     const time: SystemTime = {
@@ -173,14 +173,14 @@ describe('elapsedMs', () => {
       wallMs: () => {
         const wallMs = fake.at.wallMs
         if (preempts) fake.pass(80)
-        // The wall clock shows whole ms, and may be one ahead of the monotonic one by that.
+        // The wall clock has whole ms, so it may be up to 1 ms ahead of the monotonic clock.
         return wallMs + 1
       },
     }
     const clock = systemClock({ time })
     const since = { monotonicMs: 1_000, wallMs: 500_000, bootMs: 20_000 }
     preempts = true
-    // It looks like a step back, so a step of boot time is added; nothing is lost.
+    // The preemption looks like a backward step, so one tick of boot time is added, but the result stays finite.
     expect(clock.elapsedMs(since)).toBe(90)
   })
 
@@ -234,7 +234,7 @@ describe('setTimer', () => {
     expect(fake.timeouts).toHaveLength(2)
   })
 
-  it('reaches delays that setTimeout cannot hold', () => {
+  it('supports delays beyond the range of setTimeout', () => {
     const fake = fakeTime()
     let fired = 0
     const month = 2 ** 31 + 5_000
@@ -248,7 +248,7 @@ describe('setTimer', () => {
     expect(fired).toBe(1)
   })
 
-  it('cancels what was armed last', () => {
+  it('cancels a timer that has been re-armed', () => {
     const fake = fakeTime()
     const timer = systemClock({ time: fake.time }).setTimer(10, () => undefined)
     fake.timeouts[0]?.fire()
@@ -267,7 +267,7 @@ describe('setTimer', () => {
 })
 
 describe('afterPoll', () => {
-  it('can be cancelled in both of its halves', () => {
+  it('can be cancelled during either of its two turns', () => {
     for (const turns of [0, 1]) {
       const fake = fakeTime()
       let ran = false

@@ -27,9 +27,8 @@ export interface SystemClockOptions {
 const MAX_TIMEOUT_MS = 2 ** 31 - 1
 
 /**
- * The clocks and timers of this machine.
- * A suspend is noticed as far as the operating system reports it. If a virtual machine is paused and all its clocks
- * stand still, nothing reports that, and only the fencing token protects.
+ * The clocks and timers of this machine. A suspend is noticed if the operating system reports it. If a virtual
+ * machine is paused and all its clocks stop, nothing reports that, and only the fencing token protects you.
  */
 export function systemClock(options: SystemClockOptions = {}): Clock {
   const { onClockStep = 'count', time = nodeTime } = options
@@ -61,8 +60,8 @@ const nodeTime: SystemTime = {
 }
 
 /**
- * Node.js rounds delays to whole ms, and counts them from the start of the turn of its event loop. So a timer may fire
- * early, and then waits for the rest.
+ * Sets a timer that never fires early. Node.js rounds delays to whole ms, and counts them from the start of the event
+ * loop's turn, so its timers may. We then wait for the remainder.
  */
 function setTimer(time: SystemTime, delayMs: number, fire: () => void): Timer {
   if (Number.isNaN(delayMs)) throw new RangeError('setTimer: the delay is NaN')
@@ -81,9 +80,9 @@ function setTimer(time: SystemTime, delayMs: number, fire: () => void): Timer {
 }
 
 /**
- * Runs after a complete poll phase, from any callback. The event loop polls, checks and then runs timers. A callback of
- * I/O runs within a poll phase, whose events were fetched before it. So only the second check phase from there follows
- * a complete poll phase.
+ * Runs a function after a complete poll phase, from whichever callback it is called. The event loop polls, checks,
+ * and then runs timers. An I/O callback runs inside a poll phase whose events were fetched earlier, so from there
+ * only the second check phase follows a complete poll.
  */
 function afterPoll(time: SystemTime, run: () => void): Timer {
   let handle = time.setImmediate(() => {

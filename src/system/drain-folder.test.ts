@@ -48,8 +48,8 @@ it('parents that other users cannot enter are found', () => {
   expect(closedParents(join(folder, 'drained'))).toEqual([])
 })
 
-it('a process that cannot look gives the reason once', () => {
-  // Root may enter every folder, but no loop.
+it('a process that cannot check for a drain reports the reason once', () => {
+  // Root may enter every folder, so use a symlink loop to make the check fail.
   symlinkSync('loop', join(folder, 'loop'))
   const hidden = join(folder, 'loop', 'drained')
   const drain = new DrainWatch(hidden)
@@ -61,13 +61,13 @@ it('a process that cannot look gives the reason once', () => {
   expect(() => undrainMachine(hidden)).toThrow('ELOOP')
 })
 
-it('a relative folder is refused with an absolute one', () => {
+it('a relative folder is refused, and an absolute one suggested', () => {
   expect(() => drainFolder({ MANDATE_DRAIN_FOLDER: 'drained' })).toThrow(join(process.cwd(), 'drained'))
   expect(() => drainFolder({ MANDATE_DRAIN_FOLDER: `"${folder}"` })).toThrow('leave out its quotes')
   expect(drainFolder({ MANDATE_DRAIN_FOLDER: folder })).toBe(folder)
 })
 
-it('undrain keeps a folder with files of others', () => {
+it('undrain keeps a folder that contains other files', () => {
   const drained = join(folder, 'drained')
   mkdirSync(drained)
   writeFileSync(join(drained, 'notes.txt'), '')
@@ -108,7 +108,7 @@ it('the variable may end in a line break', () => {
   expect(drainFolder({ MANDATE_DRAIN_FOLDER: `${folder}\r\n` })).toBe(folder)
 })
 
-it('a process on a full disk counts as a leader by its empty draft', () => {
+it('an empty draft, as left on a full disk, counts as a leader', () => {
   writeFileSync(join(folder, '.leads-17-a.json'), '')
   expect(stillLed(folder)).toMatchObject([{ pid: 17, elections: [] }])
 })
@@ -125,7 +125,7 @@ it('a leader that cannot write its note says so once', () => {
   expect(drain.takeProblem()).toBeUndefined()
 })
 
-it('an old note counts while the process runs that was seen before', () => {
+it('an old note still counts if its process was seen before and is still running', () => {
   const before = [process.pid, 2 ** 30].map((pid) => ({ host: hostname(), pid, elections: ['job'] }))
   for (const note of before) {
     const path = join(folder, `leads-${note.pid}-x.json`)

@@ -1,7 +1,7 @@
 /**
- * The folder that `mandate drain` creates. Every process with candidates looks for it once a second. One that still leads keeps a
- * file in it, so that the command can wait. No process needs to be known, and nothing is written on a machine that is not
- * drained.
+ * The folder that `mandate drain` creates. Every process with candidates checks for it once a second. A process that
+ * still leads keeps a note in it, so that the command can wait. No list of processes is needed, and nothing is
+ * written on a machine that is not drained.
  */
 import {
   chmodSync,
@@ -18,7 +18,7 @@ import {
 } from 'node:fs'
 import { hostname } from 'node:os'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
-// The fake timers of a user's tests replace the globals, and would run this interval without end.
+// Import the real timers, because fake ones in a user's tests would run our interval forever.
 import { clearInterval, setInterval } from 'node:timers'
 import { MandateError } from '../errors.ts'
 import type { Drain } from '../seams/drain.ts'
@@ -26,16 +26,19 @@ import { makeFolders } from './files/make-folders.ts'
 import { processExists } from './process-exists.ts'
 import { systemRandom } from './random.ts'
 
-/** A reboot does not empty it. */
+/** This location survives a reboot. */
 const DEFAULT_FOLDER = '/var/lib/mandate/drained'
 
 const LOOK_MS = 1000
-/** After it, every process that runs has looked, and a file that no process has written again belongs to a dead one. */
+/**
+ * After this long, every running process has noticed a drain, and a note that has not been rewritten belongs to a
+ * dead one.
+ */
 export const NOTICE_MS = 3 * LOOK_MS
 
 let machine: Drain | undefined
 
-/** The same for all candidates of this process. */
+/** Returns the drain that all candidates of this process share. */
 export function machineDrain(): Drain {
   return (machine ??= new DrainWatch(drainFolder(process.env)))
 }
@@ -58,7 +61,7 @@ export function isMachineDrained(folder: string): boolean {
 
 const isNote = /^\.?leads-\d+-.+\.json$/
 
-/** Node.js has a permission model of its own: https://nodejs.org/api/permissions.html */
+/** True for an error from Node's own permission model: https://nodejs.org/api/permissions.html */
 const isDeniedByNode = (error: unknown): boolean =>
   (error as NodeJS.ErrnoException).code === 'ERR_ACCESS_DENIED'
 
@@ -69,10 +72,10 @@ export interface StillLed {
   readonly elections: readonly string[]
 }
 
-/** The view of a process with candidates. */
+/** Watches the drain folder on behalf of one process's candidates. */
 export class DrainWatch implements Drain {
   readonly folder: string
-  /** A process may have loaded this module twice. */
+  /** The note's name has a random part, because a process may have loaded this module twice. */
   readonly #file = `leads-${process.pid}-${systemRandom().id()}.json`
   readonly #watchers = new Set<() => void>()
   readonly #led = new Set<{ readonly election: string }>()
@@ -92,7 +95,8 @@ export class DrainWatch implements Drain {
 
   watch(changed: () => void): () => void {
     if (this.#watchers.size === 0) {
-      // `watchFile` would wait for the thread pool, and miss a folder that appears before its first look.
+      // Poll instead of using `watchFile`, which waits for the thread pool and misses a folder that appears before
+      // its first check.
       this.#timer = setInterval(() => this.#look(), LOOK_MS)
       this.#look()
     }
@@ -114,7 +118,8 @@ export class DrainWatch implements Drain {
     this.#led.add(led)
     return () => {
       this.#led.delete(led)
-      // The timer updates the note. One write for each of a thousand releases would stall the renewals.
+      // Leave other updates of the note to the timer. A write for each of a thousand releases would stall the
+      // renewals.
       if (this.#isDrained && this.#led.size === 0) this.#tell()
     }
   }
@@ -161,7 +166,7 @@ export class DrainWatch implements Drain {
       chmodSync(draft, 0o644)
       renameSync(draft, path)
     } catch (cause) {
-      // The folder may have been removed just now. On a full disk the empty draft stands for the note.
+      // Stay silent if the folder was just removed, or if a full disk left an empty draft, which serves as the note.
       if (this.#hasWarned || !existsSync(this.folder) || existsSync(draft)) return
       this.#hasWarned = true
       const message = `\`mandate drain\` cannot wait for this process (${(cause as Error).message}): let it write to ${this.folder}`
@@ -171,9 +176,9 @@ export class DrainWatch implements Drain {
 }
 
 export function drainMachine(folder: string): void {
-  // It throws if this is not a folder.
+  // `readdirSync` throws if the path is not a folder.
   if (isMachineDrained(folder)) return void readdirSync(folder)
-  // The candidates of all users look into the parents.
+  // Candidates of every user must be able to enter the parents.
   const umask = process.umask(0o022)
   try {
     makeFolders(dirname(folder))
@@ -181,11 +186,11 @@ export function drainMachine(folder: string): void {
     process.umask(umask)
   }
   mkdirSync(folder)
-  // The processes of all users write here.
+  // Processes of every user write their notes here.
   chmodSync(folder, 0o1777)
 }
 
-/** The folders above it that only their owner and group may enter, so that candidates of others cannot look. */
+/** Returns the parent folders that only their owner and group may enter, which hide the drain from other users. */
 export function closedParents(folder: string): readonly string[] {
   const parent = dirname(folder)
   // Windows has no such modes.
@@ -194,7 +199,7 @@ export function closedParents(folder: string): readonly string[] {
   return [...closedParents(parent), ...(isClosed ? [parent] : [])]
 }
 
-/** Gives false if the machine was not drained. Removes no other file: the folder may be a wrong one. */
+/** Removes the drain, and returns false if there was none. It deletes only our notes, in case the path is wrong. */
 export function undrainMachine(folder: string): boolean {
   if (!isMachineDrained(folder)) return false
   for (const name of readdirSync(folder)) if (isNote.test(name)) rmSync(join(folder, name), { force: true })
@@ -203,8 +208,9 @@ export function undrainMachine(folder: string): boolean {
 }
 
 /**
- * Every user can put files there, so it skips those that are not notes of a candidate. `before` is the last result. An
- * old note of its processes counts while they run, because their event loop may be blocked.
+ * Reads the notes of the processes that still lead, skipping other files, since every user can write to the folder.
+ * `before` is the previous result. A stale note of one of its processes counts while that process runs, because its
+ * event loop may just be blocked.
  */
 export function stillLed(folder: string, before: readonly StillLed[] = []): readonly StillLed[] {
   const running = before.filter(({ host, pid }) => host === hostname() && processExists(pid))
@@ -231,7 +237,7 @@ function draftAt(path: string): StillLed | undefined {
 function noteAt(path: string): StillLed | undefined {
   try {
     const stats = statSync(path)
-    // To read a pipe would block.
+    // Reading a pipe would block.
     if (!stats.isFile()) return undefined
     const { host, pid, elections } = JSON.parse(readFileSync(path, 'utf8')) as Record<string, unknown>
     if (typeof host !== 'string' || typeof pid !== 'number' || !Array.isArray(elections)) return undefined

@@ -19,13 +19,16 @@ export interface ClockReadings {
  */
 export type ClockStepPolicy = 'count' | 'lose' | 'ignore'
 
-/** How far the wall clock may be apart from the monotonic clock before the time since boot is read. */
+/** How far the wall clock may diverge from the monotonic clock before we read the time since boot. */
 const WALL_APART_MS = 50
 
-/** The step of the time since boot on Linux. */
+/** The resolution of the time since boot on Linux. */
 const BOOT_STEP_MS = 10
 
-/** Two readings of the time since boot differ by a step each, and are not made at the same instant. */
+/**
+ * The tolerance when comparing boot times. Each of the two readings may be off by a step, and the clocks are not read
+ * at the same instant.
+ */
 const BOOT_SLACK_MS = 25
 
 /** If reading the clocks of one anchor takes longer, the process was interrupted in between. */
@@ -33,10 +36,10 @@ const ANCHOR_SPREAD_MS = 5
 const ANCHOR_TRIES = 3
 
 /**
- * Gives anchors that rarely read the time since boot, because that opens a file. While the wall clock and the monotonic
- * clock keep their distance, there was no suspend, and the time since boot follows from the monotonic clock. If a
- * backward step of the wall clock hides a suspend, the computed time is too low, and `elapsedSince` gives too much,
- * which is safe.
+ * Returns a source of anchors, the instants that a leader counts from. It rarely reads the time since boot, because
+ * that opens a file. As long as the wall clock and the monotonic clock advance together, there was no suspend, and
+ * the time since boot follows from the monotonic clock. If a backward step of the wall clock hides a suspend, the
+ * computed boot time is too low, and `elapsedSince` overestimates, which is safe.
  */
 export function anchors(read: ClockReadings): () => Instant {
   let last: Instant | undefined
@@ -54,8 +57,8 @@ export function anchors(read: ClockReadings): () => Instant {
 }
 
 /**
- * Reads the three clocks, the monotonic one last. A suspend between the readings is then seen by `elapsedMs`. If the
- * process was interrupted between them, that would look like a suspend, so the clocks are read again.
+ * Reads the three clocks, the monotonic one last, so that `elapsedMs` sees a suspend between the readings. A
+ * preemption between them would look like a suspend, so in that case it reads them again.
  */
 export function anchor(read: ClockReadings): Instant {
   for (let attempt = 1; ; attempt++) {
@@ -70,13 +73,13 @@ export function anchor(read: ClockReadings): Instant {
 }
 
 /**
- * The most that may have passed since `since`, in ms.
- * The monotonic clock stands still during a suspend, and the wall clock jumps when it is set. While they agree to 50
- * ms, the larger of the two is taken. After a backward step of the wall clock, only the time since boot shows a
- * suspend. A suspend is not seen if the wall clock steps back by about the same time.
+ * Returns an upper bound on the time since `since`, in ms. The monotonic clock stops during a suspend, and the wall
+ * clock jumps when it is set. While they agree to within 50 ms, the larger of the two is used. After a backward step
+ * of the wall clock, only the time since boot reveals a suspend. A suspend goes unnoticed if the wall clock steps
+ * back by about the same amount.
  */
 export function elapsedSince(read: ClockReadings, since: Instant, onClockStep: ClockStepPolicy): number {
-  // The wall clock first. If the process is interrupted in between, the monotonic clock looks ahead, which is safe.
+  // Read the wall clock first. If we are preempted in between, the monotonic clock appears ahead, which is safe.
   const wallMs = read.wallMs() - since.wallMs
   const monotonicMs = read.monotonicMs() - since.monotonicMs
   const aheadMs = wallMs - monotonicMs
@@ -84,7 +87,7 @@ export function elapsedSince(read: ClockReadings, since: Instant, onClockStep: C
     const elapsedMs = elapsedAfterJump(read, since, onClockStep)
     return onClockStep === 'count' ? elapsedMs + aheadMs : elapsedMs
   }
-  // A step back may hide a suspend. Or the process was interrupted, and there was no step.
+  // Either the wall clock stepped back, which may hide a suspend, or we were merely preempted.
   if (aheadMs < -WALL_APART_MS) return elapsedAfterStepBack(read, since, onClockStep)
   if (onClockStep === 'ignore') return monotonicMs
   return wallMs > monotonicMs ? wallMs : monotonicMs

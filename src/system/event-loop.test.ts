@@ -10,7 +10,7 @@ import { overdueTurn } from './event-loop.ts'
 const folder = mkdtempSync(join(tmpdir(), 'mandate-turns-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-it.each([1, 100])('lets the event loop turn during %i loops of current() without a pause', async (loops) => {
+it.each([1, 100])('yields to the event loop while %i loops call current() without a pause', async (loops) => {
   const backend = local({ folder })
   const election = createElection({ name: 'billing', backend })
   await election.current()

@@ -1,6 +1,6 @@
 import { scheduler } from 'node:timers/promises'
 
-/** After so many calls a turn of the event loop is requested. After twice as many, callers wait for it. */
+/** After this many calls we schedule a turn of the event loop, and after twice as many, callers wait for it. */
 const CALLS_PER_TURN = 32
 
 let calls = 0
@@ -12,7 +12,7 @@ let turn: Promise<void> | undefined
  */
 export function overdueTurn(): Promise<void> | undefined {
   if (++calls < CALLS_PER_TURN) return undefined
-  // Fake timers replace `setImmediate`, but not this.
+  // Use `scheduler.yield`, because fake timers replace `setImmediate` but leave it alone.
   turn ??= scheduler.yield().then(() => {
     calls = 0
     turn = undefined

@@ -1,2 +1,2 @@
-/** The runtime that stands in for Node.js, or undefined on Node.js itself. */
+/** Returns 'Bun' or 'Deno' when running on one of them, and undefined on Node.js. */
 export const otherRuntime = (): string | undefined => ['Bun', 'Deno'].find((name) => name in globalThis)

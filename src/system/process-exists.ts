@@ -1,4 +1,4 @@
-/** Also true for a process of another user. */
+/** True if the process exists, even if it belongs to another user. */
 export function processExists(pid: number): boolean {
   try {
     return pid > 0 && process.kill(pid, 0)

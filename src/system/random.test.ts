@@ -10,7 +10,7 @@ it('draws numbers in [0, 1) that fill the range', () => {
   expect(tenths.size).toBe(10)
 })
 
-it('never draws what it drew before, also behind the end of its pool', () => {
+it('does not repeat a number, even after its pool is refilled', () => {
   const random = systemRandom()
   const drawn = Array.from({ length: 1_000 }, () => random.next())
   expect(new Set(drawn).size).toBe(1_000)

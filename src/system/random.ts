@@ -1,15 +1,20 @@
 import type { Random } from '../seams/random.ts'
 
 /**
- * Not imported, because loading it takes a tenth of `import 'mandate'`, and a program that only reads options does not
- * need it.
+ * `node:crypto` is loaded lazily. It takes a tenth of the time of `import 'mandate'`, and a program that only reads
+ * options does not need it.
  */
 const randomBytes = (size: number): Buffer => process.getBuiltinModule('node:crypto').randomBytes(size)
 
-/** Drawn in blocks, because each call costs as much as encoding a heartbeat, and a peer draws 30 times a second. */
+/**
+ * Random bytes are drawn in blocks, because each call costs as much as encoding a heartbeat, and a peer draws 30
+ * times a second.
+ */
 const POOL_BYTES = 512
 
-/** Randomness of the operating system, so that two processes that start at the same instant draw different numbers. */
+/**
+ * Uses the operating system's randomness, so that processes that start at the same instant draw different numbers.
+ */
 export function systemRandom(): Random {
   let pool: Buffer | undefined
   let used = POOL_BYTES

@@ -13,7 +13,7 @@ function answerOf(lookup: LookupFunction, options: LookupOptions = {}): Promise<
   )
 }
 
-/** Each look-up takes the next of these times, and gives the next address. */
+/** A name server whose lookups take the given times, and return a new address each. */
 function nameServer(...takesMs: number[]) {
   const clock = manualClock()
   let asked = 0
@@ -39,7 +39,7 @@ it.each([
   expect([await first, await second]).toEqual(['10.0.0.1', expected])
 })
 
-it('attempts at the same time ask once, and get no old answer after a fast one', async () => {
+it('concurrent attempts share one lookup, and get no cached answer after a fast one', async () => {
   const { clock, lookup, takesMs } = nameServer(5000, 5000, 10, 10)
   const twoAnswers = (): Promise<string[]> => {
     const answers = Promise.all([answerOf(lookup), answerOf(lookup)])
@@ -55,7 +55,7 @@ it('attempts at the same time ask once, and get no old answer after a fast one',
   expect(await twoAnswers()).toEqual(['10.0.0.3', '10.0.0.4'])
 })
 
-it('begins with any server of a cluster, in the preferred family', async () => {
+it('shuffles the addresses of a cluster, keeping the preferred family first', async () => {
   const all = ['10.0.0.1', 'fd00::1', '10.0.0.2'].map((address) => ({ address, family: isIP(address) }))
   const lookup = inAnyOrder((_host, _options, done) => done(null, all), seededRandom(1))
   const orders = await Promise.all(Array.from({ length: 20 }, () => answerOf(lookup, { all: true })))

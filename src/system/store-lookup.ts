@@ -1,4 +1,7 @@
-/** The `lookup` of sockets to stores. A DNS server that takes 5 s would use up the time limit of every connection. */
+/**
+ * DNS lookups for connections to stores. A DNS server that takes 5 s would otherwise use up the time limit of every
+ * attempt.
+ */
 import dns, { type LookupAddress } from 'node:dns'
 import { Socket, type LookupFunction } from 'node:net'
 import type { Clock } from '../seams/clock.ts'
@@ -6,25 +9,31 @@ import { shuffled, type Random } from '../seams/random.ts'
 import { systemClock } from './clock.ts'
 import { systemRandom } from './random.ts'
 
-/** For sockets to stores. Firewalls forget idle connections, and the kernel's default is two hours. */
+/**
+ * The TCP keep-alive delay for connections to stores. Firewalls drop idle connections, and the kernel's default is
+ * two hours.
+ */
 export const KEEP_ALIVE_MS = 30_000
 
 /** An answer that took this long may have come too late for its attempt to connect. */
 const SLOW_MS = 1000
-/** Covers the pause before the next attempt. An older answer might lead to a store that has moved, and still runs. */
+/**
+ * How long a slow answer is cached. This covers the pause before the next attempt. An older answer might lead to a
+ * store that has moved, but still runs at its old address.
+ */
 const KEPT_MS = 15_000
-/** The next attempt waits so long for a new answer. */
+/** How long an attempt waits for a new answer before it uses the cached one. */
 const PATIENCE_MS = 250
 
 interface Answer {
   readonly address: string | LookupAddress[]
   readonly family: number | undefined
   readonly atMs: number
-  /** Further look-ups would only queue up in the thread pool. */
+  /** True once a new lookup is running. Further ones would only queue up in the thread pool. */
   isAskedAgain: boolean
 }
 
-/** Gives a slow answer to the next attempts, too, while the DNS server stays slow. */
+/** Wraps a lookup so that a slow answer also serves the next attempts, for as long as the DNS server stays slow. */
 export function keepingSlowAnswers(lookup: LookupFunction, clock: Clock): LookupFunction {
   const slow = new Map<string, Answer>()
   return (host, options, done) => {
@@ -36,7 +45,7 @@ export function keepingSlowAnswers(lookup: LookupFunction, clock: Clock): Lookup
       if (!isTold) done(...answer)
       isTold = true
     }
-    // A look-up that runs may bring a newer answer meanwhile.
+    // Read the cache again, because a running lookup may have brought a newer answer in the meantime.
     const useKept = (): void => {
       const newest = slow.get(key)
       if (newest === undefined) lookup(host, options, tell)
@@ -70,10 +79,13 @@ export const storeLookup = keepingSlowAnswers(
   (host, options, done) => dns.lookup(host, options, done),
   systemClock(),
 )
-/** For a name that may stand for all servers of a cluster. The first one may accept connections and hang. */
+/**
+ * A lookup for a name that may resolve to all servers of a cluster. It shuffles them, because the first may accept
+ * connections and hang.
+ */
 export const anyServerLookup = inAnyOrder(storeLookup, systemRandom())
 
-/** A socket that uses `storeLookup`. `pg` takes a socket, and has no option for a look-up. */
+/** Returns a socket that uses `storeLookup`, for `pg`, which accepts a socket but has no lookup option. */
 export function storeSocket(): Socket {
   const socket = new Socket()
   const connect = socket.connect.bind(socket)

@@ -5,9 +5,9 @@ import { createBuiltIn } from './kinds.ts'
 import { moduleFrom } from './module.ts'
 
 /**
- * Makes any backend that a configuration file can name. `mandate/url` does not use this, because bundlers cannot follow
- * the import of a user's module.
- * @throws UNSUPPORTED, INVALID_OPTIONS, and what the checks of the backend throw
+ * Creates any backend that a configuration file can name. `mandate/url` does not use this, because bundlers cannot
+ * follow the import of a user's module.
+ * @throws UNSUPPORTED, INVALID_OPTIONS, and whatever the backend's own checks throw
  */
 export async function backendFrom(
   description: BackendDescription,

@@ -5,25 +5,25 @@ import type { BackendUrl } from './url-grammar.ts'
 import type { StoreFacts } from '../contract/store-facts.ts'
 
 export interface BackendContext {
-  /** Gets failures that belong to no call, such as a lost connection. */
+  /** Receives failures that belong to no call, such as a lost connection. */
   readonly onBackgroundFailure: (failure: BackgroundFailure) => void
-  /** Gets a sentence for the user, once, at the start. */
+  /** Receives warnings for the user, each once at startup. */
   readonly warn: (message: string) => void
   /** The lease of this process, if the user chose it. */
   readonly leaseMs?: number | undefined
-  /** This process has no session from which its peer could learn `leaseMs`. */
+  /** True if this process only votes, so its peer has no session from which to learn `leaseMs`. */
   readonly onlyVotes?: boolean
-  /** How long a module may take to make its backend. @default Infinity */
+  /** How long a user's module may take to create its backend. @default Infinity */
   readonly moduleLimitMs?: number
 }
 
-/** The consequences of a lease for a leader, in ms. */
+/** What a lease duration means in practice for a leader, in ms. */
 export interface LeaseTimes {
-  /** Without contact for this time, a leader gives up. @default the lease */
+  /** How long a leader lasts without contact before it gives up. @default the lease */
   readonly usedMs: number
-  /** The rest of the lease just before a renewal that comes in time. @default nine tenths of the lease */
+  /** How much of the lease is left just before a punctual renewal. @default nine tenths of the lease */
   readonly leastRemainingMs: number
-  /** From the death of a leader's machine to its successor, at most. @default the lease */
+  /** The longest time from the death of a leader's machine until its successor leads. @default the lease */
   readonly takeoverMs: number
   /** More figures for `mandate config print`, in ms if their name ends in `Ms`. @default none */
   readonly figures: Readonly<Record<string, number>>
@@ -52,7 +52,7 @@ export interface DoctorSupport<Description> {
     description: Description,
     signal: AbortSignal,
   ): Promise<{ readonly name: string; readonly pem: string | undefined }>
-  /** Leaves out the side effects of leading, which a test election must not have. */
+  /** Returns the description without the side effects of leading, which a test election must not have. */
   forTest?(description: Description): Description
   /** Names an election to read instead, if winning the election `test` would disturb the job. */
   electionToRead?(description: Description, test: string): string | undefined
@@ -63,7 +63,7 @@ export interface BackendKind<Description extends BackendDescription = BackendDes
   readonly type: Description['type']
   /** Schemes of its URLs, and words for `type` in a configuration file. */
   readonly schemes: readonly string[]
-  /** The fields that its URL holds before the keys. Problems are added to the list. */
+  /** Returns the fields that the URL holds before its query, and adds any problems to the list. */
   fieldsOf(url: BackendUrl, problems: string[]): Readonly<Record<string, unknown>>
   describe(fields: Fields): Description
   /** True if `describe` reads the key `tls`. */
@@ -73,9 +73,9 @@ export interface BackendKind<Description extends BackendDescription = BackendDes
   /** Settings that are valid but probably mistaken. */
   warnings?(description: Description): readonly string[]
   readonly doctor?: DoctorSupport<Description>
-  /** The lease of `run` without `--lease`. @default that of `run` */
+  /** The lease that `run` uses without `--lease`. @default the default of `run` */
   leaseMs?(description: Description): number
   times?(description: Description, leaseMs: number): Partial<LeaseTimes>
-  /** Imports the backend only now. @throws what its own checks throw */
+  /** Imports the backend lazily, and creates it. @throws whatever the backend's own checks throw */
   create(description: Description, context: BackendContext): Promise<Backend<Guarantee>>
 }

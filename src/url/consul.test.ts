@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { fromObject, parse } from '../../test/support/backend-descriptions.ts'
 import { backendFrom } from './backend-from.ts'
 
-test('the example of the outside grammar is read correctly', () => {
+test('parses an agent and a prefix', () => {
   expect(parse('consul://127.0.0.1:8500/prefix')).toEqual({
     type: 'consul',
     address: '127.0.0.1:8500',
@@ -10,7 +10,7 @@ test('the example of the outside grammar is read correctly', () => {
   })
 })
 
-test('every key has its place', () => {
+test('maps every query parameter to its option', () => {
   const url =
     'consul://agent/a/b?ttl=15s&check=3s&lock-delay=500ms&serf-health=false&dc=eu&ns=team&layout=key&scope=blue&token-base=9'
   expect(parse(url)).toEqual({
@@ -29,7 +29,7 @@ test('every key has its place', () => {
   })
 })
 
-test('takes the paths of certificates from the base', () => {
+test('resolves certificate paths against the base directory', () => {
   expect(parse('consul://agent?tls-ca=ca.pem')).toEqual({
     type: 'consul',
     address: 'agent',
@@ -75,13 +75,13 @@ test('all problems of an object are reported together', () => {
   ])
 })
 
-test('a certificate is read from its file, and the message names a file that is not there', async () => {
+test('reads a certificate from its file, and names a file that is missing', async () => {
   const description = parse('consul://agent?tls-ca=none.pem')
   const context = { warn: () => undefined, onBackgroundFailure: () => undefined }
   await expect(backendFrom(description, context)).rejects.toThrow('/base/none.pem')
 })
 
-test('the address may be copied from a browser, and a truth value stand in quotes', () => {
+test('accepts an address that was copied from a browser, and a quoted boolean', () => {
   expect(fromObject({ type: 'consul', address: ' http://agent:8500/ ', serfHealth: 'true' })).toEqual({
     problems: [],
     description: { type: 'consul', address: 'http://agent:8500/', serfHealth: true },

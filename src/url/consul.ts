@@ -40,10 +40,11 @@ export const consulKind: BackendKind<ConsulDescription> = {
   },
   leaseMs: ({ checkMs, ttlMs = TTL_MS }) => checkMs ?? ttlMs,
   times: ({ checkMs, ttlMs = TTL_MS, serfHealth = false, lockDelayMs }, leaseMs) => {
-    // The agent dies with its machine. Then nobody reports that the check fails, and the session ends after twice its TTL.
+    // If the agent dies with its machine, nobody reports the failing check, and the session ends only after twice its
+    // TTL.
     const sessionMs = checkMs === undefined ? leaseMs : Math.max(ttlMs, leaseMs)
     return {
-      // A third passes between two renewals.
+      // A third of the lease passes between two renewals.
       leastRemainingMs: 0.6 * leaseMs,
       takeoverMs: 2 * sessionMs + (lockDelayMs ?? defaultLockDelayMs({ ttlMs, checkMs, serfHealth })),
     }

@@ -48,7 +48,7 @@ describe('the URL of a database', () => {
     )
   })
 
-  it('with an unknown scheme is refused for that, and not for its login', () => {
+  it('with an unknown scheme is refused because of the scheme, not its login', () => {
     expect(() => parse('mariadb://app:s3cr-t@h/db')).toThrow("Unknown backend 'mariadb'")
   })
 
@@ -77,7 +77,7 @@ describe('the URL of a database', () => {
     expect(description).toEqual({ type: 'postgres', url: withLogin, leaseMs: 5000 })
   })
 
-  it('brings a warning for a key that was meant for us, and none for those of the client', async () => {
+  it('warns about a misspelling of our parameters, but not about those of the client', async () => {
     const warningsOf = async (url: string): Promise<readonly string[]> => {
       const warnings: string[] = []
       const context = {

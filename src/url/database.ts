@@ -1,6 +1,7 @@
 /**
- * Databases: `postgres://user:password@host/name?lease=10s`, as people have it in DATABASE_URL, and `{ type: postgres, url: … }`.
- * The keys `lease` and `prefix` are ours. The client of the database gets the rest.
+ * Parses a database's URL as people have it in DATABASE_URL, such as `postgres://user:password@host/name?lease=10s`,
+ * and `{ type: postgres, url: … }`. The parameters `lease` and `prefix` are ours, and the database client gets the
+ * rest.
  */
 import type { Backend } from '../contract/backend.ts'
 import { DatabaseUrl, URL_RULES } from '../input/database-url.ts'
@@ -74,7 +75,7 @@ function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,
-    // A third passes between two renewals.
+    // A third of the lease passes between two renewals.
     times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
     warnings: ({ url }) => misspeltKeys(url),
     doctor: {
@@ -105,7 +106,10 @@ const isOfOtherBackends = (key: string): boolean =>
 
 const hasSeveralValues = (keys: URLSearchParams, key: string): boolean => new Set(keys.getAll(key)).size > 1
 
-/** A warning for each key that looks like one of ours. Only the client knows its own keys, and it ignores others. */
+/**
+ * Returns a warning for each parameter that looks like one of ours. We cannot check the others, since only the client
+ * knows its own, and it ignores the rest.
+ */
 export function misspeltKeys(url: string, { hasClient = true } = {}): readonly string[] {
   const [, lost] = /\?.*\?(lease|prefix)=/s.exec(url) ?? []
   if (lost !== undefined)
@@ -125,7 +129,10 @@ export function misspeltKeys(url: string, { hasClient = true } = {}): readonly s
   })
 }
 
-/** The URL of a database or a folder as a configuration file would have it: it may hold a login, which other URLs may not. */
+/**
+ * Converts the URL of a database or a local folder to the object form of a configuration file. Unlike other URLs, it
+ * may hold a login.
+ */
 export function databaseObject(text: string): Readonly<Record<string, unknown>> | undefined {
   const scheme = /^\s*([a-z+]+):/i.exec(text)?.[1]?.toLowerCase() ?? ''
   if (scheme !== 'local' && !databaseKinds.some(({ schemes }) => schemes.includes(scheme))) return undefined
@@ -138,13 +145,13 @@ export function databaseObject(text: string): Readonly<Record<string, unknown>> 
 
 const keysOf = (url: string): URLSearchParams => DatabaseUrl.parse(url)?.keys() ?? new URLSearchParams()
 
-/** A text that is no URL is returned as it is, and `describe` refuses it. */
+/** Removes query parameters. A text that is not a URL is returned unchanged, for `describe` to reject. */
 function withoutKeys(text: string, keys: readonly string[]): string {
   const url = DatabaseUrl.parse(text)
   return url?.without((key) => keys.includes(key)).reveal() ?? text
 }
 
-/** Why this URL must not be on a command line. */
+/** Explains why this URL must not appear on a command line, or returns undefined if it may. */
 export function commandLineProblem(text: string): string | undefined {
   if (databaseObject(text) === undefined || DatabaseUrl.parse(text.trim())?.hasSecret() !== true)
     return undefined

@@ -1,6 +1,6 @@
 /**
- * A backend as plain JSON. It is made from a URL or a configuration file. The guard of `run` gets it as well, so that
- * it can reach the same backend. Paths are absolute.
+ * A backend as plain JSON, made from a URL or a configuration file. The guard of `run` receives it too, so that it
+ * can reach the same backend. Paths are absolute.
  */
 import type { ConsulOptions } from '../backends/consul.ts'
 import type { EtcdOptions } from '../backends/etcd.ts'
@@ -12,7 +12,7 @@ export interface EmbeddedTiming {
   readonly electionTimeoutMs?: readonly [number, number]
 }
 
-/** Engines whose peers are processes of the user's own. */
+/** The engines whose peers are the user's own processes. */
 export const embeddedEngines = ['raft', 'paxos', 'bully'] as const
 export type EmbeddedEngine = (typeof embeddedEngines)[number]
 
@@ -22,7 +22,7 @@ export interface EmbeddedDescription {
   readonly self?: string
   /** host:port by id. Empty with `discover`. */
   readonly peers: Readonly<Record<string, string>>
-  /** The place where the replicas are found, instead of `peers`. */
+  /** Where to discover the replicas, instead of listing `peers`. */
   readonly discover?: string
   /** Absent for a client. */
   readonly expect?: number
@@ -37,15 +37,15 @@ export interface EmbeddedDescription {
   readonly secretFile?: string
   readonly insecure?: boolean
   readonly cluster?: string
-  /** Decimal: a bigint has no JSON. */
+  /** In decimal, because JSON has no bigint. */
   readonly tokenBase?: string
 }
 
-/** The options that have another form in JSON. Secrets are left out, because they come from the environment. */
+/** The options that take another form in JSON. Secrets are left out, because they come from the environment. */
 interface StoreDescription {
   /** `true` uses the certificates that Node.js trusts. */
   readonly tls?: true | TlsFiles
-  /** Decimal, because a bigint has no JSON. */
+  /** In decimal, because JSON has no bigint. */
   readonly tokenBase?: string
 }
 
@@ -61,7 +61,7 @@ export interface MemoryDescription {
   readonly type: 'memory'
 }
 
-/** A module of the user's own, which exports `createBackend(options)`. */
+/** A user's own module, which exports `createBackend(options)`. */
 export interface ModuleDescription {
   readonly type: 'module'
   /** Absolute path, or the name of a package. */
@@ -94,15 +94,15 @@ export interface KubernetesDescription {
   readonly namespace?: string
   readonly preset?: 'fast' | 'default' | 'calm'
   readonly lock?: 'lease' | 'endpoints' | 'configmaps'
-  /** The Lease of every election, instead of the name of the election. */
+  /** If set, every election uses this Lease instead of the one named after it. */
   readonly lease?: string
   readonly context?: string
   readonly scope?: string
-  /** key=value, for the pod of the leader. */
+  /** A `key=value` label for the leader's pod. */
   readonly leaderLabel?: string
   readonly pod?: string
   readonly events?: boolean
-  /** Decimal: a bigint has no JSON. */
+  /** In decimal, because JSON has no bigint. */
   readonly tokenBase?: string
 }
 
@@ -136,7 +136,7 @@ export function isEmbedded(description: BackendDescription): description is Embe
   return (embeddedEngines as readonly string[]).includes(description.type)
 }
 
-/** Without the identity of a peer, for commands that only read. */
+/** Removes a peer's identity from a description, for commands that only read. */
 export function asClient(description: BackendDescription): BackendDescription {
   if (!isEmbedded(description)) return description
   const { self: _self, dataDir: _dataDir, listen: _listen, expect: _expect, ...client } = description

@@ -1,6 +1,6 @@
 /**
- * `raft://a@h1:7401,b@h2:7401,…?self=a&data=./data/a`, also `paxos://` and `bully://`, and `{ type: raft, … }`. With Raft
- * `raft://?discover=dns:billing-peers:7401&expect=3`, too.
+ * Parses `raft://a@h1:7401,b@h2:7401,…?self=a&data=./data/a`, the same for `paxos://` and `bully://`, and `{ type:
+ * raft, … }`. Raft also accepts `raft://?discover=dns:billing-peers:7401&expect=3`.
  */
 import { MandateError } from '../errors.ts'
 import { shortestLeaseMs } from '../lease/timing-rules.ts'
@@ -45,7 +45,8 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
       const { self, peers, dataDir, listen, tokenBase, tuning, ...given } = checked(description)
       const { tls, secretFile, insecure, cluster, discover, expect, bootstrap } = given
       const timing = { ...timingIn(description) }
-      // A peer without data waits for its own lease, and replicas grant no longer one.
+      // Raise the peer's lease to the user's. A peer without data waits out only its own lease, and discovered
+      // replicas grant no longer one.
       if (onlyVotes || discover !== undefined) timing.leaseMs = Math.max(timing.leaseMs, leaseMs)
       const common = {
         self,
@@ -173,7 +174,7 @@ function certificatesOf(fields: Fields): EmbeddedDescription['tls'] {
   return undefined
 }
 
-/** Users cannot set the peers' lease in a URL. So it is raised if it is too short for their heartbeat. */
+/** Returns the peers' timing. A URL cannot set their lease, so it is raised if it is too short for the heartbeat. */
 export function timingIn(description: EmbeddedDescription): Timing {
   const { preset = 'default', ...numbers } = description.timing ?? {}
   const timing = { ...timingPresets[preset], ...numbers }

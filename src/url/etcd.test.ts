@@ -6,7 +6,7 @@ import { backendFrom } from './backend-from.ts'
 afterEach(() => vi.unstubAllEnvs())
 
 describe('etcd://', () => {
-  test('servers, a prefix and keys', () => {
+  test('parses servers, a prefix and parameters', () => {
     expect(parse('etcd://h1,h2:22379,[::1]/team/jobs?ttl=5s&layout=etcd3&user=app&token-base=7')).toEqual({
       type: 'etcd',
       endpoints: ['h1:2379', 'h2:22379', '[::1]:2379'],
@@ -18,7 +18,7 @@ describe('etcd://', () => {
     } satisfies EtcdDescription)
   })
 
-  test('TLS, by what Node trusts or by files that count from the base', () => {
+  test('enables TLS with the default CAs, or with files relative to the base directory', () => {
     expect(parse('etcd://h?tls=true')).toMatchObject({ tls: true })
     expect(parse('etcd://h?tls-ca=ca.pem&tls-cert=c.pem&tls-key=/k.pem')).toMatchObject({
       tls: { caFile: '/base/ca.pem', certFile: '/base/c.pem', keyFile: '/k.pem' },
@@ -93,7 +93,7 @@ describe('the password', () => {
   })
 })
 
-test('a TLS file that holds no certificate is refused with its name, and not sent to find no server', async () => {
+test('refuses a TLS file without a certificate by name, before trying to connect', async () => {
   const context = { onBackgroundFailure: () => undefined, warn: () => undefined }
   const file = import.meta.filename
   const refused = backendFrom(parse(`etcd://h?tls-ca=${file}`), context)

@@ -37,7 +37,7 @@ export const etcdKind: BackendKind<EtcdDescription> = {
     }
   },
   leaseMs: ({ ttlMs = 5000 }) => ttlMs,
-  // A third passes between two renewals.
+  // A third of the lease passes between two renewals.
   times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
   takesTls: true,
   servers: ({ endpoints }) => endpoints,

@@ -8,18 +8,18 @@ import type { BackendUrl } from './url-grammar.ts'
 import { joinAddress, parseServer, type Endpoint } from '../input/address.ts'
 
 interface FieldSource {
-  /** By the names that the user wrote. Maps in a map are flat, as in `tls.caFile`. */
+  /** The values under the names that the user wrote. Nested maps are flattened, as in `tls.caFile`. */
   readonly values: ReadonlyMap<string, unknown>
-  /** Fields that have no such name, because a URL holds them before its keys. */
+  /** The fields that a URL holds before its query, and that therefore have no name there. */
   readonly others: Readonly<Record<string, unknown>>
-  /** How the user writes the name that a configuration file has. */
+  /** Converts a setting's name in a configuration file to its spelling in this source. */
   spell(name: string): string
-  /** Relative paths count from here. */
+  /** Relative paths are resolved against this directory. */
   readonly baseDir: string
   readonly problems: string[]
 }
 
-/** Keys of URLs that are not the name with dashes. */
+/** The URL parameters that are not simply the setting's name in kebab case. */
 const urlKeys: Readonly<Record<string, string>> = {
   dataDir: 'data',
   'timing.preset': 'timing',
@@ -41,7 +41,7 @@ export class Fields {
     this.#source = source
   }
 
-  /** `others`: what the URL holds before its keys. */
+  /** `others` are the fields that the URL holds before its query. */
   static ofUrl(
     { keys }: BackendUrl,
     others: Readonly<Record<string, unknown>>,
@@ -86,7 +86,10 @@ export class Fields {
     return path === undefined ? undefined : resolve(this.#source.baseDir, path)
   }
 
-  /** The path of a file with a secret or a certificate. A problem does not show content that stands in its place. */
+  /**
+   * Reads the path of a file with a secret or a certificate. If the content was given instead, the problem does not
+   * show it.
+   */
   file(name: string): string | undefined {
     const value = this.value(name)
     if (typeof value !== 'string' || !isContent(value, this.#source.baseDir)) return this.path(name)
@@ -94,7 +97,7 @@ export class Fields {
     return undefined
   }
 
-  /** In ms. */
+  /** Reads a duration, in ms. */
   duration(name: string): number | undefined {
     return this.#parsed(name, parseDuration)
   }
@@ -129,7 +132,10 @@ export class Fields {
     return word
   }
 
-  /** Digits, because JSON has no bigint. YAML and JSON lose digits of large numbers, so those must be in quotes. */
+  /**
+   * Reads the token base as digits, because JSON has no bigint. YAML and JSON round large numbers, so those must be
+   * quoted.
+   */
   tokenBase(): string | undefined {
     const value = this.value('tokenBase')
     const text = Number.isSafeInteger(value) ? String(value) : value
@@ -139,7 +145,7 @@ export class Fields {
     return undefined
   }
 
-  /** True: TLS with the certificates that Node.js trusts. */
+  /** Reads the TLS settings. `true` means TLS with the CAs that Node.js trusts. */
   tls(): true | TlsFiles | undefined {
     const wanted = this.flag('tls')
     const files = present({
@@ -154,7 +160,7 @@ export class Fields {
     return files
   }
 
-  /** `host:port` of each server. `port`: where an address has none. */
+  /** Reads a list of servers as `host:port`, where `port` is the default port. */
   addresses(name: string, port: number, parse = parseServer): string[] {
     const value = this.value(name)
     if (value === undefined)
@@ -168,7 +174,7 @@ export class Fields {
     })
   }
 
-  /** Parses one address. A problem calls it `name`, and does not quote it. */
+  /** Parses one address. A problem refers to it as `name`, and does not quote it. */
   server(name: string, value: unknown, parse = parseServer): Endpoint | undefined {
     const parsed = parse(typeof value === 'string' ? value.trim() : value)
     if (parsed.ok) return parsed.value
@@ -176,7 +182,7 @@ export class Fields {
     return undefined
   }
 
-  /** Call it last: a name is known if it was asked for. */
+  /** Reports unknown keys. Call it last, because a key counts as known once it has been read. */
   refuseUnknown(): void {
     const known = this.#known.length === 0 ? 'there are none' : `known: ${this.#known.join(', ')}`
     for (const name of this.#source.values.keys()) {
@@ -197,14 +203,14 @@ export class Fields {
   }
 }
 
-/** A description holds digits, because JSON has no bigint. */
+/** Converts a description's digits back to a bigint. */
 export function bigIntOf(digits: string | undefined): bigint | undefined {
   return digits === undefined ? undefined : BigInt(digits)
 }
 
 type Present<T> = { [K in keyof T]?: Exclude<T[K], undefined> }
 
-/** Without the fields that are undefined. */
+/** Returns a copy without the undefined fields. */
 export function present<T extends object>(record: T): Present<T> {
   return Object.fromEntries(Object.entries(record).filter(([, value]) => value !== undefined)) as Present<T>
 }

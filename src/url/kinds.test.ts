@@ -7,17 +7,17 @@ const left = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).l
 const takeover = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).takeoverMs
 const used = (url: string, leaseMs: number) => leaseTimes(parse(url), leaseMs).usedMs
 
-test('a grace is measured against what is left of a lease just before it is renewed', () => {
-  // Renewed each third of the lease, and the check of Consul each quarter.
+test('computes how much of a lease is left just before it is renewed', () => {
+  // A lease is renewed after each third, and a Consul check after each quarter.
   expect(left('etcd://h', 6000)).toBeLessThan(4000)
   expect(left('consul://h', 9000)).toBeLessThan(6000)
   expect(left('consul://h', 60_000)).toBe(36_000)
   expect(left('consul://h?check=4s', 4000)).toBeLessThan(3000)
-  // The session behind a long check is renewed each third all the same.
+  // Even with a long check, the session itself is renewed after each third.
   expect(left('consul://h?ttl=10s&check=10s', 10_000)).toBeLessThan(6667)
 })
 
-test('the worst takeover of Consul counts the session twice, and the lock delay', () => {
+test('counts twice the TTL plus the lock delay for the slowest takeover on Consul', () => {
   expect(takeover('consul://h', 10_000)).toBe(21_000)
   expect(takeover('consul://h?ttl=20s&lock-delay=0s', 15_000)).toBe(30_000)
   // The agent died with its machine, so nothing reports that the check fails.
@@ -33,7 +33,7 @@ test('a leader on Kubernetes gives up at its renew deadline, before its lease is
   expect(used('etcd://h', 6000)).toBe(6000)
 })
 
-test('the figures of a timing are there where the backend knows them', () => {
+test('provides extra timing figures only for backends that have them', () => {
   const calm = parse('k8s://?preset=calm')
   expect(defaultLeaseMs(calm)).toBe(137_000)
   expect(leaseTimes(calm, 137_000).figures).toMatchObject({
@@ -45,7 +45,7 @@ test('the figures of a timing are there where the backend knows them', () => {
 })
 
 test.each(['raft', 'paxos', 'bully'])(
-  'a peer of %s that only votes takes the lease of the candidates',
+  "a %s peer that only votes adopts the candidates' lease",
   async (engine) => {
     const leaseOf = async (leaseMs: number, onlyVotes: boolean): Promise<number> => {
       const context = { onBackgroundFailure: () => undefined, warn: () => undefined, leaseMs, onlyVotes }
@@ -59,7 +59,7 @@ test.each(['raft', 'paxos', 'bully'])(
   },
 )
 
-test('a slow heartbeat leaves less of the lease, and raises that of the peers', async () => {
+test("a slow heartbeat leaves less of a lease, and raises the peers' lease", async () => {
   expect(left('raft://a@127.0.0.1:7401?timing=calm', 3000)).toBe(2400)
   const slow = parse('raft://a@127.0.0.1:7401?heartbeat=500ms&election-timeout=2s-4s')
   const backend = await backendFrom(slow, { onBackgroundFailure: () => undefined, warn: () => undefined })

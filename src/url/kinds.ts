@@ -1,4 +1,7 @@
-/** Every backend that has a URL: reads its URL or its part of a configuration file, and makes it. */
+/**
+ * The list of all backends that have a URL, and the functions that parse a URL or a configuration entry and create
+ * its backend.
+ */
 import { isAbsolute, resolve } from 'node:path'
 import type { Backend, Guarantee } from '../contract/backend.ts'
 import { describe, isRecord } from '../input/values.ts'
@@ -41,12 +44,12 @@ const kinds: readonly BackendKind[] = [
   memoryKind,
 ]
 
-/** Undefined for a module of the user's own. */
+/** Returns undefined for a user's own module. */
 export function backendKind(description: BackendDescription): BackendKind | undefined {
   return kinds.find(({ type }) => type === description.type)
 }
 
-/** Reads a URL. Relative paths count from `baseDir`; problems are added to the list. */
+/** Parses a URL, and adds any problems to the list. Relative paths are resolved against `baseDir`. */
 export function describeUrl(
   text: string,
   baseDir: string,
@@ -89,7 +92,7 @@ export function describeObject(
     problems.push(`it is ${describe(value)} where a URL or a map is expected`)
     return undefined
   }
-  // A database may have its own keys in a URL, in a file as well.
+  // Even in a configuration file, a database's URL may carry our parameters.
   const database = typeof value['url'] === 'string' ? databaseObject(value['url']) : undefined
   const { type, ...others }: Readonly<Record<string, unknown>> =
     database === undefined ? value : { ...database, ...value, url: database['url'] }
@@ -127,7 +130,7 @@ function describeModule(fields: Fields, baseDir: string): ModuleDescription | un
   return { type: 'module', module: isPath ? resolve(baseDir, module) : module, options }
 }
 
-/** The lease of `run` without `--lease`; undefined if the backend has none of its own. */
+/** Returns the lease that `run` uses without `--lease`, or undefined if the backend has no default of its own. */
 export function defaultLeaseMs(description: BackendDescription): number | undefined {
   return backendKind(description)?.leaseMs?.(description)
 }

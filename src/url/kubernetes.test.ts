@@ -4,7 +4,7 @@ import type { KubernetesDescription } from './description.ts'
 import { backendFrom } from './backend-from.ts'
 
 describe('k8s://', () => {
-  test('a namespace and keys, also as kubernetes://', () => {
+  test('parses a namespace and parameters, also as kubernetes://', () => {
     const rest = 'jobs?preset=fast&lock=configmaps&lease=billing-leader&context=prod&scope=prod&token-base=7'
     expect(parse(`k8s://${rest}`)).toEqual({
       type: 'kubernetes',
@@ -19,7 +19,7 @@ describe('k8s://', () => {
     expect(parse(`kubernetes://${rest}`)).toEqual(parse(`k8s://${rest}`))
   })
 
-  test("needs no namespace: then it is the pod's or the context's", () => {
+  test('needs no namespace, which then comes from the pod or the context', () => {
     expect(parse('k8s://')).toEqual({ type: 'kubernetes' })
   })
 
@@ -57,7 +57,7 @@ describe('{ type: kubernetes }', () => {
 })
 
 test.each(['15', '15sec', '2min', '1m30s', '7d'])(
-  'lease=%s gives a warning, because it is a name',
+  'warns that lease=%s names the Lease object rather than a duration',
   async (name) => {
     const warnings: string[] = []
     const context = { warn: (text: string) => warnings.push(text), onBackgroundFailure: () => undefined }

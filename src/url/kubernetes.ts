@@ -67,7 +67,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
     electionToRead: ({ lease }) => lease,
   },
   create: async ({ type: _type, tokenBase, ...options }, { onBackgroundFailure, warn }) => {
-    // These are valid names, so they cannot be refused.
+    // Warn about a name that looks like a duration. It is valid, so it cannot be rejected.
     if (/^[\d.]+(?:d|[hms][a-z\d]*)?$/.test(options.lease ?? ''))
       warn(
         `lease=${options.lease} names the Lease object, so replicas without that parameter have another leader; for a duration write --lease 15s`,
@@ -77,7 +77,10 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
   },
 }
 
-/** With other backends the key `lease` is a duration. Here it would move the election to another Lease. */
+/**
+ * Reads `lease`, and rejects a duration. That is what it means for other backends, but here it would move the
+ * election to another Lease.
+ */
 function leaseNameOf(fields: Fields): string | undefined {
   const name = fields.text('lease')
   // A name such as `1m30s` may be in use, so it only draws a warning.

@@ -23,7 +23,7 @@ export const localKind: BackendKind<LocalDescription> = {
     }
   },
   leaseMs: ({ leaseMs = 10_000 }) => leaseMs,
-  // A third passes between two renewals.
+  // A third of the lease passes between two renewals.
   times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
   warnings: ({ url, prefix }) =>
     prefix === undefined ? misspeltKeys(url, { hasClient: false }) : [IGNORED_PREFIX],

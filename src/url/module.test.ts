@@ -9,7 +9,7 @@ beforeEach(() => {
 it.each([
   ['while it is loaded', 'await new Promise(() => {})'],
   ['in createBackend', 'export const createBackend = () => new Promise(() => {})'],
-])('a module that hangs %s is reported, and given up only after a limit', async (_, source) => {
+])('a module that hangs %s causes a warning, and fails only after the time limit', async (_, source) => {
   const module = `data:text/javascript,${source}`
   const warnings: string[] = []
   const failures: unknown[] = []

@@ -1,4 +1,4 @@
-/** Makes the backend of a module of the user's own. */
+/** Creates a backend from a user's own module. */
 import { isAbsolute } from 'node:path'
 import type { Backend, Guarantee } from '../contract/backend.ts'
 import { deferred } from '../waiting/deferred.ts'
@@ -12,7 +12,10 @@ const SLOW_MS = 3000
 /** Longer than the 30 s after which common clients give up, so that their own error is shown. */
 export const MODULE_LIMIT_MS = 40_000
 
-/** A module may wait for its server in `createBackend`, or already while it is loaded. */
+/**
+ * Loads the module with a time limit, because it may wait for its server in `createBackend`, or even while it is
+ * imported.
+ */
 export async function moduleFrom(
   description: ModuleDescription,
   context: BackendContext,

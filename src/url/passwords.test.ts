@@ -14,7 +14,7 @@ import { explain } from '../cli/diagnosis/explain.ts'
 import { DatabaseUrl, printableUrl } from '../input/database-url.ts'
 import { backendFromUrl } from './index.ts'
 
-/** It stands between all signs of a password, so that no part of the password can leak unnoticed. */
+/** This marker is put between all special characters of a password, so that no part of it can leak unnoticed. */
 const MARK = 'zq7x'
 const signs = fc.array(fc.constantFrom(...`:/?#@&=%,; '"\\[]$+`.split('')), { maxLength: 3 })
 const passwords = fc

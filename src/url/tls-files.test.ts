@@ -45,14 +45,14 @@ it.each([
   ['/vault/secrets/mandateClusterSecret', false],
   ['secrets/of-the-billing-cluster/mandate-secret', false],
   ['/secrets/MANDATE_CLUSTER_SECRET_PROD_2026', false],
-])('%j in place of a file is refused without being shown: %s', (secretFile, isRefused) => {
+])('refuses %j as a file name without showing it: %s', (secretFile, isRefused) => {
   const problems: string[] = []
   const path = Fields.ofObject({ secretFile }, tmpdir(), problems).file('secretFile')
   expect(path === undefined).toBe(isRefused)
   expect(problems).toEqual(isRefused ? [expect.stringMatching(/^secretFile takes the path of a file/)] : [])
 })
 
-it('reports a damaged authority when the file changes', () => {
+it('reports a damaged CA when its file changes', () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-tls-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const { caFile } = new Authority(join(folder, 'ca')).issue('app')

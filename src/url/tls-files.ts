@@ -12,8 +12,8 @@ interface TlsTexts {
 }
 
 /**
- * Returns the option `tls` of a store. Its properties follow the files, and the stores read them for each new connection,
- * so a process can outlive its certificate. While changed files cannot be used, the former texts stay.
+ * Returns a store's `tls` option. Its properties follow the files, and stores read them for each new connection, so a
+ * process can outlive its certificate. While changed files are unusable, the previous contents stay in use.
  * @throws INVALID_OPTIONS naming the file that cannot be used
  */
 export function readTls(
@@ -26,7 +26,7 @@ export function readTls(
   const authority = caFile === undefined ? undefined : authorityIn(caFile, report)
   const pair =
     certFile === undefined || keyFile === undefined ? undefined : keyPairIn(certFile, keyFile, report)
-  // The first read throws, because there are no former texts.
+  // Read once now, so that unusable files throw. Later reads fall back to the previous contents.
   authority?.()
   pair?.()
   return {
@@ -61,7 +61,7 @@ function authorityIn(file: string, report?: (failure: BackgroundFailure) => void
     // A wrong file would otherwise look like a server that does not answer.
     if (!/-----BEGIN ([A-Z\d ]*CERTIFICATE)-----[^]+-----END \1-----/.test(ca))
       throw unusable(file, 'holds no CERTIFICATE in PEM, which begins with -----BEGIN and ends with -----END')
-    // The backend itself warns about the first text.
+    // Report only on later reads, because the backend itself warns about the first.
     const error = isRenewal ? damagedAuthority({ ca }) : undefined
     if (error !== undefined) report?.({ during: `reading ${file} again`, error })
     isRenewal = true

@@ -14,21 +14,21 @@ export interface UrlPeer {
   readonly id: string | undefined
   readonly host: string
   readonly port: number | undefined
-  /** As written. It never holds a password. */
+  /** The address as it was written. It never holds a password. */
   readonly text: string
 }
 
 export interface BackendUrl {
   readonly scheme: string
   readonly peers: readonly UrlPeer[]
-  /** Also true if none of them can be read. */
+  /** True if the URL lists any peers, even if none of them can be parsed. */
   readonly namesPeers: boolean
   /** Percent-decoded, without the leading slash. */
   readonly path: string
   readonly keys: ReadonlyMap<string, string>
 }
 
-/** Splits a URL. Problems are added to the list, and reading goes on to find all of them. */
+/** Splits a URL into its parts. It adds problems to the list and carries on, so that all of them are found. */
 export function splitUrl(given: string, problems: string[]): BackendUrl | undefined {
   const text = given.trim()
   if (hasLogin(text)) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { fromObject, parse, problemsOf } from '../../test/support/backend-descriptions.ts'
 
 describe('raft URLs', () => {
-  test('the example of the outside grammar is read correctly', () => {
+  test('parses peers, self and the data directory', () => {
     const url = 'raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403?self=a&data=./data/a'
     expect(parse(url)).toEqual({
       type: 'raft',
@@ -65,7 +65,7 @@ describe('raft URLs', () => {
     })
   })
 
-  test('a duration without a unit is refused, with both spellings', () => {
+  test('a duration without a unit is refused, with two suggestions', () => {
     expect(problemsOf('raft://a@h:1?heartbeat=50')).toContain("'50' has no unit: write 50ms or 50s")
   })
 
@@ -168,7 +168,7 @@ describe('secrets', () => {
   })
 })
 
-test('quorum=false is the classic bully, with a quorum it is not said, and elsewhere it is refused', () => {
+test('quorum=false selects the classic bully, quorum=true is the default, and other engines refuse both', () => {
   expect(parse('bully://a@h:1?quorum=false')).toMatchObject({ type: 'bully', quorum: false })
   expect(parse('bully://a@h:1?quorum=true')).not.toHaveProperty('quorum')
   expect(problemsOf('raft://a@h:1?quorum=false')).toContain('quorum belongs to bully, not to raft')
@@ -176,6 +176,6 @@ test('quorum=false is the classic bully, with a quorum it is not said, and elsew
   expect(problemsOf('bully://a@h:1?quorum=false&token-base=7')).toContain('without one there are no tokens')
 })
 
-test.each([undefined, null])('a backend in a file needs a type that is not %s', (type) => {
+test.each([undefined, null])('a backend in a file is refused if its type is %s', (type) => {
   expect(fromObject({ type }).problems).toEqual([expect.stringContaining("it has no 'type'")])
 })

@@ -6,7 +6,7 @@ import { backendFrom } from './backend-from.ts'
 afterEach(() => vi.unstubAllEnvs())
 
 describe('zk://', () => {
-  test('servers, a chroot and keys, also as zookeeper://', () => {
+  test('parses servers, a chroot and parameters, also as zookeeper://', () => {
     const rest = 'h1,h2:22181,[::1]/team/jobs?session=6s&dialect=kazoo&tick=2s&acl=open&token-base=7'
     expect(parse(`zk://${rest}`)).toEqual({
       type: 'zookeeper',

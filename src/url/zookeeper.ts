@@ -36,7 +36,7 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
     }
   },
   leaseMs: ({ sessionMs = 4000 }) => sessionMs,
-  // One keepalive to spare.
+  // Subtract one heartbeat as a margin.
   times: ({ serverTickMs }, leaseMs) => ({
     leastRemainingMs: leastRemainingMs(leaseMs, serverTickMs) - leaseMs / 16,
   }),

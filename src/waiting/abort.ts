@@ -32,7 +32,7 @@ export function orAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<
   })
 }
 
-/** Replaces `finally`, whose extra promises would double the cost of a wait. */
+/** Used instead of `finally`, whose extra promises would double the cost of a wait. */
 function after<V>(cleanUp: () => void, settle: (value: V) => void): (value: V) => void {
   return (value) => {
     cleanUp()

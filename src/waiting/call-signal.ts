@@ -1,9 +1,9 @@
-/** Reads the signal from the options of a public call. In JavaScript these may be anything. */
+/** Reads the signal from the options of a public call, which in plain JavaScript may be anything. */
 import { EventEmitter, getMaxListeners, setMaxListeners } from 'node:events'
 import { MandateError } from '../errors.ts'
 
 /**
- * Accepts a signal in place of the options, because without it the call could wait forever.
+ * Also accepts a signal in place of the options, because ignoring it could make the call wait forever.
  * @throws INVALID_OPTIONS
  */
 export function signalIn(options: unknown): AbortSignal | undefined {
@@ -20,13 +20,13 @@ export function isSignal(value: unknown): value is AbortSignal {
   return typeof value === 'object' && value !== null && 'aborted' in value && 'addEventListener' in value
 }
 
-/** Stops the warning of Node 20 about more than ten listeners, for a signal that many calls share. */
+/** Suppresses Node 20's warning about more than ten listeners, for a signal that many calls share. */
 export function allowManyListeners(signal: AbortSignal): AbortSignal {
   try {
-    // A limit of the caller stays. After a limit of 0, `getMaxListeners` would throw.
+    // Keep a limit that the caller has set. We use Infinity, because `getMaxListeners` throws after a limit of 0.
     if (getMaxListeners(signal) === EventEmitter.defaultMaxListeners) setMaxListeners(Infinity, signal)
   } catch {
-    // Node refuses the signal of a polyfill, which has no such warning.
+    // Node rejects a polyfilled signal, which has no such warning anyway.
   }
   return signal
 }

@@ -1,4 +1,4 @@
-/** `Promise.withResolvers` is not in Node 20. */
+/** Like `Promise.withResolvers`, which Node 20 lacks. */
 export interface Deferred<T> {
   readonly promise: Promise<T>
   readonly resolve: (value: T) => void

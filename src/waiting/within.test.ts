@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import { timeLimit } from './within.ts'
 
-it('aborts a combined signal after a garbage collection', async () => {
+it('still aborts a combined signal after a garbage collection', async () => {
   setFlagsFromString('--expose-gc')
   const collect = runInNewContext('gc') as () => void
   const signal = AbortSignal.any([new AbortController().signal, timeLimit(200)])

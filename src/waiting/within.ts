@@ -7,7 +7,7 @@ export interface RequestLimits {
   readonly signal?: AbortSignal | undefined
   /** Also cancels the request, when the backend closes. */
   readonly closed?: AbortSignal
-  /** The request may wait for a connection. Its time begins when it calls `begin`. */
+  /** If true, the request may queue for a connection, and its time limit starts only when it calls `begin`. */
   readonly isQueued?: boolean
 }
 
@@ -39,7 +39,7 @@ export async function requestWithin<Answer>(
   let timer: Timer | undefined
   const late = (): void => attempt.abort(new NoAnswer(timeoutMs))
   const begin = (): void => {
-    // After a stall the answer may be waiting in the socket.
+    // Read pending input before giving up, because after a stall the answer may be waiting in the socket.
     timer = clock.setTimer(timeoutMs, () => (timer = clock.afterPoll(late)))
   }
   if (!isQueued) begin()
@@ -85,8 +85,8 @@ export function answerWithin<T, U>(
 }
 
 /**
- * As `AbortSignal.timeout`, for use in `AbortSignal.any`. That holds its signals weakly, so on Node.js 20 a time-out
- * without a listener may be collected before it fires.
+ * Like `AbortSignal.timeout`, but safe to use in `AbortSignal.any`. That holds its signals weakly, so on Node.js 20 a
+ * timeout without a listener may be collected before it fires.
  */
 export function timeLimit(ms: number): AbortSignal {
   const limit = AbortSignal.timeout(ms)

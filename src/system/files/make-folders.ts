@@ -1,11 +1,11 @@
 /**
- * Folders with missing parents. `mkdirSync` with `recursive` never returns on a file system that refuses new folders, such
- * as /proc.
+ * Creates folders and their parents. `mkdirSync` with `recursive` never returns on a filesystem that refuses new
+ * folders, such as /proc.
  */
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 
-/** The folder and its parents, as far as they are missing. The topmost comes first. */
+/** Returns those of the folder and its parents that are missing, topmost first. */
 export function missingFolders(folder: string): string[] {
   const missing: string[] = []
   for (let next = folder; !existsSync(next); next = dirname(next)) missing.unshift(next)
@@ -23,7 +23,7 @@ export function makeFolders(folder: string, mode = 0o777): readonly string[] {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
     }
   }
-  // Refuses a file with this name.
+  // This throws if the path is a file.
   statSync(`${folder}/.`)
   return missing
 }

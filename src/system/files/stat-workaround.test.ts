@@ -15,7 +15,7 @@ beforeEach(() => {
   folder = realpathSync(mkdtempSync(join(tmpdir(), 'mandate-stat-')))
   writeFileSync(join(folder, 'real.js'), '')
   symlinkSync('real.js', join(folder, 'link.js'))
-  // The bug of Node.js occurs only in a folder whose path it has cached.
+  // The Node.js bug occurs only in a folder whose real path has been cached.
   resolve(join(folder, 'real.js'))
 })
 afterEach(() => rmSync(folder, { recursive: true }))

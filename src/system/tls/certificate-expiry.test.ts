@@ -3,7 +3,7 @@ import { rootCertificates } from 'node:tls'
 import { expect, it } from 'vitest'
 import { expiryCheck } from './certificate-expiry.ts'
 
-it('reports the near end of a certificate once, and its end once', () => {
+it('warns once when a certificate is about to expire, and once when it has expired', () => {
   const [pem = ''] = rootCertificates
   const { validFrom, validTo } = new X509Certificate(pem)
   const [fromMs, untilMs] = [Date.parse(validFrom), Date.parse(validTo)]
@@ -16,7 +16,7 @@ it('reports the near end of a certificate once, and its end once', () => {
 it.each([
   ['chain', Math.min],
   ['bundle', Math.max],
-] as const)('chooses the certificate by which a %s ends', (kind, choose) => {
+] as const)('uses the certificate that determines when a %s expires', (kind, choose) => {
   const pems = rootCertificates.slice(0, 5)
   const endMs = choose(...pems.map((pem) => Date.parse(new X509Certificate(pem).validTo)))
   const told: string[] = []

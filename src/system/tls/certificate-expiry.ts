@@ -1,8 +1,13 @@
-/** Open connections outlive a certificate, so a cluster looks sound after its end. Each new connection checks it. */
+/**
+ * Warns about expiring certificates. Only new connections check a certificate, so a cluster still looks healthy after
+ * it has expired.
+ */
 import { unusable, type ReportUnusable } from './credential-files.ts'
 import { validityOf, type CertificateList } from './inspect.ts'
 
-/** Tools renew a certificate far earlier. Of a year, this leaves 18 days. */
+/**
+ * Warn during this last fraction of the lifetime, which is 18 days of a year. Tools renew a certificate far earlier.
+ */
 const LAST_SHARE = 1 / 20
 
 /** Returns a function that reports once that the file expires soon, and once that it has expired. */

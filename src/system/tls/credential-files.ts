@@ -13,10 +13,13 @@ export type ReportUnusable = (failure: { readonly during: string; readonly error
 export const NO_ROOT = 'caFile has an intermediate CA without its root; add the root'
 const READING_AGAIN = 'reading changed credentials, while the former ones stay in use'
 export const SECRET_LENGTH_MIN = 32
-/** The first byte of a binary certificate. A length of several bytes follows, which is no text. */
+/** The first byte of a DER certificate. It is followed by a multi-byte length, which does not occur in text. */
 const DER_SEQUENCE = 0x30
 
-/** Reads changed files again. While they cannot be used, the former content stays in use. */
+/**
+ * Returns a reader that parses the files again whenever they change. While they are unusable, it keeps the previous
+ * content.
+ */
 export function fresh<Content>(
   files: readonly string[],
   parse: (texts: readonly string[]) => Content,
@@ -66,19 +69,24 @@ function textIn(file: string): string {
 
 const stampOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
 
-/** @throws INVALID_OPTIONS if the texts of these two files are not a certificate and its key */
+/**
+ * @throws INVALID_OPTIONS unless these two files hold a certificate and its key
+ */
 export function checkKeyPair(
   certFile: string,
   keyFile: string,
   { cert, key }: { readonly cert: string | undefined; readonly key: string | undefined },
 ): void {
-  // Node.js takes an empty text for an absent one.
+  // Node.js treats an empty string as absent.
   if (!cert || !key) throw unusable(cert ? keyFile : certFile, 'is empty; write it again')
   const problem = keyPairProblem(cert, key)
   if (problem !== undefined) throw unusable(`${certFile} and ${keyFile}`, problem)
 }
 
-/** A long path whose first part does not exist may be the secret or the key itself, so it is not shown. */
+/**
+ * The error for unreadable files. A long path whose first segment does not exist may be the secret itself, so it is
+ * not shown.
+ */
 function unreadable(files: readonly string[], error: unknown): MandateError<'INVALID_OPTIONS'> {
   const mayBeSecret = (file: string): boolean =>
     file.length >= SECRET_LENGTH_MIN && !existsSync(/^\/*[^/]*/.exec(file)?.[0] ?? '')

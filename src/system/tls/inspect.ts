@@ -13,7 +13,9 @@ const OPENSSL_FIXES = [
   ['key values mismatch', WRONG_KEY],
 ] as const
 
-/** Why no connection can be made with this certificate and key. If one of them is absent, only the other is checked. */
+/**
+ * Explains why this certificate and key cannot be used, if so. If one of them is absent, only the other is checked.
+ */
 export function keyPairProblem(
   certificate: Pem | undefined,
   privateKey: Pem | undefined,
@@ -22,7 +24,7 @@ export function keyPairProblem(
     const [cert, key] = [certificate, privateKey].map((pem) => (pem ? pemOf(pem) : undefined))
     if (cert || key) createSecureContext({ cert, key })
     if (!cert || !key) return undefined
-    // A context accepts a key of another algorithm.
+    // Check the pair explicitly, because `createSecureContext` accepts a key of another algorithm.
     return new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)) ? undefined : WRONG_KEY
   } catch (error) {
     return OPENSSL_FIXES.find(([words]) => messageOf(error).includes(words))?.[1] ?? messageOf(error)
@@ -39,7 +41,10 @@ export interface Validity {
   readonly lifetimeMs: number
 }
 
-/** When these certificates can be used. Damaged ones are skipped, and the result is undefined if none is left. */
+/**
+ * Returns the period in which these certificates are valid. Damaged ones are skipped, and the result is undefined if
+ * none is left.
+ */
 export function validityOf(pem: string, kind: CertificateList): Validity | undefined {
   const spans = certificatesIn(pem)
     .filter(beginsWithCertificate)

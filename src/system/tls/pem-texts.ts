@@ -1,4 +1,7 @@
-/** Checks the option `tls` of a store. A mistake in it would only fail at each connection, like an outage. */
+/**
+ * Checks a store's `tls` option up front. A mistake in it would otherwise make each connection fail, and look like an
+ * outage.
+ */
 import type { Pem } from './pem.ts'
 import { keyPairProblem } from './inspect.ts'
 

@@ -5,12 +5,15 @@ export type Pem = string | Uint8Array
 
 const PEM_BLOCK = /-----BEGIN ([A-Z\d ]+)-----([\w+/=\s]+)-----END \1-----\s*/g
 
-/** `before`: the text on the line of BEGIN. OpenSSL skips a block behind any text, so people disable one that way. */
+/**
+ * True if a block is commented out. `before` is the text ahead of BEGIN on its line. OpenSSL skips a block with any
+ * text there, so people disable one that way.
+ */
 function isDisabled(before: string, body: string): boolean {
   if (/^([#;]|\/\/)/.test(before)) return true
   // If the block has lost its line breaks, the text before it is only a label.
   if (!/^[ \t]*[\r\n]/.test(body)) return false
-  // Pasting leaves a quote, `NAME=` or the END line of another block.
+  // A quote, `NAME=` or another block's END line is left over from pasting, and does not disable the block.
   return !/(^|["'`=]|-----[,;]?)$/.test(before.trimEnd())
 }
 
