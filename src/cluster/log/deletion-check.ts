@@ -1,4 +1,7 @@
-/** A log that was deleted or emptied still takes writes, and the peer misses them only at its next start. */
+/**
+ * Detects a log that was deleted or emptied while open. Writes to it still succeed, so the loss would otherwise show
+ * only at the next start.
+ */
 import { unwatchFile, watchFile } from 'node:fs'
 import { open, type FileHandle } from 'node:fs/promises'
 
@@ -9,7 +12,10 @@ const FIXES = {
   emptied: 'exclude the file from log rotation, restart this peer with an empty directory',
 }
 
-/** Looks in the background, and calls `deleted` once when the file or its content has gone. The result ends that. */
+/**
+ * Polls in the background, and calls `deleted` once if the file or its content is gone. Returns a function that stops
+ * the watch.
+ */
 export function watchForDeletion(path: string, deleted: (error: Error) => void): () => void {
   let isWatching = true
   const unwatch = (): void => {

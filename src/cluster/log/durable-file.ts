@@ -1,4 +1,4 @@
-/** Small files in JSON that are replaced as a whole. A crash leaves the old content or the new one. */
+/** Small JSON files that are replaced atomically, so that a crash leaves either the old content or the new. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'

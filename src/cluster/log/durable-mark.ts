@@ -1,8 +1,9 @@
 /**
- * The file beside the log that holds how many of its bytes were acknowledged as durable. A log that ends before was cut
- * back, by a broken disk or by a copy that stopped half-way, and may have forgotten votes.
+ * A file next to the log that records how many of its bytes were acknowledged as durable. A shorter log has been
+ * truncated, by a broken disk or by a copy that stopped half-way, and may have forgotten votes.
  *
- * `log-worker.js` writes it after each fsync of the log, and does not sync it: so it may be behind the log, and never ahead.
+ * `log-worker.js` writes it after each fsync of the log, without syncing it, so it may be behind the log but never
+ * ahead of it.
  *
  *     storage id of the log | space | bytes | spaces | line feed
  */

@@ -21,7 +21,7 @@ for (const [what, found, wanted] of [
   ['another name', 'billing~01234567', 'orders~01234567'],
   ['a name instead of none', one, 'billing~01234567'],
 ] as const)
-  test(`a cluster with ${what} is not said to have changed`, () => {
+  test(`the message suggests no changed peer list for a cluster with ${what}`, () => {
     expect(message(found, wanted, 'b')).toMatch(/give each peer of each cluster a directory of its own\.$/)
   })
 

@@ -1,6 +1,6 @@
 /**
- * Describes a folder with the data of another peer or cluster. Mostly it is the peer's own folder, and its list of
- * peers was changed.
+ * Builds the error for a data directory that belongs to another peer or cluster. Most often it is in fact the peer's
+ * own directory, and the peer list has changed.
  */
 import { MandateError } from '../../errors.ts'
 
@@ -35,7 +35,8 @@ const nameOf = ({ cluster, peer }: FolderOwner): string => `peer '${peer}' of cl
 function changeOf(found: string, wanted: string): string {
   const [name, hash] = partsOf(found)
   const [wantedName, wantedHash] = partsOf(wanted)
-  // With `discover`, 16 random digits follow the name. Listed peers have 8 there, which other clusters may share.
+  // With `discover`, 16 random digits follow the name. A fixed peer list has a hash of 8 digits there, which other
+  // clusters may share.
   if (name !== '' && hash?.length === 16 && hash === wantedHash)
     return ` If it is the same cluster, set cluster=${name}. Without that option the name changes with \`discover\``
   if (name !== wantedName || hash === undefined || wantedHash === undefined) return ''

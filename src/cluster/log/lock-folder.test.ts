@@ -60,7 +60,7 @@ async function kill(child: ChildProcess): Promise<void> {
   await exited
 }
 
-/** Says `ready`, and then tries to lock the folder for each line that it is sent: `held`, or the code of the error. */
+/** Prints `ready`, then tries to lock the directory for each line of input, and prints `held` or the error code. */
 function contender(system: NodeJS.Platform): ChildProcess {
   return start(`
     import { lockFolder } from '${built}'
@@ -69,7 +69,7 @@ function contender(system: NodeJS.Platform): ChildProcess {
     console.log('ready')`)
 }
 
-/** Binds a socket, says `held` or the code of the error, and stays. */
+/** Binds a socket, prints `held` or the error code, and keeps running. */
 function binder(path: string, uid?: number, andThen = ''): ChildProcess {
   return start(
     `import { spawn } from 'node:child_process'
@@ -174,7 +174,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     expect(await line(binder(nameOf(folder)))).toBe('held')
   })
 
-  it('is the whole lock if the folder accepts no socket', async () => {
+  it('is the only lock if the folder accepts no socket', async () => {
     mkdirSync(join(folder, 'in-use.sock', 'cannot be replaced'), { recursive: true })
     const held = await lockFolder(folder)
     expect(held.weakness?.message).toContain('another container is not kept out')
@@ -184,7 +184,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
   })
 
   it.runIf(isRoot)('is ignored if a user without rights in the folder holds it', async () => {
-    // A program that runs as root for everybody, as `su` does, and gets the socket.
+    // A setuid-root program, like `su`, that inherits the socket.
     const program = join(parent, 'cat')
     copyFileSync('/bin/cat', program)
     chmodSync(program, 0o4755)

@@ -1,6 +1,6 @@
 /**
- * Lets one process use a folder. The lock is a bound socket, because the kernel releases it however the process dies. A
- * pid file cannot promise that. The socket is a file in the folder, so only users with rights there can hold it.
+ * Locks a data directory for one process. The lock is a bound socket, which, unlike a pid file, the kernel releases
+ * however the process dies. The socket is a file in the directory, so only users with access to it can hold the lock.
  */
 import { randomBytes } from 'node:crypto'
 import {
@@ -24,10 +24,10 @@ import { codeOf } from './error-code.ts'
 import { isBoundByUserOf } from './socket-holder.ts'
 
 const ABSTRACT_NAME_BYTES = 108
-/** On macOS. Linux allows four more. */
+/** The limit on macOS. Linux allows four more bytes. */
 const SOCKET_PATH_BYTES_MAX = 103
 const TRIES_MAX = 20
-/** These errors may end at any time. A process in another container would then get the lock, too. */
+/** Transient errors do not justify the weaker lock, because another container could get the full one a moment later. */
 const PASSING_ERRORS = ['ENOSPC', 'EDQUOT', 'EMFILE', 'ENFILE', 'ENOMEM', 'EIO']
 
 export interface FolderLock {
@@ -37,7 +37,7 @@ export interface FolderLock {
   release(): Promise<void>
 }
 
-/** Does not see a process on another machine that shares the folder. @throws DATA_DIR_IN_USE */
+/** Locks the directory against other processes on this machine, but not on others. @throws DATA_DIR_IN_USE */
 export async function lockFolder(folder: string, system: NodeJS.Platform = platform()): Promise<FolderLock> {
   const hasNames = system === 'linux'
   let weakness: Error | undefined
@@ -45,7 +45,8 @@ export async function lockFolder(folder: string, system: NodeJS.Platform = platf
     if (!hasNames || isMandateError(error) || PASSING_ERRORS.includes(codeOf(error))) throw error
     // This user cannot read the lock, so its holder may be alive.
     if ((error as NodeJS.ErrnoException).syscall === 'scandir') throw error
-    // Some mounted file systems have no sockets, and some folders accept no new file. Then the name alone decides.
+    // Some file systems do not support sockets, and some directories accept no new files. Only the abstract socket name
+    // (`lockName`) protects the directory then.
     weakness = new Error(
       `${folder} accepts no lock socket (${messageOf(error)}), so a process in another container is not kept out: ` +
         'use a local directory that belongs to this user, or never start two containers on it',
@@ -70,7 +71,7 @@ export async function lockFolder(folder: string, system: NodeJS.Platform = platf
  * it cannot remove a live one.
  */
 async function lockFile(folder: string): Promise<FolderLock> {
-  // Release 0.1.0 binds a socket of this name on macOS. It cannot replace a folder, so it stays out.
+  // Release 0.1.0 binds a socket of this name on macOS. It cannot replace a folder, so it is locked out too.
   const place = join(folder, 'in-use.sock')
   for (let tries = 1; ; tries++) {
     for (const path of socketsAt(place)) {
@@ -102,13 +103,14 @@ async function lockFile(folder: string): Promise<FolderLock> {
   }
 }
 
-/** After root's process was killed, the owner of the folder must be able to use the socket. */
+/** Gives the lock to the directory's owner, who must be able to replace it after root's process has been killed. */
 async function shareWithOwner(draft: string, folder: string): Promise<void> {
   const { uid, gid, mode } = statSync(folder)
   const isSticky = (mode & 0o1000) !== 0
   // In a folder such as /tmp, nobody else may replace root's lock.
   if (uid === 0 && isSticky) return
-  // In a container, root may lack the right to change owners, or to ignore modes. The folder's mode lets both in then.
+  // In a container, root may lack the right to change owners, or to ignore modes. Copying the directory's mode then
+  // gives both users access.
   const setMode = (): Promise<void> => chmod(draft, (mode & 0o1777) | 0o700)
   await setMode().catch(() => undefined)
   try {
@@ -131,15 +133,15 @@ function socketsAt(place: string): readonly string[] {
 }
 
 /**
- * Release 0.1.0 knows only this name. It has no file, and identifies the folder under any path. Every user of the
- * machine can bind the name, so a foreign holder is ignored, unless there is no other lock.
+ * Binds an abstract socket name, the only lock that release 0.1.0 knows. It has no file, and identifies the directory
+ * under any path. Any user can bind it, so an unrelated user's process is ignored unless there is no other lock.
  */
 async function lockName(folder: string, isOnlyLock: boolean): Promise<Server | undefined> {
   const { dev, ino } = statSync(folder, { bigint: true })
-  // Node 20 fills the name with zero bytes and Node 24 does not. Filled here, both use the same name.
+  // Node.js 20 pads the name with zero bytes and Node.js 24 does not. Padding it here gives both the same name.
   const short = `\0mandate-data-${dev}-${ino}`
   let name = short.padEnd(ABSTRACT_NAME_BYTES, '\0')
-  // Twice, because a process that is dying cannot be found, but releases the name at that moment.
+  // Try twice, because a dying process can no longer be found but releases the name a moment later.
   for (let tries = 1; tries <= 2; tries++) {
     const server = await bind(name).catch((error: NodeJS.ErrnoException) => {
       // Early releases of Node 22 and 24 refuse zero bytes within a name.
@@ -159,8 +161,8 @@ function bind(path: string): Promise<Server | undefined> {
       if (error.code === 'EADDRINUSE') resolve(undefined)
       else reject(error)
     })
-    // `exclusive`: workers of node:cluster would share one socket, and both would believe that they hold it.
-    // `writableAll`: connecting takes the right to write, and the folder's owner must be able to ask a process of root.
+    // Without `exclusive`, workers of node:cluster would share one socket and all believe that they hold it. Connecting
+    // needs write permission, so `writableAll` lets the directory's owner probe a lock held by root.
     const options = { path, exclusive: true, writableAll: !path.startsWith('\0') }
     // Holds the lock as long as the process lives, and does not keep the process alive.
     server.listen(options, () => resolve(server.unref()))
@@ -185,7 +187,7 @@ function answers(path: string): Promise<boolean> {
   })
 }
 
-/** The system cuts off longer socket paths. A symbolic link makes the path short. */
+/** Works around the length limit for socket paths, which are silently truncated, by going through a link. */
 async function withShortPath<T>(path: string, use: (path: string) => Promise<T>): Promise<T> {
   if (Buffer.byteLength(path) <= SOCKET_PATH_BYTES_MAX) return use(path)
   // In a container, /tmp may be read-only.

@@ -1,4 +1,4 @@
-/** The steps on the file system that opening a log takes. */
+/** The file operations needed to open a log. */
 import { openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { makeFolders, syncFolder } from '../../system/files/make-folders.ts'
@@ -18,8 +18,8 @@ export function openLog(path: string): number | undefined {
 }
 
 /**
- * After a failed fsync the kernel may show bytes that never reached the disk and count them as written; written again,
- * they reach it with the next fsync. Older groups were followed by a successful one.
+ * Rewrites the last group so that the next fsync persists it. After a failed fsync, the kernel may return bytes that
+ * never reached the disk and consider them written. Earlier groups were each followed by a successful fsync.
  */
 export function rewriteLastGroup(fd: number, { lastGroup, end }: LogContents): void {
   const bytes = Buffer.alloc(end - lastGroup)

@@ -1,6 +1,7 @@
 /**
  * The log file: a header, then one group per fsync. Only the last group can be incomplete, because the next is written
- * after the fsync of the one before; so a damaged group that is not the torn end of the file is real damage.
+ * after the fsync of the one before. A damaged group anywhere but at the torn end of the file is therefore real
+ * corruption.
  *
  *     header:  'MANDATE\n' | version u32 | crc32 u32
  *     group:   'MLOG' | length u32 | sequence u32 | crc32 of the payload u32 | crc32 of these 16 bytes u32 | payload
@@ -11,7 +12,7 @@ import { logRecords } from '../wire/codec.ts'
 import type { LogRecord } from '../wire/messages.ts'
 
 const MAGIC = Buffer.from('MANDATE\n')
-/** 2: a start has a random run id. */
+/** Version 2 gave each start a random run id. */
 const VERSION = 2
 export const HEADER_BYTES = 16
 
@@ -19,7 +20,7 @@ export const GROUP_MAGIC = Buffer.from('MLOG')
 export const GROUP_HEADER_BYTES = 20
 export const RECORD_HEADER_BYTES = 5
 const JSON_RECORD = 1
-/** The disk writes so many bytes at once. After a crash, sectors that were not written read as zeros. */
+/** The disk writes this many bytes at once. After a crash, sectors that were not written read as zeros. */
 const SECTOR_BYTES = 512
 
 export function encodeHeader(): Buffer {
@@ -30,7 +31,7 @@ export function encodeHeader(): Buffer {
   return header
 }
 
-/** Why the file cannot be read; undefined if it can. `bytes` holds a whole header. */
+/** Returns why the file cannot be read, or undefined if it can. `bytes` must hold a whole header. */
 export function headerProblem(bytes: Buffer): string | undefined {
   if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) return 'this is not a Mandate log'
   if (bytes.readUInt32BE(12) !== crc32(bytes.subarray(0, 12))) return 'the header is damaged'

@@ -1,6 +1,6 @@
 /**
- * Reads a log back. An incomplete end that was never acknowledged is cut off; anything else that is not as it was
- * written stops the peer, because a vote that cannot be read must never become "no vote".
+ * Reads a log back. An incomplete last write, which was never acknowledged, is discarded. Any other damage stops the
+ * peer, because an unreadable vote must never turn into "no vote".
  */
 import { fstatSync, readSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
@@ -85,7 +85,7 @@ export function* scanLog(file: LogBytes, path: string): Generator<void, LogConte
   return { records, lastGroup, end: offset, sequence, tornBytes: size - offset }
 }
 
-/** `TORN`, or the defect of the group; undefined if it is intact. */
+/** Returns `TORN` or a description of the group's damage, or undefined if it is intact. */
 function groupProblem(
   file: LogBytes,
   offset: number,
@@ -110,7 +110,7 @@ function groupProblem(
   return end === file.size && hasHole ? TORN : 'the checksum of a record group differs'
 }
 
-/** Whether an intact group follows. Then everything before it was acknowledged. */
+/** Whether an intact group follows, which proves that everything before it was acknowledged. */
 function holdsGroup(bytes: Buffer, after: number): boolean {
   for (let at = bytes.indexOf(GROUP_MAGIC); at !== -1; at = bytes.indexOf(GROUP_MAGIC, at + 1)) {
     const header = readGroupHeader(bytes.subarray(at, at + GROUP_HEADER_BYTES))

@@ -94,7 +94,7 @@ describe('logStorage', () => {
     })
   })
 
-  it('names the folder and the fix if it cannot start over there', async () => {
+  it('names the folder and the fix if it cannot reinitialize there', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -183,7 +183,7 @@ describe('logStorage', () => {
     await append(first, vote(1))
     await first.close()
     const path = join(dataDir, 'log')
-    // Longer than the records after the repair, so that a rest of it would be noticed.
+    // Longer than the records after the repair, so that any remainder of it would be noticed.
     const long: LogRecord = { type: 'withdrawal', session: 's'.repeat(300), epoch: 1 }
     appendFileSync(path, encodeGroup(3, encodeRecords([long])).subarray(0, -3))
     const second = storageIn(dataDir)
@@ -198,7 +198,7 @@ describe('logStorage', () => {
     expect(third.reports).toEqual([])
   })
 
-  it('starts over as another folder, with one report, wherever the log was cut back', async () => {
+  it('reinitializes under a new storage id and reports it once, wherever the log was truncated', async () => {
     const whole = freshFolder()
     const first = storageIn(whole)
     const { storageId } = await first.open()
@@ -294,7 +294,7 @@ describe('logStorage', () => {
     expect(last.reports).toEqual([])
   })
 
-  it('refuses the folder of another peer even if its log was cut back', async () => {
+  it('refuses the folder of another peer even if its log was truncated', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -305,7 +305,7 @@ describe('logStorage', () => {
     expect(existsSync(`${path}.old`)).toBe(false)
   })
 
-  it('never starts over with a damaged log, nor with an empty one without a mark', async () => {
+  it('never reinitializes with a damaged log, nor with an empty one without a mark', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -327,7 +327,7 @@ describe('logStorage', () => {
     await expect(storageIn(dataDir).open()).rejects.toMatchObject({ code: 'DATA_CORRUPT' })
   })
 
-  it('ignores the rest of a creation that a crash interrupted', async () => {
+  it('ignores the draft left by a crash during creation', async () => {
     const dataDir = freshFolder()
     await storageIn(dataDir).open()
     await opened.pop()?.close()
@@ -368,7 +368,7 @@ describe('logStorage', () => {
     chmodSync(closed, 0o700)
   })
 
-  // Node's own recursive `mkdirSync` never comes back from there.
+  // Node's own recursive `mkdirSync` never returns for this path.
   it.runIf(process.platform === 'linux')('refuses a place where no folder can be created', async () => {
     await expect(storageIn('/proc/mandate/a').open()).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
   })
@@ -391,7 +391,7 @@ describe('compact', () => {
     const { storageId, run } = await storage.open()
     await append(storage, ...Array.from({ length: 500 }, (_, term) => vote(term)))
     const before = storage.bytes()
-    // Handed over in one go: the disk writes in order.
+    // Submitted together, which works because the disk writes in order.
     const done = [append(storage, vote(600)), compact(storage, vote(700)), append(storage, vote(800))]
     expect(await Promise.all(done)).toEqual([undefined, undefined, undefined])
     expect(storage.bytes()).toBeLessThan(before / 10)
@@ -462,7 +462,7 @@ describe('LogWriter', () => {
     expect(log.bytes).toBe(statSync(path).size)
   })
 
-  it.skipIf(!existsSync('/dev/full'))('reports a full disk once and forever', async () => {
+  it.skipIf(!existsSync('/dev/full'))('keeps failing once the disk was full', async () => {
     const fd = openSync('/dev/full', 'r+')
     const log = writer(fd)
     const full = {
@@ -490,7 +490,7 @@ describe('LogWriter', () => {
     const path = join(folder, 'read only')
     writeFileSync(path, '')
     const fd = openSync(path, 'r')
-    // The thread itself: batches may have been posted before this side heard of the error.
+    // Talk to the thread directly, because batches may have been posted before this side learned of the error.
     const thread = new Worker(new URL('./log-worker.js', import.meta.url), {
       workerData: { fd, position: 0, sequence: 0, mark },
     })
@@ -563,7 +563,7 @@ describe('logStorage under kill -9', () => {
   })
 })
 
-it('starts over in a new folder if its own was removed meanwhile', async () => {
+it('reinitializes in a new folder if its own was removed meanwhile', async () => {
   const dataDir = freshFolder()
   const storage = storageIn(dataDir)
   const { storageId } = await storage.open()

@@ -1,6 +1,6 @@
 /**
- * The Storage of a peer: one append-only file in a folder of its own. The file's first record says whose it is, and
- * every open adds a record that says how many there were, with a random id of its own.
+ * A peer's `Storage`, which is one append-only file in its own directory. The first record names its owner, and every
+ * open appends a record with the number of that start and a random run id.
  */
 import {
   closeSync,
@@ -38,14 +38,14 @@ export interface LogStorageOptions {
   /** Created if it does not exist. Each peer needs its own folder. Never copy it. */
   readonly dataDir: string
   readonly cluster: string
-  /** Offered the id in a folder of another cluster. If it accepts, `cluster` is that id from then on. */
+  /** Called with the id of another cluster if the directory belongs to one. Returning true adopts that id. */
   readonly adopt?: (cluster: string) => boolean
   readonly peer: string
   /** The open log does not keep the process alive. @default false */
   readonly isUnreferenced?: boolean | undefined
   readonly random: Random
   readonly clock: Pick<Clock, 'wallMs'>
-  /** Called when an incomplete end was removed, and for a log that was cut back. */
+  /** Reports a discarded incomplete write, or a log that was truncated or deleted. */
   report(failure: { readonly during: string; readonly error: unknown }): void
 }
 
@@ -180,12 +180,12 @@ class LogStorage implements Storage<LogRecord> {
   async #read(): Promise<Recovered<LogRecord>> {
     try {
       const path = join(this.#dataDir, FILE_NAME)
-      // The draft of a compaction that a crash interrupted.
+      // Remove the draft of a compaction that a crash interrupted.
       rmSync(`${path}.new`, { force: true })
       this.#fd = openLog(path) ?? this.#create(path)
       const contents = await readLog(this.#fd, path)
       const missing = missingBytes(readMark(path), contents)
-      // A log that was cut back completely does not name its owner.
+      // A completely truncated log no longer names its owner.
       const isNameless = missing > 0 && contents.records.length === 0
       const storageId = isNameless ? '' : this.#checkIdentity(path, contents)
       if (missing > 0) return await this.#startOver(path, contents.end, missing)
@@ -193,7 +193,7 @@ class LogStorage implements Storage<LogRecord> {
       rewriteLastGroup(this.#fd, contents)
       const earlier = startsOf(contents.records)
       const start: Start = {
-        // Above the starts of the lost folder, because other peers compare them.
+        // A new log counts from the clock, to stay above the starts of a lost one, which other peers remember.
         incarnation: 1 + (earlier.at(-1)?.incarnation ?? Math.floor(this.#options.clock.wallMs())),
         run: this.#options.random.id(),
       }
@@ -218,7 +218,7 @@ class LogStorage implements Storage<LogRecord> {
     }
   }
 
-  /** To the other peers this is one more lost folder. */
+  /** Sets a truncated log aside and starts an empty one. To the other peers this looks like a lost disk. */
   #startOver(file: string, offset: number, missing: number): Promise<Recovered<LogRecord>> {
     const reason = `it was truncated, its last ${missing} bytes are lost, and votes may be forgotten with them`
     const message =
@@ -235,7 +235,7 @@ class LogStorage implements Storage<LogRecord> {
     })
   }
 
-  /** A log appears whole or not at all: an empty file would look like a peer that never voted. */
+  /** Creates the log atomically, because an empty file would look like a peer that never voted. */
   #create(path: string): number {
     const { cluster, peer, random } = this.#options
     const identity: LogRecord = { type: 'identity', cluster, peer, storageId: random.id(), blank: true }

@@ -20,7 +20,7 @@ export interface LogWriterOptions {
   readonly position: number
   /** The number of the next group. */
   readonly sequence: number
-  /** The file that notes how much of which log is durable. */
+  /** The file that records how much of which log is durable. */
   readonly mark: { readonly path: string; readonly storageId: string }
 }
 
@@ -34,7 +34,7 @@ interface Written {
 
 type Done = (error?: unknown) => void
 
-/** The program of the thread as a URL. Bundlers would not include a file. */
+/** The thread's source as a data URL, because bundlers would not include a separate file. */
 const LOG_WORKER = new URL(`data:text/javascript,${encodeURIComponent(logWorkerSource)}`)
 
 export class LogWriter {
@@ -78,7 +78,7 @@ export class LogWriter {
 
   /**
    * `records` are the whole content of the new log. `next` is the open file at `draft`, which then replaces the file at
-   * `path`. After an error, the old file is used further.
+   * `path`. After an error, the old file stays in use.
    */
   replace(
     to: { readonly next: number; readonly draft: string; readonly path: string },
@@ -113,7 +113,7 @@ export class LogWriter {
 
 function startThread(dataDir: string, workerData: object): Worker {
   try {
-    // Without the loaders and hooks of the application, which this thread does not need.
+    // Start without the application's loaders and hooks, which this thread does not need.
     return new Worker(LOG_WORKER, { name: 'mandate-log', workerData, execArgv: [], env: {} })
   } catch (error) {
     throw threadError(dataDir, error)
@@ -133,7 +133,7 @@ function threadError(dataDir: string, cause: unknown): MandateError<'INTERNAL'> 
   return new MandateError('INTERNAL', reason, { reason }, { cause })
 }
 
-/** Errors of a folder that the user should not have chosen. */
+/** The error codes which mean that the user chose an unsuitable directory. */
 const wrongFolder = [
   'EACCES',
   'EEXIST',

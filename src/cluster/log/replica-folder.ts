@@ -1,6 +1,6 @@
 /**
- * The data folder of a replica that finds the others by itself. It holds the state of the replica, and the log of its
- * cluster below it.
+ * The data directory of a replica with `discover`. It holds the replica's state, and its cluster's log in a
+ * subdirectory.
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -27,7 +27,7 @@ const LOG_PREFIX = 'cluster-'
 const LOG_NAME = /^cluster(-[\da-f]{16}){1,2}$/
 
 interface Content extends SavedReplica {
-  /** The log of the cluster exists. Without it this replica has forgotten its votes. */
+  /** Whether the cluster's log was created. If it is missing later, this replica has forgotten its votes. */
   readonly hasLog: boolean
 }
 
@@ -56,9 +56,9 @@ export interface ReplicaFolder {
   save(saved: SavedReplica): void
   /** The folder for the log of this cluster. */
   logOf(plan: ClusterPlan): string
-  /** The log of this cluster exists. */
+  /** Whether the log of the current cluster has been created. */
   readonly hasLog: boolean
-  /** Removes the logs of earlier clusters. */
+  /** Records that the current cluster's log exists, and removes the logs of earlier clusters. */
   logBegun(): void
   close(): Promise<void>
 }
@@ -77,7 +77,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
     throw diskError(folder, error)
   })
   let content: Content | null = null
-  // A replica may join one cluster again, and must not find the log that it had before.
+  // A replica may rejoin the same cluster, and must then not find its previous log.
   const logOf = ({ id: plan }: ClusterPlan): string => {
     const suffix = content?.hasJoined === true || content?.voter !== undefined ? `-${content.storageId}` : ''
     return join(folder, `${LOG_PREFIX}${plan}${suffix}`)
@@ -131,14 +131,14 @@ export function checkNoReplicaIn(folder: string): void {
   })
 }
 
-/** Null: the folder has no such file. @throws DATA_CORRUPT, INVALID_OPTIONS */
+/** Returns null if the directory has no such file. @throws DATA_CORRUPT, INVALID_OPTIONS */
 export function readReplicaFile(folder: string): Content | null {
   const file = join(folder, FILE_NAME)
   try {
     const bytes = durableFile(file).read()
     return bytes === undefined ? null : contents.decode(bytes)
   } catch (cause) {
-    // A file that cannot be opened may be sound.
+    // A file that cannot be opened may still be intact.
     if ('syscall' in Object(cause)) throw diskError(folder, cause)
     const reason = messageOf(cause)
     const fix = 'remove the data directory: a replica without data is admitted'

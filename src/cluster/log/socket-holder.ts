@@ -1,4 +1,4 @@
-/** Finds the process that has bound a socket without a file (Linux). */
+/** Finds the process that has bound an abstract socket (Linux). */
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 

@@ -1,4 +1,4 @@
-/** A peer without a log of entries compacts a real folder. */
+/** Tests compaction for the engines without a replicated log, in a real directory. */
 import { mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -127,7 +127,7 @@ test('a long log of an earlier version is compacted in the first turn', async ()
   expect(logBytes()).toBeLessThan(1000)
 })
 
-test('after a failed compaction the peer writes on, and tries again later', async () => {
+test('after a failed compaction the peer keeps writing, and tries again later', async () => {
   const first = await start(bullyMessages)
   await first.write(vote('once', 1))
   // The draft of the new log cannot be opened.
@@ -145,7 +145,7 @@ test('after a failed compaction the peer writes on, and tries again later', asyn
   expect(bullyMessages.compacted(second.recovered)).toEqual([vote('once', 1), vote('often', 250)])
 })
 
-test('clean stops of Paxos do not add up, and each start finds the last one', async () => {
+test('clean stops of Paxos do not accumulate, and each start finds the last one', async () => {
   const past = Array.from({ length: 200 }, (_, token) => ({ instance: `e:job-${token}`, token }))
   const stopOf = (life: number) => ({
     ceiling: life,

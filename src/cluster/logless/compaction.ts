@@ -10,7 +10,7 @@ export interface CompactionHost<Record> {
   readonly storage: Pick<Storage<LogRecord>, 'bytes' | 'compact'>
   /** @default 1 MiB */
   readonly logBytesMin?: number | undefined
-  /** The place of this peer in the list of all peers. */
+  /** This peer's position in the peer list, which staggers the peers' compactions. */
   readonly place: number
   compacted(records: readonly Record[]): readonly Record[]
   /** The whole content of a log with these records of the core. */
@@ -20,9 +20,9 @@ export interface CompactionHost<Record> {
 
 export class Compaction<Record> {
   readonly #host: CompactionHost<Record>
-  /** A restart from these records is as good as one from the log. */
+  /** The core's records, from which a restart would recover the same state as from the log. */
   #records: Record[]
-  /** Infinity while a compaction runs. */
+  /** The size at which the next compaction is due, or `Infinity` while one is running. */
   #dueBytes: number
 
   constructor(host: CompactionHost<Record>, recovered: readonly Record[]) {

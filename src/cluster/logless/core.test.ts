@@ -15,11 +15,11 @@ function rowsBehind(unused: number): readonly ElectionStatus[] {
   }))
 }
 
-it('lists a led election behind more finished ones than fit an answer', () => {
+it('lists an election with a leader even after more unused ones than fit into an answer', () => {
   const rows = rowsBehind(1199)
   expect([rows[0]?.name, rows.length, isCut(rows)]).toEqual(['e1199', 1000, false])
 })
 
-it('marks a list without room for all led elections', () => {
+it('marks the list as incomplete if elections with a leader do not all fit', () => {
   expect(isCut(rowsBehind(0))).toBe(true)
 })

@@ -1,7 +1,7 @@
 /**
- * The interface of an engine without a log (Paxos, bully). Such an engine has two pure cores. The core of a session
- * campaigns in elections. The core of a peer answers sessions: it votes, accepts and supports. Sessions know all peers,
- * and decide by majorities of their answers. Most engines send nothing between the peers themselves.
+ * The interface of an engine without a replicated log (Paxos, bully). Such an engine has two pure cores. A session's
+ * core campaigns in elections, and a peer's core answers sessions by voting, accepting and supporting. Sessions know
+ * all peers, and decide by majorities of their answers. Most engines send nothing between the peers themselves.
  *
  * The host (`logless-engine.ts`) runs the core of one peer. It carries the requests of every session to the named
  * cores, and their answers back. It knows nothing of elections.
@@ -21,11 +21,11 @@ import type { Problem } from '../../errors/kinds.ts'
 
 export type EngineName = 'paxos' | 'bully' | 'bully-classic'
 
-/** Where a session is: the peer that it is connected to, and the peer in its process. */
+/** Locates a session by the peer that it is connected to (`via`) and the peer in its own process (`host`). */
 export interface SessionAddress {
   readonly session: SessionKey
   readonly via: PeerId
-  /** Null: a client. */
+  /** Null if the session is a client's. */
   readonly host: SessionHost | null
 }
 
@@ -33,20 +33,20 @@ export type CoreInput<Request> =
   | { readonly type: 'request'; readonly from: SessionAddress; readonly request: Request }
   /** Evidence of death: every process of this peer up to this incarnation has ended. */
   | { readonly type: 'evidence'; readonly peer: PeerId; readonly incarnation: number }
-  /** The instant of the last `wake-at` has come, and all messages that had arrived by then were read. */
+  /** The time requested by the last `wake-at` has been reached, and all pending messages have been read. */
   | { readonly type: 'wake' }
 
 export type CoreEffect<Reply, Record, Request = never> =
-  /** `after`: the reply is sent once this record is durable. */
+  /** If `after` is set, the reply is held until the write with that number is durable. */
   | { readonly type: 'reply'; readonly to: SessionAddress; readonly reply: Reply; readonly after?: number }
   /**
    * A request to the core of a peer, which may be this one. It comes from the session `coreSession`. Only for engines
    * whose peers send messages themselves.
    */
   | { readonly type: 'ask'; readonly to: PeerId; readonly request: Request; readonly after?: number }
-  /** `sequence` begins at 1 and grows by one. */
+  /** Writes are numbered consecutively from 1. */
   | { readonly type: 'persist'; readonly sequence: number; readonly record: Record }
-  /** There is one timer. A later effect replaces it, and null cancels it. `at` by `clock.monotonicMs()`. */
+  /** Replaces the core's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }
 
 /**
@@ -57,7 +57,10 @@ export function coreSession(peer: PeerId): SessionKey {
   return `@${peer}`
 }
 
-/** The peer whose core sends the request; null: a session. Only the process of a peer may send for its core. */
+/**
+ * Returns the peer whose core sent the request, or null if a session did. Only a peer's own process may send requests
+ * for its core.
+ */
 export function askingCore({ session, via, host }: SessionAddress): PeerId | null {
   return session === coreSession(via) && host?.peer === via ? via : null
 }
@@ -67,9 +70,9 @@ export interface CoreStart<Record> {
   readonly self: PeerId
   readonly voters: readonly PeerId[]
   readonly incarnation: number
-  /** Every token is above it, without `tokenBase`. */
+  /** All tokens will be greater than this, before `tokenBase` is added. */
   readonly tokenFloor: number
-  /** `clock.monotonicMs()` */
+  /** When this process started, by `clock.monotonicMs()`. */
   readonly startedAt: number
   /** The records of earlier processes, oldest first. */
   readonly records: readonly Record[]
@@ -78,13 +81,11 @@ export interface CoreStart<Record> {
 /** The engine of one peer. Effects are executed in order. `now` is `clock.monotonicMs()`. */
 export interface Core<Request, Reply, Record> {
   step(input: CoreInput<Request>, now: number): readonly CoreEffect<Reply, Record, Request>[]
-  /**
-   * Returns the last record to write. The core stops in order, and gets no more input. Null: there is nothing to write.
-   */
+  /** Called at a clean stop, after which no input follows. Returns the final record to write, if any. */
   stop?(now: number): Record | null
-  /** For the peers that found the next cluster. */
+  /** Returns the highest token and the longest lease, which are needed to bootstrap a successor cluster. */
   leaderships?(): Leaderships
-  /** The elections for `status`. `election` null: all. */
+  /** Returns the status of one election, or of all if `election` is null. */
   elections(election: string | null, now: number): readonly ElectionStatus[]
   /** Why this peer does not vote yet, for `status`. */
   problem?(now: number): Problem | undefined
@@ -106,7 +107,7 @@ export interface EngineMessages<Request, Reply, Record> {
   readonly isObserving: (request: Request) => boolean
 }
 
-/** Between peers. */
+/** The messages between peers. */
 export type CarriedMessage<Request, Reply> =
   | {
       readonly kind: 'ask'
@@ -122,7 +123,7 @@ export type AskMessage<Request> =
   | {
       readonly type: 'ask'
       readonly session: SessionKey
-      /** Null: every peer. */
+      /** If null, the requests go to every peer. */
       readonly to: PeerId | null
       readonly requests: readonly Request[]
       /** The session was never open, so it leads nothing. */
@@ -143,13 +144,13 @@ export type AnswerMessage<Reply> =
   | HandoverFromPeer
   | { readonly type: 'error'; readonly error: ErrorReply }
 
-/** The largest number of requests in one message. With the largest metadata, so many fit the frame of a client. */
+/** The most requests in one message. This many fit into a client's frame even with the largest metadata. */
 export const carriedAtOnce = 64
 
 /** The largest number of elections in one answer to `status`. A cluster may have many more than fit a frame. */
 const ELECTIONS_MAX = 1000
 
-/** `rowOf` returns null for an election without a row. Those without a leader and candidates are cut first. */
+/** Returns a limited number of rows, dropping unused elections first. `rowOf` returns null to skip an election. */
 export function electionRows<Election>(
   elections: Iterable<Election>,
   rowOf: (election: Election) => ElectionStatus | null,

@@ -3,8 +3,8 @@ import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Lane } from '../../seams/transport.ts'
 
 /**
- * The largest number of messages of one turn that go to one peer by the urgent lane. A turn about thousands of
- * elections has many more. A full urgent lane looks as if the peer did not read, so the connection would be closed.
+ * How many messages per turn and peer use the urgent lane. A turn about thousands of elections produces far more, and a
+ * full urgent lane closes the connection, because it looks as if the peer had stopped reading.
  */
 const urgentAtOnce = 4
 

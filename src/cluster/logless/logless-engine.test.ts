@@ -46,7 +46,7 @@ async function peerOf(sent: Sent[]) {
   return { peer, clock, events: events as unknown as NonNullable<typeof events> }
 }
 
-/** So many to one peer by the urgent lane, whatever the rest does, and first. */
+/** Checks that only the first few of these messages to one peer used the urgent lane. */
 function expectFewUrgent(sent: readonly Sent[], to: string, messages: number): void {
   const lanes = sent.filter((one) => one.to === to).map(({ lane }) => lane)
   expect(lanes.length).toBe(messages)
@@ -86,7 +86,7 @@ test('answers to thousands of requests of a session use the bulk lane, except fo
   await peer.close()
 })
 
-test('questions for the status make an idle peer probe its links, once a second', async () => {
+test('status requests make an idle peer probe its links, once a second', async () => {
   const sent: Sent[] = []
   const { peer, clock } = await peerOf(sent)
   const line = peer.attach({ message: () => undefined })

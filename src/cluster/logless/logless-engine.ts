@@ -1,6 +1,6 @@
 /**
  * One peer of an engine with two cores (`core.ts`). It runs the core of the peer, carries the requests and answers of
- * sessions, and keeps the disk. It decides nothing.
+ * sessions, and writes the core's records. It makes no protocol decisions.
  */
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
@@ -47,7 +47,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
   AnswerMessage<Reply>
 > {
   readonly beats = false
-  /** Serving holders is all that this engine does. */
+  /** The engine is its own gateway, because serving sessions is all that it does. */
   readonly gateway = this
   readonly #options: EnginePeerOptions<Request, Reply, Record>
   readonly #host: EngineHost<CarriedMessage<Request, Reply>, AnswerMessage<Reply>>
@@ -133,7 +133,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     return this.#core.leaderships?.() ?? { highestToken: 0, longestLeaseMs: 0 }
   }
 
-  /** After it nothing is answered, not even requests that wait for the disk. */
+  /** Returns the record of a clean stop. Nothing is answered after it, not even requests that wait for the disk. */
   lastRecord(): LogRecord | null {
     const record = this.#core.stop?.(this.#options.clock.monotonicMs()) ?? null
     return record === null ? null : this.#recordOf(record)
@@ -248,7 +248,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     }
   }
 
-  /** The core may drop a silent session then, so messages that wait in the sockets are read first. */
+  /** The core may drop a silent session when it wakes, so the timer first reads the messages waiting in sockets. */
   #wakeAt(at: number): void {
     this.#host.timers.setAccusation('core', Math.max(0, at - this.#options.clock.monotonicMs()), () =>
       this.#host.enqueue(() => this.#step({ type: 'wake' })),
@@ -267,8 +267,8 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
   // ---- the rest -------------------------------------------------------------------------------------------------
 
   /**
-   * A link notices a frozen peer only when a message gets no receipt, and peers without sessions send none.
-   * Every version accepts an empty answer.
+   * Sends each peer an empty answer, which every version accepts. A link notices a frozen peer only when a message goes
+   * unacknowledged, and peers without sessions would send none.
    */
   #probeLinks(): void {
     const { self, peers, clock } = this.#options

@@ -27,18 +27,18 @@ export interface EnginePeerOptions<Request, Reply, Record extends object> {
   readonly engine: EngineName
   readonly createCore: (start: CoreStart<Record>) => Core<Request, Reply, Record>
   readonly record: Shape<Record>
-  /** As `EngineMessages.compacted`. */
+  /** See `EngineMessages.compacted`. */
   readonly compacted: (records: readonly Record[]) => readonly Record[]
   /** Shorter logs are not compacted. @default 1 MiB */
   readonly logBytesMin?: number | undefined
   readonly self: PeerId
-  /** id → address; the addresses are for `status` only. */
+  /** The peers' addresses by id. The addresses are used only for `status`. */
   readonly peers: Readonly<globalThis.Record<PeerId, string>>
   readonly cluster: string
   readonly version: string
   readonly clock: Clock
   readonly storage: Storage<LogRecord>
-  /** Absent: a peer without data takes part at once. */
+  /** If absent, a peer without data takes part immediately. */
   readonly founding?: FoundingOptions | undefined
   /** Called when the storage is open, because the handshake needs the recovered identity. */
   readonly transport: (identity: PeerIdentity) => EngineTransport<Request, Reply>
@@ -47,7 +47,7 @@ export interface EnginePeerOptions<Request, Reply, Record extends object> {
   wrote?(ms: number): void
   /** Events that the simulator cannot observe at the seams. */
   readonly tap?: EngineTap<Request, Reply> | undefined
-  /** As `HostOptions.soon`. */
+  /** See `HostOptions.soon`. */
   soon?(task: () => void): void
 }
 

@@ -20,14 +20,14 @@ describe('parseAddress', () => {
 
 describe('isLoopback', () => {
   it.each(['127.0.0.1', '127.8.9.1', '::1', 'localhost', 'LOCALHOST', '::ffff:127.0.0.1'])(
-    '%s is',
+    'accepts %s',
     (host) => {
       expect(isLoopback(host)).toBe(true)
     },
   )
 
   it.each(['0.0.0.0', '::', '10.0.0.1', '127.evil.example', 'localhost.example', 'example.com'])(
-    '%s is not',
+    'rejects %s',
     (host) => {
       expect(isLoopback(host)).toBe(false)
     },

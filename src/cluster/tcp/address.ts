@@ -1,4 +1,4 @@
-/** Addresses as `host:port`, and names resolved once so that a dial never waits for the thread pool of libuv. */
+/** Parses `host:port` addresses, and caches resolved names so that dialling does not wait for libuv's thread pool. */
 import { isIP } from 'node:net'
 import { systemLookup, type Lookup } from './resolver.ts'
 import { addressIn, type Address } from '../../input/address.ts'
@@ -23,9 +23,11 @@ export interface Names {
   ips(host: string): readonly string[]
   /** This address has accepted a connection, so its family comes first. */
   prefer(host: string, ip: string): void
-  /** True if the order of the families follows from silence alone. */
+  /** Whether the order of the families is only a guess, based on an address that did not answer. */
   isGuessed(host: string): boolean
-  /** This address was silent. The other family comes first, unless `host` has accepted a connection before. */
+  /**
+   * Records that this address did not answer. The other family is then tried first, unless `host` has connected before.
+   */
   passOver(host: string, ip: string): void
   /** Resolves `host` in the background. `done` gets the reason if that fails. */
   refresh(host: string, done?: (problem?: string) => void): void

@@ -132,7 +132,7 @@ describe('a shared secret', () => {
     expect(reports).toEqual(problems.map((problem) => expect.stringContaining(problem)))
   })
 
-  it('that is still awaited does not delay close()', async () => {
+  it('does not delay close() while a handshake is pending', async () => {
     const clock = manualClock()
     const credentials = credentialsOf({ secretFile: fileWith(SECRET) }, 'b')
     const on = { accepted: () => undefined, failed: () => undefined }
@@ -143,7 +143,7 @@ describe('a shared secret', () => {
     await expect.poll(() => clock.pendingTimers(), { timeout: 30_000 }).toBe(0)
   })
 
-  it('must be shown within 8 s, even if a stranger sends a byte now and then', async () => {
+  it('must be proven within 8 s, even if the other side trickles bytes', async () => {
     const clock = manualClock()
     const credentials = credentialsOf({ secretFile: fileWith(SECRET) }, 'b')
     const listening = await tcpConnector({ clock, credentials }).listen('127.0.0.1:0', {
@@ -172,7 +172,7 @@ describe('a shared secret', () => {
     ['correct horse battery staple and some more words', 'has spaces in line 1'],
     [`# production\n${SECRET}`, 'has a comment in line 1'],
     [`${SECRET}\n\n${'#'.repeat(40)}`, 'has a comment in line 3'],
-  ])('is refused with the line that is no secret: %j', (text, problem) => {
+  ])('is refused with the number of the invalid line: %j', (text, problem) => {
     expect(() => credentialsOf({ secretFile: fileWith(text) })).toThrow(problem)
   })
 

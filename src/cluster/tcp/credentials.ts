@@ -33,7 +33,7 @@ export interface TlsFiles {
 
 export interface CredentialOptions {
   readonly tls?: TlsFiles | undefined
-  /** Path of a file with a secret of at least 32 characters, or with a key that `limitedKey` made of it. */
+  /** Path of a file with a secret of at least 32 characters, or with a key that `limitedKey` derived from it. */
   readonly secretFile?: string | undefined
 }
 
@@ -42,13 +42,16 @@ export interface Credentials {
   /** The options for a new connection. */
   client(): ConnectionOptions
   server(): TlsOptions
-  /** The identity of the other end, which dialled or was dialled. A text is the reason why it is refused. */
+  /** Returns the identity of the other end, which dialled or was dialled. A string is the reason for refusing it. */
   identityOf(socket: TLSSocket, end: 'dialled' | 'was dialled'): Identity | string
 }
 
 const PROTOCOL = { minVersion: 'TLSv1.3', maxVersion: 'TLSv1.3', ecdhCurve: 'X25519:P-256' } as const
 
-/** Undefined: connections are neither encrypted nor authenticated. @throws INVALID_OPTIONS for a file that cannot be used */
+/**
+ * Returns undefined if connections are to be neither encrypted nor authenticated.
+ * @throws INVALID_OPTIONS for a file that cannot be used
+ */
 export function credentialsOf(
   { tls, secretFile }: CredentialOptions,
   self?: string,
@@ -94,7 +97,7 @@ function certificates(
     }
   }
   const misspelt = new Set<string>()
-  // Not refused, because the unit may be that of a department.
+  // Warns about an OU that looks like a misspelt role. It is not refused, because it may name a department.
   const checkRole = ({ subject: { CN, OU } }: PeerCertificate): void => {
     const unit = [OU].flat().find((each) => /^(observer|candidate|operator)s?$/i.test(String(each).trim()))
     if (unit === undefined || misspelt.has(unit)) return
@@ -157,7 +160,7 @@ function identityIn(certificate: PeerCertificate): Identity {
   }
 }
 
-/** A peer that is not in the list shows its address itself, which may be malformed. */
+/** A peer that is not in the list reports its own address, which may be malformed. */
 function isHost(certificate: PeerCertificate, address: string): boolean {
   const host = addressIn(address)?.host
   return (
@@ -202,10 +205,10 @@ function sharedSecret(secretFile: string, self: string | undefined, report: Repo
     client: () => client,
     server: () => server,
     identityOf(socket, end) {
-      // Only peers are dialled. A peer knows the secret from which all keys are derived.
+      // Only peers are dialled, and completing the handshake proves that the other end knows the secret.
       if (end === 'was dialled') return { name: 'a peer', role: 'peer', isPeer: () => true }
       const shown = shownBy.get(socket)
-      // The ticket of an earlier connection does not contain an identity.
+      // A resumed TLS session carries no identity.
       if (shown === undefined) return 'it resumes an earlier session; connect without one'
       return { name: shown.name, role: shown.role, isPeer: (id) => id === shown.name }
     },
@@ -230,9 +233,9 @@ function nameIn(identity: string): KeyName | undefined {
 
 interface Keys {
   readonly isLimited: boolean
-  /** The key and the identity that a process shows under `name`. A limited key is always the same. */
+  /** The key and the identity that a process presents under `name`. A limited key is always the same. */
   own(name: Omit<KeyName, 'secret'>): { readonly psk: Buffer; readonly identity: string }
-  /** Null: it was derived from a secret that this process does not know. */
+  /** Returns null if the key was derived from a secret that this process does not know. */
   keyOf(name: KeyName): Buffer | null
 }
 
@@ -250,7 +253,7 @@ function lineProblem(line: string, index: number): string | undefined {
   return words.length > 1 ? `has spaces ${where}` : `has a secret of ${short.length} characters ${where}`
 }
 
-/** Each line is a secret. The first one is shown, and all are accepted, so that a secret can be replaced. */
+/** Each line is a secret. The first is used for dialling and all are accepted, so that a secret can be rotated. */
 function keysIn(text: string, file: string): Keys {
   const lines = text.split(/\s+/).filter((line) => line !== '')
   const [first = ''] = lines

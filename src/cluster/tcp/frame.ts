@@ -14,8 +14,8 @@ const HEADER_BYTES = 10
 const CHECKED_HEADER_BYTES = 6
 
 /**
- * A handshake names the founders of the cluster: up to 63 peers with ids of 64 letters. Release 0.1.0 reads 4 KiB, and
- * names none.
+ * A handshake names the founders of the cluster: up to 63 peers with ids of 64 characters. Release 0.1.0 reads 4 KiB,
+ * and names none.
  */
 export const maxHandshakeBytes = 16 * 1024
 /** Enough for votes and heartbeats. Larger messages use the bulk lane, so that they delay no vote. */
@@ -52,15 +52,15 @@ function refuse(reason: string, kind?: FailureKind): never {
 
 const HTTP = /^(GET |HEAD |POST |HTTP\/)/
 
-/** A record of TLS begins with its type and the version 3. As a frame it would have 300 MB. */
+/** A TLS record begins with its type and the version 3. Read as a frame, it would be over 300 MB long. */
 function isTls(data: Buffer, offset: number): boolean {
   const type = data[offset] ?? 0
   return type >= 0x14 && type <= 0x17 && data[offset + 1] === 3
 }
 
 /**
- * Cuts a byte stream into frames. Whole frames are passed on without a copy; of an incomplete one every byte is copied
- * a constant number of times however small the pieces, and no more than twice what arrived is held.
+ * Splits a byte stream into frames. Complete frames are passed on without copying. An incomplete frame is copied a
+ * constant number of times however small its pieces are, in a buffer at most twice the size of what has arrived.
  */
 export class FrameReader {
   /** May be raised after a handshake. */

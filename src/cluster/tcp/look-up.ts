@@ -1,4 +1,4 @@
-/** Finds the addresses of the replicas, again for each look-up, because replicas come and go. */
+/** Finds the addresses of the replicas. Nothing is cached, because replicas come and go. */
 import dns, { lookup, Resolver } from 'node:dns/promises'
 import { MandateError, messageOf } from '../../errors.ts'
 import { parseAddress } from './address.ts'
@@ -23,14 +23,14 @@ const system: NameServer = {
   // Like other programs, this uses `/etc/hosts` and the search domains of a container.
   addresses: async (name) => (await lookup(name, { all: true })).map(({ address }) => address),
   services: (name) => {
-    // A used resolver fits its time limit to earlier answers, and then never waits for a server that has become slow.
+    // Use a new resolver, because a reused one adapts its timeout to earlier answers and gives up on a slowed server.
     const resolver = new Resolver()
     resolver.setServers(dns.getServers())
     return resolver.resolveSrv(name)
   },
 }
 
-/** @throws INVALID_OPTIONS for a text or a list that names no address */
+/** @throws INVALID_OPTIONS for a string or a list that names no address */
 export function lookUpOf(discover: Discover, names = system): LookUp {
   if (typeof discover === 'function') {
     return async () => {
@@ -62,7 +62,7 @@ export function portOf(discover: Discover): number | undefined {
   return read(discover).port ?? (ports.size === 1 ? [...ports][0] : undefined)
 }
 
-/** Each address once. None: they are looked up. */
+/** Returns the listed addresses without duplicates, or none if they have to be looked up. */
 export function listedIn(discover: Discover): readonly Address[] {
   return typeof discover === 'function' ? [] : [...new Set(read(discover).listed)].map(parseAddress)
 }

@@ -1,6 +1,6 @@
 /**
- * The look-ups of host names, for the whole process. libuv runs two at a time, so those of dead peers must leave one
- * place to the application and to live peers.
+ * Host name look-ups for the whole process. libuv runs only two at a time, so those for dead peers must leave one slot
+ * free for the application and for live peers.
  */
 import { lookup } from 'node:dns'
 import type { Clock } from '../../seams/clock.ts'
@@ -28,7 +28,9 @@ export function sharedLookup(resolve: Lookup): Lookup {
 /** A look-up that takes this long has waited for a DNS server that does not answer. */
 const SLOW_MS = 1000
 
-/** Looks up one name at a time of those whose last look-up failed slowly. A peer that is back waits for its turn. */
+/**
+ * Runs the look-ups of names that last failed slowly one at a time, so a peer that is back may have to wait its turn.
+ */
 export function slowOnesInTurn(resolve: Lookup, nowMs = () => performance.now()): Lookup {
   const slow = new Set<string>()
   let turn = Promise.resolve()
@@ -82,7 +84,7 @@ export const systemLookup = system.lookup
 /** After this time without an answer of the DNS server, a client uses the last one. */
 const LOOKUP_MS = 200
 
-/** Asks the DNS server each time. If that is slow or down, gives its last answer to this process. */
+/** Asks the DNS server each time, and falls back to its last answer if it is slow or down. */
 export function freshOrLast(clock: Clock, { lookup: resolve, answers } = system): Lookup {
   return (host, done) => {
     const last = answers.get(host)

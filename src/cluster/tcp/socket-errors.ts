@@ -2,7 +2,7 @@
 import type { FailureKind, Problem } from '../../errors/kinds.ts'
 import { NO_ROOT } from '../../system/tls/credential-files.ts'
 
-/** By the error code of the system or of OpenSSL. The first match counts. */
+/** Explanations for the error codes of the system and of OpenSSL. The first match applies. */
 const MEANINGS: readonly (readonly [codes: RegExp, kind: FailureKind, reason: string])[] = [
   [/^(ECONNRESET|EPIPE)$/, 'unreachable', 'connection reset'],
   [/^ECONNREFUSED$/, 'unreachable', 'connection refused'],

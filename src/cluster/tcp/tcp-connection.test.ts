@@ -5,7 +5,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { encodeFrame } from './frame.ts'
 import { TcpConnection } from './tcp-connection.ts'
 
-it('ends only a connection with an incomplete frame that is not completed', async () => {
+it('closes a connection only if a frame stays incomplete', async () => {
   const clock = manualClock()
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -11,7 +11,7 @@ import { encodeFrame, FrameReader, maxClientBytes, maxHandshakeBytes } from './f
 import { socketProblem } from './socket-errors.ts'
 import type { Problem } from '../../errors/kinds.ts'
 
-/** The time limit for sending the rest when a connection is closed. */
+/** The time limit for sending queued data when a connection is closed. */
 const FAREWELL_MS = 250
 const JOINED_BYTES = 16 * 1024
 /**
@@ -65,7 +65,7 @@ export class TcpConnection implements Connection {
     socket.on('data', (chunk) => this.#read(chunk))
     socket.on('drain', () => this.#flush())
     socket.on('error', (error) => (failure = error))
-    // The other side has closed its half. The other half is useless here.
+    // The other side has closed its half. A half-open connection is of no use here.
     socket.on('end', () => this.#state === 'open' && this.#fail(closedProblem(socket), false))
     socket.on('close', () =>
       this.#fail(failure === undefined ? closedProblem(socket) : socketProblem(failure), false),
@@ -96,7 +96,7 @@ export class TcpConnection implements Connection {
     if (key !== undefined) this.#keyed.set(key, queued)
     this.#queuedBytes += frame.length
     if (this.#queuedBytes + this.#socket.writableLength > this.#maxQueuedBytes) {
-      // Never called inside `send`, because the sender does not expect the end of the connection there.
+      // Deferred, because the caller of `send` does not expect the connection to close during the call.
       queueMicrotask(() =>
         this.#fail({ kind: 'unreachable', reason: 'the other side reads too slowly' }, false),
       )
@@ -114,7 +114,7 @@ export class TcpConnection implements Connection {
     return this.#queuedBytes + this.#socket.writableLength + bytes <= this.#maxQueuedBytes
   }
 
-  /** Sends everything, and then closes. `closed` is not called. */
+  /** Sends what is queued, and then closes without calling `closed`. */
   end(whenGone: () => void = () => undefined): void {
     if (this.#state === 'closed') return whenGone()
     if (this.#state === 'open') {
@@ -129,7 +129,7 @@ export class TcpConnection implements Connection {
     })
   }
 
-  /** Closes at once; `closed` is not called. */
+  /** Closes immediately, without calling `closed`. */
   destroy(): void {
     this.#unfinished?.cancel()
     this.#state = 'closed'

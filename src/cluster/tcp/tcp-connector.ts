@@ -13,14 +13,14 @@ import { socketProblem } from './socket-errors.ts'
 import { addressIn } from '../../input/address.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024
-/** Debian and Ubuntu give it to the name of the machine, in /etc/hosts. */
+/** Debian and Ubuntu map the machine's own name to this address in /etc/hosts. */
 const OWN_NAME_IP = '127.0.1.1'
 
 export interface TcpConnectorOptions {
   readonly clock: Clock
-  /** Listen off loopback without credentials. @default false */
+  /** Allows listening on a non-loopback address without credentials. @default false */
   readonly insecure?: boolean
-  /** Absent: connections are neither encrypted nor authenticated. */
+  /** If absent, connections are neither encrypted nor authenticated. */
   readonly credentials?: Credentials | undefined
   /** Its sockets do not keep the process alive. @default false */
   readonly isUnreferenced?: boolean | undefined
@@ -44,7 +44,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       const { host, port } = parsed
       let cancelled = false
       let cancel = (): void => undefined
-      /** `first`: why the preferred address failed. */
+      /** `first` is the error of the preferred address, if that has been tried. */
       const connectTo = ([ip = '', ...others]: readonly string[], first?: NodeJS.ErrnoException): void => {
         if (first === undefined) connecting()
         const socket = credentials
@@ -81,7 +81,8 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       }
       const ips = names.ips(host)
       if (ips.length > 0) {
-        // The name may have moved, and its old address may be silent or another peer's. The next attempt uses the new one.
+        // The name may have moved, and its old address may be silent or another peer's. Refresh it for the next
+        // attempt.
         if (ips[0] !== host) names.refresh(host)
         connectTo(ips)
       } else {
@@ -118,7 +119,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       function accept(socket: Socket, identity?: Identity | string): void {
         accepted(new TcpConnection(socket, clock, MAX_QUEUED_BYTES, identity))
       }
-      // `exclusive`: otherwise workers of node:cluster would share the port, and act as one peer.
+      // Without `exclusive`, workers of node:cluster would share the port and act as one peer.
       await new Promise<void>((resolve, reject) => {
         const onError = (error: NodeJS.ErrnoException): void => reject(listenError(listen, error))
         server.once('error', onError)
@@ -144,7 +145,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
   }
 }
 
-/** By the address of the other end. They have timers, because `handshakeTimeout` of Node.js starts again with each byte. */
+/** Pending TLS handshakes by remote address. They need timers because `handshakeTimeout` restarts with each byte. */
 type Handshakes = Map<string, { readonly socket: Socket; readonly timer: Timer }>
 
 function secureServer(

@@ -30,7 +30,7 @@ async function until(happened: () => boolean, what: string): Promise<void> {
   }
 }
 
-/** Below the ports that the kernel hands out, or a peer that dials one that does not listen yet may connect to itself. */
+/** Picks a port below the ephemeral range, where a peer that dials a closed port could connect to itself. */
 async function freePort(): Promise<number> {
   for (;;) {
     const server = createServer()
@@ -62,7 +62,7 @@ function startOf(self: string, incarnation: number): Start {
   return { incarnation, run }
 }
 
-/** The starts of a folder that was never restored. Another `lineage` stands for a folder that was. */
+/** The starts of a folder that was never restored. A different `lineage` simulates a restored one. */
 function startsOf(self: string, incarnation: number, lineage = ''): Omit<ProcessIdentity, 'storageId'> {
   const starts = Array.from({ length: incarnation }, (_, index) => ({
     incarnation: index + 1,
@@ -231,7 +231,7 @@ describe('tcpTransport handshakes', () => {
     expect(a.problem('c')).toBe("peer 'b' answers there, not 'c'; check the address of 'c'")
   })
 
-  it('refuses a folder that was set back to an earlier start', async () => {
+  it('refuses a folder that was restored to an earlier start', async () => {
     const peers = await peerTable('a', 'b')
     const a = await startPeer(peers, 'a')
     const b = await startPeer(peers, 'b', { incarnation: 5 })
@@ -382,7 +382,7 @@ describe('tcpTransport against strangers', () => {
       'an unknown message after a good hello',
       Buffer.concat([clientHelloFrame(null), encodeFrame('message', Buffer.from('{"type":"format-disk"}'))]),
     ],
-  ])('closes the connection on %s, counts it, and serves on', async (_what, bytes) => {
+  ])('closes the connection on %s, counts it, and keeps serving', async (_what, bytes) => {
     const { peers, a, b } = await startPair()
     const socket = await stranger(peers.a)
     const closed = once(socket, 'close')

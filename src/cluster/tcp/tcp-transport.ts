@@ -10,14 +10,14 @@ import { freshOrLast } from './resolver.ts'
 import { tcpConnector } from './tcp-connector.ts'
 
 export interface TcpTransportOptions extends Omit<PeerTransportOptions, 'connector'> {
-  /** Listen off loopback without credentials. @default false */
+  /** Allows listening on a non-loopback address without credentials. @default false */
   readonly insecure?: boolean | undefined
   /** Its sockets do not keep the process alive. @default false */
   readonly isUnreferenced?: boolean | undefined
   readonly credentials?: Credentials | undefined
 }
 
-/** @throws INVALID_OPTIONS for an address that is none, NOT_A_PEER if `self` is not among the peers */
+/** @throws INVALID_OPTIONS for an invalid address, NOT_A_PEER if `self` is not among the peers */
 export function tcpTransport<ToPeer, FromHolder, ToHolder>(
   wire: Wire<ToPeer, FromHolder, ToHolder>,
   { insecure = false, credentials, isUnreferenced, ...options }: TcpTransportOptions,
@@ -33,12 +33,12 @@ export function tcpTransport<ToPeer, FromHolder, ToHolder>(
   return peerTransport(wire, { ...options, connector })
 }
 
-/** A look-up cannot be cancelled, and must not delay the end of a short program. */
+/** The delay before names are resolved in advance. A look-up cannot be cancelled, and would hold up a short program. */
 const RESOLVE_AFTER_MS = 10_000
 
 /**
- * `known`: the addresses of all peers. A candidate resolves their names one after the other in advance, because a leader
- * that changes to another peer has no time to wait for a slow DNS server.
+ * `known` lists the addresses of all peers. A candidate resolves their names one after the other in advance, because a
+ * leader that changes to another peer has no time to wait for a slow DNS server.
  */
 export function tcpClient<FromHolder, ToHolder>(
   wire: Wire<unknown, FromHolder, ToHolder>,

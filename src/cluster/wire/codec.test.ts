@@ -139,7 +139,7 @@ const support: fc.Arbitrary<SupportMessage> = fc.oneof(
   fc.record({ type: is('withdraw-answer'), session: id, epoch: whole, voter: id }),
 )
 
-/** Through JSON once: it has no -0. */
+/** Arbitrary JSON, round-tripped once because JSON has no -0. */
 const json = fc
   .jsonValue({ maxDepth: 2, stringUnit: 'binary' })
   .map((value): unknown => JSON.parse(JSON.stringify(value)))
@@ -302,7 +302,7 @@ const bytesOf = (value: unknown) =>
   new TextEncoder().encode(typeof value === 'string' ? value : JSON.stringify(value))
 
 function roundTrips<T>(name: string, codec: Codec<T>, messages: fc.Arbitrary<T>) {
-  it(`gives back every ${name} as it was`, () => {
+  it(`round-trips every ${name}`, () => {
     fc.assert(
       fc.property(messages, (message) => {
         expect(plainCopy(codec.decode(codec.encode(message)))).toEqual(plainCopy(message))

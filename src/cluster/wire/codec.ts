@@ -25,9 +25,7 @@ export interface Codec<T> {
 const utf8 = new TextEncoder()
 const strictUtf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
-/**
- * `name` begins the path of a field in errors. `isPlain`: the message has no bigint. JSON is written twice as fast then.
- */
+/** `name` prefixes field paths in errors. `isPlain` identifies messages without bigints, which encode twice as fast. */
 export function jsonCodec<T>(
   name: string,
   shape: Shape<T>,
@@ -47,7 +45,10 @@ export function jsonCodec<T>(
   }
 }
 
-/** JSON has no bigints; `decimal` reads them back. `value` may come from the application's `BigInt.prototype.toJSON`. */
+/**
+ * Encodes bigints as strings, which `decimal` reads back. It uses the original value, because `value` may come from an
+ * application's `BigInt.prototype.toJSON`.
+ */
 function withoutBigints(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key]
   return typeof original === 'bigint' ? original.toString() : value
@@ -56,8 +57,8 @@ function withoutBigints(this: Record<string, unknown>, key: string, value: unkno
 const commands: Codec<Command> = jsonCodec('Command', command)
 
 /**
- * Returns why other peers could not read this entry; undefined if they can. One unreadable entry would stop the whole
- * cluster.
+ * Returns why other peers could not read this entry, or undefined if they can. One unreadable entry would stop the
+ * whole cluster.
  */
 export function unreadable(entry: Command): unknown {
   try {
@@ -100,10 +101,7 @@ export const gatewayMessages: Codec<GatewayMessage> = {
   decode: gatewayCodec.decode,
 }
 
-/**
- * Release 0.1 refuses a message about a waiting candidate without the number of candidates ahead. The number is not
- * used.
- */
+/** Adds the unused queue position `ahead`, without which release 0.1 refuses messages about a waiting candidate. */
 function forRelease01(message: GatewayMessage): GatewayMessage {
   const queued = { is: 'queued', ahead: 0 } as const
   const placed = (results: Extract<GatewayMessage, { type: 'results' }>['results']) =>

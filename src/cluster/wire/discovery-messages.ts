@@ -1,4 +1,4 @@
-/** The messages between replicas without a fixed list of peers, before Raft and beside it. */
+/** The messages between replicas without a fixed list of peers, outside of Raft. */
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 import type { LogBase } from '../../protocols/raft/types.ts'
 import { highestStart, type Leaderships } from './founding.ts'
@@ -8,26 +8,24 @@ import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface Member {
   readonly id: PeerId
-  /** A member is known by its storage: a process that comes back without data under the same id is another replica. */
+  /** Identifies the member. A process that returns under the same id without its data is a different replica. */
   readonly storageId: string
-  /** Where it was found. It may move. */
+  /** Where the member was last found. */
   readonly address: string
   readonly hasDisk: boolean
 }
 
-/** One replica proposes it. The cluster begins when all members have accepted it, and each replica accepts one plan only. */
+/** A proposal for a new cluster, which begins once all members have accepted it. A replica accepts only one plan. */
 export interface ClusterPlan {
-  /** Random. */
+  /** A random id. */
   readonly id: string
   /** The name of the cluster, which is the scope of its tokens. */
   readonly cluster: string
   readonly founder: PeerId
   readonly members: readonly Member[]
-  /** Every token is above it. */
+  /** All tokens will be greater than this. */
   readonly tokenFloor: number
-  /**
-   * The pause between the last acceptance and the beginning. A leader of an earlier cluster may still have its lease.
-   */
+  /** The delay between the last acceptance and the start, in which a leader of an earlier cluster loses its lease. */
   readonly waitMs: number
 }
 
@@ -39,7 +37,7 @@ export interface KnownMember extends Member {
 
 /** The members of a cluster, according to one replica's log. */
 export interface KnownMembers extends Configuration {
-  /** Orders such copies: the last term in that log, and the index of its last change of the members. */
+  /** Decides which copy is newer. It holds the log's last term and the index of its last membership change. */
   readonly version: LogBase
   readonly members: readonly KnownMember[]
   readonly longestLeaseMs: number
@@ -49,10 +47,10 @@ export interface KnownCluster extends KnownMembers {
   readonly plan: ClusterPlan
 }
 
-/** In releases without a roster, a replica voted under the id of a founder. Their data and their answers say which. */
+/** The founder's id under which a replica voted in releases without a roster. Their data and answers still name it. */
 export interface Voter {
   readonly id: PeerId
-  /** How many replicas were this voter before. */
+  /** How many replicas have had this voter id before. */
   readonly turn: number
 }
 
@@ -66,20 +64,20 @@ export interface ShownReplica extends Leaderships {
   /** The name of the cluster, or a hash of the way in which its replicas are found. */
   readonly cluster: string
   readonly expect: number
-  /** By its wall clock, in ms since 1970. */
+  /** When the replica started, by its wall clock, in ms since 1970. */
   readonly startedAt: number
   readonly hasDisk: boolean
-  /** Null: the replica has no data. */
+  /** Null if the replica has no data. */
   readonly plan: ClusterPlan | null
-  /** The cluster of `plan` has begun, and this replica runs a Raft peer for it. */
+  /** Whether the cluster of `plan` has begun, and this replica runs a Raft peer for it. */
   readonly isMember: boolean
-  /** The last cluster that it has known, if any. Absent: its release has no roster. */
+  /** The last cluster that the replica has known, if any. Absent if its release has no roster. */
   readonly known?: KnownCluster | null | undefined
-  /** Its peer follows a Raft leader, or is one. */
+  /** Whether its peer is the Raft leader or follows one. */
   readonly hasLeader?: boolean | undefined
   readonly voter?: Voter | undefined
   readonly voters?: readonly VoterReplica[] | undefined
-  /** It stops soon, or cannot write, so it cannot be a founder. */
+  /** Whether the replica is stopping or cannot write, either of which keeps it from being a founder. */
   readonly isStopping?: boolean | undefined
   /** The reason why the replica is in no cluster yet. */
   readonly waits: string | null
@@ -127,13 +125,13 @@ export const shownReplica = object<ShownReplica>({
   longestLeaseMs: duration,
 })
 
-/** The answer at one address. `refused`: no process listens there. `silent`: a cluster may run there. */
+/** The answer from one address. `refused` means that nothing listens there, while a `silent` one may be a member. */
 export type Answer =
   | { readonly is: 'replica'; readonly replica: ShownReplica }
   | { readonly is: 'refused' }
   | { readonly is: 'silent'; readonly reason: string; readonly kind?: FailureKind }
 
-/** By address. */
+/** The answers by address. */
 export type View = ReadonlyMap<string, Answer>
 
 export interface Located {
@@ -144,7 +142,7 @@ export interface Located {
 /** The id of a replica in Raft. It is its own, unless its log comes from a release without a roster. */
 export const peerIdOf = ({ id, voter: taken }: ShownReplica): PeerId => taken?.id ?? id
 
-/** Guards accept the tokens of the newer one. */
+/** Whether `a` is the newer plan, which is the one whose tokens guards accept. */
 export const isNewer = (a: ClusterPlan, b: ClusterPlan): boolean =>
   a.tokenFloor > b.tokenFloor || (a.tokenFloor === b.tokenFloor && a.id > b.id)
 

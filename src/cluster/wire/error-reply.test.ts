@@ -3,7 +3,7 @@ import { kindOfReply, toError } from './error-reply.ts'
 import { errorReply } from './messages.ts'
 import { idOfOlderBlankPeer } from './older-peers.ts'
 
-it('the kind of a refusal travels with it', () => {
+it('a refusal keeps its kind on the wire', () => {
   const reply = errorReply({ code: 'NOT_A_PEER', kind: 'removed-peer', message: 'any words' })
   expect(toError(reply)).toMatchObject({ code: 'NOT_A_PEER', kind: 'removed-peer' })
 })

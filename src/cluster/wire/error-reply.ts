@@ -9,7 +9,7 @@ export function kindOfReply({ kind, code, message }: ErrorReply): FailureKind {
 }
 
 export function toError(reply: ErrorReply): MandateError {
-  // The details fit the code if the other side is honest.
+  // The details are trusted to match the code.
   const { code, message, details = { reason: message } } = reply
   return new MandateError(code, message, details, { kind: kindOfReply(reply) })
 }

@@ -22,7 +22,7 @@ export const session = text(300, 1)
 export const election = text(253, 1)
 export const exclusivity = oneOf('time', 'token')
 export const metadata = textRecord(4096)
-/** The peer process in which a session lives. Null: a client. */
+/** The peer process in which a session lives. Null for a client. */
 export const host = nullable(object<SessionHost>({ peer: id, incarnation: count }))
 
 /** One version of the memo of an election. The highest token wins, and then the highest number. */
@@ -30,14 +30,14 @@ export const memoVersion = object({ token: decimal, number: count, text: text(65
 export type MemoVersion = Read<typeof memoVersion>
 
 /**
- * In a question for the status: asks for the memo as well, and gives the peer a newer version. In the answer: the newest one. Peers of
- * earlier versions leave it out.
+ * In a status request, asks for the memo and may offer the peer a newer version. In the answer, carries the newest
+ * version. Peers of earlier releases omit it.
  */
 export const memoField = object({
   newest: optional(memoVersion),
   /**
-   * In the answers of a discovered cluster: the sets of voters that each need a majority, two while votes move. The
-   * list is empty if the peer is no member yet.
+   * Set in a discovered cluster's answers. Lists the voter sets that each need a majority, of which there are several
+   * while the voters change. Empty if the peer is not a member yet.
    */
   quorums: optional(list(list(id, 63), 3)),
 })

@@ -1,22 +1,22 @@
-/** The beginning of a cluster, as peers store it and show it to each other (`membership.ts`). */
+/** A founding is one bootstrap of a cluster. Peers store it and show it to each other (`membership.ts`). */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { LogBase } from '../../protocols/raft/types.ts'
 
 export interface Founding {
-  /** Random. Empty for a cluster that began with a version without foundings. */
+  /** A random id. It is empty if the cluster was created by a version without foundings. */
   readonly id: string
-  /** Every token of this cluster is above it, and every token of an earlier one is not. */
+  /** All tokens of this cluster are greater than this, and no token of an earlier cluster is. */
   readonly tokenFloor: number
   /** The peers that founded the cluster, with the storage id of each. */
   readonly members: Readonly<Record<PeerId, string>>
 }
 
-/** Folders of a version without foundings are members of this one. */
+/** The founding assumed for data directories written by a version without foundings. */
 export const originalFounding: Founding = { id: '', tokenFloor: 0, members: {} }
 
 /**
- * True if the cluster started over after `earlier`: a founder has another folder in `later`. Two foundings of one slow start
- * name the same folders.
+ * Whether `later` reinitialized the cluster of `earlier`, which shows in a founder having a different data directory.
+ * Two foundings that merely competed during a slow start name the same directories.
  */
 export function supersedes(later: Founding | null, earlier: Founding | null): boolean {
   if (later === null || earlier === null || later.tokenFloor <= earlier.tokenFloor) return false
@@ -24,7 +24,7 @@ export function supersedes(later: Founding | null, earlier: Founding | null): bo
   return Object.entries(later.members).some(([peer, folder]) => (earlier.members[peer] ?? folder) !== folder)
 }
 
-/** The leaderships in a cluster, as one peer knows them. */
+/** What one peer knows about the tokens and leases that its cluster has issued. */
 export interface Leaderships {
   /** No token of the cluster is above it. */
   readonly highestToken: number
@@ -33,7 +33,7 @@ export interface Leaderships {
 
 /** What a process remembers of the cluster that it has just left. */
 export interface LeftCluster extends Leaderships {
-  /** A majority may work without most of the first peers. */
+  /** Whether the membership had changed, so that a majority could exist without most of the original peers. */
   readonly hasOtherMembers: boolean
 }
 
@@ -42,13 +42,10 @@ export interface LeftCluster extends Leaderships {
  * tokens remain.
  */
 export const highestStart = 3 * 2 ** 50
-/** A day. Every engine refuses longer leases. */
+/** One day. Every engine refuses longer leases. */
 const LEASE_MAX_MS = 86_400_000
 
-/**
- * Limits the values of a peer that may be wrong. Otherwise it could prevent a cluster from beginning, or leave it
- * without tokens.
- */
+/** Caps the values that a peer reports, so that a wrong one cannot block a bootstrap or exhaust the tokens. */
 export function credible<T extends Leaderships>(shown: T): T {
   return {
     ...shown,
@@ -57,19 +54,19 @@ export function credible<T extends Leaderships>(shown: T): T {
   }
 }
 
-/** The part of a handshake about the cluster of a peer. */
+/** The part of a handshake that describes the sender's cluster. */
 export interface ShownMembership extends Leaderships {
-  /** Null: the peer has no data. */
+  /** Null if the peer has no data. */
   readonly founding: Founding | null
-  /** The peer has no data, and every lease that it may have supported is over. */
+  /** True if the peer has no data, and every lease that it may have supported has expired. */
   readonly isReady: boolean
   /** Where a member listens, for peers whose list leaves it out. */
   readonly address?: string | undefined
-  /** Of a member whose cluster has other members than it began with: id → address. */
+  /** The peers' addresses by id. Sent only by a member whose cluster no longer has its original members. */
   readonly peers?: Readonly<Record<PeerId, string>>
-  /** With `peers`: the entry of the log that last changed the members. */
+  /** The log entry that last changed the members. Sent together with `peers`. */
   readonly changedAt?: LogBase | undefined
-  /** The other peer has lost an earlier folder, and can be replaced without another founding. */
+  /** True if the receiver has lost its data directory, and can be readmitted without a new founding. */
   readonly replaces?: boolean
   /** The cluster that this peer proposes to found. It takes part itself only after another peer does. */
   readonly proposal: Founding | null

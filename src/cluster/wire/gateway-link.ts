@@ -10,18 +10,17 @@ import type { FailureKind } from '../../errors/kinds.ts'
 export interface GatewayLinkEvents<ToHolder = GatewayMessage> {
   /** Whether the link waits for the DNS server. */
   resolving?(isResolving: boolean): void
-  /**
-   * The link is connected, for the first time or again. Every session must attach again. Never called inside `connect`.
-   */
+  /** The link has connected or reconnected, so every session must attach again. Never called inside `connect`. */
   up(): void
   /** The connection is lost, or none of the peers could be reached. */
   down(reason: string, kind?: FailureKind): void
   message(message: ToHolder): void
-  /** Called at least once a heartbeat if the link `beats`, when the peer of this process sends messages anyway. */
+  /** Called at least once per heartbeat if `beats` is set, at moments when the local peer is sending anyway. */
   beat?(): void
   /**
-   * The peer in this process has lost all leaderships. If it stopped by itself, no event follows. With the code
-   * BACKEND_UNAVAILABLE its cluster starts over, and `up` follows. With FORBIDDEN, the peers deny this client its role.
+   * The local peer has lost all its leaderships. If it stopped because of an error, no further event follows.
+   * BACKEND_UNAVAILABLE means that its cluster is reinitializing, and `up` will follow. FORBIDDEN means that the peers
+   * deny this client its role.
    */
   gone(error: MandateError): void
 }
@@ -31,13 +30,13 @@ export interface GatewayLink<FromHolder = HolderMessage> {
   readonly host: SessionHost | null
   /** True if the link calls `beat`, so that periodic work needs no timer of its own. */
   readonly beats: boolean
-  /** The message is lost while the link is down. */
+  /** Drops the message if the link is down. */
   send(message: FromHolder): void
-  /** The peer answers, but its cluster does not. Tries another peer, or the only one if it stays silent. */
+  /** Called if the peer answers but its cluster does not. Tries another peer, or reconnects to a silent only one. */
   change(reason: string): void
-  /** The cluster has answered through this peer, so the next reader may begin there. */
+  /** Reports that the cluster has answered through this peer, so that the next reader can try it first. */
   served?(): void
-  /** No event follows. Idempotent. */
+  /** Closes the link, after which no event follows. Idempotent. */
   close(): void
 }
 

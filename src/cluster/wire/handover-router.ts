@@ -7,14 +7,11 @@ import type { PeerId } from '../../protocols/quorum/types.ts'
 import { election, id } from './fields.ts'
 import { count, decimal, nullable, object, oneOf, type Read, type Tagged } from './shapes.ts'
 
-/**
- * `token`: of the leadership that has to end. `to`: the candidate that has to lead next; null: the next one in the
- * queue.
- */
+/** `token` identifies the leadership to end. `to` names the successor, or is null for the next in the queue. */
 const handoverRequest = object({ election, token: decimal, to: nullable(id) })
 const handoverAnswer = oneOf('told', 'no-such-candidate')
 
-/** Between peers. `id` is the number that the peer of the operator gave to the request. */
+/** The messages between peers. `id` is the number that the operator's peer gave to the request. */
 export const handoverOfPeers = {
   'operator-asks': { id: count, request: handoverRequest },
   'holder-answers': { id: count, answer: handoverAnswer },
@@ -48,10 +45,10 @@ interface Link {
   send(message: HandoverFromPeer): void
 }
 
-/** Far more than operators send at a time. Above it the oldest request is forgotten, and the operator repeats it. */
+/** The most open requests, far above normal use. Beyond it the oldest is forgotten, and its operator repeats it. */
 const openMax = 1024
 
-/** More than a process ever carries. With 2^21 starts of a peer, the numbers stay safe integers. */
+/** The range of request ids for each start of a peer. The ids remain safe integers for 2^21 starts. */
 const requestsPerProcess = 2 ** 32
 
 export class HandoverRouter {
@@ -63,7 +60,7 @@ export class HandoverRouter {
   readonly #open = new Map<number, { readonly link: Link; readonly id: number }>()
   #next: number
 
-  /** `holders`: the sessions at this peer that may lead the election. */
+  /** `holders` returns the sessions at this peer that may lead the election. */
   constructor(
     self: PeerId,
     peers: () => readonly PeerId[],
@@ -74,7 +71,7 @@ export class HandoverRouter {
     this.#peers = peers
     this.#host = host
     this.#holders = holders
-    // So an answer to an earlier process of this peer has another number.
+    // Each process has its own ids, so that an answer to an earlier one is not mistaken for a current one.
     this.#next = host.processNumber * requestsPerProcess
   }
 

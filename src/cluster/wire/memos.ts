@@ -1,7 +1,7 @@
 /**
- * What this peer remembers for the clients of its cluster: a memo for each election (`Backend.memo`). No engine knows of it. Clients ask
- * a majority of the peers, and give a peer the newest version if it lacks that.
- * A peer gives its memos to each peer that it connects to.
+ * Stores one memo per election for the cluster's clients (`Backend.memo`), independently of the engine. Clients read
+ * from a majority of the peers, and write the newest version back to those that lack it. A peer also sends its memos to
+ * each peer that it connects to.
  */
 import { MandateError, messageOf } from '../../errors.ts'
 import type { StoredFile } from '../../seams/storage.ts'
@@ -11,11 +11,11 @@ import type { PeerStatus } from './messages.ts'
 import { withOwnProblem } from './peer-problem.ts'
 import { list, object } from './shapes.ts'
 
-/** Every engine has the same question and answer. */
+/** A status request, which is the same for all engines, as is its answer. */
 export interface AskStatus {
   readonly type: 'status'
   readonly id: number
-  /** Null: all. */
+  /** Null asks for all elections. */
   readonly election: string | null
   readonly memo?: MemoField
 }
@@ -27,7 +27,7 @@ export interface TellStatus {
   readonly memo?: MemoField
 }
 
-/** False: the sender gives the peer something to remember. */
+/** Whether the message is a status request that does not also write a memo. */
 export function isReading(message: { readonly type: string }): boolean {
   return message.type === 'status' && (message as AskStatus).memo?.newest === undefined
 }
@@ -40,7 +40,7 @@ export function newerOf(a: MemoVersion | undefined, b: MemoVersion | undefined):
 
 interface MemosHost {
   report(failure: { readonly during: string; readonly error: unknown }): void
-  /** As a task of its own. */
+  /** Runs the task in a turn of the peer. */
   enqueue(task: () => void): void
 }
 
@@ -61,7 +61,7 @@ export class Memos {
   readonly #file: StoredFile | undefined
   readonly #memos = new Map<string, MemoVersion>()
   #isSaved = true
-  /** A write waits for the one before, and will take all changes until then. */
+  /** Whether a write is waiting for the previous one. It will include all changes made until it starts. */
   #isQueued = false
   #hasWarned = false
   #hasForgotten = false
@@ -69,7 +69,7 @@ export class Memos {
   #problem: string | undefined
   #saving: Promise<void> = Promise.resolve()
 
-  /** `file` undefined: the memos are forgotten when this process ends. */
+  /** Without a `file`, the memos are lost when this process ends. */
   constructor(file: StoredFile | undefined, host: MemosHost) {
     this.#host = host
     this.#file = file
@@ -86,7 +86,7 @@ export class Memos {
     }
   }
 
-  /** Answers a question for the status. `status`: as the engine has it. */
+  /** Answers a status request, adding the memo to the engine's `status` if it was asked for. */
   answer(
     link: { send(message: TellStatus): void },
     { id, election: name, memo }: AskStatus,
@@ -94,7 +94,7 @@ export class Memos {
     quorums?: MemoField['quorums'],
   ): void {
     if (memo === undefined || name === null) {
-      // No schedule may be left to try again.
+      // Retry a failed write here, because no schedule may be left to trigger it.
       if (this.#problem !== undefined) this.#save().catch(() => undefined)
       return link.send({ type: 'status', id, status: withOwnProblem(status, this.#problem) })
     }
@@ -106,7 +106,7 @@ export class Memos {
       if (known === undefined) this.#keepLimit()
       this.#isSaved = false
     }
-    // Whoever learns of it acts on it, so it is durable first.
+    // Persist the memo before answering, because the client acts on it.
     this.#save().then(
       () =>
         this.#host.enqueue(() =>

@@ -49,13 +49,13 @@ const token = decimal
 
 export interface ErrorReply {
   readonly code: MandateErrorCode
-  /** Absent if the code says it all, or if the sender is of an older release. Read it with `kindOfReply`. */
+  /** Absent if the code implies it, or if the sender is of an older release. Read it with `kindOfReply`. */
   readonly kind?: FailureKind | undefined
   readonly message: string
   readonly details?: Readonly<Record<string, unknown>>
 }
 
-/** A kind that only a later release knows is dropped, and the rest of the message still counts. */
+/** A kind that only a later release knows is dropped, without rejecting the message. */
 const failureKind = optional((value) => failureKinds.find((kind) => kind === value))
 
 export const errorReply = object<ErrorReply>({
@@ -122,7 +122,7 @@ const members = {
   list: optional(peers),
   roster: optional(roster),
 }
-/** The place of an entry in the log. */
+/** The position of an entry in the log. */
 const place = { index: count, term: count }
 const loggedMembers = optional(
   object<LoggedMembers>({ ...place, ...members, learners: peers, since: object<LogBase>(place) }),
@@ -197,11 +197,11 @@ const supportMessage = union<SupportMessage, 'type'>('type', {
 
 const openRequest = object(openFields)
 
-/** The command of a session, on its way to the Raft leader. The log answers it, or `turned-away` does. */
+/** A session's command on its way to the Raft leader. The log answers it, or `turned-away` does. */
 const proposal = union('type', {
   open: { request: openRequest },
   batch: batchFields,
-  /** Single voters withdrew from the session, but a majority supports it: A5. */
+  /** A minority of voters has withdrawn from the session, while a majority still supports it (A5). */
   reopen: epochFields,
   close: { session },
 })
@@ -210,7 +210,7 @@ const announcement = object({
   wish: object(wishFields),
   /** The storage id of the sender's log. */
   disk: id,
-  /** That log has not admitted the sender yet. */
+  /** True until that log has admitted the sender. */
   isJoining: flag,
   /** The id of the handover for which the sender has copied its memos. */
   copied: nullable(id),
@@ -225,14 +225,14 @@ export const peerMessage = union('kind', {
   'turned-away': { session, error: errorReply },
   /** A linearizable read through the leader (Dissertation §6.4). */
   'read-index': { id: count },
-  /** `index` null: this peer does not lead. The sender asks the next leader. */
+  /** `index` is null if this peer does not lead, in which case the reader asks the next leader. */
   'read-index-reply': { id: count, index: nullable(count) },
-  /** One part of the text of a registry, as it was after the entry (`index`, `term`) was applied. */
+  /** One part of a serialized registry, as of the entry (`index`, `term`). */
   'snapshot-part': { index: count, term: count, part: count, parts: count, text: text(4 * 1024 * 1024) },
   'snapshot-part-received': { index: count, part: count },
   /** From a peer that came back without data, until the log names its new storage id. */
   join: { storageId: id },
-  /** From a peer that was started with another list than the one that the log has: id → address. */
+  /** The addresses, by id, of a peer list that differs from the log's. Sent by the peer that was started with it. */
   'started-with': { peers: addresses },
   /** From a replica of a discovered cluster to its leader, until the log agrees. */
   announce: { announcement },
@@ -242,7 +242,7 @@ export const peerMessage = union('kind', {
 // ---- between a peer and its sessions and observers --------------------------------------------------------------------
 
 export const holderMessage = union('type', {
-  /** `reattach`: the session was opened through another gateway, and must not be opened again. May be repeated. */
+  /** `reattach` means that the session is already open through another gateway. The message may be repeated. */
   open: { request: openRequest, reattach: flag },
   keepalive: keepaliveFields,
   reopen: epochFields,
@@ -251,9 +251,9 @@ export const holderMessage = union('type', {
   /** Requests the present state by a linearizable read, and then every change. */
   observe: { id: count, election },
   unobserve: { id: count },
-  /** `election` null: all elections. */
+  /** If `election` is null, asks for all elections. */
   status: { id: count, election: nullable(election), memo: optional(memoField) },
-  /** To the Raft leader. May be repeated. */
+  /** Sent to the Raft leader, and may be repeated. */
   'change-members': { id: count, add: addresses, remove: peers },
   ...handoverToPeer,
 })
@@ -290,7 +290,7 @@ export interface PeerStatus {
    * How long the latest write to the log took, in ms. Absent before the first write, and for peers of an older release.
    */
   readonly lastWriteMs?: number
-  /** True if this peer confirmed, for this answer, that a quorum follows the leader that it knows. */
+  /** True if this peer confirmed, while answering, that a quorum follows the leader that it knows. */
   readonly quorum: boolean
   readonly peers: readonly {
     readonly id: PeerId
@@ -382,7 +382,7 @@ export const peerStatus = object<PeerStatus>({
 })
 
 export const gatewayMessage = union('type', {
-  /** `areFirst`: the voters never changed. */
+  /** `areFirst` means that the voters have never changed. */
   opened: { session, scope: text(253), voters: peers, areFirst: optional(flag), state: sessionState },
   /** The session was refused, expired or closed. It never comes back. */
   'session-ended': { session, error: errorReply },
@@ -400,7 +400,7 @@ export const gatewayMessage = union('type', {
   },
   observed: { id: count, state: observedState },
   status: { id: count, status: peerStatus, memo: optional(memoField) },
-  /** `error` null: the members will change. */
+  /** If `error` is null, the change was accepted. */
   'members-answer': { id: count, error: nullable(errorReply) },
   ...handoverFromPeer,
   error: { id: nullable(count), error: errorReply },
@@ -452,7 +452,7 @@ const peerFields = { peer: id, storageId: id, incarnation: count, run: id }
 export const logRecord = union('type', {
   /** The first record of every folder. `blank` is absent in folders of a version without foundings. */
   identity: { cluster: text(253), peer: id, storageId: id, blank: optional(flag) },
-  /** Written before this peer takes part in the cluster that begins with it. */
+  /** Written before this peer takes part in the cluster that this founding starts. */
   founding: { ...foundingFields, replaces: optional(flag) },
   /** Written by `open`, before this peer answers any request. */
   incarnation: { incarnation: count, run: id },
@@ -462,7 +462,7 @@ export const logRecord = union('type', {
   /** Replaces all entries up to its index. The entries after it follow. */
   snapshot: { ...place, members: loggedMembers, state: registrySnapshot },
   withdrawal: epochFields,
-  /** A record of Paxos or bully, which check it themselves. */
+  /** A record of Paxos or bully, which the engine validates itself. */
   engine: { engine: oneOf('paxos', 'bully', 'bully-classic'), record: jsonRecord(8, MANY) },
   /** The last accepted identity of another peer. An older one is rejected. */
   peer: peerFields,

@@ -7,7 +7,7 @@ import { AWAITS_EXPIRY } from '../../registry/registry.ts'
 
 const BLANK_PEER = /^peer '([^']+)' has no data yet, and waits/
 
-/** The first match counts. */
+/** The first match applies. */
 const KINDS: readonly (readonly [RegExp, FailureKind])[] = [
   [/^peer '.*' has no data yet, and waits from its start for the longest lease/, 'blank-peer-awaits-lease'],
   [BLANK_PEER, 'blank-peer'],

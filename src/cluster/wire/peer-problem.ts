@@ -11,7 +11,7 @@ export function problemKindOf({ peers }: PeerStatus, id: string): FailureKind | 
 export const isBlank = (kind: FailureKind | undefined): boolean =>
   kind === 'blank-peer' || kind === 'blank-peer-awaits-lease'
 
-/** What a peer says of itself, such as a disk that hangs. */
+/** Returns the problem that a peer reports about itself, such as a hanging disk. */
 export function ownProblem(answer: PeerStatus | undefined): string | null | undefined {
   return answer?.peers.find(({ id }) => id === answer.peer)?.problem
 }
@@ -20,7 +20,7 @@ export function ownProblems(answers: readonly PeerStatus[]): readonly string[] {
   return answers.flatMap((answer) => (ownProblem(answer) ? `${answer.peer}: ${ownProblem(answer)}` : []))
 }
 
-/** A problem that the status names already comes first. */
+/** Adds the peer's own problem to its status, unless the status already names one. */
 export function withOwnProblem(
   status: PeerStatus,
   problem: string | undefined,

@@ -1,4 +1,4 @@
-/** Why a process that says hello is refused. Each answer names what differs, and the fix. */
+/** Builds the refusals of a handshake. Each one says what differs, and how to fix it. */
 import type { ShownMembership } from './founding.ts'
 import type { ErrorReply } from './messages.ts'
 
@@ -14,11 +14,11 @@ export interface Listener {
   readonly peers: readonly string[]
   /** True in a discovered cluster, which any replica with its id may join. */
   readonly isOpen?: boolean
-  /** Whether this was a peer once. */
+  /** Whether the id belongs to a former peer. */
   readonly wasPeer?: (id: string) => boolean
-  /** False: this peer has no data, so no cluster runs here. */
+  /** False if this peer has no data, and so runs no cluster. */
   readonly isMember?: () => boolean
-  /** As `Membership.isBehind`. */
+  /** See `Membership.isBehind`. */
   readonly isBehind?: (shown: ShownMembership) => boolean
   /** Set while this process is in no cluster. Returns the reason. */
   readonly waits?: () => string
@@ -45,7 +45,7 @@ export function wrongEngine(self: string, theirs: EngineName = 'raft', ours: Eng
   return { code: 'CLUSTER_MISMATCH', message, details: { expected: theirs, actual: ours } }
 }
 
-/** `isTheirMember`: the other side is a peer with data. */
+/** `isTheirMember` says whether the other side is a peer with data. */
 export function wrongCluster(
   theirs: string,
   { engine = 'raft', self, cluster: ours, isMember = () => true }: Listener,
@@ -69,7 +69,10 @@ export function wrongCluster(
   return { code: 'CLUSTER_MISMATCH', kind, message, details: { expected: theirs, actual: ours, runs } }
 }
 
-/** Undefined: both clusters have a list of peers, and the same name or none. Then their peers differ. */
+/**
+ * Explains how the cluster names differ. Returns undefined if both clusters have fixed peer lists and the same name or
+ * none, which means that their peers differ.
+ */
 function differentNames(ours: string, theirs: string): string | undefined {
   const [isFoundThere, isFoundHere] = [ours, theirs].map((id) => /~[0-9a-f]{16}$/.test(id))
   if (isFoundThere !== isFoundHere)
@@ -85,7 +88,7 @@ function differentNames(ours: string, theirs: string): string | undefined {
   return `every process needs the same \`cluster\`: it is ${named(there)} there, and ${named(here)} here`
 }
 
-/** The id of the other cluster, if one of its members has refused, and not a peer that waits for its first cluster. */
+/** Returns the other cluster's id if the refusal came from one of its members, rather than from a blank peer. */
 export const runningClusterIn = ({
   code,
   details,

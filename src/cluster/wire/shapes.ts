@@ -1,6 +1,6 @@
 /**
- * Shapes check JSON of other processes. One table of shapes describes a message: the compiler derives the type from the
- * table, or compares the table with an existing type. Fields that are not in the table are removed.
+ * Shapes validate the JSON that other processes send. One table of shapes describes a message: the compiler derives the
+ * type from the table, or compares the table with an existing type. Fields that are not in the table are removed.
  */
 import { isRecord } from '../../input/values.ts'
 
@@ -44,7 +44,7 @@ type Variants<Union, Tag extends keyof Union> = {
   readonly [Name in Union[Tag] & string]: Fields<Omit<Extract<Union, { readonly [K in Tag]: Name }>, Tag>>
 }
 
-/** The reason for a refused value, with its place, from the inside out. */
+/** Says why a value was refused. Its path is collected from the inside out as the error propagates. */
 export class Refusal extends Error {
   readonly #path: string[] = []
 
@@ -87,7 +87,7 @@ export const countTo = (max: number): Shape<number> =>
   matching(`a number of at most ${max}`, (value) => isCount(value) && (value as number) <= max)
 /** Any finite number: priorities may be negative, and durations have fractions. */
 export const finite = matching<number>('a finite number', Number.isFinite)
-/** In ms. */
+/** A duration in ms. */
 export const duration = matching<number>(
   'a time of at least 0 ms',
   (value) => Number.isFinite(value) && (value as number) >= 0,
@@ -152,7 +152,7 @@ export function list<T>(item: Shape<T>, max: number): Shape<readonly T[]> {
   }
 }
 
-/** Data of the user, with a limit for all keys and values together. `__proto__` is a normal key. */
+/** User data, with a limit on the total size of its keys and values. `__proto__` is an ordinary key. */
 export function textRecord(maxBytes: number): Shape<Readonly<Record<string, string>>> {
   return (value) => {
     if (!isRecord(value)) refuse('an object', value)
@@ -167,7 +167,7 @@ export function textRecord(maxBytes: number): Shape<Readonly<Record<string, stri
   }
 }
 
-/** JSON with an unknown meaning, with limits for its depth and its number of values. */
+/** Arbitrary JSON, with limits for its depth and its number of values. */
 export function jsonRecord(maxDepth: number, maxValues: number): Shape<Readonly<Record<string, unknown>>> {
   return (value) => {
     if (!isRecord(value)) refuse('an object', value)
@@ -190,7 +190,7 @@ export function object(fields: AnyFields): Shape<object> {
   return fielded(fields, {})
 }
 
-/** One field names the variant. Names that are not in the table are refused. */
+/** A discriminated union, in which the field `tag` names the variant. Unknown variants are refused. */
 export function union<Tag extends string, V extends Readonly<Record<string, AnyFields>>>(
   tag: Tag,
   variants: V,
@@ -229,7 +229,7 @@ function fielded(table: AnyFields, constants: Readonly<Record<string, string>>):
       }
       known++
     }
-    // Heartbeats and keepalives arrive all the time, so a message without foreign fields is not copied.
+    // Heartbeats and keepalives arrive all the time, so a message without unknown fields is not copied.
     if (Object.keys(value).length === known) return value
     const own = fields.flatMap(([key]) => (Object.hasOwn(value, key) ? [[key, value[key]] as const] : []))
     return { ...constants, ...Object.fromEntries(own) }

@@ -10,7 +10,7 @@ export interface Wire<ToPeer, FromHolder, ToHolder> {
   readonly peers: Codec<ToPeer>
   readonly fromHolders: Codec<FromHolder>
   readonly toHolders: Codec<ToHolder>
-  /** Messages with the same key replace each other while they wait; undefined: none replaces this one. */
+  /** Returns a key if a newer message with that key may replace this one in the queue, and undefined otherwise. */
   supersedes(message: ToPeer): string | undefined
   /** The role that a client needs to send this message. */
   roleFor(message: FromHolder): Role
