@@ -18,9 +18,10 @@ beforeEach(() => {
 })
 afterEach(() => stage.close())
 
-const backup = (period: string, script: string): string[] => [
+const backup = (period: string, script: string, ...flags: string[]): string[] => [
   'run',
   'backup',
+  ...flags,
   '--once-per',
   period,
   '--shell',
@@ -52,6 +53,26 @@ it('a host does not wait for the running command, nor repeat it after a crash', 
   first.kill('SIGKILL')
   await expect.poll(() => jobsOf('backup')).toMatchObject([{ outcome: 'interrupted' }])
   expect(await stage.finish(backup('24h', 'echo ran'), env)).toMatchObject({ code: 0, stdout: '' })
+})
+
+it('a skip names the failure, and only the host that failed may retry, until it succeeds', async () => {
+  const run = (script: string, ...flags: string[]) => stage.finish(backup('10m', script, ...flags), env)
+  await run('exit 3')
+  const [{ tick }] = (await jobsOf('backup')) as [{ tick: number }]
+  const skip = { code: 0, stdout: '', stderr: expect.stringMatching(/skipped, .* that run failed: .*3/) }
+  expect(await run('echo ran')).toMatchObject(skip)
+  expect(await run('echo ran', '--retry-failed', '--id', 'another-host')).toMatchObject(skip)
+  expect(await run('echo ran', '--retry-failed')).toMatchObject({ code: 0, stdout: 'ran\n' })
+  expect(await jobsOf('backup')).toMatchObject([{ tick, attempt: 2, outcome: 'succeeded' }])
+  expect(await run('echo ran', '--retry-failed')).toMatchObject({ code: 0, stdout: '' })
+})
+
+it('--quiet logs nothing for a success or a skip, and everything for a failure', async () => {
+  const run = (period: string, script: string) => stage.finish(backup(period, script, '--quiet'), env)
+  expect(await run('10m', 'echo ran')).toMatchObject({ code: 0, stdout: 'ran\n', stderr: '' })
+  expect(await run('10m', 'echo ran')).toMatchObject({ code: 0, stdout: '', stderr: '' })
+  const stderr = expect.stringMatching(/elected.*exit 3 is the command's own/s)
+  expect(await run('1ms', 'exit 3')).toMatchObject({ code: 3, stderr })
 })
 
 it('an unreachable store gives 69', async () => {

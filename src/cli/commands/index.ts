@@ -32,6 +32,8 @@ const runSettings = [
   settings.grace,
   settings.wait,
   settings.oncePer,
+  settings.retryFailed,
+  settings.quiet,
   settings.onLoss,
   settings.restart,
   settings.shell,
@@ -72,7 +74,7 @@ export const commands: readonly CommandSpec[] = [
     settings: [...runSettings, backend, self, data, ...optionalHttp, config],
     examples: [
       'mandate run billing --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403 --self a --data ./data/a -- node job.js',
-      'mandate run backup --once-per 24h -- pg_dump -f /backup/db.sql db',
+      'mandate run backup --once-per 10m -- pg_dump -f /backup/db.sql db',
       "mandate run report --shell -- 'make report | mail ops'",
     ],
     load: async () => (await import('./run/run.ts')).run,

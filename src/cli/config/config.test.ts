@@ -61,7 +61,7 @@ test('all problems of flags, variables and file are reported together', async ()
   )
   expect(message).toContain("lease: '3' has no unit")
   expect(message).toContain(
-    "no key 'run.grase' (known: grace, wait, oncePer, onLoss, restart, shell, killSignal)",
+    "no key 'run.grase' (known: grace, wait, oncePer, retryFailed, quiet, onLoss, restart, shell, killSignal)",
   )
   expect(message).toContain("run.wait: 'soon' is not a duration")
   expect(message).toContain("no key 'extra'")

@@ -32,6 +32,8 @@ export interface SettingValues extends ServeSettingValues {
   readonly grace: number
   readonly wait: number | undefined
   readonly oncePer: number | undefined
+  readonly retryFailed: boolean
+  readonly quiet: boolean
   readonly onLoss: OnLoss
   readonly restart: RestartPolicy
   readonly shell: boolean
@@ -110,9 +112,21 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   oncePer: {
     flag: '--once-per <duration>',
-    help: 'for cron jobs: skip the command and exit 0 if any host has started it within this period, such as 24h or 7d',
+    help: 'for cron jobs: skip the command and exit 0 if any host has started it within this window, such as 10m',
     path: 'run.oncePer',
     ...duration,
+  },
+  retryFailed: {
+    flag: '--retry-failed',
+    help: 'with --once-per: the host whose run has failed may run the command again within the window',
+    path: 'run.retryFailed',
+    ...toggle,
+  },
+  quiet: {
+    flag: '--quiet',
+    help: "log nothing unless the exit code is not 0; the command's own output is not affected",
+    path: 'run.quiet',
+    ...toggle,
   },
   onLoss: {
     flag: '--on-loss <what>',

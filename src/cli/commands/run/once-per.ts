@@ -3,6 +3,7 @@
  * same record as that of a scheduled job. The period counts from the previous start, so it has no boundary that hosts
  * with different clocks could fall on either side of.
  */
+import { hostname } from 'node:os'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { isMandateError, messageOf } from '../../../errors.ts'
 import type { MemoBackend } from '../../../jobs/memos.ts'
@@ -31,10 +32,16 @@ export function isDue(nowMs: number, previousMs: number, periodMs: number): bool
   return nowMs >= previousMs + periodMs - toleranceMs(periodMs)
 }
 
+/** A default id is the host name with a random suffix, so it differs between two processes of one host. */
+export function isSameHost(ownId: string, otherId: string | null, host: string): boolean {
+  const isDefault = (id: string): boolean => id.slice(0, id.lastIndexOf('-')) === host
+  return ownId === otherId || (ownId.length === otherId?.length && isDefault(ownId) && isDefault(otherId))
+}
+
 /** A cron job has to end: it never campaigns twice, and waits only so long for the previous period's run. */
 export function planOnce(plan: RunPlan): RunPlan {
   if (plan.oncePer === undefined) return plan
-  if (plan.oncePer === 0) throw new UsageError('--once-per needs the period of the job, such as 24h.')
+  if (plan.oncePer === 0) throw new UsageError('--once-per needs a window longer than 0, such as 10m.')
   if (plan.restart === 'always') throw new UsageError('--once-per cannot be combined with --restart always.')
   // Even with `--wait 0s`, the losers have to see the winner's record before they can exit with 0.
   const wait = Math.max(plan.wait ?? toleranceMs(plan.oncePer), 3 * plan.leaseMs)
@@ -105,7 +112,8 @@ export class OncePer {
       const skipping = this.#skipping(found)
       if (skipping !== undefined) return skipping
       const start = {
-        tick: this.#tick,
+        // A retry keeps the tick, so that it does not postpone the next regular run.
+        tick: this.#recentTick(found) ?? this.#tick,
         replica: this.#plan.id,
         token: token.toString(),
         startedAt: Date.now(),
@@ -129,11 +137,24 @@ export class OncePer {
     }
   }
 
-  #skipping({ tick, replica }: JobRecord): Ending | undefined {
-    if (tick === null || isDue(this.#tick, tick, this.#periodMs)) return undefined
-    const run = `'${replica}' started this job at ${new Date(tick).toISOString()}`
+  /** The start of the recorded run, unless the next one is due. */
+  #recentTick({ tick }: JobRecord): number | undefined {
+    return tick === null || isDue(this.#tick, tick, this.#periodMs) ? undefined : tick
+  }
+
+  /** A process that began before the failure is a rival of that run, not its retry. */
+  #mayRetry({ outcome, replica, endedAt }: JobRecord): boolean {
+    const { retryFailed, id } = this.#plan
+    const followsFailure = outcome === 'failed' && endedAt !== null && endedAt <= this.#tick
+    return retryFailed && followsFailure && isSameHost(id, replica, hostname())
+  }
+
+  #skipping(record: JobRecord): Ending | undefined {
+    const tick = this.#recentTick(record)
+    if (tick === undefined || this.#mayRetry(record)) return undefined
+    const run = `'${record.replica}' started this job at ${new Date(tick).toISOString()}`
     if (tick <= Date.now() + TOLERANCE_MAX_MS)
-      return { code: exitCode.done, whose: 'mandate', why: `skipped, because ${run}` }
+      return { code: exitCode.done, whose: 'mandate', why: `skipped, because ${run}; ${outcomeOf(record)}` }
     const why = `${run}, which is in the future: check the clocks, or use another name`
     return { code: exitCode.configuration, whose: 'mandate', why }
   }
@@ -150,6 +171,12 @@ export class OncePer {
   #limit(): AbortSignal {
     return timeLimit(answerLimitOf(this.#backend))
   }
+}
+
+function outcomeOf({ outcome, error }: JobRecord): string {
+  if (outcome === 'running') return 'that run is still going, unless its host has died'
+  const what = outcome === 'interrupted' || outcome === 'missed' ? `was ${outcome}` : outcome
+  return `that run ${what}${error === null ? '' : `: ${error}`}`
 }
 
 function runEndOf(end: CommandEnd): RunEnd {

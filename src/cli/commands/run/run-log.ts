@@ -38,6 +38,8 @@ export interface RunLogOptions {
   readonly id: string
   readonly format: LogFormat
   readonly level: LogLevel
+  /** Holds all lines back, and writes them only if the exit code is not 0. */
+  readonly quiet?: boolean
   readonly env: NodeJS.ProcessEnv
 }
 
@@ -45,10 +47,13 @@ const order: readonly LogLevel[] = ['info', 'warn', 'error']
 
 /** Three losses within this time have another cause than a fault. */
 const FLAPPING_MS = 10_000
+const HELD_LINES_MAX = 200
 
 export class RunLog {
   #supersededAt: readonly number[] = []
   #hasToldFlapping = false
+  /** The latest lines that `--quiet` holds back. */
+  #held: readonly string[] = []
   #options: RunLogOptions
   #format: (event: RunEvent) => string
   /** The token of the loss that was logged last. An advisory leadership has none. */
@@ -63,7 +68,7 @@ export class RunLog {
   event(event: RunEvent): void {
     if (event.event === 'elected') this.#lostToken = undefined
     if (order.indexOf(event.level ?? 'info') < order.indexOf(this.#options.level)) return
-    stderrQueue.add(this.#format(event))
+    this.#write(this.#format(event))
   }
 
   /** The id may come from the backend. */
@@ -75,7 +80,7 @@ export class RunLog {
   /** Explanations for people, which are left out of NDJSON. */
   note(text: string): void {
     if (this.#options.format === 'pretty' && this.#options.level === 'info') {
-      stderrQueue.add(`${paletteFor(2, this.#options.env).dim(`mandate: ${printable(text)}`)}\n`)
+      this.#write(`${paletteFor(2, this.#options.env).dim(`mandate: ${printable(text)}`)}\n`)
     }
   }
 
@@ -100,17 +105,19 @@ export class RunLog {
     this.event({ event: 'campaigning', level: 'warn', reason, msg })
   }
 
-  /** Logs the warnings of Node and of libraries, which would be lines of text within NDJSON. */
+  /** Logs the warnings of Node and of libraries, which would be lines of text within NDJSON, or get past `--quiet`. */
   takeWarnings(): void {
-    const { format, env } = this.#options
+    const { format, quiet = false, env } = this.#options
     const printer = process.listeners('warning').find(({ name }) => name === 'onWarning')
     const isConfigured = /-warning/.test(`${env['NODE_OPTIONS']} ${process.execArgv.join(' ')}`)
-    if (format !== 'json' || printer === undefined || isConfigured) return
+    if ((format !== 'json' && !quiet) || printer === undefined || isConfigured) return
     process.off('warning', printer).on('warning', ({ message }) => this.warn('background', message))
   }
 
   /** The last line names the process whose exit code it is. */
   end({ code, whose, why, details }: Ending): void {
+    if (this.#options.quiet === true && code === 0) return
+    for (const line of this.#held) stderrQueue.add(line)
     const level = whose === 'command' || code === 0 ? 'info' : 'error'
     const owner = whose === 'command' ? "the command's own" : "mandate's own"
     if (details !== undefined && this.#options.format === 'pretty') stderrQueue.add(`${details}\n`)
@@ -118,6 +125,11 @@ export class RunLog {
     const full = details === undefined || this.#options.format === 'pretty' ? msg : `${msg}\n${details}`
     // Scripts read this line, so it is written at every log level.
     stderrQueue.add(this.#format({ event: 'exited', level, exitCode: code, reason: whose, msg: full }))
+  }
+
+  #write(line: string): void {
+    if (this.#options.quiet === true) this.#held = [...this.#held.slice(1 - HELD_LINES_MAX), line]
+    else stderrQueue.add(line)
   }
 }
 

@@ -49,8 +49,8 @@ export async function run(context: CommandContext): Promise<number> {
   const [name = ''] = context.operands
   checkElectionName(name)
   const resolved = await resolveConfig(context)
-  const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
-  const log = new RunLog({ election: name, id, format, level, env: process.env })
+  const { id = '', logFormat: format, logLevel: level, quiet } = valuesOf(resolved)
+  const log = new RunLog({ election: name, id, format, level, quiet, env: process.env })
   log.takeWarnings()
   for (const text of context.warnings ?? []) log.warn('settings', text)
   const ending = await start(context, name, resolved, log).catch((error: unknown): Ending => ({
@@ -143,6 +143,8 @@ async function start(
   for (const { source } of [healthInterval, healthTimeout, healthFailures, healthSuccesses])
     if (plan.health === undefined && source.startsWith('flag '))
       log.warn('settings', `the ${source} has no effect: add --health COMMAND`)
+  if (plan.oncePer === undefined && resolved.retryFailed.source.startsWith('flag '))
+    log.warn('settings', 'the flag --retry-failed has no effect: add --once-per WINDOW')
   for (const text of commandWarnings(command)) log.warn('settings', text)
   if (resolved.shell.value) for (const text of lostQuotes(context.wrapped)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)
