@@ -22,7 +22,7 @@ export type { CampaignOptions } from './election/campaign.ts'
 export type { CandidateOptions, ElectionOptions } from './election/options.ts'
 export type { HealthCheck, HealthOptions, HealthPredicateOptions } from './election/health.ts'
 export type { LeadOptions, Work } from './election/lead.ts'
-export type { ElectionLogger } from './election/logger.ts'
+export type { ElectionLogger, NestStyleLogger } from './election/logger.ts'
 export type { Leadership, LeadershipJson } from './election/leadership.ts'
 export type { LeadershipBase } from './election/leadership-base.ts'
 export type {

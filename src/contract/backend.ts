@@ -61,7 +61,7 @@ export interface BackgroundFailure {
   readonly isCounted?: true
 }
 
-/** Compatible with `console`, pino and winston. */
+/** Compatible with `console`, pino, winston and NestJS. */
 export interface AdviceLogger {
   warn(message: string): void
 }
@@ -76,6 +76,8 @@ export interface BackendEnv {
   readonly clock: Clock & DeprecatedClock
   readonly random: Random
   report(failure: BackgroundFailure): void
+  /** The same environment, with failures going to `logger`. Absent if the user has set `onBackgroundFailure`. */
+  withLogger?(logger: AdviceLogger): BackendEnv
 }
 
 export interface Cancellable {

@@ -16,9 +16,13 @@ export interface EnvironmentOptions {
   readonly onClockStep?: 'count' | 'lose' | 'ignore' | undefined
   /** @default the system's source of randomness */
   readonly random?: Random | undefined
-  /** Receives background failures, which cannot be thrown to any caller. @default process.emitWarning */
+  /** Receives every background failure, which cannot be thrown to any caller. @default the logger */
   readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
-  /** Receives advice about likely mistakes in the setup. `false` silences it. @default process.emitWarning */
+  /**
+   * Logs background failures, unless `onBackgroundFailure` is set, and advice about likely mistakes in the setup. `false`
+   * silences the advice.
+   * @default for failures the logger of an election on this backend; otherwise process.emitWarning
+   */
   readonly logger?: AdviceLogger | false | undefined
 }
 

@@ -54,7 +54,7 @@ export class BackendShares {
     try {
       await leaving
     } catch (error) {
-      this.#settings.backend.env.report({ during: `close of election '${this.#settings.name}'`, error })
+      this.#settings.env.report({ during: `close of election '${this.#settings.name}'`, error })
     }
   }
 }

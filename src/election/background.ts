@@ -25,8 +25,7 @@ export class BackgroundCampaign {
 
   /** Rejects if `leading` does so at the start. Later there is no caller to tell, so its error is reported. */
   async begin(leading: Promise<unknown>): Promise<void> {
-    const { name, backend } = this.#source.settings
-    const { env } = backend
+    const { name, env } = this.#source.settings
     const running = leading.finally(() => this.#over.abort())
     await answerWithin(Promise.race([this.#accepted.promise, running]), undefined, {
       clock: env.clock,

@@ -84,7 +84,7 @@ export async function campaign(
   plan: CampaignPlan = {},
 ): Promise<HeldLeadershipBase> {
   const { settings, health, drain, retryRule, tracker } = context
-  const { env } = settings.backend
+  const { env } = settings
   let hadSession = false
   let shortSessions = 0
   let standBy: { leave(): Promise<void> } | undefined
@@ -126,7 +126,7 @@ export async function campaign(
 
 export function reportRetried({ settings, tracker }: CampaignContext, error: unknown): void {
   tracker.failed('backend', error)
-  settings.backend.env.report({ during: `campaign for '${settings.name}'`, error })
+  settings.env.report({ during: `campaign for '${settings.name}'`, error })
 }
 
 async function openSession(context: CampaignContext, signal: AbortSignal): Promise<SessionShare> {

@@ -62,7 +62,7 @@ export class DrainedCandidate {
   }
 
   #report(error: Error): void {
-    const { name, backend } = this.#settings
-    backend.env.report({ during: `campaign for '${name}'`, error })
+    const { name, env } = this.#settings
+    env.report({ during: `campaign for '${name}'`, error })
   }
 }

@@ -71,7 +71,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     this.name = settings.name
     const { health, backend, leaseMs } = settings
     this.health =
-      health && new HealthWatch(health, backend.env, `health check of candidate '${this.candidateId}'`)
+      health && new HealthWatch(health, this.settings.env, `health check of candidate '${this.candidateId}'`)
     this.drain = drain === undefined ? null : new DrainedCandidate(drain, settings)
     this.retryRule = new RetryRule(backend, 'campaign')
     this.tracker = new StateTracker(backend.env.clock, leaseMs)
@@ -126,7 +126,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     checkKeys(options, ['onElected', 'onLost', 'drainMs'], '')
     checkCallback('onElected', options.onElected)
     checkCallback('onLost', options.onLost)
-    const work = workOf(options, this.settings.backend.env)
+    const work = workOf(options, this.settings.env)
     checkLeadOptions(work, options)
     this.#refuseUnlessIdle()
     this.#background = new BackgroundCampaign(this.#source)

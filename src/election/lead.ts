@@ -72,7 +72,7 @@ export function checkLeadOptions(work: unknown, options: LeadOptions): void {
 
 /** Campaigns and runs the work, again and again, until the work returns or `plan.stop` aborts. */
 export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<T>): Promise<T | undefined> {
-  const { env } = context.settings.backend
+  const { env } = context.settings
   let failures = 0
   let unreachable = 0
   let reported: string | undefined

@@ -314,7 +314,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   }
 
   #report(during: string, error: unknown): void {
-    this.#win.settings.backend.env.report({ during, error })
+    this.#win.settings.env.report({ during, error })
   }
 
   #checkSupported(feature: string, supported: boolean): void {
@@ -341,7 +341,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 }
 
 /** Leaves a candidacy, and reports a failure. Never rejects: the store frees the election when the lease has run out. */
-export async function leave(candidacy: Candidacy, { name, backend }: ElectionSettings): Promise<void> {
+export async function leave(candidacy: Candidacy, { name, env }: ElectionSettings): Promise<void> {
   try {
     if ((await candidacy.leave({})) !== 'unknown' || candidacy.hasReported === true) return
     throw new MandateError(
@@ -350,6 +350,6 @@ export async function leave(candidacy: Candidacy, { name, backend }: ElectionSet
       {},
     )
   } catch (error) {
-    backend.env.report({ during: releaseOf(name), activity: 'release', error })
+    env.report({ during: releaseOf(name), activity: 'release', error })
   }
 }

@@ -10,7 +10,13 @@ const ADVICE_MAX = 20
 /** Logs when the candidate is elected and when it stops leading. Compatible with `console`, pino and winston. */
 export interface ElectionLogger {
   info(message: string): void
-  /** Called for a leadership that was lost rather than given up, and for advice about a likely mistake. */
+  /** Called for a leadership that was lost rather than given up, for background failures, and for advice. */
+  warn(message: string): void
+}
+
+/** A logger that has `log` instead of `info`, like that of NestJS. */
+export interface NestStyleLogger {
+  log(message: string): void
   warn(message: string): void
 }
 
@@ -31,8 +37,10 @@ const stderrLogger: ElectionLogger = { info: writeLine, warn: writeLine }
 export function loggerOf(given: unknown): ElectionLogger | null {
   if (given === undefined) return process.env['NODE_ENV'] === 'test' ? null : stderrLogger
   if (given === false) return null
-  if (isLogger(given)) return given
-  const expected = 'false, or an object with info() and warn(), such as console'
+  if (hasMethods(given, ['info', 'warn'])) return given
+  if (hasMethods(given, ['log', 'warn']))
+    return { info: (message) => given.log(message), warn: (message) => given.warn(message) }
+  const expected = 'false, or an object with warn() and either info() or log(), such as console'
   throw new MandateError('INVALID_OPTIONS', `option logger is not valid; expected ${expected}`, {
     option: 'logger',
     value: given,
@@ -40,9 +48,12 @@ export function loggerOf(given: unknown): ElectionLogger | null {
   })
 }
 
-function isLogger(value: unknown): value is ElectionLogger {
+function hasMethods<Name extends string>(
+  value: unknown,
+  names: readonly Name[],
+): value is Record<Name, (message: string) => void> {
   if (typeof value !== 'object' || value === null) return false
-  return ['info', 'warn'].every((level) => typeof Reflect.get(value, level) === 'function')
+  return names.every((name) => typeof Reflect.get(value, name) === 'function')
 }
 
 interface LoggedLeadership {

@@ -7,13 +7,20 @@ import {
   checkPriority,
 } from '../contract/backend.ts'
 import { isSignal, signalIn } from '../waiting/call-signal.ts'
-import type { Backend, BackendCapabilities, Exclusivity, Guarantee, Metadata } from '../contract/backend.ts'
+import type {
+  Backend,
+  BackendCapabilities,
+  BackendEnv,
+  Exclusivity,
+  Guarantee,
+  Metadata,
+} from '../contract/backend.ts'
 import { healthSettings } from './health.ts'
 import type { HealthCheck, HealthOptions, HealthPredicateOptions, HealthSettings } from './health.ts'
 import { unknownOptions } from '../input/unknown-options.ts'
 import { DefaultCandidateId } from './candidate-id.ts'
 import { adviser, loggerOf } from './logger.ts'
-import type { ElectionLogger } from './logger.ts'
+import type { ElectionLogger, NestStyleLogger } from './logger.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 
 export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
@@ -32,10 +39,11 @@ export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
   readonly leaseMs?: number | undefined
   readonly candidate?: CandidateOptions | undefined
   /**
-   * Logs when this candidate is elected, and when and why it stops leading. `false` turns logging off.
+   * Logs when this candidate is elected, and when and why it stops leading. `false` turns these lines off. A logger
+   * that you pass also gets background failures, unless the backend has an `onBackgroundFailure`.
    * @default lines on stderr, and nothing if NODE_ENV is `test`
    */
-  readonly logger?: ElectionLogger | false | undefined
+  readonly logger?: ElectionLogger | NestStyleLogger | false | undefined
   /**
    * Releases the leadership when the process exits, including through an uncaught exception or `process.exit()`, so
    * that the successor need not wait for the lease. This is best effort. Turn it on only if the successor may overlap
@@ -74,6 +82,8 @@ export interface ElectionSettings {
   readonly health: HealthSettings | null
   /** Null: nothing is logged. */
   readonly logger: ElectionLogger | null
+  /** The backend's environment. It reports failures to `logger` if the user has passed one. */
+  readonly env: BackendEnv
   readonly releaseOnExit: boolean
   /** Logs a likely mistake, once. */
   readonly advise: (advice: string) => void
@@ -110,6 +120,7 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
   checkPriority(priority, 'candidate.priority')
   const metadata = metadataOf(given, capabilities, 'candidate.metadata')
   const logger = loggerOf(options.logger)
+  const env = (options.logger && logger && backend.env.withLogger?.(logger)) || backend.env
   const advise = adviser(logger, name, backend.env)
   const health =
     candidate.health === undefined ? null : healthSettings(candidate.health, 'candidate.health', advise)
@@ -128,6 +139,7 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
     metadata,
     health,
     logger,
+    env,
     releaseOnExit,
     advise,
     releaseId: () => defaultId?.release(),

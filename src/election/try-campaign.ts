@@ -63,10 +63,10 @@ export async function tryWork<T>(
   context: CampaignContext,
   plan: WorkPlan<T>,
 ): Promise<Skipped | { readonly value: T } | { readonly error: unknown }> {
-  const { name, backend } = context.settings
+  const { name, env } = context.settings
   const attempted = await tryCampaign(context, plan.stop)
   if (!attempted.won) return attempted
-  const result = await leadOnce(attempted.leadership, plan, backend.env)
+  const result = await leadOnce(attempted.leadership, plan, env)
   if (result.is !== 'lost' && result.is !== 'resigned') return result
   if (plan.stop.aborted) throw cancelled(plan.stop, `the work of election '${name}'`)
   return { error: attempted.leadership.signal.reason }

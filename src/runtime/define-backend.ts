@@ -31,7 +31,7 @@ import { backendClosed, OpenCalls } from './open-calls.ts'
 import { twoLeases } from './session/failures.ts'
 import { SharedResource } from './shared-resource.ts'
 import type { Reference } from './shared-resource.ts'
-import { adviserOf, warn, warnSparingly } from './warn.ts'
+import { adviserOf, FailureLog, warn } from './warn.ts'
 import { isMandateError, MandateError } from '../errors.ts'
 import { type ClockOption, withBothNames } from '../contract/clock-option.ts'
 import type { Random } from '../seams/random.ts'
@@ -46,9 +46,9 @@ export interface BackendOptions {
   readonly clock?: ClockOption | undefined
   /** @default the system's source of randomness */
   readonly random?: Random | undefined
-  /** Receives background failures, which cannot be thrown to any caller. @default a process warning */
+  /** Receives background failures, which cannot be thrown to any caller. @default the logger */
   readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
-  /** Receives advice about likely mistakes in the setup. `false` silences it. @default a process warning */
+  /** Logs background failures and advice about the setup. `false` silences the advice. @default a process warning */
   readonly logger?: AdviceLogger | false | undefined
   readonly timing: LeaseTiming
   /** @default host name and a random suffix, the same for every election on this backend */
@@ -377,15 +377,25 @@ async function inTurn(close: () => Promise<void>, driver: { release(): Promise<v
 
 function environment(options: BackendOptions): BackendEnv {
   const clock = withBothNames(options.clock ?? systemClock())
-  const report = options.onBackgroundFailure ?? warnSparingly(clock)
+  const random = options.random ?? systemRandom()
+  const listener = options.onBackgroundFailure ?? new FailureLog(clock, options.logger).listener
+  const log = FailureLog.behind(listener)
   const advise = adviserOf(options.logger, clock)
-  return {
+  const reportingTo = (report: (failure: BackgroundFailure) => void): BackendEnv => ({
     clock,
-    random: options.random ?? systemRandom(),
+    random,
     report: (failure) => {
       // The listener belongs to the user. An error in it must not end a renewal, nor the process.
       const told = (async () => (failure.isAdvice === true ? advise : report)(failure))()
       told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
+    },
+  })
+  if (log === undefined) return reportingTo(listener)
+  return {
+    ...reportingTo(listener),
+    withLogger: (logger) => {
+      log.offer(logger)
+      return reportingTo((failure) => log.add(failure, logger))
     },
   }
 }

@@ -1,6 +1,7 @@
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { systemClock } from '../system/clock.ts'
 import { manualClock } from '../testing/manual-clock.ts'
-import { warn, warnSparingly } from './warn.ts'
+import { FailureLog, warn } from './warn.ts'
 
 const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
 afterEach(() => emitted.mockClear())
@@ -24,18 +25,18 @@ it('shows an outage without a stack', () => {
   expect(emitted).toHaveBeenCalledWith('renewal: no answer', { type: 'MandateWarning' })
 })
 
-it('repeats an outage once a minute, and shows each error of a callback', () => {
+it('repeats an outage once a minute, and counts what it has left out', () => {
   const clock = manualClock()
-  const report = warnSparingly(clock)
+  const report = new FailureLog(clock).listener
   const outage = { during: 'renewal', error: new Error('no answer') }
   const thrown = { during: 'work', error: new Error('no invoice'), fromCallback: true }
-  for (const failure of [outage, outage, thrown, thrown]) report(failure)
+  for (const failure of [outage, outage, outage, thrown]) report(failure)
   clock.advance(60_000)
   report(outage)
   expect(emitted.mock.calls.map(([text]) => text)).toEqual([
     'renewal: no answer',
     'work: no invoice',
-    'work: no invoice',
+    'renewal (the last of 2 more within a minute): no answer',
     'renewal: no answer',
   ])
 })
@@ -58,7 +59,7 @@ it('accepts an error that is its own cause', () => {
 
 it('names only the first elections that one outage fails', () => {
   const clock = manualClock()
-  const report = warnSparingly(clock)
+  const report = new FailureLog(clock).listener
   const error = new Error('no answer')
   for (let index = 0; index < 1000; index++) report({ during: `release ${index}`, error })
   report({ during: 'release 999', error: new Error('refused') })
@@ -66,8 +67,47 @@ it('names only the first elections that one outage fails', () => {
   report({ during: 'release 999', error })
   expect(emitted.mock.calls.map(([text]) => text).slice(8)).toEqual([
     'release 8: no answer',
-    'release 9 (further ones are not shown): no answer',
+    'release 9 (further ones are only counted): no answer',
     'release 999: refused',
+    'release 999 (the last of 990 more within a minute): no answer',
     'release 999: no answer',
   ])
+})
+
+it('logs one stack, a few lines and then a count for 2,000 errors that name their tenant', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const lines: string[] = []
+  const log = new FailureLog(systemClock(), { warn: (line) => lines.push(line) })
+  for (let key = 0; key < 2000; key++)
+    log.add({ during: `key ${key}`, error: new Error(`no schema tenant-${key}`), fromCallback: true })
+  expect(lines).toHaveLength(10)
+  expect(lines.filter((line) => line.includes('\n    at '))).toHaveLength(1)
+  vi.advanceTimersByTime(61_000)
+  expect(lines.slice(10)).toEqual(['key 1999 (the last of 1990 more within a minute): no schema tenant-1999'])
+})
+
+it('limits the lines even if no two messages are alike', () => {
+  const log = new FailureLog(manualClock())
+  for (let key = 1; key <= 500; key++) log.add({ during: 'work', error: new Error('x'.repeat(key)) })
+  expect(emitted).toHaveBeenCalledTimes(40)
+})
+
+it('cuts a very long message, also within its stack', () => {
+  warn({ during: 'work', error: new Error('x'.repeat(1_000_000)), fromCallback: true })
+  expect(emitted.mock.calls[0]?.[0]).toMatch(/^work: x{1000}… \(999000 more characters\)$/)
+  expect(JSON.stringify(emitted.mock.calls[0])).toMatch(/^.{2000,6000}$/)
+})
+
+it("gives a warning the error's code", () => {
+  warn({ during: 'renewal', error: Object.assign(new Error('no answer'), { code: 'ETIMEDOUT' }) })
+  expect(emitted).toHaveBeenCalledWith('renewal: no answer', { type: 'MandateWarning', code: 'ETIMEDOUT' })
+})
+
+it('falls back to a warning if the logger throws', () => {
+  const fail = (): never => {
+    throw new Error('closed')
+  }
+  new FailureLog(manualClock(), { warn: fail }).add({ during: 'renewal', error: new Error('no answer') })
+  expect(emitted).toHaveBeenCalledWith('renewal: no answer', { type: 'MandateWarning' })
 })

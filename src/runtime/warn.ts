@@ -1,65 +1,106 @@
+/** Where background failures go without `onBackgroundFailure`: to the user's logger, or else to process warnings. */
 import { isError, messageOf } from '../errors.ts'
 import type { AdviceLogger, BackgroundFailure } from '../contract/backend.ts'
 import type { Clock } from '../seams/clock.ts'
 import { printable } from '../input/control-characters.ts'
+import { Repetitions } from './repetitions.ts'
 
 /** Errors of these classes are bugs, wherever they come from. */
 const BUGS = [TypeError, ReferenceError, RangeError, SyntaxError]
 /** An error may be its own cause. */
 const CAUSES_MAX = 5
-const QUIET_MS = 60_000
-const TEXTS_MAX = 100
-/** The most warnings a minute with the same error message. One outage may affect thousands of elections. */
-const NAMED_MAX = 10
+/** A message may hold a whole response or statement. */
+const MESSAGE_LENGTH_MAX = 1000
+const STACK_LENGTH_MAX = 4000
 
-/** An outage may be noticed ten times a second. Each failure is shown once a minute. */
-export class Repetitions {
-  /** Maps an error message and an activity to the time of their last warning. */
-  readonly #shown = new Map<string, Map<string, number>>()
+type Listener = (failure: BackgroundFailure) => void
 
-  /** Returns the activity to show before `reason`, or undefined for a repetition. */
-  toShow(during: string, reason: string, nowMs: number): string | undefined {
-    const shown = this.#shown.get(reason) ?? new Map<string, number>()
-    for (const [activity, atMs] of shown) if (nowMs - atMs >= QUIET_MS) shown.delete(activity)
-    if (shown.has(during) || shown.size === NAMED_MAX) return undefined
-    if (this.#shown.size >= TEXTS_MAX) this.forget()
-    this.#shown.set(reason, shown.set(during, nowMs))
-    return shown.size === NAMED_MAX ? `${during} (further ones are not shown)` : during
+/** The log of one backend and of everything that runs on it. */
+export class FailureLog {
+  static readonly #byListener = new WeakMap<Listener, FailureLog>()
+  /** Stands in for `onBackgroundFailure` where a backend is created on the user's behalf. */
+  readonly listener: Listener = (failure) => this.add(failure)
+  readonly #repetitions: Repetitions
+  #logger: AdviceLogger | undefined
+
+  constructor(clock: Clock, logger?: AdviceLogger | false) {
+    this.#repetitions = new Repetitions(() => clock.monotonicMs())
+    this.#logger = logger === false ? undefined : logger
+    FailureLog.#byListener.set(this.listener, this)
   }
 
-  forget(): void {
-    this.#shown.clear()
+  /** Undefined if the listener is the user's own. */
+  static behind(listener: Listener): FailureLog | undefined {
+    return FailureLog.#byListener.get(listener)
   }
-}
 
-/** Like `warn`, without repetitions. Errors of the user's callbacks are all shown. */
-export function warnSparingly(clock: Clock): (failure: BackgroundFailure) => void {
-  const repetitions = new Repetitions()
-  return (failure) => {
+  /** A backend without a logger borrows the first one that an election on it was given. */
+  offer(logger: AdviceLogger): void {
+    this.#logger ??= logger
+  }
+
+  add(failure: BackgroundFailure, logger = this.#logger): void {
     if (failure.isCounted === true) return
-    if (failure.fromCallback === true) return warn(failure)
-    const during = repetitions.toShow(failure.during, messageOf(failure.error), clock.monotonicMs())
-    if (during !== undefined) warn({ ...failure, during })
+    this.#repetitions.add({
+      during: failure.during,
+      reason: cut(messageOf(failure.error), MESSAGE_LENGTH_MAX),
+      show: (during, isFirst) => {
+        const warning = warningOf({ ...failure, during }, isFirst)
+        if (logger === undefined) emit(warning)
+        else void log(logger, warning)
+      },
+    })
   }
 }
 
 /** Advice stays away from `onBackgroundFailure`, where programs page somebody or exit. */
-export function adviserOf(
-  logger: AdviceLogger | false | undefined,
-  clock: Clock,
-): (advice: BackgroundFailure) => void {
-  if (logger === undefined) return warnSparingly(clock)
+export function adviserOf(logger: AdviceLogger | false | undefined, clock: Clock): Listener {
+  if (logger === undefined) return new FailureLog(clock).listener
   if (logger === false) return () => undefined
   return ({ during, error }) => logger.warn(printable(`${during}: ${messageOf(error)}`))
 }
 
-/** Reports a failure as a warning, if no listener was given. */
-export function warn({ during, error, fromCallback }: BackgroundFailure): void {
+/** Reports a failure as a process warning. */
+export function warn(failure: BackgroundFailure): void {
+  emit(warningOf(failure, true))
+}
+
+interface Warning {
+  readonly message: string
+  readonly code?: string
+  readonly detail?: string
+}
+
+function warningOf({ during, error, fromCallback }: BackgroundFailure, wantsStack: boolean): Warning {
   // A bug is found by its stack. The stack of an outage would only hide the message.
   const isBug = fromCallback === true || BUGS.some((kind) => error instanceof kind)
-  const detail = isBug && isError(error) ? { detail: stacksOf(error) } : {}
-  // Another peer may have written the reason, and Node prints warnings unescaped.
-  process.emitWarning(printable(`${during}: ${messageOf(error)}`), { type: 'MandateWarning', ...detail })
+  const code: unknown = Reflect.get(Object(error), 'code')
+  return {
+    // Another peer may have written the reason, and Node prints warnings unescaped.
+    message: printable(`${cut(during, MESSAGE_LENGTH_MAX)}: ${cut(messageOf(error), MESSAGE_LENGTH_MAX)}`),
+    ...(typeof code === 'string' && /^\w{1,64}$/.test(code) && { code }),
+    ...(wantsStack && isBug && isError(error) && { detail: stacksOf(error) }),
+  }
+}
+
+function emit({ message, ...more }: Warning): void {
+  process.emitWarning(message, { type: 'MandateWarning', ...more })
+}
+
+/** Passes one string, because loggers disagree about where an error belongs among the arguments. */
+async function log(logger: AdviceLogger, warning: Warning): Promise<void> {
+  const { message, code, detail } = warning
+  const line = code === undefined ? message : `${message} [${code}]`
+  try {
+    // A logger may throw, or return a promise that rejects.
+    await (logger.warn(detail === undefined ? line : `${line}\n${detail}`) as unknown)
+  } catch {
+    return emit(warning)
+  }
+  const heard = Object.assign(new Error(message), { name: 'MandateWarning' }, warning)
+  // Node's own listener is left out, because it would print the failure a second time.
+  for (const listener of process.rawListeners('warning'))
+    if (listener.name !== 'onWarning') process.nextTick(() => listener.call(process, heard))
 }
 
 /** Includes the causes, because `fetch failed` alone does not say what was refused. */
@@ -69,8 +110,15 @@ function stacksOf(error: Error): string {
   while (isError(next) && stacks.length < CAUSES_MAX) {
     const message = messageOf(next)
     // A line break in the message could forge a line of the log.
-    stacks.push((next.stack ?? message).replace(message, () => message.replaceAll('\n', '\n    ')))
+    const indented = cut(message, MESSAGE_LENGTH_MAX).replaceAll('\n', '\n    ')
+    const stack = (next.stack ?? message).replace(message, () => indented)
+    stacks.push(cut(stack, STACK_LENGTH_MAX))
     next = next.cause
   }
   return stacks.join('\nCaused by: ').split('\n').map(printable).join('\n')
+}
+
+function cut(text: string, lengthMax: number): string {
+  if (text.length <= lengthMax) return text
+  return `${text.slice(0, lengthMax)}… (${text.length - lengthMax} more characters)`
 }

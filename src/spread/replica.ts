@@ -57,7 +57,7 @@ export class Replica implements ReplicaContext {
 
   constructor(settings: SpreadSettings, drain: Drain | undefined, work: WorkOptions, onJoined: () => void) {
     this.settings = settings
-    this.env = settings.backend.env
+    this.env = settings.env
     this.drain = drain
     this.#onJoined = onJoined
     this.#planning = electionOf(settings, 'plan')

@@ -10,7 +10,7 @@ import { checkOptions, isText, type OptionRules } from '../contract/option-probl
 import { MandateError } from '../errors.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 import { hideSecrets } from '../input/secrets.ts'
-import { adviserOf, warnSparingly } from '../runtime/warn.ts'
+import { adviserOf, FailureLog } from '../runtime/warn.ts'
 import { systemClock } from '../system/clock.ts'
 import { isEmbedded, type BackendDescription } from './description.ts'
 import { present } from './fields.ts'
@@ -54,7 +54,8 @@ export async function backendFromUrl<G extends Guarantee = 'linearizable'>(
   checkOptions(options, RULES)
   const advise = adviserOf(options.logger, systemClock())
   const backend = await createBuiltIn(withIdentity(described(url), options), {
-    onBackgroundFailure: options.onBackgroundFailure ?? warnSparingly(systemClock()),
+    onBackgroundFailure:
+      options.onBackgroundFailure ?? new FailureLog(systemClock(), options.logger).listener,
     warn: (warning) => advise({ during: 'backend URL', error: urlError(warning) }),
   })
   return backend as Backend<G>

@@ -17,13 +17,17 @@ it('a failure is repeated after a minute, and the return of the store is the las
     report(failure)
     await vi.advanceTimersByTimeAsync(1000)
   }
-  expect(told).toEqual(['renewal: no answer', 'renewal: no answer'])
+  expect(told).toEqual([
+    'renewal: no answer',
+    'renewal (the last of 59 more within a minute): no answer',
+    'renewal: no answer',
+  ])
   isUp = true
   await vi.advanceTimersByTimeAsync(5000)
-  expect(told.slice(2)).toEqual(['the backend answers again'])
+  expect(told.slice(3)).toEqual(['the backend answers again'])
   isUp = false
   report(failure)
-  expect(told.slice(3)).toEqual(['renewal: no answer'])
+  expect(told.slice(4)).toEqual(['renewal: no answer'])
 })
 
 it('reports no recovery while a store answers reads and refuses writes', async () => {
@@ -39,7 +43,10 @@ it('reports no recovery while a store answers reads and refuses writes', async (
   }
   expect(told).toEqual(['campaign: NOREPLICAS'])
   await vi.advanceTimersByTimeAsync(30_000)
-  expect(told.slice(1)).toEqual(['the backend answers again'])
+  expect(told.slice(1)).toEqual([
+    'campaign (the last of 24 more within a minute): NOREPLICAS',
+    'the backend answers again',
+  ])
 })
 
 it('reports no recovery after one refused write while no candidate can win', async () => {

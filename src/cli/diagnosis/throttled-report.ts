@@ -1,6 +1,6 @@
 /** Reports background failures, which may come ten times a second while a peer is down. */
 import type { Backend, BackgroundFailure, Guarantee } from '../../contract/backend.ts'
-import { Repetitions } from '../../runtime/warn.ts'
+import { Repetitions } from '../../runtime/repetitions.ts'
 import { createElection, isMandateError } from '../../index.ts'
 import { readable } from '../terminal/error-text.ts'
 
@@ -23,7 +23,7 @@ export function reportSparingly(
   say: (text: string) => void,
   answers?: () => Promise<StoreAnswer>,
 ): (failure: BackgroundFailure) => void {
-  const repetitions = new Repetitions()
+  const repetitions = new Repetitions(() => performance.now())
   let isAway = false
   let [failedAt, backAt] = [-Infinity, -Infinity]
   const awaitReturn = async (): Promise<void> => {
@@ -44,10 +44,8 @@ export function reportSparingly(
     const reason = readable(error)
     const isOutage = isMandateError(error, 'BACKEND_UNAVAILABLE')
     if (isOutage) failedAt = performance.now()
-    const shown = repetitions.toShow(during, reason, performance.now())
-    if (shown === undefined) return
-    say(`${shown}: ${reason}`)
-    if (answers === undefined || isAway || !isOutage) return
+    const isShown = repetitions.add({ during, reason, show: (activity) => say(`${activity}: ${reason}`) })
+    if (!isShown || answers === undefined || isAway || !isOutage) return
     isAway = true
     void awaitReturn()
   }
