@@ -8,7 +8,7 @@ import { setPatientTimer } from '../links/handshake-timeout.ts'
 import type { EngineName } from '../wire/refusals.ts'
 import type { Answer, View } from '../wire/discovery-messages.ts'
 
-/** For each round trip. Shorter than the time that a peer allows, so that a slow replica is asked again soon. */
+/** The timeout for each round trip. It is shorter than a peer's, so that a slow replica is asked again soon. */
 const ANSWER_MS = 1000
 const MAX_QUEUED_BYTES = 64 * 1024
 
@@ -16,7 +16,7 @@ export interface Asking {
   readonly connector: Connector
   readonly clock: Clock
   readonly question: Question
-  /** Of the peer at the address. Only Raft has replicas that find each other. @default 'raft' */
+  /** The engine of the peer at the address. Only Raft supports discovery. @default 'raft' */
   readonly engine?: EngineName
 }
 
@@ -29,7 +29,7 @@ export async function askReplicas(
   return new Map(await Promise.all(answers))
 }
 
-/** Sends the order of an operator. @throws FORBIDDEN if the credentials are not an operator's */
+/** Sends an operator's command. @throws FORBIDDEN if the credentials are not an operator's */
 export async function orderReplica(address: string, asking: Asking): Promise<void> {
   const answer = await askReplica(address, asking)
   if (answer.is === 'silent' && answer.kind === 'permissions')

@@ -1,6 +1,6 @@
 /**
  * How replicas agree on a new cluster. One of them proposes a plan, and each replica accepts one plan only. The founder
- * alone decides that the cluster begins, once all have accepted and the leases of an earlier cluster are over.
+ * alone decides that the cluster begins, once all have accepted and the leases of an earlier cluster have expired.
  */
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import { replicasIn, type ClusterPlan, type Located, type View } from '../wire/discovery-messages.ts'
@@ -26,12 +26,12 @@ export function planOf(
   }
 }
 
-/** The time between accepting a plan and the beginning of its cluster. */
+/** Tracks the period between accepting a plan and the start of its cluster. */
 export class Bootstrap {
   readonly #plan: ClusterPlan
   readonly #self: string
   readonly #acceptedAt: number
-  /** Storage ids. */
+  /** The storage ids of the replicas that have accepted the plan. */
   readonly #acceptedBy = new Set<string>()
   #completeSince: number | undefined
 

@@ -1,4 +1,4 @@
-/** Remembers the last cluster that a replica or client has known, also after it has lost sight of it. */
+/** Remembers the last cluster that a replica or client has known, even after losing contact with it. */
 import { isNewer } from '../../protocols/raft/members.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Standing } from '../roster/roster-options.ts'
@@ -49,14 +49,14 @@ export class ClusterMemory {
     )
   }
 
-  /** As of the last look. `lost` also if no cluster is known. */
+  /** The cluster's state as of the last search. It is also `lost` if no cluster is known. */
   get fate(): Fate {
     return this.standing?.hasLeader === true ? { is: 'led' } : this.#fate
   }
 
   /**
-   * No token of a known cluster is above this, because no cluster grants one each microsecond. A founder's clock may
-   * have been ahead of ours, so the time is also counted from its token floor.
+   * An upper bound for the tokens of all known clusters, because none grants one every microsecond. A founder's clock
+   * may have been ahead of ours, so the time is also counted from its token floor.
    */
   get highestToken(): number {
     const { clock } = this.#options
@@ -70,13 +70,15 @@ export class ClusterMemory {
     this.#ledAt = this.#options.clock.monotonicMs()
   }
 
-  /** The peer of this process has a leader, so the conclusions of earlier looks are outdated. */
+  /** Discards the conclusions of earlier searches, once this process's peer has a leader. */
   settle(): void {
     const { known } = this
     if (known !== null) this.begin(known)
   }
 
-  /** `self`: the replica in this process. As a member it keeps to its own cluster. */
+  /**
+   * Updates the memory from a search. `self` is the local replica, which sticks to its own cluster if it is a member.
+   */
   saw(view: View, self?: ShownReplica): Fate {
     const own = this.known
     const known =
@@ -97,7 +99,7 @@ export class ClusterMemory {
       this.#departed.add(storageId)
   }
 
-  /** This process has given up its log. `leaseMs`: the longest lease in it. */
+  /** Records that this process has given up its log, in which the longest lease was `leaseMs`. */
   left(storageId: string, leaseMs: number): void {
     this.departed(storageId)
     const { known } = this
@@ -105,7 +107,9 @@ export class ClusterMemory {
     this.standing = undefined
   }
 
-  /** An operator says that the missing members never return. Returns false if the cluster does not wait for any. */
+  /**
+   * Marks the missing members as gone at an operator's request. Returns false if the cluster is not waiting for any.
+   */
   giveUpMissing(): boolean {
     const { known, fate } = this
     if (known === null || fate.is !== 'uncertain') return false

@@ -1,8 +1,9 @@
 /**
- * Whether a replica bootstraps a cluster, once it knows of none that could be alive. Several rules make a second
- * cluster unlikely even among replicas that never saw the first one:
+ * Decides whether a replica bootstraps a cluster, once it knows of none that could be alive. Several rules make a
+ * second cluster unlikely even among replicas that never saw the first one:
  *
- * - A cluster may run behind a named address that is silent. A refused connection shows that no process listens there.
+ * - A listed address that does not answer blocks the bootstrap, because a cluster may run there. One that refuses the
+ *   connection does not.
  * - A lookup counts only if it names the replica itself, because then it is recent enough to name all older replicas.
  * - The oldest replicas are the founders, so that different answers of the DNS server lead to the same plan.
  */
@@ -10,10 +11,10 @@ import { replicasIn, type Located, type ShownReplica, type View } from '../wire/
 
 export type Decision =
   | { readonly is: 'wait'; readonly reason: string }
-  /** `rank`: the number of replicas that propose a plan before this one. */
+  /** `rank` is the number of replicas that get to propose a plan before this one. */
   | { readonly is: 'found'; readonly members: readonly Located[]; readonly rank: number }
 
-/** `named`: the addresses of a current lookup. `isForced`: an operator vouches for the silent ones. */
+/** `named` holds the addresses of a current lookup. `isForced` means that an operator says to ignore silent ones. */
 export function decide(
   self: ShownReplica,
   view: View,
@@ -49,8 +50,8 @@ export function decide(
 }
 
 /**
- * A cluster that was scaled below `expect` starts again at that size. A single replica never does, because several of
- * them could each take itself for that one.
+ * A cluster that was scaled below `expect` starts again at that size. That does not apply to a size of one, because
+ * several replicas could each believe that they are the one.
  */
 export function foundersNeeded({ expect, known }: ShownReplica): number {
   const staying = known?.members.filter(({ isStopping }) => !isStopping).length ?? 0
@@ -63,7 +64,7 @@ export const duplicateId = (id: string): string =>
 /** True for a replica that can be a founder. */
 export const isReady = ({ replica }: Located): boolean => replica.plan === null && replica.isStopping !== true
 
-/** Why too few replicas can be founders. Undefined: enough can. */
+/** Explains why too few replicas can be founders, or returns undefined if there are enough. */
 export function tooFew(replicas: readonly Located[], expect: number): string | undefined {
   const ready = replicas.filter(isReady)
   if (ready.length >= expect) return undefined
@@ -99,7 +100,7 @@ function strangeness(self: ShownReplica, { address, replica }: Located): string 
   return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options. A cluster without a name is named after the exact value of \`discover\``
 }
 
-/** By the wall clocks of the replicas, so that all see the same order. */
+/** Orders replicas by the start times that they report, so that all see the same order. */
 function byAge({ replica: a }: Located, { replica: b }: Located): number {
   return a.startedAt - b.startedAt || (a.storageId < b.storageId ? -1 : 1)
 }

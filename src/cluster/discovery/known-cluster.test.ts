@@ -24,7 +24,7 @@ it('a silent learner may have got the votes, unless it had announced its stop', 
   expect([fateWith(member('d')), fateWith(member('d', { isStopping: true }))]).toEqual(['uncertain', 'lost'])
 })
 
-it('a voter cannot be elected by a change that is missing in its own log', () => {
+it("a change that is missing from a voter's own log cannot help it to be elected", () => {
   const shrunk = { ...known, voters: ['a'] }
   expect([fateOf(shrunk, [a]).is, fateOf(shrunk, [a], known).is]).toEqual(['electing', 'lost'])
 })

@@ -26,7 +26,7 @@ export type Fate =
   | { readonly is: 'older-release' }
   /** Too few voters answer, but the `missing` members may be running the cluster elsewhere, or may come back. */
   | { readonly is: 'uncertain'; readonly missing: readonly KnownMember[] }
-  /** Every member answers or is gone for good, and those that answer are no majority. */
+  /** Every member answers or is gone for good, and those that answer are not a majority. */
   | { readonly is: 'lost' }
 
 /** The cluster before its log has a roster. In older releases, `voters` says which replica holds each founder's vote. */
@@ -48,7 +48,7 @@ function knownBy({ known, plan, isMember, voters, longestLeaseMs }: ShownReplica
   return plan !== null && isMember ? { ...asFounded(plan, voters), longestLeaseMs } : null
 }
 
-/** Of the clusters with this name, the one to follow: the newest that has a leader, or else the newest. */
+/** Chooses among the clusters with this name, preferring the newest one with a leader, and otherwise the newest. */
 export function bestCluster(own: KnownCluster | null, view: View, name: string): KnownCluster | null {
   const replicas = replicasIn(view).flatMap(({ replica }) => (replica.cluster === name ? replica : []))
   const led = replicas.filter(({ hasLeader }) => hasLeader === true)
@@ -81,8 +81,8 @@ export function updated(own: KnownCluster, view: View): KnownCluster {
 }
 
 /**
- * For a member that was not found. Its process has ended if its address refuses connections, or belongs to another
- * replica. A member with a data directory may still come back, unless it has come back without its data.
+ * Whether a member that was not found is gone. Its process has ended if its address refuses connections or belongs to
+ * another replica. One with a data directory may still come back, unless it has already done so without its data.
  */
 function hasEnded({ id, address, hasDisk }: KnownMember, view: View, replicas: readonly Located[]): boolean {
   const answer = view.get(address)
@@ -100,8 +100,9 @@ export function withGone(known: KnownCluster, isGone: (member: KnownMember) => b
 }
 
 /**
- * `replicas`: all that answer, including the one that asks. `logged`: the members in its own log, if an election is
- * overdue. The newest members may have a majority in vain, because the entry that names them has reached no voter.
+ * `replicas` are all that answered, including the caller. `logged` are the members in the caller's own log, passed if
+ * an election is overdue. A majority of the newest members cannot elect anybody if no voter has the entry that names
+ * them.
  */
 export function fateOf(
   known: KnownCluster,

@@ -10,12 +10,12 @@ import type {
   VoterReplica,
 } from '../wire/discovery-messages.ts'
 
-/** What a replica must not forget while it has the same storage id. */
+/** The state that a replica must keep for as long as it has the same storage id. */
 export interface SavedReplica extends Leaderships {
   readonly storageId: string
   readonly plan: ClusterPlan | null
   readonly isMember: boolean
-  /** It is a member, but no founder. */
+  /** True for a member that is not a founder. */
   readonly hasJoined?: boolean | undefined
   /** The last cluster that it has known. The log of a member is more recent. */
   readonly known?: KnownCluster | undefined
@@ -25,17 +25,17 @@ export interface SavedReplica extends Leaderships {
 }
 
 export interface ReplicaOptions extends Pick<ShownReplica, 'id' | 'cluster' | 'expect' | 'hasDisk'> {
-  /** No token of a cluster is at or below it. @default 0 */
+  /** All tokens of a new cluster will be greater than this. @default 0 */
   readonly highestToken?: number
   /** The longest lease that a cluster of these replicas grants. A new cluster may begin after this time. */
   readonly leaseMaxMs: number
   readonly bounds: ClockBounds
-  /** True: this replica proposes a cluster only after a call of `found()`. */
+  /** If true, this replica proposes a cluster only after a call of `found()`. */
   readonly isManual: boolean
   readonly clock: Clock
   readonly random: Random
-  /** Null: without data. */
+  /** The recovered state, or null if there is none. */
   readonly saved: SavedReplica | null
-  /** Returns once it is on the disk, if there is one. */
+  /** Returns once the state is on disk, if the replica has a disk. */
   save(saved: SavedReplica): void
 }

@@ -62,13 +62,13 @@ class World {
     return { is: 'replica', replica: replica.shown }
   }
 
-  /** What `replica` sees at these addresses, and at those of the voters that it knows. */
+  /** Returns what `replica` sees at these addresses, and at those of the voters that it knows. */
   viewOf(replica: Replica, named: readonly string[]): View {
     const known = votersAskedBy(replica)
     return new Map([...named, ...known].map((address) => [address, this.answerOf(address, replica)]))
   }
 
-  /** Each replica looks at all addresses that are named, once in 250 ms. */
+  /** Lets each replica query all named addresses every 250 ms. */
   run(ms: number, named = [...this.processes.values()].map(({ address }) => address)): void {
     for (let passed = 0; passed < ms; passed += 250) {
       for (const { replica } of this.processes.values()) {
@@ -192,7 +192,7 @@ describe('Replica', () => {
     )
   })
 
-  it.each(['a', 'c'])('the others found a cluster without %s, which cannot write', (full) => {
+  it.each(['a', 'c'])('the others bootstrap a cluster without %s, which cannot write', (full) => {
     const world = new World()
     for (const id of 'abc') {
       world.start(id)
@@ -217,7 +217,7 @@ describe('Replica', () => {
     expect(world.clusters()).toEqual([undefined, undefined, undefined, first, first, first])
   })
 
-  it('founds one cluster with the oldest, a lease after all have accepted; the others are its clients', () => {
+  it('the oldest replicas bootstrap one cluster a lease after all have accepted, and the others become clients', () => {
     const world = new World()
     for (const id of ['d', 'c', 'b', 'a']) {
       world.start(id)
@@ -262,7 +262,7 @@ describe('Replica', () => {
     expect(world.clusters().filter((cluster) => cluster === undefined)).toHaveLength(1)
   })
 
-  it('is founded by hand whatever is silent', () => {
+  it('can be bootstrapped by an operator even if addresses are silent', () => {
     const world = new World()
     for (const id of ['a', 'b', 'c']) world.start(id, { isManual: true })
     world.silent.add('d:1')
@@ -275,7 +275,7 @@ describe('Replica', () => {
     expect(world.clusters()[0]).toBeTypeOf('string')
   })
 
-  it('is not founded by hand once it has a plan, nor later', () => {
+  it("ignores an operator's bootstrap once it has a plan, and does not apply it later", () => {
     const world = new World()
     for (const id of ['a', 'b', 'c']) {
       world.start(id)
@@ -296,7 +296,7 @@ describe('Replica', () => {
     expect(a?.shown.waits).toContain('f:1 does not answer')
   })
 
-  it('founds the next cluster above the tokens, and after the leases, of the one that was lost', () => {
+  it("bootstraps the next cluster with higher tokens, after the lost one's leases have expired", () => {
     const world = new World()
     const lost = { highestToken: 2 ** 51, longestLeaseMs: 20_000 }
     for (const id of ['a', 'b', 'c'])
@@ -361,7 +361,7 @@ class Walk {
   readonly addresses: readonly string[]
   readonly nodes: Map<string, Node>
   readonly #expect: number
-  /** What happens later, if at all. */
+  /** Delayed actions, which may never run. */
   #late: (() => void)[] = []
 
   constructor(seed: number, count: number, expected: number) {
@@ -435,7 +435,7 @@ class Walk {
     else replica.saw(view, named)
   }
 
-  /** For a time all see all, and nothing fails. */
+  /** Runs a calm period in which all replicas see each other and nothing fails. */
   calm(): void {
     for (const { replica } of this.nodes.values()) {
       const answers = [...this.nodes].map(([address, { replica: other }]) => {
@@ -478,13 +478,13 @@ it.each([
   [5, 5],
   [7, 5],
 ])(
-  '%i replicas that expect %i never found two clusters that can elect, and one in the end',
+  '%i replicas that expect %i never bootstrap two clusters that can elect, and end up with one',
   (count, expected) => {
     for (let seed = 1; seed <= 300; seed += 1) expect(problemOf(seed, count, expected)).toBeUndefined()
   },
 )
 
-it('5 replicas that expect 3 may found two clusters, if their views of the DNS server differ', () => {
+it('5 replicas that expect 3 may bootstrap two clusters, if their views of the DNS server differ', () => {
   const problems = Array.from({ length: 100 }, (_, seed) => problemOf(seed, 5, 3))
   expect(problems).toContainEqual(expect.stringContaining('two clusters can elect'))
 })

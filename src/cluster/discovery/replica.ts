@@ -24,7 +24,7 @@ import { decide, duplicateId, foundersNeeded } from './decision.ts'
 import { asFounded, bestCluster, recoveryAdvice, type Fate } from './known-cluster.ts'
 import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 
-/** The next oldest replica proposes a plan if the one before it does not. */
+/** How long each replica waits for the next older one to propose a plan. */
 const NEXT_FOUNDER_MS = 10_000
 /** A member gives up its log only after its cluster has looked lost for this long. */
 const LOST_MS = 2000
@@ -39,7 +39,7 @@ export class Replica {
   #waits: string | null = 'it has not looked for the others yet'
   #bootstrap: Bootstrap | undefined
   #isForced = false
-  /** Since when this replica could bootstrap a cluster. */
+  /** Since when the conditions for a bootstrap have been met. */
   #enoughSince: number | undefined
   #lostSince: number | undefined
   #isLeaving = false
@@ -86,23 +86,23 @@ export class Replica {
     })
   }
 
-  /** This replica should run a Raft peer in the cluster that it knows. */
+  /** Whether this replica should run a Raft peer in the cluster that it knows. */
   get isMember(): boolean {
     return this.#saved.isMember && !this.#isLeaving
   }
 
-  /** This member is no founder, so the log has to admit it. */
+  /** Whether this member is not a founder, and so has to be admitted by the log. */
   get hasJoined(): boolean {
     return this.#saved.hasJoined === true
   }
 
-  /** The cluster of a member, as it is until the log has a roster. */
+  /** The cluster's initial members, which apply until the log has a roster. */
   get firstMembers(): KnownCluster | null {
     const { plan, isMember, voters } = this.#saved
     return plan !== null && isMember ? asFounded(plan, voters) : null
   }
 
-  /** This member has given up its log: stop its peer, and then call `leave`. */
+  /** Whether this member has given up its log. The caller must stop its peer, and then call `leave`. */
   get isLeaving(): boolean {
     return this.#isLeaving
   }
@@ -129,12 +129,12 @@ export class Replica {
     if (this.#isForced) this.memory.giveUpMissing()
   }
 
-  /** The cluster has removed this member, or counts another process under its id. */
+  /** Called when the cluster has removed this member, or has replaced it with another process of the same id. */
   wasRemoved(): void {
     this.#isLeaving = this.#saved.isMember
   }
 
-  /** `named`: the addresses that `discover` has just returned. `view` also has those of the known members. */
+  /** `named` holds the addresses that `discover` has just returned. `view` also covers those of the known members. */
   saw(view: View, named: ReadonlySet<string>): void {
     if (this.#isLeaving) return
     const { plan, isMember } = this.#saved
@@ -150,7 +150,9 @@ export class Replica {
     else this.#await(plan, view, fate)
   }
 
-  /** Becomes a new replica without a log, which still knows the cluster. `led`: the leaderships in that log. */
+  /**
+   * Becomes a new replica without a log, which still knows the cluster. `led` describes the leaderships in the old log.
+   */
   leave(led?: Leaderships): void {
     const { storageId, highestToken, longestLeaseMs } = this.#saved
     this.memory.left(storageId, led?.longestLeaseMs ?? 0)
@@ -197,7 +199,7 @@ export class Replica {
     return standing?.members !== undefined || !hasRoom(known.members) || this.#hasTwin(known, view)
   }
 
-  /** Of two clusters with one name the older one ends, because guards accept only the tokens of the newer one. */
+  /** If two clusters have the same name, the older one ends, because guards accept only the newer one's tokens. */
   #seesNewerCluster(plan: ClusterPlan, view: View, standing: Standing | undefined): boolean {
     const { cluster, expect } = this.#options
     const best = standing?.hasLeader === true ? null : bestCluster(null, view, cluster)

@@ -1,6 +1,6 @@
 /**
- * One listening socket for a replica that is in no cluster, then in one, and later perhaps in another. If it closed in
- * between, the address would refuse connections, and the others would conclude that no process runs there.
+ * A listening socket that stays open while its replica joins and leaves clusters. If it closed in between, the address
+ * would refuse connections, and the others would conclude that no process runs there.
  */
 import type { Connector, Listening } from '../../seams/connector.ts'
 
@@ -16,7 +16,7 @@ export interface LastingListener extends Connector {
 export async function lastingListener(connector: Connector, address: string): Promise<LastingListener> {
   let target: Target | undefined
   const listening = await connector.listen(address, {
-    // Accepted, but not answered, so that the other side does not take this process for dead.
+    // Without a target, accept and close, because a refused connection would look like a dead process.
     accepted: (connection) => (target === undefined ? connection.destroy() : target.accepted(connection)),
     refused: (remote, reason) => target?.refused?.(remote, reason),
     failed: (error) => target?.failed(error),

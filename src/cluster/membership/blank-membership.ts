@@ -1,12 +1,15 @@
 /**
- * The part of a peer without data in the founding of a cluster (`membership.ts`). Such a peer could have forgotten a vote.
+ * How a peer without data takes part in the founding, or bootstrap, of a cluster (see `membership.ts`). Such a peer may
+ * have forgotten a vote, so it follows these rules:
  *
- * 1. It waits until every lease that it may have supported is over, and until members had time to connect. A majority of such
- *    peers founds a cluster. The peer with the lowest id proposes it, and takes part once another peer does. So a proposal
- *    that arrives too late commits nobody.
- * 2. It joins a living cluster if so many members do not know its id that it never voted there with a majority.
- * 3. The members may have changed, and the log that says so is lost. So a list with more peers than the first ones needs all of
- *    them without data: then no majority of any of them is left. The first peers found the cluster, and the others join it.
+ * 1. It waits until every lease that it may have supported has expired, and until members have had time to connect. A
+ *    majority of such peers then bootstraps a cluster. The one with the lowest id proposes it, but takes part only once
+ *    another peer does, so a late proposal binds nobody.
+ * 2. It joins a running cluster if enough members have never seen its id, because it cannot then have voted there with
+ *    a majority.
+ * 3. The members may have changed, and the log that would say so is lost. If its list is longer than the original one,
+ *    it therefore waits until all listed peers are blank, so that no majority with data can remain. The original peers
+ *    then bootstrap the cluster, and the others join it.
  */
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import { longestClientLeaseMs } from '../../lease/timing-rules.ts'
@@ -19,18 +22,19 @@ import type { Seen, SeenPeers, Shown } from './seen-peers.ts'
 import type { Problem } from '../../errors/kinds.ts'
 
 /**
- * A blank peer founds no cluster for so long after a member told it that there are other members, or refused it. They may be a
- * majority without those with which the cluster began.
+ * How long a blank peer postpones a bootstrap after a member has refused it, or has reported a changed membership. The
+ * current members may form a majority without the original ones.
  */
 const MOVED_MS = 60_000
 /**
- * A blank peer founds no cluster before members that its list lacks had time to dial it. A link pauses for at most 500 ms
- * (`links/peer-link.ts`), and then has to connect. A client that leads pauses for less (`links/client.ts`).
+ * Before a bootstrap, a blank peer gives members that are missing from its list this long to dial it. A link pauses for
+ * at most 500 ms (`links/peer-link.ts`), and then has to connect. A client that leads pauses for less
+ * (`links/client.ts`).
  */
 const DIALLED_MS = 600
-/** A blank peer of another cluster that was not met for so long was stopped, or has got the right list. */
+/** A blank rival that has not been seen for this long has been stopped, or has been given the right list. */
 const RIVAL_MS = 5 * DIALLED_MS
-/** A shorter wait for a lease is over before a user has read about it. */
+/** Shorter waits for a lease are not reported, because they would be over before a user could read about them. */
 const NOTABLE_WAIT_MS = 3000
 const MICROS = 1000
 
@@ -39,23 +43,23 @@ export class BlankMembership {
   readonly #events: MembershipEvents
   readonly #seen: SeenPeers
   readonly #since: number
-  /** Members that have accepted this peer, and have written that down. */
+  /** Members that have accepted this peer, and have recorded that on disk. */
   readonly #letInBy = new Map<PeerId, Seen>()
   #proposal: Founding | null = null
   #known: Leaderships
   #isJoining = false
-  /** The time since which enough peers have been ready to found a cluster. */
+  /** The time since which enough peers have been ready to bootstrap a cluster. */
   #enoughSince: number | undefined
-  /** When a member showed other members last. */
+  /** When a member last reported a changed membership. */
   #movedAt = -Infinity
   #refusedAt = -Infinity
   #otherClusterAt = -Infinity
   #rival = { id: '', until: -Infinity }
-  /** A cluster with this list has run, so a rival is the one with the wrong list. */
+  /** Whether a cluster with this list has run, in which case any rival must have the wrong list. */
   #isListRight: boolean
-  /** The user says that the missing peers never return. */
+  /** Whether an operator has declared the missing peers lost. */
   #othersAreLost = false
-  /** The longest lease of the sessions in this process. Probably they had the same lease before. */
+  /** The longest lease of the sessions in this process. They probably had the same lease before the data was lost. */
   #expectedLeaseMs = 0
 
   constructor(options: MembershipOptions, events: MembershipEvents, seen: SeenPeers) {
@@ -73,15 +77,15 @@ export class BlankMembership {
   }
 
   get shown(): ShownMembership {
-    // The clock stays ahead of the tokens, because no cluster grants one each microsecond. The latest clock of the
-    // founders counts.
+    // The clock stays ahead of the tokens, because no cluster grants one each microsecond. The founder with the latest
+    // clock decides.
     const micros = Math.floor(this.#options.clock.wallMs()) * MICROS
     const highestToken = Math.max(micros - 1, this.#known.highestToken)
     const isReady = this.readyInMs <= 0
     return credible({ ...this.#known, founding: null, isReady, proposal: this.#proposal, highestToken })
   }
 
-  /** With which peers a cluster begins. Empty: this process does not know them. */
+  /** The peers with which a cluster begins, or an empty list if this process does not know them. */
   get #first(): readonly PeerId[] {
     return this.#options.firstPeers ?? this.#options.peers
   }
@@ -91,8 +95,8 @@ export class BlankMembership {
   }
 
   /**
-   * How long this peer still waits for members that may dial it, and for the leases that it may have supported. If all peers
-   * have no data, none of them leads, and a client that leads shows its lease when it connects.
+   * How long this peer still waits for members that may dial it, and for the leases that it may have supported. If all
+   * peers are blank, none of them can be leading, and a client that leads reports its lease when it connects.
    */
   get readyInMs(): number {
     if (this.#joinsOnly || this.#hasMetOtherCluster || this.hasRival || this.#mayHaveMoved) return Infinity
@@ -112,7 +116,7 @@ export class BlankMembership {
     return [...this.#first, ...peers].every((peer) => peer === self || blank.has(peer))
   }
 
-  /** A majority may run without most of the first peers. */
+  /** Whether a majority may be running without most of the original peers. */
   get #mayHaveMoved(): boolean {
     if (this.#othersAreLost) return this.#seen.hasMember
     if (this.#isRecent(this.#refusedAt)) return true
@@ -131,20 +135,23 @@ export class BlankMembership {
     return this.#options.clock.monotonicMs() - at < MOVED_MS
   }
 
-  /** A member does not know this peer: a cluster runs. */
+  /** Records that a member refused this peer as unknown, which shows that a cluster is running. */
   refused(): void {
     this.#refusedAt = this.#options.clock.monotonicMs()
   }
 
   /**
-   * One of the peers belongs to a running cluster with another id. Probably this process was started with a wrong list, and
-   * would found a second cluster.
+   * One of the peers belongs to a running cluster with another id. This process was probably started with a wrong list,
+   * and would bootstrap a second cluster.
    */
   metOtherCluster(): void {
     this.#otherClusterAt = this.#options.clock.monotonicMs()
   }
 
-  /** One of the two lists is wrong. The first rival is remembered, so that the reason for the wait does not change. */
+  /**
+   * Records a peer with a conflicting list. The first rival is remembered, so that the reason for the wait does not
+   * change.
+   */
   metRival({ id, hasData }: Rival): void {
     const until = Math.max(
       this.#rival.until,
@@ -153,7 +160,7 @@ export class BlankMembership {
     this.#rival = { id: this.hasRival ? this.#rival.id : id, until }
   }
 
-  /** The user says that the peers that are missing never return. */
+  /** Called when an operator declares that the missing peers will never return. */
   giveUpOthers(): void {
     this.#othersAreLost = true
     this.found()
@@ -170,8 +177,8 @@ export class BlankMembership {
   }
 
   /**
-   * A client that connects may lead by an earlier cluster. Leases that are too long for clients were never granted to
-   * it.
+   * Records the lease of a client that may still be leading under an earlier cluster. A lease that is too long for
+   * clients is ignored, because it was never granted.
    */
   foundLease(leaseMs: number): void {
     if (leaseMs <= longestClientLeaseMs(this.#options))
@@ -185,7 +192,10 @@ export class BlankMembership {
     }
   }
 
-  /** Another peer shows itself. `letsIn`: it has accepted this one. Returns why the two cannot work together yet. */
+  /**
+   * Handles another peer's handshake, and returns why the two cannot work together yet. `letsIn` means that the other
+   * peer has accepted this one.
+   */
   met(peer: PeerId, shown: Shown, letsIn: boolean): string {
     const seen = this.#seen.note(peer, shown, () => false)
     const { self, storageId, peers } = this.#options
@@ -198,21 +208,22 @@ export class BlankMembership {
     this.#isListRight ||= founding !== null
     if (founding !== null && letsIn) this.#letInBy.set(peer, seen)
     const letIn = [...this.#letInBy.values()].filter((by) => by.founding?.id === founding?.id)
-    // Another peer may have accepted the proposal of this one. Then this peer accepts no other proposal.
+    // A peer with a proposal of its own accepts no other, because somebody may already have accepted it.
     const accepts = this.#proposal === null && this.readyInMs <= 0
     const offered = founding ?? (accepts ? seen.proposal : null)
     const isFounder = offered?.members[self] === storageId
     // Once the members have changed, the log says who votes.
     const isNew = this.#isLaterList || [this.#movedAt, this.#refusedAt].some((at) => this.#isRecent(at))
-    // This peer has shown that it is ready. Since then, a client may have shown a longer lease.
+    // Check the lease again, because a client may have reported a longer one since this peer said that it was ready.
     if (offered !== null && isFounder && this.#untilOver(this.#known.longestLeaseMs) <= 0)
       this.#join(offered, false)
     else if (
       founding !== null &&
-      // A new peer does not vote before the log names it, so one member may let it in. There may be only one.
+      // A new peer does not vote before the log names it, so one member is enough to admit it, and there may be no more
+      // than one.
       letIn.length >= (isNew ? 1 : peers.length - majoritySize(peers.length) + 1)
     )
-      // Some of them may not know the earlier folder.
+      // One member that remembers an earlier data directory is enough, because the others may not know it.
       this.#join(founding, isNew || letIn.some(({ replaces }) => replaces === true))
     else this.found()
     return this.problem.reason
@@ -258,19 +269,19 @@ export class BlankMembership {
     return this.#untilOver(this.#awaitedLeaseMs) > NOTABLE_WAIT_MS
   }
 
-  /** True if this peer only waits for a cluster that runs. */
+  /** Whether this peer can only wait to be admitted to a running cluster. */
   get isShutOut(): boolean {
     return this.#first.length === 0 || this.#seen.hasMember
   }
 
-  /** `replaces`: an earlier folder of this peer belonged to a member. */
+  /** `replaces` means that an earlier data directory of this peer belonged to a member. */
   #join(founding: Founding, replaces: boolean): void {
     if (this.#isJoining) return
     this.#isJoining = true
     this.#events.join(founding, replaces)
   }
 
-  /** Among enough ready peers, the one with the lowest id proposes a founding. */
+  /** Proposes a founding if enough peers are ready, and this one has the lowest id among them. */
   found(): void {
     const { self, storageId, clock, random, bounds } = this.#options
     if (this.#isJoining || this.#seen.hasOldVersion) return
@@ -286,8 +297,8 @@ export class BlankMembership {
     if (proposed.length > 0 && proposed.every(([peer, storage]) => members[peer] === storage)) return
     this.#proposal = null
     if (this.#enoughSince === undefined) return
-    // Waits for peers that are almost ready, because two groups might found a cluster each. Peers that only join are never
-    // ready, and may have supported a lease until now.
+    // Wait for peers that are almost ready, or two groups might each bootstrap a cluster. Peers that can only join are
+    // never ready, and may have supported a lease until now.
     const isWaiting = this.#isLaterList || ready.length < blank.length
     if (isWaiting && now - this.#enoughSince < grantorSilenceMs(this.#known.longestLeaseMs, bounds)) return
     if (Object.keys(members).toSorted()[0] !== self) return

@@ -19,7 +19,7 @@ interface Peer {
   startsOver: boolean
 }
 
-/** The voters of a cluster, each with the folder that counts. */
+/** The voters of a cluster, each with the storage id that the log names for it. */
 type Voters = Map<string, string>
 
 class Walk {
@@ -27,12 +27,15 @@ class Walk {
   readonly #random: Random
   readonly #peers = new Map<string, Peer>()
   readonly #clusters = new Map<string, Voters>()
-  /** The folder of a peer that another folder remembers. */
+  /** The storage id that each data directory remembers for each other peer. */
   readonly #known = new Map<string, string>()
   /** These peers do not reach the others. */
   #island: readonly string[] = []
   #isCalm = false
-  /** Otherwise some may still have the first list. Then no more folders are lost: that could found a second cluster. */
+  /**
+   * If false, some peers may still have the original list. No more data is lost then, since that could bootstrap a
+   * second cluster.
+   */
   readonly #isListSame: boolean
   /** The list of peers with which each process starts. */
   readonly #lists: ReadonlyMap<string, string[]>
@@ -120,7 +123,7 @@ class Walk {
     else if (this.#isListSame) this.#start(id, null)
   }
 
-  /** New machines take the place of those that are cut off, and stay so for a while. */
+  /** Replaces the partitioned peers with new machines, which stay partitioned for a while. */
   #replaceIsland(): void {
     for (const id of this.#island) this.#start(id, null)
     for (let round = 0; round < 10; round += 1) {
@@ -156,7 +159,7 @@ class Walk {
       this.#known.set(`${dialling.storageId} ${to}`, answering.storageId)
   }
 
-  /** A peer starts over, or reads the log of its cluster, which lets it in. */
+  /** A peer reinitializes, or reads the log of its cluster, which lets it in. */
   #follow(id: string): void {
     const peer = this.#peers.get(id) as Peer
     if (peer.startsOver) return this.#start(id, null)
@@ -175,7 +178,7 @@ class Walk {
     for (const member of [peer, ...informed]) member.voters = this.#votersOf(cluster ?? '')
   }
 
-  /** `without`: a voter whose vote may not be needed, because its folder is replaced. */
+  /** `without` names a voter whose vote must not be needed, because its data directory is being replaced. */
   #canElect(cluster: string, without?: string): boolean {
     const present = [...(this.#clusters.get(cluster) ?? [])].filter(([id, storageId]) => {
       const peer = this.#peers.get(id)
@@ -194,7 +197,7 @@ class Walk {
     return [...this.#clusters.keys()].filter((cluster) => this.#canElect(cluster))
   }
 
-  /** For a time all peers reach each other, and nothing fails. */
+  /** Runs a calm period in which all peers reach each other and nothing fails. */
   calm(): void {
     this.#isCalm = true
     this.#island = []
@@ -207,7 +210,7 @@ class Walk {
 it.each([
   ['that were three, with the new list', true],
   ['that have lost all folders, some with the old list', false],
-])('five peers %s, never found two clusters that can elect, and one can in the end', (_, isListSame) => {
+])('five peers %s, never bootstrap two clusters that can elect, and one can in the end', (_, isListSame) => {
   const founded = new Set<string>()
   for (let seed = 1; seed <= 100; seed += 1) {
     const walk = new Walk(seed, isListSame)

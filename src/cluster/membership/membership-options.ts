@@ -6,12 +6,13 @@ import type { Random } from '../../seams/random.ts'
 import type { Founding, Leaderships, LeftCluster, ShownMembership } from '../wire/founding.ts'
 
 export interface FoundingOptions {
-  /** The lease of sessions that do not name another one. */
+  /** The default lease for sessions. */
   readonly leaseMs: number
   readonly bounds: ClockBounds
   readonly random: Random
   /**
-   * The peers with which the cluster began. Only these found it anew. Empty: this process does not know them, and only joins.
+   * The original peers, which alone may bootstrap the cluster again. If empty, this process does not know them and can
+   * only join.
    * @default all peers
    */
   readonly firstPeers?: readonly PeerId[] | undefined
@@ -21,10 +22,10 @@ export interface MembershipOptions extends FoundingOptions {
   readonly self: PeerId
   /** Where this peer listens. */
   readonly address?: string | undefined
-  /** A list that may change. */
+  /** The current peers. This list may change. */
   readonly peers: readonly PeerId[]
   readonly storageId: string
-  /** Null: the peer has no data. */
+  /** Null if the peer has no data. */
   readonly founding: Founding | null
   /** The leaderships of the cluster that this process has just left. */
   readonly left: LeftCluster | null
@@ -41,29 +42,29 @@ export interface MembershipEvents {
   /** The leaderships in the cluster of a member. */
   leaderships(): Leaderships
   isConnected(peer: PeerId): boolean
-  /** The voters of the cluster. Absent: all peers. */
+  /** The voters of the cluster. If absent, all peers vote. */
   configuration?(): Configuration | undefined
-  /** This peer was let in, and its log does not say so yet. */
+  /** Whether this peer has been admitted, but its log does not say so yet. */
   isJoining?(): boolean
-  /** Where the peers are today, if the members have changed. */
+  /** The addresses of the current peers, if the members have changed. */
   movedPeers?(): Readonly<Record<PeerId, string>> | undefined
   /** The entry of the log that last changed the members. */
   changedAt?(): ShownMembership['changedAt']
-  /** These are peers, too. */
+  /** Adds peers that are missing from this process's list. */
   meet?(peers: Readonly<Record<PeerId, string>>): void
-  /** An operator has removed this peer from the cluster. */
+  /** Whether an operator has removed this peer from the cluster. */
   isRemoved?(): boolean
-  /** An operator has removed this peer, and the newest set of voters lacks it. */
+  /** Whether an operator has removed this peer, and the newest set of voters no longer includes it. */
   hasLeft?(): boolean
   /**
-   * The engine lets a peer without data in, which may be a member that lost its folder. `isKnown`: this peer remembers
-   * an earlier folder of it. Absent: the engine never does so.
+   * Whether the engine admits a peer without data, which may be a member that lost its data directory. `isKnown` means
+   * that this peer remembers an earlier directory of it. If absent, the engine never does.
    */
   replaces?(isKnown: boolean): boolean
-  /** False: members lost their folders, so a peer that this one does not remember may have voted. @default true */
+  /** False if members have lost their data, so that a peer unknown to this one may still have voted. @default true */
   remembersVoters?(): boolean
-  /** The newest voters name this folder of a peer that was let in, also during the joint change. */
+  /** Whether the newest voters include this data directory of a readmitted peer, even during the joint change. */
   hasVote?(peer: PeerId, storageId: string): boolean
-  /** The engine does not count this folder, because another one has replaced it. */
+  /** Whether another data directory has replaced this one, so that the engine no longer counts it. */
   isOutdated?(peer: PeerId, storageId: string): boolean
 }

@@ -10,7 +10,7 @@ const bounds = { maxClockDrift: 0.001, tickMs: 1 }
 const leaseMs = 1000
 const aLease = 1002.001
 
-/** Peers of one list that show themselves to each other; what each decides is done at once. */
+/** Peers with the same list that exchange handshakes. Their decisions take effect immediately. */
 class List {
   readonly clock = manualClock()
   readonly peers = new Map<string, Membership>()
@@ -20,7 +20,7 @@ class List {
   readonly reasons = new Set<string>()
   readonly #ids: readonly string[]
   readonly #random = seededRandom(1)
-  /** Storage of each other peer, as a member remembers it. */
+  /** The storage id that each member remembers for each other peer. */
   readonly #known = new Map<string, string>()
 
   constructor(...ids: readonly string[]) {
@@ -74,7 +74,7 @@ class List {
     if (letsIn) this.#shows(to, from, true)
   }
 
-  /** Twice: whoever has become a member dials again. */
+  /** Lets all dial each other twice, because a peer that has become a member dials again. */
   meet(...ids: readonly string[]): void {
     for (const _ of [1, 2]) for (const from of ids) for (const to of ids) if (from !== to) this.dial(from, to)
   }
@@ -99,7 +99,7 @@ class List {
 }
 
 describe('Membership', () => {
-  it('one peer alone founds a cluster after a lease', () => {
+  it('a single peer bootstraps a cluster after a lease', () => {
     const list = new List('a')
     const a = list.start('a')
     a.blank.found()
@@ -109,7 +109,7 @@ describe('Membership', () => {
     expect(a.founding).toMatchObject({ members: { a: list.storages.get('a') } })
   })
 
-  it('founds nothing before other members had time to dial it, however short its lease is', () => {
+  it('does not bootstrap before other members had time to dial it, however short its lease is', () => {
     const list = new List('a')
     const a = list.start('a', { leaseMs: 150 })
     // The longest pause of a link.
@@ -122,7 +122,7 @@ describe('Membership', () => {
   })
 
   it.each([[['a']], [['a', 'b']]])(
-    'first peers %j that lost their folders found nothing beside a member that their list lacks, and join it',
+    'original peers %j that lost their data join a member that is missing from their list, instead of bootstrapping',
     (first) => {
       const list = new List(...first, 'd')
       list.start('d', { founding: { id: 'f', tokenFloor: 0, members: {} } })
@@ -139,7 +139,7 @@ describe('Membership', () => {
     },
   )
 
-  it('at the first start all peers found one cluster after a lease, above the tokens of any earlier one', () => {
+  it('at the first start all peers bootstrap one cluster after a lease, above the tokens of any earlier one', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['c', 'b', 'a']) list.start(id)
     list.meet('a', 'b', 'c')
@@ -194,7 +194,7 @@ describe('Membership', () => {
     expect(list.foundingsOf('a')).not.toEqual([undefined])
   })
 
-  it('waits for the lease of a client that led by the earlier cluster', () => {
+  it('waits for the lease of a client that led under the earlier cluster', () => {
     const list = new List('a')
     const a = list.start('a')
     a.blank.foundLease(60_000)
@@ -242,7 +242,7 @@ describe('Membership', () => {
     expect(first).toBeTypeOf('string')
   })
 
-  it('a peer that proposes too late joins the cluster that the others founded without it', () => {
+  it('a peer that proposes too late joins the cluster that the others bootstrapped without it', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b', 'c']) list.start(id)
     list.clock.advance(aLease)
@@ -272,7 +272,7 @@ describe('Membership', () => {
     expect([list.foundingsOf('a', 'b', 'c'), list.startedOver]).toEqual([[toC, toC, toC], []])
   })
 
-  it('a member starts over if too few are left to let a ready peer in', () => {
+  it('a member reinitializes if too few are left to admit a ready peer', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b']) list.start(id)
     list.clock.advance(aLease)
@@ -288,7 +288,7 @@ describe('Membership', () => {
     expect(new Set(list.startedOver)).toEqual(new Set(['b']))
   })
 
-  it('gives up missing peers by hand only without a majority', () => {
+  it('lets an operator abandon missing peers only if there is no majority', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b', 'c']) list.start(id)
     list.clock.advance(aLease)
@@ -320,7 +320,7 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual([])
   })
 
-  it('does not leave the cluster that a recovery has just founded, when the request is repeated', () => {
+  it('does not leave the cluster that a recovery has just bootstrapped, when the request is repeated', () => {
     const list = new List('a', 'b', 'c')
     const [a] = ['a', 'b'].map((id) => list.start(id))
     list.clock.advance(aLease)
@@ -372,7 +372,7 @@ describe('Membership', () => {
     expect(a.letsReplace('c', list.shownBy('c'), how)).toBe(goesOn)
   })
 
-  it('a peer that has left lets nobody in, and keeps its log beside peers without data', () => {
+  it('a peer that has left admits nobody, and keeps its log when it meets peers without data', () => {
     const list = new List('a', 'b', 'c')
     const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
     const a = list.start('a', { founding }, { replaces: () => true, hasLeft: () => true })
@@ -419,7 +419,7 @@ describe('Membership', () => {
     )
   })
 
-  it('members of two foundings start over if neither has a majority', () => {
+  it('members of two foundings reinitialize if neither has a majority', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
     list.start('b', { founding: { id: 'second', tokenFloor: 1, members: {} } })
@@ -440,7 +440,7 @@ describe('Membership', () => {
     expect(new Set(list.startedOver)).toEqual(new Set(['a', 'b']))
   })
 
-  it('a peer that voted and lost its data is not let in; after a minute the members start over', () => {
+  it('a peer that voted and lost its data is not admitted, and the members reinitialize after a minute', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b', 'c']) list.start(id)
     list.clock.advance(aLease)
@@ -456,7 +456,7 @@ describe('Membership', () => {
     expect(list.startedOver).toContain('a')
   })
 
-  it('an engine that replaces members lets a lost folder in while a majority is left', () => {
+  it('an engine that can replace members readmits a peer without data while a majority remains', () => {
     const votesAgain = new Set<string>()
     const unexpected = (): never => expect.unreachable()
     const member = new Membership(
@@ -492,7 +492,7 @@ describe('Membership', () => {
     expect(letsIn('b', 'b2')).toBe(true)
   })
 
-  it('a member without a majority starts over beside a peer that lost its folder, although it could replace it', () => {
+  it('a member without a majority reinitializes if a peer lost its data, even if the engine could replace it', () => {
     const clock = manualClock()
     const startedOver: string[] = []
     const unexpected = (): never => expect.unreachable()
@@ -528,7 +528,7 @@ describe('Membership', () => {
     expect(startedOver.length).toBeGreaterThan(0)
   })
 
-  it('members start over at once when most others lost their data, and those wait for a lease', () => {
+  it('members reinitialize at once when most others lost their data, and those wait for a lease', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b', 'c']) list.start(id)
     list.clock.advance(aLease)
@@ -547,7 +547,7 @@ describe('Membership', () => {
     expect(list.peers.get('a')?.founding).toMatchObject({ tokenFloor: 2 ** 51 + 1 })
   })
 
-  it('a cluster that was founded twice becomes one, and reports no lost data', () => {
+  it('a cluster that was bootstrapped twice becomes one, and reports no lost data', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
     for (const id of ['b', 'c']) list.start(id, { founding: { id: 'second', tokenFloor: 1, members: {} } })
@@ -560,38 +560,44 @@ describe('Membership', () => {
     ['founders', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }],
     ['added peers', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0' } }],
     ['a version without foundings', originalFounding],
-  ])('earlier folders of %s begin anew after a start-over, although they are a majority', (_, earlier) => {
-    const list = new List('a', 'b', 'c')
-    const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1' } }
-    list.start('a', { founding: later, storageId: 'a 1' })
-    for (const id of ['b', 'c']) list.start(id, { founding: earlier, storageId: `${id} 0` })
-    for (const id of ['b', 'c']) list.dial(id, 'a')
-    expect(list.startedOver).toEqual([])
-    for (const id of ['b', 'c']) list.dial('a', id)
-    expect(list.startedOver).toEqual(['b', 'c'])
-    expect([...list.reasons][0]).toContain(
-      `peer 'b' has a directory from before the cluster was last bootstrapped`,
-    )
-  })
+  ])(
+    'old data directories of %s reinitialize after a later bootstrap, even if they are a majority',
+    (_, earlier) => {
+      const list = new List('a', 'b', 'c')
+      const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1' } }
+      list.start('a', { founding: later, storageId: 'a 1' })
+      for (const id of ['b', 'c']) list.start(id, { founding: earlier, storageId: `${id} 0` })
+      for (const id of ['b', 'c']) list.dial(id, 'a')
+      expect(list.startedOver).toEqual([])
+      for (const id of ['b', 'c']) list.dial('a', id)
+      expect(list.startedOver).toEqual(['b', 'c'])
+      expect([...list.reasons][0]).toContain(
+        `peer 'b' has a directory from before the cluster was last bootstrapped`,
+      )
+    },
+  )
 
   it.each([
     [['b', 'c'], ['a']],
     [['b'], []],
-  ])('without a leader beside the replaced folders of %j, these start over: %j', (outdated, startedOver) => {
-    const list = new List('a', 'b', 'c')
-    const founding = { id: 'first', tokenFloor: 1, members: {} }
-    const a = list.start('a', { founding }, { isOutdated: (peer) => outdated.includes(peer) })
-    for (const id of ['b', 'c']) {
-      list.start(id, { founding })
-      list.connected.add(id)
-    }
-    list.meet('a', 'b', 'c')
-    a.leaderless()
-    expect(list.startedOver).toEqual([])
-    list.clock.advance(10_000)
-    a.leaderless()
-    expect(list.startedOver).toEqual(startedOver)
-  })
+  ])(
+    'without a leader, and with the replaced data directories of %j back, these reinitialize: %j',
+    (outdated, startedOver) => {
+      const list = new List('a', 'b', 'c')
+      const founding = { id: 'first', tokenFloor: 1, members: {} }
+      const a = list.start('a', { founding }, { isOutdated: (peer) => outdated.includes(peer) })
+      for (const id of ['b', 'c']) {
+        list.start(id, { founding })
+        list.connected.add(id)
+      }
+      list.meet('a', 'b', 'c')
+      a.leaderless()
+      expect(list.startedOver).toEqual([])
+      list.clock.advance(10_000)
+      a.leaderless()
+      expect(list.startedOver).toEqual(startedOver)
+    },
+  )
 
   it('a later founding that names the same folders does not end the cluster with the majority', () => {
     const list = new List('a', 'b', 'c')
@@ -603,7 +609,7 @@ describe('Membership', () => {
     expect(new Set(list.startedOver)).toEqual(new Set(['c']))
   })
 
-  it('beside a peer of a version without foundings nobody founds a cluster or starts over', () => {
+  it('nobody bootstraps or reinitializes while a peer runs a version without foundings', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b']) list.start(id)
     const old = { known: undefined, isLive: false, letsIn: false }
@@ -614,14 +620,14 @@ describe('Membership', () => {
     }
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
     expect(list.peers.get('a')?.blank.problem.reason).toContain('version 0.1.0 can prevent that: upgrade it')
-    // It let both in, and so did another member.
+    // The old peer has admitted both, and so has another member.
     list.start('b', { founding: originalFounding })
     list.peers.get('a')?.met('c', { storageId: 'old' }, { ...old, letsIn: true })
     list.dial('a', 'b')
     expect(list.foundingsOf('a')).toEqual([''])
   })
 
-  it('a peer with another list than the first one founds nothing, and joins a cluster as a new folder', () => {
+  it('a peer whose list is not the original one does not bootstrap, and joins a cluster as a new member', () => {
     const list = new List('a', 'b', 'd')
     for (const id of ['a', 'b', 'd']) list.start(id, { firstPeers: [] })
     list.clock.advance(10 * aLease)
@@ -629,7 +635,7 @@ describe('Membership', () => {
     expect(list.foundingsOf('a', 'b', 'd')).toEqual([undefined, undefined, undefined])
   })
 
-  it('most of the first peers found nothing while the cluster goes on without them', () => {
+  it('a majority of the original peers does not bootstrap while the cluster continues without them', () => {
     const list = new List('a', 'b', 'c')
     const founding = { id: 'f', tokenFloor: 0, members: {} }
     for (const id of ['a', 'b']) list.start(id)
@@ -649,7 +655,7 @@ describe('Membership', () => {
     expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
-  it('a peer that left a cluster with other members founds nothing for a minute', () => {
+  it('a peer that left a cluster with a changed membership does not bootstrap for a minute', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { left: { highestToken: 1, longestLeaseMs: leaseMs, hasOtherMembers: true } })
     list.start('b')
@@ -661,7 +667,7 @@ describe('Membership', () => {
     expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
-  it('a peer that is let in judges no loss, because its log names earlier members', () => {
+  it('a joining peer never decides that the cluster is lost, because its log names earlier members', () => {
     const list = new List('a', 'b', 'c')
     let isJoining = true
     list.start('a', {}, { isJoining: () => isJoining })
@@ -676,7 +682,7 @@ describe('Membership', () => {
     expect(new Set(list.startedOver)).toEqual(new Set(['a']))
   })
 
-  it('a peer that a member refused founds nothing for a minute', () => {
+  it('a peer that a member refused does not bootstrap for a minute', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b']) list.start(id).blank.refused()
     list.clock.advance(10 * aLease)
@@ -684,7 +690,7 @@ describe('Membership', () => {
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
   })
 
-  it('a peer that met another cluster founds nothing for a minute', () => {
+  it('a peer that met another cluster does not bootstrap for a minute', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b']) list.start(id)
     list.clock.advance(10 * aLease)
@@ -700,7 +706,7 @@ describe('Membership', () => {
   it.each([
     [false, 3000],
     [true, 60_000],
-  ])('after a rival (with data: %s), a peer founds nothing for %i ms', (hasData, waitMs) => {
+  ])('after a rival (with data: %s), a peer does not bootstrap for %i ms', (hasData, waitMs) => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b']) list.start(id)
     list.clock.advance(10 * aLease)
@@ -723,7 +729,7 @@ describe('Membership', () => {
     expect(blank.hasRival).toBe(false)
   })
 
-  it('a peer with another list than the first one joins a cluster with a single member', () => {
+  it('a peer whose list is not the original one joins a cluster with a single member', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'f', tokenFloor: 0, members: {} } })
     for (const id of ['b', 'c']) list.start(id, { firstPeers: [] })

@@ -1,17 +1,20 @@
 /**
- * Whether this peer may vote. Peers that lost their folders must not elect a leader beside one that is alive, so every cluster
- * begins with a founding, and a peer without data is blank until it takes part in one (`blank-membership.ts`).
+ * Decides whether this peer may vote. Peers that have lost their data must not elect a second leader while the first is
+ * alive. Every cluster therefore begins with a founding, or bootstrap, and a peer without data is blank until it takes
+ * part in one (`blank-membership.ts`). `docs/internals/founding.md` explains the rules.
  *
- * 1. Only peers of one founding work together. A folder takes part in one founding, once.
- * 2. If the members know a blank peer, an engine that can replace members lets it in at once (`letsReplace`). Otherwise the
- *    members become blank, too, and all found a cluster together; at most once a minute.
- * 3. Members become blank at once if so many others were lost that they will never be a majority again. Without a majority
- *    they do so after a while beside a peer that cannot join them: nobody else might come back.
- * 4. A member becomes blank at once if it sees that the cluster has started over since. A majority of earlier folders
- *    would elect a leader beside that of the later cluster, with lower tokens.
+ * 1. Only peers of the same founding work together. A data directory takes part in just one founding, once.
+ * 2. If the members know a blank peer, an engine that can replace members admits it immediately (`letsReplace`).
+ *    Otherwise the members become blank too, and all bootstrap a new cluster together, at most once a minute.
+ * 3. Members become blank immediately if so many others are lost that they can never form a majority again. If they
+ *    merely lack a majority, they do so after a while in contact with a peer that cannot join them, because nobody else
+ *    may ever come back.
+ * 4. A member becomes blank immediately if it sees that the cluster has been reinitialized since. A majority of old
+ *    directories could otherwise elect a second leader, with lower tokens than the new cluster's.
  *
- * The others treat a peer that becomes blank like a lost folder. A learner does not vote, and its log may name earlier members.
- * So only voters decide that a cluster is lost. A peer that left a cluster with other members founds none for a minute.
+ * To the others, a peer that becomes blank looks like another lost disk. Only voters decide that a cluster is lost,
+ * because a learner's log may name outdated members. A peer that has left a cluster with a changed membership does not
+ * bootstrap for a minute.
  */
 import { hasMajorityWithout, voters as votersOf } from '../../protocols/quorum/majority.ts'
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
@@ -24,9 +27,9 @@ import { startOverReason } from './start-over-reason.ts'
 import type { Problem } from '../../errors/kinds.ts'
 
 const START_OVER_PAUSE_MS = 60_000
-/** A member starts over after this time without a majority beside a peer that cannot join it. */
+/** A member reinitializes after this long without a majority, while in contact with a peer that cannot join it. */
 const STUCK_MS = 10_000
-/** `mandate recover` repeats its request to peers that had no data a moment ago. They may have founded a cluster since. */
+/** `mandate recover` repeats its request, so it is ignored for this long by a peer that has just bootstrapped. */
 const REPEATED_RECOVERY_MS = 5000
 const EARLIER_FOLDER = 'has a directory from before the cluster was last bootstrapped'
 
@@ -40,7 +43,7 @@ export class Membership {
   /** The members that have lost their folders. The value is the storage id of the lost folder, if it may come back. */
   readonly #lost = new Map<PeerId, string | undefined>()
   #founding: Founding | null
-  /** When an operator last gave up the others while this peer had no data. */
+  /** When an operator last declared the others lost while this peer had no data. */
   #recoveredAt = -Infinity
 
   constructor(options: MembershipOptions, events: MembershipEvents) {
@@ -53,12 +56,12 @@ export class Membership {
     this.blank = new BlankMembership(options, events, this.#seen)
   }
 
-  /** Null: this peer has no data. */
+  /** Null if this peer has no data. */
   get founding(): Founding | null {
     return this.#founding
   }
 
-  /** True if every other voter was seen, and all of them know foundings. */
+  /** Whether every other voter has been seen, and all of them run a version with foundings. */
   get allAreNew(): boolean {
     const { self } = this.#options
     return this.#voters.every((peer) => peer === self || this.#seen.get(peer)?.isOldVersion === false)
@@ -72,9 +75,9 @@ export class Membership {
     return this.#seen.get(peer)?.isOldVersion === true
   }
 
-  /** False: this peer lets nobody in, and judges no loss. */
+  /** Only a voter admits other peers, or decides that the cluster is lost. */
   get isVoter(): boolean {
-    // A peer that has left keeps its log. With an empty folder it could found a second cluster.
+    // A peer that has left keeps its log. With an empty data directory it could bootstrap a second cluster.
     return this.#isNamedVoter && this.#events.hasLeft?.() !== true
   }
 
@@ -125,9 +128,9 @@ export class Membership {
   }
 
   /**
-   * Another peer shows itself. `known`: the storage id that this peer remembers. `isLive`: the process with that
-   * storage runs. `letsIn`: the other peer has accepted this one. Returns why the two cannot work together; undefined
-   * if they can.
+   * Handles another peer's handshake. Returns why the two cannot work together, or undefined if they can. `known` is
+   * the storage id that this peer remembers for the other, `isLive` means that the process with that storage is
+   * running, and `letsIn` means that the other peer has accepted this one.
    */
   met(
     peer: PeerId,
@@ -142,8 +145,8 @@ export class Membership {
   }
 
   /**
-   * Returns true if the peer without data may take part without another founding, although its id is a member's. `how`
-   * as in `met`.
+   * Returns true if the peer without data may take part without another founding, although its id is a member's. See
+   * `met` for the last argument.
    */
   letsReplace(
     peer: PeerId,
@@ -163,7 +166,9 @@ export class Membership {
     if (!this.#lost.has(peer)) this.#lost.set(peer, storageId)
   }
 
-  /** A peer counts again once the log gives its new folder a vote. */
+  /**
+   * Whether a majority remains without the lost peers. One counts again once the log gives its new directory a vote.
+   */
   get #hasMajority(): boolean {
     for (const peer of this.#lost.keys())
       if (this.#events.hasVote?.(peer, this.#seen.get(peer)?.storageId ?? '') === true)
@@ -179,7 +184,7 @@ export class Membership {
     return votersOf(this.#configuration)
   }
 
-  /** The user says that the peers that are missing never return. Nothing happens while the others are a majority. */
+  /** Called when an operator declares that the missing peers will never return. Does nothing if a majority remains. */
   recover(): void {
     const { self, clock } = this.#options
     if (this.#founding === null) {
@@ -196,8 +201,8 @@ export class Membership {
   }
 
   /**
-   * Starts over if replaced folders leave no majority. It waits first, because the log of this member may be behind.
-   * Then the other peers elect a leader meanwhile.
+   * Reinitializes if there is no majority without the replaced data directories. It waits first, because this member's
+   * log may merely be behind, in which case the other peers elect a leader in the meantime.
    */
   leaderless(): void {
     const now = this.#options.clock.monotonicMs()
@@ -211,7 +216,7 @@ export class Membership {
       this.#startOver(`${outdated.join(' and ')} came back with directories that were replaced`)
   }
 
-  /** True if the log names another folder of this peer than the one that it showed. */
+  /** Whether the log names a different data directory for the peer than its handshake did. */
   #isOutdated(peer: PeerId): boolean {
     const seen = this.#seen.get(peer)
     return seen !== undefined && this.#events.isOutdated?.(peer, seen.storageId) === true
@@ -232,7 +237,7 @@ export class Membership {
     if (this.#isStuck(seen)) this.#startOver('too few members are left to admit another peer')
     if (supersedes(seen.founding, mine)) {
       const reason = `peer '${this.#options.self}' ${EARLIER_FOLDER}`
-      // Also a peer that has left: it may be a voter of the later cluster.
+      // This applies even to a peer that has left, because it may be a voter of the later cluster.
       this.#startOver(reason, this.#isNamedVoter)
       return reason
     }
@@ -245,7 +250,7 @@ export class Membership {
       const isBack = this.#lost.get(peer) === seen.storageId
       if (isBack || (isKnown && this.#events.replaces?.(true) !== true)) this.#lost.delete(peer)
       if (this.#events.isOutdated?.(peer, seen.storageId) === true) this.#noteLost(peer, undefined)
-      // An unknown folder is refused later, by its starts.
+      // An unknown data directory is refused later, when its starts are checked.
       return undefined
     }
     this.#noteLost(peer, known)

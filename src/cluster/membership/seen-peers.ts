@@ -1,11 +1,11 @@
-/** What the other peers have shown of their part in a cluster. */
+/** Remembers what the other peers' handshakes have said about their clusters. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { credible, shownByOldVersion, type ShownMembership } from '../wire/founding.ts'
 
 export interface Shown {
   readonly storageId: string
-  /** Absent: a version without foundings. */
+  /** Absent if the peer runs a version without foundings. */
   readonly membership?: ShownMembership
 }
 
@@ -13,10 +13,7 @@ export interface Seen extends ShownMembership {
   readonly storageId: string
   readonly isOldVersion: boolean
   readonly at: number
-  /**
-   * The time since which this member has had no majority, so that the other peer could not take part. Undefined: it
-   * can.
-   */
+  /** Since when the other peer has been unable to take part because this member lacks a majority, if that is so. */
   readonly waitsSince: number | undefined
 }
 
@@ -33,7 +30,7 @@ export class SeenPeers {
     this.#isConnected = isConnected
   }
 
-  /** `waits`: the other peer cannot take part, because this member has no majority. */
+  /** `waits` says whether the other peer cannot take part because this member has no majority. */
   note(peer: PeerId, { storageId, membership }: Shown, waits: (shown: ShownMembership) => boolean): Seen {
     const at = this.#clock.monotonicMs()
     const before = this.#all.get(peer)
@@ -69,7 +66,7 @@ export class SeenPeers {
     return [...this.#all.values()].some(({ isOldVersion }) => isOldVersion)
   }
 
-  /** A peer of a version without foundings cannot take part in one. */
+  /** Whether a current peer runs a version without foundings, and so cannot take part in one. */
   get hasOldVersion(): boolean {
     const recent = new Set(this.recent.map(([peer]) => peer))
     return [...this.#all].some(
