@@ -10,6 +10,7 @@ import { listFiles } from './check-text.mjs'
 const TRANSLATORS = [
   // One for each store, found by its name.
   /^src\/(backends|clients)\/(?!embedded\/)[\w-]+\/(failures|refusals|\w+-failure)\.ts$/,
+  /^src\/fencing\/postgres\/failures\.ts$/,
   /^src\/errors\/system-errors\.ts$/,
   /^src\/cluster\/wire\/older-peers\.ts$/,
   // OpenSSL's reasons for refusing a key pair.

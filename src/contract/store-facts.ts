@@ -3,6 +3,8 @@ export interface StoreFacts {
   readonly version?: string | undefined
   /** The clock of the server, as Unix time in ms. */
   readonly wallMs?: number | undefined
+  /** The connections that this client's login has open, and the login's own limit. */
+  readonly connections?: { readonly login: string; readonly open: number; readonly limit: number | null }
   /** Problems that a test election would not reveal. Each becomes a failed check. */
   readonly problems?: readonly { readonly name: string; readonly found: string; readonly fix: string }[]
 }

@@ -47,7 +47,17 @@ export function fenceOf(leadership: {
       NOT_SHOWN,
       'what `await election.campaign()` returns, which has a token',
     )
-  return fenceWith(token, tokenScope, electionName)
+  const fence = fenceWith(token, tokenScope, electionName)
+  leaderships.set(fence, leadership)
+  return fence
+}
+
+/** What each result of `fenceOf` was made from. */
+const leaderships = new WeakMap<object, object & { readonly isValid?: () => boolean }>()
+
+/** Whether the fence belongs to a leadership of this process that is still valid. */
+export function isKnownValid(fence: Fence | FenceJson): boolean {
+  return leaderships.get(fence)?.isValid?.() === true
 }
 
 /**

@@ -15,7 +15,12 @@ export type { FenceStore } from './fence-store.ts'
 export { fenceHeaders, httpGuard } from './http-guard.ts'
 export type { HttpGuard, HttpGuardOptions } from './http-guard.ts'
 export { postgresGuard } from './postgres-guard.ts'
-export type { PostgresClient, PostgresGuard, PostgresGuardOptions } from './postgres-guard.ts'
+export type {
+  PostgresClient,
+  PostgresGuard,
+  PostgresGuardOptions,
+  PostgresGuardPool,
+} from './postgres-guard.ts'
 export type { SegmentFolder, SegmentHandle } from './segment-folder.ts'
 export { segmentedFile } from './segmented-file.ts'
 export type {

@@ -1,5 +1,7 @@
+import { EventEmitter } from 'node:events'
 /** Tests clients that defeat the guard. Tests with a real server are in `test/servers/postgres`. */
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { fenceOf } from './guard.ts'
 import { postgresGuard } from './postgres-guard.ts'
 
 const fence = { election: 'billing', scope: 'postgres:s', token: 1n }
@@ -50,4 +52,23 @@ it('warns of an unknown option', () => {
 
 it.each(['table', 'elections'] as const)('the statement with %s has no placeholder of any ORM', (kind) => {
   expect(guards[kind].sql({ ...fence, election: '$1 ? \\' })).not.toMatch(/[$?\\]/)
+})
+
+it('takes a closed connection for a refusal, unless the leadership is known to be valid', () => {
+  const closed = Object.assign(new Error('terminating connection'), { code: '57P01' })
+  const codeWhile = (isValid: boolean) => {
+    const leadership = { token: 1n, tokenScope: 's', electionName: 'billing', isValid: () => isValid }
+    return postgresGuard().refusalOf(closed, fenceOf(leadership))?.code
+  }
+  expect([codeWhile(true), codeWhile(false)]).toEqual([undefined, 'LEADERSHIP_LOST'])
+})
+
+it('listens once for the errors of a pool and of each of its connections', () => {
+  const [pool, client] = [new EventEmitter(), new EventEmitter()]
+  for (const table of ['a', 'b']) {
+    postgresGuard({ table, pool })
+    pool.emit('acquire', client)
+  }
+  expect([pool, client].map((each) => each.listenerCount('error'))).toEqual([1, 1])
+  expect(() => postgresGuard({ pool: 'postgres://' as never })).toThrow(/a Pool of the pg package/)
 })

@@ -1,22 +1,23 @@
 /** Checks the token inside the PostgreSQL transaction that writes, so that only the newest leader commits. */
 import { MandateError } from '../errors.ts'
 import { invalidOption } from '../input/invalid-option.ts'
-import { checkFence, checkOptionNames, foreignScope, staleToken } from './guard.ts'
+import { checkFence, checkOptionNames, foreignScope, isKnownValid, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 import {
   electionCheck,
   FOREIGN_SCOPE,
   LOCK_CLASS,
-  SILENCE_MS,
+  PATIENCE_MS,
   STALE_TOKEN,
   tokenCheck,
   WAS_ACCEPTED,
 } from './postgres/checks.ts'
 import type { CheckOptions } from './postgres/checks.ts'
-import { assertInside, driverError, rowsOf, surviveTermination, warnOfClient } from './postgres/client.ts'
-import type { PostgresClient } from './postgres/client.ts'
+import { assertInside, protectPool, rowsOf, surviveTermination, warnOfClient } from './postgres/client.ts'
+import type { PostgresClient, PostgresGuardPool } from './postgres/client.ts'
+import { driverError, isClosedConnection } from './postgres/failures.ts'
 
-export type { PostgresClient }
+export type { PostgresClient, PostgresGuardPool }
 
 export interface PostgresGuardOptions {
   /** The name of the table, optionally with its schema. @default 'mandate_fence' */
@@ -29,9 +30,14 @@ export interface PostgresGuardOptions {
   /**
    * A fixed limit in ms on how long a checked transaction may be idle, unless the server has a limit already.
    * PostgreSQL then closes the connection, even that of a valid leader. With 0, the transaction is never ended.
-   * @default no limit while the leadership is valid; afterwards the successor ends a transaction that has gone idle
+   * @default no limit while the leadership is valid; afterwards the successor ends the transaction
    */
   readonly idleMs?: number | undefined
+  /**
+   * The `pg` pool that you write through. The guard listens for its `error` events and those of its connections, which
+   * would otherwise crash a former leader whose transaction has been ended. Its queries still reject.
+   */
+  readonly pool?: PostgresGuardPool | undefined
 }
 
 export interface PostgresGuard {
@@ -54,7 +60,9 @@ export interface PostgresGuard {
   sql(fence: Fence | FenceJson): string
   /**
    * Translates an error of the statement from `sql()`, however the ORM has wrapped it, into the error that `check()`
-   * would throw. Returns undefined for any other error.
+   * would throw. A closed connection also becomes LEADERSHIP_LOST, unless the fence is from `fenceOf()` and its leadership
+   * is still valid. If it was closed during COMMIT, the transaction may have committed. Returns undefined for any other
+   * error.
    */
   refusalOf(
     error: unknown,
@@ -68,10 +76,11 @@ const INT_MAX = 2 ** 31 - 1
 
 /** Creates a guard for writes to PostgreSQL. It opens no connection of its own. @throws INVALID_OPTIONS */
 export function postgresGuard(options: PostgresGuardOptions = {}): PostgresGuard {
-  checkOptionNames('postgresGuard', options, ['table', 'elections', 'idleMs'])
-  const { table = 'mandate_fence', elections, idleMs } = options
+  checkOptionNames('postgresGuard', options, ['table', 'elections', 'idleMs', 'pool'])
+  const { table = 'mandate_fence', elections, idleMs, pool } = options
   if (idleMs !== undefined && (!Number.isInteger(idleMs) || idleMs < 0 || idleMs > INT_MAX))
     throw invalidOption('idleMs', idleMs, 'a whole number of ms, or 0')
+  if (pool !== undefined) protectPool(pool)
   return elections === undefined
     ? tableGuard({ name: sqlName('table', table), idleMs })
     : electionGuard({ name: sqlName('elections', elections), idleMs })
@@ -85,7 +94,7 @@ function sqlName(option: string, name: unknown): string {
 }
 
 function tableGuard(options: CheckOptions): PostgresGuard {
-  const { name: table, idleMs = SILENCE_MS } = options
+  const { name: table, idleMs = PATIENCE_MS } = options
   const enter = transactionEntry(table, 'run guard.schema in a migration')
   const warnMs = Math.min(idleMs + LONG_WAIT_MS, INT_MAX)
   let warnedToken: bigint | undefined
@@ -128,7 +137,7 @@ function electionGuard(options: CheckOptions): PostgresGuard {
             'query() resolved with nothing, so its errors may be lost: return the result of the statement',
           )
       } catch (error) {
-        throw refusalOf(error, fence) ?? error
+        throw refusalByCheck(error, fence) ?? error
       }
     },
   }
@@ -148,6 +157,17 @@ function transactionEntry(table: string, fixIfMissing: string): (client: Postgre
 
 function refusalOf(error: unknown, given: Fence | FenceJson): ReturnType<PostgresGuard['refusalOf']> {
   const fence = checkFence(given)
+  const wasEnded = isClosedConnection(error) && !isKnownValid(given)
+  return wasEnded ? endedTransaction(fence, error) : refusalByCheck(error, fence)
+}
+
+function endedTransaction({ election, token }: Fence, cause: unknown): MandateError<'LEADERSHIP_LOST'> {
+  const message = `the server closed the connection of the transaction with token ${token} of election '${election}', as it does for a former leader`
+  const details = { election, token: token.toString(), reason: 'superseded' }
+  return new MandateError('LEADERSHIP_LOST', message, details, { cause })
+}
+
+function refusalByCheck(error: unknown, fence: Fence): ReturnType<PostgresGuard['refusalOf']> {
   if (driverError(error, STALE_TOKEN) !== undefined) return staleToken(fence)
   const foreign = driverError(error, FOREIGN_SCOPE)
   if (foreign === undefined) return undefined
@@ -166,7 +186,7 @@ async function readRefusal(client: PostgresClient, table: string, fence: Fence):
   return staleToken(fence, typeof token === 'string' ? BigInt(token) : undefined)
 }
 
-/** The blocking transaction is still busy, has its own `idleMs`, or belongs to a role that this one may not signal. */
+/** The blocking transaction has its own `idleMs`, is this leader's first one, or belongs to a role that this one may not signal. */
 function warnOfWait({ election }: Fence): void {
   const holders = `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCK_CLASS} AND granted`
   const text =

@@ -78,11 +78,11 @@ export class DatabaseDriver implements StoreDriver {
   }
 
   async open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
-    const { env, timing } = this.#host
+    const { timing } = this.#host
     const { candidateId, leaseMs = timing.leaseMs } = request
     await this.#createIfMissing(o)
     const key = `${leaseMs} ${candidateId}`
-    const id = this.#unanswered.get(key) ?? env.random.id()
+    const id = this.#unanswered.get(key) ?? this.#newSessionId()
     this.#unanswered.set(key, id)
     const wanted = { id, candidateId, leaseMs, forMs: leaseMs * STANDBY_LEASES }
     const joined = await join(this.#host, wanted, {
@@ -119,6 +119,12 @@ export class DatabaseDriver implements StoreDriver {
   async close(): Promise<void> {
     this.#host.closed.abort(new Error('the backend was closed'))
     await this.#host.table.close()
+  }
+
+  #newSessionId(): string {
+    const { env, table } = this.#host
+    const random = env.random.id()
+    return table.sessionId?.(random) ?? random
   }
 
   async #prepare({ signal }: Cancellable): Promise<boolean> {

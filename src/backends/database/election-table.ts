@@ -152,6 +152,8 @@ export interface ElectionTable {
    * without a `formerScope` and cannot merely have been emptied. Undefined if the table cannot vouch for the store.
    */
   safeFromUs(o: Call): Promise<number | undefined>
+  /** Adds to the random id of a new session what the table's other users need to know about it. */
+  sessionId?(random: string): string
   /** Inserts the session, unless its candidate id has one. */
   join(session: NewSession, o: Call): Promise<void>
   /** Renews, bids and reads, in this order. It need not be atomic. Undefined: the store is missing. */

@@ -1,18 +1,29 @@
 /**
- * A transaction that `postgresGuard({ elections })` has checked locks the row of its election. If its process freezes,
- * nobody could take or release that election, so whoever finds the row locked ends the transaction.
+ * A transaction that `postgresGuard({ elections })` has checked locks the row of its election. If its process freezes or
+ * dies, nobody could take or release that election, so whoever finds the row locked for a lease ends the transaction.
  */
 import type { BackendEnv } from '../../contract/backend.ts'
 import { isMandateError, MandateError } from '../../errors.ts'
-import { frozenTransactions } from '../../fencing/postgres/marks.ts'
+import { staleTransactions, terminate } from '../../fencing/postgres/stale-transactions.ts'
 import type { Call, RowVersion } from '../database/election-table.ts'
 import type { SqlRequests } from '../database/sql-requests.ts'
 import { tablesOf } from './schema.ts'
+
+/** A row that has not been found locked for this long is forgotten. */
+const FORGET_MS = 600_000
+
+/** When this process first and last found a row locked after the leadership with this token had ended. */
+interface Blockage {
+  readonly token: bigint
+  readonly sinceMs: number
+  readonly seenAtMs: number
+}
 
 export class FrozenTransactions {
   readonly #sql: SqlRequests
   readonly #env: BackendEnv
   readonly #statement: string
+  readonly #blockages = new Map<string, Blockage>()
   #hasReported = false
 
   constructor(sql: SqlRequests, env: BackendEnv, prefix: string) {
@@ -22,34 +33,40 @@ export class FrozenTransactions {
   }
 
   /**
-   * Ends the transactions of these elections whose leadership is over and that have been silent for a lease. It never
-   * rejects, because the caller tries the rows again and the transactions may still end by themselves.
+   * Ends the transactions that lock these rows, once their leadership has been over for a lease. It never rejects,
+   * because the caller tries the rows again and the transactions may still end by themselves.
    */
   async end(rows: readonly RowVersion[], session: string, o: Call): Promise<void> {
     if (rows.length === 0) return
+    const nowMs = this.#env.clock.monotonicMs()
+    for (const [name, { seenAtMs }] of this.#blockages)
+      if (nowMs - seenAtMs > FORGET_MS) this.#blockages.delete(name)
+    const given = rows.map(({ name, token }) => {
+      const known = this.#blockages.get(name)
+      const sinceMs = known?.token === token ? known.sinceMs : nowMs
+      this.#blockages.set(name, { token, sinceMs, seenAtMs: nowMs })
+      return { name, token: String(token), over_ms: nowMs - sinceMs }
+    })
     try {
-      await this.#sql.ask(this.#statement, [JSON.stringify(rows.map(({ name }) => name)), session], o)
+      await this.#sql.ask(this.#statement, [JSON.stringify(given), session], o)
     } catch (cause) {
       if (!isMandateError(cause, 'FORBIDDEN') || this.#hasReported) return
       this.#hasReported = true
       const reason = 'this role may not end the transactions of a former leader'
-      const message = `${reason}: grant it the role that writes, or give postgresGuard() an idleMs`
+      const message = `${reason}, so it waits for their idle limit: to take over sooner, grant it the role that writes`
       const error = new MandateError('FORBIDDEN', message, { reason }, { cause })
       this.#env.report({ during: 'waiting for a transaction to end', error })
     }
   }
 }
 
-/** $1: the names of the elections as JSON, $2: the caller's session, whose lease counts if the leader's is gone. */
+/** $1: the locked rows as JSON, $2: the caller's session, whose lease counts if the leader's is gone. */
 function statementFor(prefix: string): string {
   const { election, session } = tablesOf(prefix)
-  const frozen = frozenTransactions({
-    election: `e.tableoid || ' ' || e.name`,
-    upTo: 'e.token',
-    silence: `coalesce(s.lease, (SELECT lease FROM ${session} WHERE id = $2))`,
-  })
-  return `SELECT pg_terminate_backend(frozen.pid)
-FROM ${election} e LEFT JOIN ${session} s ON s.id = e.session, LATERAL ${frozen} frozen
-WHERE e.name IN (SELECT json_array_elements_text($1::text::json))
-  AND (s.id IS NULL OR EXISTS (SELECT FROM ${election} r WHERE r.name = chr(2) || e.name AND r.token = e.token))`
+  return `SELECT ${terminate(`(SELECT stale.*
+  FROM json_to_recordset($1::text::json) AS given (name text, token bigint, over_ms float8)
+    JOIN ${election} e USING (name, token) LEFT JOIN ${session} s ON s.id = e.session,
+    LATERAL ${staleTransactions(`e.tableoid || ' ' || e.name`, 'e.token')} stale
+  WHERE given.over_ms * interval '1 ms' >= coalesce(s.lease, (SELECT lease FROM ${session} WHERE id = $2))
+    AND (s.id IS NULL OR EXISTS (SELECT FROM ${election} r WHERE r.name = chr(2) || e.name AND r.token = e.token)))`)}`
 }

@@ -44,7 +44,8 @@ CREATE TABLE IF NOT EXISTS ${election} (
     /** $1: the former scope, or an empty text. */
     refill: fill(`coalesce(nullif($1, ''), gen_random_uuid()::text)`, 'emptied'),
     /** Fails unless all three tables exist. */
-    find: `SELECT scope, timeline, ${microsOf('quiet_until')}::text AS quiet_us FROM ${store}
+    find: `SELECT scope, timeline, ${microsOf('quiet_until')}::text AS quiet_us,
+  quote_ident(session_user)::regrole::oid::text AS login FROM ${store}
 WHERE NOT EXISTS (SELECT 1 FROM ${session}, ${election} WHERE false)`,
     /** What earlier versions write into `timeline`. */
     timeline: `SELECT ${TIMELINE} || '.' || '${store}'::regclass::oid AS answer`,

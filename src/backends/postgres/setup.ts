@@ -24,6 +24,8 @@ const NO_SCHEMA = '3F000'
 const DUPLICATE = /^(23505|42P06|42P07|42710)$/
 
 export class PostgresSetup {
+  /** The OID of the role that this backend logs in as. It is known once the store has been found. */
+  login: string | undefined
   readonly #sql: SqlRequests
   readonly #env: BackendEnv
   readonly #prefix: string
@@ -56,6 +58,7 @@ export class PostgresSetup {
     const rows = await this.#sql.unlessMissing(this.#sql.ask(this.#schema.find, [], { ...o, vital: 'find' }))
     this.#hasTables = rows !== undefined
     if (rows === undefined) return false
+    this.login = rows[0]?.['login'] as string | undefined
     if (!this.#isInspected) {
       await this.#refuseHiddenRows(o)
       await this.#reportOtherSchemas(o)

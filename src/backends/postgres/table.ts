@@ -1,4 +1,5 @@
 /** Elections in tables of PostgreSQL. */
+import { withLogin } from '../../fencing/postgres/stale-transactions.ts'
 import type { TableEnv } from '../database/define-database.ts'
 import type {
   Call,
@@ -84,6 +85,11 @@ export class PostgresTable implements ElectionTable {
 
   safeFromUs(o: Call): Promise<number | undefined> {
     return this.#setup.safeFromUs(o)
+  }
+
+  sessionId(random: string): string {
+    const { login } = this.#setup
+    return login === undefined ? random : withLogin(random, login)
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {

@@ -3,7 +3,14 @@
  * because every ORM has its own syntax for placeholders and would rewrite those.
  */
 import type { Fence } from '../guard.ts'
-import { frozenTransactions, mark, markedTransactions } from './marks.ts'
+import { mark, markedTransactions } from './marks.ts'
+import {
+  backendMaySignal,
+  IDLE_SETTING,
+  limitIdleTime,
+  staleTransactions,
+  terminate,
+} from './stale-transactions.ts'
 
 /** SQLSTATE codes. PostgreSQL leaves the class MD to applications. */
 export const STALE_TOKEN = 'MD001'
@@ -12,8 +19,8 @@ export const NO_ACTIVE_TRANSACTION = '25P01'
 
 /** The first key of the advisory lock at which transactions queue. */
 export const LOCK_CLASS = 7218
-/** How long a stale transaction may be silent while a newer leader waits for it. */
-export const SILENCE_MS = 2000
+/** How long a newer leader waits for the transactions of former ones before it ends them. */
+export const PATIENCE_MS = 10_000
 
 /** Returns a row if the last quiet check of this transaction accepted its token. */
 export const WAS_ACCEPTED = "SELECT 1 WHERE current_setting('mandate.fence', true) = 'accepted'"
@@ -28,18 +35,23 @@ export interface CheckOptions {
 
 /** Locks the row of the election until the transaction ends, so that no other candidate can win meanwhile. */
 export function electionCheck(fence: Fence, { name, idleMs }: CheckOptions): string {
+  const backstop = `IF NOT (is_marked AND (${backendMaySignal('leader.id')})) THEN
+    ${limitIdleTime('leader.lease')}
+  END IF;`
   // The session and the record of a resignation are read too, or overlapping transactions of a former leader could keep
   // the row locked forever.
   return block(`DECLARE ${variablesOf(fence)}
   marked_as text := '${name}_election'::regclass::oid || ' ' || own_election;
+  leader record;
 BEGIN
   ${prelude(fence, idleMs)}
   IF own_scope NOT LIKE 'postgres:%' THEN ${raiseForeign("'postgres:'")}; END IF;
-  PERFORM FROM ${name}_election e WHERE e.name = own_election AND e.token = own_token
-    AND EXISTS (SELECT FROM ${name}_session s WHERE s.id = e.session AND s.expires_at > clock_timestamp())
+  SELECT s.id, s.lease INTO leader FROM ${name}_election e JOIN ${name}_session s ON s.id = e.session
+  WHERE e.name = own_election AND e.token = own_token AND s.expires_at > clock_timestamp()
     AND NOT EXISTS (SELECT FROM ${name}_election r WHERE r.name = chr(2) || own_election AND r.token = own_token)
-    AND own_scope = (SELECT 'postgres:' || scope FROM ${name}_store) FOR SHARE;
+    AND own_scope = (SELECT 'postgres:' || scope FROM ${name}_store) FOR SHARE OF e;
   IF NOT FOUND THEN ${RAISE_STALE}; END IF;
+  ${idleMs === undefined ? backstop : ''}
 END`)
 }
 
@@ -47,20 +59,22 @@ END`)
  * Locks the row of the newest token until the transaction ends, after storing the token if it is newer still.
  *
  * Shared row locks overtake a waiting update, so a busy former leader could keep its successor out. Transactions
- * therefore queue at an advisory lock first. Whoever waits there wakes up regularly to end frozen transactions, but only
- * after `deadlock_timeout`, so that PostgreSQL still detects deadlocks.
+ * therefore queue at an advisory lock first. Whoever waits there wakes up regularly to end stale transactions, but only
+ * after `deadlock_timeout`, so that PostgreSQL still detects deadlocks. A caller with a short `lock_timeout` or
+ * `statement_timeout` ends them halfway through it, because it would otherwise give up first on every attempt.
  */
 export function tokenCheck(fence: Fence, { name: table, idleMs, isQuiet = false }: CheckOptions): string {
   const row = 'election = own_election AND scope = own_scope'
   const share = `PERFORM FROM ${table} WHERE ${row} AND token = own_token FOR SHARE`
   const finish = (result: string): string => `PERFORM set_config('mandate.fence', '${result}', true); RETURN`
   const refuse = (raise: string): string => (isQuiet ? finish('refused') : raise)
-  const silence = `interval '${SILENCE_MS} ms'`
-  const frozen = frozenTransactions({ election: 'marked_as', upTo: 'own_token - 1', silence })
   return block(`DECLARE ${variablesOf(fence)}
   marked_as text := concat_ws(' ', '${table}'::regclass::oid, md5(own_scope), own_election);
   queue int := hashtext('${table}'::regclass::oid::text || own_election);
   own_timeout text := current_setting('lock_timeout');
+  own_role text := current_setting('role');
+  patience interval := least('${PATIENCE_MS} ms', nullif(own_timeout, '0')::interval / 2,
+    nullif(current_setting('statement_timeout'), '0')::interval / 2);
   newest record;
 BEGIN
   ${prelude(fence, idleMs)}
@@ -75,13 +89,16 @@ BEGIN
     IF newest.token > own_token OR EXISTS (SELECT FROM ${markedTransactions('marked_as')} m WHERE m.token > own_token)
     THEN ${refuse(RAISE_STALE)}; END IF;
     BEGIN
-      PERFORM pg_stat_clear_snapshot();
-      PERFORM pg_terminate_backend(pid) FROM ${frozen} frozen;
+      IF clock_timestamp() >= statement_timestamp() + patience THEN
+        PERFORM pg_stat_clear_snapshot();
+        PERFORM ${terminate(staleTransactions('marked_as', 'own_token - 1'))};
+        PERFORM set_config('role', own_role, true);
+      END IF;
     EXCEPTION WHEN insufficient_privilege THEN
       RAISE WARNING 'mandate: cannot end a transaction of the former leader of %: %', own_election, SQLERRM;
     END;
     BEGIN
-      PERFORM set_config('lock_timeout', (extract(epoch FROM least(nullif(own_timeout, '0')::interval,
+      PERFORM set_config('lock_timeout', ceil(extract(epoch FROM least(patience,
         current_setting('deadlock_timeout')::interval + '100 ms')) * 1000)::int::text, true);
       IF newest.token IS NULL THEN
         INSERT INTO ${table} (election, scope, token) VALUES (own_election, own_scope, own_token)
@@ -109,8 +126,6 @@ END`)
 /** A check releases its lock and starts over if another transaction has stored a token or deleted the row meanwhile. */
 const ATTEMPTS_MAX = 5
 
-const IDLE_SETTING = "'idle_in_transaction_session_timeout'"
-
 /** A statement that begins at the same instant as its transaction is the only one in it. */
 const REQUIRE_TRANSACTION = `IF statement_timestamp() = transaction_timestamp() AND current_query() LIKE 'DO %' THEN
     RAISE 'mandate: the token is checked outside of a transaction, where it protects nothing'
@@ -124,6 +139,7 @@ function prelude({ token }: Fence, idleMs: number | undefined): string {
   return `${REQUIRE_TRANSACTION}
   BEGIN
     PERFORM ${marks};
+    is_marked := true;
   EXCEPTION WHEN insufficient_privilege OR feature_not_supported OR undefined_function THEN NULL;
   END;
   ${idleMs === undefined ? '' : limitIdle}`
@@ -139,7 +155,8 @@ const raiseForeign = (expected: string): string =>
 const variablesOf = ({ election, scope, token }: Fence): string => `
   own_election text := ${literal(election)};
   own_scope text := ${literal(scope)};
-  own_token bigint := ${token};`
+  own_token bigint := ${token};
+  is_marked boolean := false;`
 
 /** In hexadecimal, no text can be mistaken for SQL or for a placeholder. */
 const literal = (text: string): string =>

@@ -1,11 +1,11 @@
 /** What the guard needs from the application's connection, and how the drivers and ORMs differ in that. */
 import type { EventEmitter } from 'node:events'
-import { fieldsOf } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
 import { NOT_SHOWN, invalidOption } from '../../input/invalid-option.ts'
 import { isRecord } from '../../input/values.ts'
 import { warnOnce } from '../guard.ts'
 import { NO_ACTIVE_TRANSACTION } from './checks.ts'
+import { driverError } from './failures.ts'
 
 const UNDEFINED_TABLE = '42P01'
 
@@ -14,6 +14,11 @@ export interface PostgresClient {
   query(text: string, values: unknown[]): Promise<{ readonly rows: readonly unknown[] }>
   /** Returns `I` outside a transaction, as far as the client knows. Older versions of `pg` lack this method. */
   getTransactionStatus?(): unknown
+}
+
+/** The member of a `pg` pool that is used. */
+export interface PostgresGuardPool {
+  on(event: 'acquire' | 'error', listener: (subject: unknown) => void): unknown
 }
 
 /** TypeORM returns the rows themselves. Sequelize's `[rows, metadata]` must not count as two rows. */
@@ -63,16 +68,6 @@ export function warnOfClient(text: string): void {
   warnOnce(`postgresGuard: ${text}`)
 }
 
-/**
- * The driver's error, if it has this SQLSTATE. Sequelize wraps it in `parent`, Prisma in `meta`, and other libraries in
- * `cause`.
- */
-export function driverError(error: unknown, sqlState: string): { readonly detail?: unknown } | undefined {
-  const { parent, cause, meta } = fieldsOf(error)
-  const ofAdapter = fieldsOf(fieldsOf(meta)['driverAdapterError'])['cause']
-  return [error, parent, cause, meta, ofAdapter].map(fieldsOf).find((each) => each['code'] === sqlState)
-}
-
 const ignore = (): void => undefined
 
 /**
@@ -85,6 +80,23 @@ export function surviveTermination(client: PostgresClient & Partial<EventEmitter
     if (client.getTransactionStatus?.() === 'I') client.off?.('error', ignore).off('drain', onDrain)
   }
   client.on?.('error', ignore).on('drain', onDrain)
+}
+
+const protectedEmitters = new WeakSet<object>()
+
+/**
+ * As `surviveTermination`, for all connections of a pool, because the guard never sees those of an ORM.
+ * @throws INVALID_OPTIONS
+ */
+export function protectPool(pool: PostgresGuardPool): void {
+  if (typeof pool?.on !== 'function') throw invalidOption('pool', NOT_SHOWN, 'a Pool of the pg package')
+  const protect = (emitter: Pick<PostgresGuardPool, 'on'>): void => {
+    if (!protectedEmitters.has(emitter)) emitter.on('error', () => undefined)
+    protectedEmitters.add(emitter)
+  }
+  // Unlike `connect`, this event also covers the connections that are already open.
+  if (!protectedEmitters.has(pool)) pool.on('acquire', (client) => protect(client as EventEmitter))
+  protect(pool)
 }
 
 function outsideOfTransaction(): MandateError<'INVALID_OPTIONS'> {

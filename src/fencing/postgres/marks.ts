@@ -1,6 +1,6 @@
 /**
  * A checked transaction marks itself with shared advisory locks, which other connections see in `pg_locks` before it
- * commits. By these marks a successor finds the transactions of former leaders, and ends those that are frozen.
+ * commits. By these marks a successor finds the transactions of former leaders, and ends them.
  *
  * The first key of each lock is a hash of the election, and the second is one half of the token. Both halves must be
  * present, so another election would have to collide in 64 bits. Releases read each other's marks: keep the format.
@@ -31,22 +31,4 @@ export function markedTransactions(election: string): string {
   FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 2 AND pid <> pg_backend_pid()
     AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
   GROUP BY pid)`
-}
-
-interface Frozen {
-  readonly election: string
-  /** The newest token that is known to be stale. */
-  readonly upTo: string
-  /** An interval. A stale transaction that sends statements more often than this may finish. */
-  readonly silence: string
-}
-
-/**
- * A subquery with the `pid` of each stale transaction for whose client the server has been waiting. If this role cannot
- * see what a connection is doing, being stale is enough.
- */
-export function frozenTransactions({ election, upTo, silence }: Frozen): string {
-  return `(SELECT pid FROM ${markedTransactions(election)} marked JOIN pg_stat_activity USING (pid)
-  WHERE marked.token <= ${upTo} AND NOT is_exempt
-    AND (state_change IS NULL OR (wait_event_type = 'Client' AND state_change < clock_timestamp() - ${silence})))`
 }

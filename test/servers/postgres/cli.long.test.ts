@@ -102,6 +102,14 @@ it('doctor finds no problem, and prints the version', async () => {
   expect(code).toBe(0)
 })
 
+it("doctor prints the role's connection limit and its use", async () => {
+  await server.run('CREATE ROLE limited LOGIN CONNECTION LIMIT 7 IN ROLE mandate')
+  const { stdout } = await stage.finish(['doctor'], {
+    MANDATE_BACKEND: server.url.replace('mandate@', 'limited@'),
+  })
+  expect(stdout).toMatch(/^connections +ok +the role "limited" uses [1-3] of its limit of 7/m)
+})
+
 it('names the fix for a self-signed certificate, and the fix works', async () => {
   const own = await PostgresServer.start()
   onTestFinished(() => own.close())

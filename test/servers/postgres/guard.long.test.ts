@@ -116,11 +116,13 @@ describe('the guard of PostgreSQL', () => {
     frozen.removeAllListeners('error')
     await frozen.query('BEGIN')
     await guard.check(frozen, fence(2n ** 32n - 1n))
+    await b.query("SET lock_timeout = '3s'")
     await write(b, fence(2n ** 32n), 'b')
+    await b.query('RESET lock_timeout')
     await expect(frozen.query('COMMIT')).rejects.toThrow()
   })
 
-  it('ends neither a newer leader, nor another election, nor a former leader that is still busy', async () => {
+  it('ends neither a newer leader, nor another election, nor a former leader that finishes soon', async () => {
     const [other, busy] = [await server.client(), await server.client()]
     for (const client of [a, other, busy]) await client.query('BEGIN')
     await guard.check(other, { ...fence(1n), election: 'reports' })

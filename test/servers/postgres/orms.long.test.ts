@@ -4,6 +4,8 @@ import { drizzle } from 'drizzle-orm/node-postgres'
 import knex from 'knex'
 import { Kysely, PostgresDialect, sql } from 'kysely'
 import { Pool } from 'pg'
+import { Sequelize } from 'sequelize'
+import { DataSource } from 'typeorm'
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { fenceOf, postgresGuard, type Fence } from '../../../src/fencing/index.ts'
@@ -23,8 +25,7 @@ const cleanUps: (() => Promise<unknown>)[] = []
 
 function pool(): Pool {
   const opened = new Pool({ connectionString: server.url })
-  opened.on('connect', (client) => client.on('error', () => undefined))
-  opened.on('error', () => undefined)
+  postgresGuard({ pool: opened })
   cleanUps.push(() => opened.end())
   return opened
 }
@@ -51,6 +52,24 @@ const orms = {
     return {
       execute: (statement) => db.raw(statement),
       transaction: (work) => db.transaction((tx) => work((statement) => tx.raw(statement))),
+    }
+  },
+  TypeORM(): Orm {
+    const opening = new DataSource({ type: 'postgres', url: server.url }).initialize()
+    cleanUps.push(async () => (await opening).destroy())
+    return {
+      execute: async (statement) => (await opening).query(statement),
+      transaction: async (work) =>
+        (await opening).transaction((manager) => work((statement) => manager.query(statement))),
+    }
+  },
+  Sequelize(): Orm {
+    const db = new Sequelize(server.url, { logging: false })
+    cleanUps.push(() => db.close())
+    return {
+      execute: (statement) => db.query(statement),
+      transaction: (work) =>
+        db.transaction((transaction) => work((statement) => db.query(statement, { transaction }))),
     }
   },
 }
@@ -89,7 +108,7 @@ function scene(orm: keyof typeof orms, kind: keyof typeof guards) {
   }
 }
 
-const combinations = (['Drizzle', 'Kysely', 'Knex'] as const).flatMap((orm) =>
+const combinations = (Object.keys(orms) as (keyof typeof orms)[]).flatMap((orm) =>
   (['table', 'elections'] as const).map((kind) => ({ orm, kind })),
 )
 
@@ -111,14 +130,14 @@ describe.concurrent.each(combinations)('$orm and the guard with $kind', ({ orm, 
     expect(await rows()).toEqual([{ authors: 'slow next' }])
 
     const outside = (await db.execute(guard.sql(fence)).then(undefined, (error: unknown) => error)) as Error
-    expect(outside.cause ?? outside).toMatchObject({ code: '25P01' })
+    expect(outside.cause ?? Reflect.get(outside, 'parent') ?? outside).toMatchObject({ code: '25P01' })
     expect(guard.refusalOf(outside, fence)).toBeUndefined()
   })
 
   it.for(['is cut off', 'resigns'])(
     'frees the rows of a stuck transaction whose leader %s',
     async (how, { expect }) => {
-      const { campaign, write, rows } = scene(orm, kind)
+      const { guard, campaign, write, rows } = scene(orm, kind)
       const proxy = await FaultProxy.to(new URL(server.url).host)
       cleanUps.push(() => proxy.close())
       const first = await campaign(server.url.replace(new URL(server.url).port, String(proxy.port)))
@@ -127,7 +146,11 @@ describe.concurrent.each(combinations)('$orm and the guard with $kind', ({ orm, 
         await (how === 'resigns' ? first.resign() : proxy.refuse())
         await write(fenceOf(await campaign()), 'next')
       })
-      await expect(stuck).rejects.toThrow()
+      const error = await stuck.catch((failure: unknown) => failure)
+      expect(guard.refusalOf(error, fenceOf(first)), String(error)).toMatchObject({
+        code: 'LEADERSHIP_LOST',
+        cause: error,
+      })
       expect(await rows()).toEqual([{ authors: 'first next' }])
     },
   )

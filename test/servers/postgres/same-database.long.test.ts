@@ -190,6 +190,9 @@ it('checks tokens for a role that may not take advisory locks', async () => {
     REVOKE EXECUTE ON FUNCTION pg_try_advisory_xact_lock_shared(int, int) FROM PUBLIC; SET LOCAL ROLE guest`)
   const plain = postgresGuard({ elections: 'mandate' })
   await plain.check(client, fence)
+  // Nobody could find this transaction, so the server has to end it.
+  const { rows } = await client.query('SHOW idle_in_transaction_session_timeout')
+  expect(rows).toEqual([{ idle_in_transaction_session_timeout: '20s' }])
   await expect(plain.check(client, { ...fence, token: 1n })).rejects.toMatchObject({
     code: 'LEADERSHIP_LOST',
   })

@@ -1,5 +1,6 @@
 /** Checks what a store says about itself. */
 import { settledOrAborted } from '../../../waiting/abort.ts'
+import type { StoreFacts } from '../../../contract/store-facts.ts'
 import type { BackendDescription } from '../../../url/description.ts'
 import { ANSWER_LIMIT_MS } from '../../diagnosis/read-only-backend.ts'
 import { bad, good } from '../../diagnosis/check.ts'
@@ -17,6 +18,14 @@ export function versionCheck(description: BackendDescription, told: string): Che
     : good('version', found)
 }
 
+/** Only informs, because a pool that fills the limit at its peak may be idle now. */
+function connectionsCheck({ login, open, limit }: NonNullable<StoreFacts['connections']>): Check {
+  const role = `the role ${JSON.stringify(login)}`
+  if (limit === null) return good('connections', `${role} has no limit of its own, and uses ${open}`)
+  const need = 'each process needs one or two for Mandate beyond its pool'
+  return good('connections', `${role} uses ${open} of its limit of ${limit}; ${need}`)
+}
+
 /** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
 export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
   const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
@@ -24,8 +33,9 @@ export async function storeChecks(description: BackendDescription): Promise<read
   if (asking === undefined) return []
   // The SQL clients take no signal.
   const facts = await settledOrAborted(asking, signal).catch(() => undefined)
-  const { version: told, wallMs = Number.NaN, problems = [] } = facts ?? {}
+  const { version: told, wallMs = Number.NaN, problems = [], connections } = facts ?? {}
   const checks = told === undefined ? [] : [versionCheck(description, told)]
+  if (connections !== undefined) checks.push(connectionsCheck(connections))
   for (const { name, found, fix } of problems) checks.push(bad(name, found, fix))
   if (Number.isNaN(wallMs)) return checks
   const aheadS = Math.round((Date.now() - wallMs) / 1000)

@@ -1,0 +1,56 @@
+/**
+ * How the transactions of former leaders are ended. A successor signals their connections. Where it could not, the check
+ * gives each transaction an idle limit instead.
+ *
+ * All arguments are SQL expressions.
+ */
+import { markedTransactions } from './marks.ts'
+
+export const IDLE_SETTING = "'idle_in_transaction_session_timeout'"
+/** The shortest idle limit, because it also ends the transactions of a valid leader. */
+const IDLE_MIN_MS = 20_000
+
+/** PostgreSQL's rule for `pg_terminate_backend`. Both arguments are names of roles. */
+const maySignal = (sender: string, target: string): string => `EXISTS (
+    SELECT FROM pg_roles sender, pg_roles target WHERE sender.rolname = ${sender} AND target.rolname = ${target}
+      AND (sender.rolsuper OR NOT target.rolsuper AND (pg_has_role(sender.oid, target.oid, 'USAGE')
+        OR pg_has_role(sender.oid, 'pg_signal_backend', 'USAGE'))))`
+
+/** A subquery with `pid` and `login` of the transactions with a token of at most `upTo`, whatever they are doing. */
+export function staleTransactions(election: string, upTo: string): string {
+  return `(SELECT pid, usename AS login FROM ${markedTransactions(election)} marked JOIN pg_stat_activity USING (pid)
+  WHERE marked.token <= ${upTo} AND NOT is_exempt)`
+}
+
+/**
+ * What follows SELECT or PERFORM to end the transactions in `stale`. A group role may not signal the logins that are its
+ * members, so this falls back to the login role, and stays in it until the end of the transaction. Those that neither
+ * role may signal come last, because they raise an error.
+ */
+export function terminate(stale: string): string {
+  return `CASE WHEN as_is THEN pg_terminate_backend(pid)
+    WHEN set_config('role', 'none', true) IS NOT NULL THEN pg_terminate_backend(pid) END
+  FROM (SELECT pid, ${maySignal('current_user', 'login')} AS as_is, ${maySignal('session_user', 'login')} AS as_login
+    FROM ${stale} stale) targets ORDER BY as_is DESC, as_login DESC`
+}
+
+/** Ends the id of a session with the OID of its login role, by which the check knows who would have to signal it. */
+export const withLogin = (id: string, loginOid: string): string => `${id}.${loginOid}`
+
+/** Whether the backend that owns this session may signal the current connection. Sessions of 0.3.0 do not say. */
+export function backendMaySignal(sessionId: string): string {
+  const login = `pg_get_userbyid(substring(${sessionId} FROM '[.]([0-9]+)')::oid)`
+  return `CASE WHEN coalesce(${login}, session_user) = session_user THEN true ELSE ${maySignal(login, 'session_user')} END`
+}
+
+/** Statements that make the server end this transaction if its client freezes, or dies during a statement. */
+export function limitIdleTime(lease: string): string {
+  const limitMs = `least(greatest(2000 * extract(epoch FROM ${lease}), ${IDLE_MIN_MS}), ${2 ** 31 - 1},
+      nullif(1000 * extract(epoch FROM current_setting(${IDLE_SETTING})::interval), 0))`
+  const checkInterval = "'client_connection_check_interval'"
+  return `PERFORM set_config(${IDLE_SETTING}, ${limitMs}::int::text, true);
+    BEGIN
+      PERFORM set_config(${checkInterval}, '1000', true) WHERE current_setting(${checkInterval}, true) = '0';
+    EXCEPTION WHEN invalid_parameter_value THEN NULL;
+    END;`
+}

@@ -1,0 +1,152 @@
+/** A former leader's guarded transaction holds up its successor only for a while, whatever it does and whoever owns it. */
+import { Client } from 'pg'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { postgres } from '../../../src/backends/postgres.ts'
+import { createElection } from '../../../src/election/election.ts'
+import { fenceOf, postgresGuard, type Fence, type PostgresGuard } from '../../../src/fencing/index.ts'
+import { PostgresServer } from '../postgres.ts'
+
+const beside = postgresGuard({ elections: 'mandate' })
+const withTable = postgresGuard()
+let server: PostgresServer
+let elections = 0
+
+beforeAll(async () => {
+  server = await PostgresServer.start()
+  const election = createElection({ name: 'setup', backend: postgres({ database: server.url }) })
+  await election.lead(() => election.name)
+  await election.close()
+  await server.run(`${withTable.schema};
+    CREATE ROLE owner; CREATE ROLE app LOGIN IN ROLE owner; CREATE ROLE elector LOGIN IN ROLE owner;
+    CREATE ROLE supervisor LOGIN IN ROLE app; CREATE ROLE operator LOGIN IN ROLE owner, pg_signal_backend;
+    CREATE ROLE member LOGIN IN ROLE owner; ALTER ROLE member SET role = owner;
+    CREATE ROLE proxy LOGIN NOINHERIT IN ROLE app; ALTER ROLE proxy SET role = app;
+    GRANT ALL ON ALL TABLES IN SCHEMA public TO owner`)
+})
+afterAll(() => server.close())
+
+const urlOf = (username: string): string => Object.assign(new URL(server.url), { username }).href
+
+function candidate(name: string, login: string, leaseMs = 1000) {
+  const backend = postgres({ database: urlOf(login), leaseMs, onBackgroundFailure: () => undefined })
+  onTestFinished(() => backend.close())
+  return createElection({ name, backend })
+}
+
+/** Opens a transaction, and checks the fence in it. */
+async function checked(guard: PostgresGuard, fence: Fence, login: string, first = ''): Promise<Client> {
+  const client = new Client(urlOf(login)).on('error', () => undefined)
+  onTestFinished(() => client.end())
+  await client.connect()
+  await client.query(`BEGIN; ${first}`)
+  await client.query(guard.sql(fence))
+  return client
+}
+
+const show = async (client: Client, setting: string): Promise<unknown> =>
+  (await client.query(`SHOW ${setting}`)).rows[0][setting]
+
+const STALE = { code: 'MD001' }
+const ENDED = { code: '57P01' }
+const sleepIn = (client: Client) => client.query('SELECT pg_sleep(60)').catch((error: unknown) => error)
+const LOGINS = [
+  ['one login', 'app', 'app'],
+  ['a login that switches to its group role', 'member', 'member'],
+  ["a login that switches to the writer's role", 'app', 'proxy'],
+]
+
+describe('with the election in the same database', () => {
+  it.each(LOGINS)('ends a long statement of the former leader under %s', async (_, writer, elector) => {
+    const name = `election-${++elections}`
+    const first = candidate(name, elector)
+    const statement = sleepIn(await checked(beside, fenceOf(await first.campaign()), writer))
+    await server.run(`DELETE FROM mandate_session WHERE candidate = '${first.candidateId}'`)
+    await candidate(name, elector).campaign()
+    expect(await statement).toMatchObject(ENDED)
+  })
+
+  it('refuses a token of another store, a check outside a transaction, and an expired session', async () => {
+    const election = candidate('refusals', 'app', 600_000)
+    const fence = fenceOf(await election.campaign())
+    await expect(checked(beside, { ...fence, scope: 'postgres:other' }, 'app')).rejects.toMatchObject(STALE)
+    await expect(server.run(beside.sql(fence))).rejects.toMatchObject({ code: '25P01' })
+    await server.run(
+      `UPDATE mandate_session SET expires_at = now() WHERE candidate = '${election.candidateId}'`,
+    )
+    await expect(checked(beside, fence, 'app')).rejects.toMatchObject(STALE)
+  })
+
+  it('lets a transaction finish during the first lease after its leadership', async () => {
+    const leadership = await candidate('grace', 'app', 600_000).campaign()
+    const client = await checked(beside, fenceOf(leadership), 'app')
+    // This tries to release the row for three seconds.
+    await leadership.resign()
+    expect((await client.query('COMMIT')).command).toBe('COMMIT')
+  })
+
+  it.each([
+    { elector: 'app', limit: '0' },
+    { elector: 'mandate', limit: '0' },
+    { elector: 'supervisor', limit: '0' },
+    { elector: 'operator', limit: '0' },
+    { elector: 'member', writer: 'member', limit: '0' },
+    { elector: 'operator', writer: 'mandate', limit: '20s' },
+    { elector: 'elector', limit: '20s' },
+    { elector: 'elector', leaseMs: 30_000, limit: '1min' },
+    { elector: 'elector', serverLimit: '1d', limit: '20s' },
+    { elector: 'elector', serverLimit: '15s', limit: '15s' },
+    { elector: 'elector', idleMs: 0, limit: '0' },
+  ])('sets an idle limit only if the backend may not signal the writer: %j', async (given) => {
+    const { elector, writer = 'app', leaseMs = 5000, serverLimit = '0', idleMs, limit } = given
+    const fence = fenceOf(await candidate(`election-${++elections}`, elector, leaseMs).campaign())
+    const setting = 'idle_in_transaction_session_timeout'
+    const guard = postgresGuard({ elections: 'mandate', idleMs })
+    const client = await checked(guard, fence, writer, `SET ${setting} = '${serverLimit}'`)
+    expect(await show(client, setting)).toBe(limit)
+    await client.query('COMMIT')
+    expect(await show(client, setting)).toBe(serverLimit)
+  })
+
+  it('takes over from a writer of another login that died during a long statement', async () => {
+    const leadership = await candidate('killed', 'elector').campaign()
+    const client = await checked(beside, fenceOf(leadership), 'app')
+    void sleepIn(client)
+    const sleepers = "SELECT FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+    await expect.poll(async () => (await server.run(sleepers)).rows).toHaveLength(1)
+    client.connection.stream.destroy()
+    await leadership.resign()
+    await candidate('killed', 'elector').campaign({ signal: AbortSignal.timeout(30_000) })
+  })
+})
+
+describe("with the guard's own table", () => {
+  const fence = (token: bigint): Fence => ({ token, scope: 's', election: `election-${elections}` })
+
+  it.each(LOGINS)('ends a long statement of the former leader under %s', async (_, former, next) => {
+    elections++
+    const statement = sleepIn(await checked(withTable, fence(1n), former))
+    const client = await checked(withTable, fence(2n), next, "SET lock_timeout = '3s'")
+    expect(await statement).toMatchObject(ENDED)
+    expect(await show(client, 'role')).toBe({ app: 'none', member: 'owner', proxy: 'app' }[next])
+  })
+
+  it('ends it before the statement_timeout of the successor, and spares other elections', async () => {
+    const other = await checked(withTable, { ...fence(1n), election: 'other' }, 'app')
+    elections++
+    const statement = sleepIn(await checked(withTable, fence(1n), 'app'))
+    await checked(withTable, fence(2n), 'app', "SET statement_timeout = '4s'")
+    expect(await statement).toMatchObject(ENDED)
+    expect((await other.query('COMMIT')).command).toBe('COMMIT')
+  })
+
+  it.each([
+    ['of the same leader', withTable, 1n],
+    ['with an idleMs', postgresGuard({ idleMs: 0 }), 2n],
+  ])('never ends a transaction %s', async (_, guard, token) => {
+    elections++
+    const open = await checked(guard, fence(1n), 'app')
+    const waiting = checked(withTable, fence(token), 'app', "SET lock_timeout = '1s'")
+    await expect(waiting).rejects.toMatchObject({ code: '55P03' })
+    expect((await open.query('COMMIT')).command).toBe('COMMIT')
+  })
+})
