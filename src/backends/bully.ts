@@ -1,8 +1,8 @@
 /**
- * Elections by an embedded bully cluster: no log, no leader of the cluster, and only peers can be candidates. With a
- * quorum, each epoch takes durable votes of a majority, and the candidate of the highest rank that a majority can reach
- * leads. Without one (`quorum: false`, the classic bully) each part of a split network has a leader, and its
- * leaderships are advisory.
+ * Elections by an embedded bully cluster, which has no replicated log or cluster leader, and in which only peers can be
+ * candidates. With a quorum, each epoch needs durable votes from a majority, and the highest-ranked candidate that can
+ * reach one leads. With `quorum: false`, the classic algorithm, each side of a network partition has its own leader,
+ * and leaderships are advisory.
  *
  * @module
  */
@@ -16,8 +16,8 @@ export type * from './embedded/public-types.ts'
 export type { LoglessBackend } from './assembly/logless-backend.ts'
 
 /**
- * The options of `raft()`, except those for the Raft log and the Raft leader. The data directory grows with each vote,
- * without a limit.
+ * The options of `raft()`, except those for the Raft log and the Raft leader. The data directory is compacted, but
+ * permanently keeps a few hundred bytes for each election and each expired session.
  */
 export interface BullyOptions extends EmbeddedOptions {
   /** Whether a majority of the peers must agree to every leader. @default true */

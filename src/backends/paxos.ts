@@ -1,7 +1,7 @@
 /**
- * Elections by an embedded PaxosLease cluster: no log, no leader of the cluster, and no disk write when an election
- * changes hands. Every process that is listed in `peers` votes and can be a candidate. Other processes take part as
- * clients.
+ * Elections by an embedded PaxosLease cluster, which has no replicated log or cluster leader, and needs no disk write
+ * when an election changes hands. Every process that is listed in `peers` votes and can be a candidate. Other processes
+ * take part as clients.
  *
  * @module
  */

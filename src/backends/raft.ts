@@ -33,7 +33,7 @@ export function raft(options: RaftOptions | DiscoveryOptions): RaftBackend {
   if (isDiscovery(options)) return discoveringBackend(options)
   checkEmbeddedOptions(options, RAFT_RULES)
   const { tuning, logBytesMax = 256 * 1024 * 1024, self, dataDir, listen, peers } = options
-  // The timers of a custom clock cannot be unreferenced.
+  // Lingering needs unreferenced timers, which a custom clock cannot provide.
   const lingers = self !== undefined && dataDir !== undefined && options.clock === undefined
   const resources = lingers ? [resolve(dataDir), listen ?? peers[self] ?? ''] : []
   let closing: Promise<void> | undefined

@@ -24,7 +24,7 @@ it.each<[Readonly<Record<string, unknown>>, string]>([
   expect(() => raft({ ...base, ...options })).toThrow(message)
 })
 
-it('gives each process with the same options the same cluster, which a name replaces', () => {
+it('derives the same cluster name from the same options, unless a name is given', () => {
   expect(raft(base).cluster).toBe(raft({ ...base, self: 'b' }).cluster)
   expect(raft({ ...base, cluster: 'billing' }).cluster).toBe('billing')
 })
@@ -40,7 +40,7 @@ it('gives replicas on one machine different ids', () => {
   expect(raft(base).defaultCandidateId).toBe(hostname())
 })
 
-it('belongs to Raft', () => {
+it('supports discovery only with Raft', () => {
   for (const engine of [paxos, bully])
     expect(() => engine(base as never)).toThrow(expect.objectContaining({ code: 'UNSUPPORTED' }))
 })
@@ -48,6 +48,6 @@ it('belongs to Raft', () => {
 it.each<Readonly<Record<string, unknown>>>([
   { peers: undefined },
   { peers: { a: '127.0.0.1:7401' }, discover: undefined, expect: undefined },
-])('takes an undefined option for an absent one: %o', (options) => {
+])('treats an undefined option as absent: %o', (options) => {
   expect(raft({ ...base, ...options }).engine).toBe('raft')
 })

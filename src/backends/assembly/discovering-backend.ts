@@ -1,4 +1,4 @@
-/** `raft({ discover, expect })`: real sockets, a real folder, and real look-ups. */
+/** Assembles `raft({ discover, expect })` from real sockets, a real data directory and real look-ups. */
 import { createHash } from 'node:crypto'
 import { highestStart } from '../../cluster/wire/founding.ts'
 import { credentialsOf, type Credentials } from '../../cluster/tcp/credentials.ts'
@@ -25,7 +25,7 @@ import { warn } from '../../runtime/warn.ts'
 import { backendOptions } from '../../runtime/common-options.ts'
 
 const EXPECT_MAX = 15
-/** `mandate run` has it by default, also as a client of replicas whose own lease is shorter. */
+/** Replicas always grant leases up to this length, so that `mandate run` can connect with its default lease. */
 const GRANTED_MIN_MS = 3000
 
 export interface DiscoveryOptions extends Omit<RaftOptions, 'peers'> {
@@ -57,7 +57,7 @@ export interface DiscoveryOptions extends Omit<RaftOptions, 'peers'> {
   readonly cluster?: string | undefined
 }
 
-// Not at the top level: for ES2017, esbuild gives the temporary of a rest pattern a name that is in use there.
+// Wrapped in a function, because at the top level, esbuild's ES2017 output for a rest pattern has a name clash.
 const COMMON = (({ peers: _, ...rest }) => rest)(RAFT_RULES)
 
 const isTokenBase = (value: unknown): boolean =>

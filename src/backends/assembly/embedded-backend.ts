@@ -42,7 +42,7 @@ export interface EngineParts<
   ): EmbeddedDriver<ToPeer, FromHolder, ToHolder, G>
 }
 
-/** `options` are checked. */
+/** The caller must have validated `options`. */
 export function embeddedBackend<
   Name extends EmbeddedBackend['engine'],
   ToPeer,
@@ -54,7 +54,7 @@ export function embeddedBackend<
   { name, wire, isUnreferenced, createDriver }: EngineParts<Name, ToPeer, FromHolder, ToHolder, G>,
 ): EmbeddedBackend<G> & { readonly engine: Name; readonly clusterId: string } {
   const { self, tokenBase = 0n } = options
-  // The members of a Raft cluster may change, and are noted here.
+  // A mutable copy, because the members of a Raft cluster may change.
   const peers = { ...options.peers }
   const timing = resolveTiming(options.timing ?? 'default')
   const engine = wire.engine === 'raft' ? [] : [wire.engine]

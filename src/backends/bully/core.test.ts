@@ -145,7 +145,7 @@ test('an observer that sent no request for a long time gets no more messages', (
   expect(told()).toEqual(new Set(['observer~7']))
 })
 
-test('evidence about an earlier start of a peer does not concern the present one', () => {
+test('evidence about an earlier start of a peer does not affect the present one', () => {
   const stage = new CoreStage()
   const stand = standOf('p2')
   const again = { ...stand, of: { ...stand.of, session: 'p2~2', host: { peer: 'p2', incarnation: 2 } } }

@@ -1,4 +1,4 @@
-/** The core of one peer of the bully with a quorum. */
+/** One peer's core in the quorum variant of bully. */
 import type { CoreStart, SessionAddress } from '../../cluster/logless/core.ts'
 import type { Leaderships } from '../../cluster/wire/founding.ts'
 import type { ElectionStatus } from '../../cluster/wire/messages.ts'
@@ -121,7 +121,10 @@ export class BullyCore extends PeerCore<BullyMessage, BullyRecord> {
     }
   }
 
-  /** The time until this voter would withdraw from the leader, in ms; 0: the leader was silent for its lease. */
+  /**
+   * The time until this voter would withdraw from the leader, in ms, or 0 if the leader has already been silent for its
+   * lease.
+   */
   #leftMs(election: string, now: number): number {
     const of = this.#bully.elections.get(election)?.leader?.stand.of
     const since = of === undefined ? null : silentSince(this.#bully.voter, of.session)

@@ -80,11 +80,11 @@ export function bullyRequest<Message>(toPeer: Shape<Message>) {
     campaign: { election, exclusivity, priority: finite, metadata, tag: count },
     leave: { election, heir: nullable(id), tag: count },
     proclaim: { election, metadata, tag: count },
-    /** Does this candidate wait? */
+    /** Asks whether this candidate is waiting. */
     seek: { election, to: id, tag: count },
     watch: { election },
     unwatch: { election },
-    /** The process of this session is surely dead. */
+    /** Releases a session whose process is certainly dead. */
     release: { session },
   })
 }
@@ -99,15 +99,15 @@ export const bullyReply = union('type', {
   waiting: { election },
   refused: { election },
   superseded: { election, epoch },
-  /** Classic bully: the rank of this leadership rose. */
+  /** The rank of this leadership has increased. Only classic bully sends this. */
   risen: { election, epoch },
   known: { election, tag: count },
   'not-holder': { election, tag: count },
   sought: { election, tag: count, stands: flag },
   closed: { known: flag },
   /**
-   * `epoch`: the newest won epoch that this peer knows; 0: none. `isOver`: the leader released the election, or was
-   * silent here for its lease.
+   * `epoch` is the newest won epoch that this peer knows, or 0 if there is none. `isOver` means that the leader has
+   * released the election, or has been silent here for its lease.
    */
   state: { election, epoch, version: count, leader: nullable(object({ id, metadata })), isOver: flag },
 })

@@ -17,16 +17,16 @@ interface Observed {
 type Effects = readonly ObserverEffect<SessionRequest>[]
 
 /**
- * Asks every peer in intervals, and gets changes at once. With a quorum, a majority must answer, and the newest epoch
- * counts. Without one, only the first peer that answers counts: while a network heals, two peers may differ for a
- * moment, and both are right.
+ * Polls every peer, and is also notified of changes. With a quorum, a majority must answer and the newest epoch wins.
+ * Without one, only the first peer to answer is used, because two peers may briefly disagree while a partition heals,
+ * and both are right.
  */
 export class BullyObserver implements ObserverCore<SessionRequest, BullyReply> {
   readonly beatMs: number
   readonly #options: ObserverOptions
   readonly #hasQuorum: boolean
   readonly #observed = new Map<string, Observed>()
-  /** Without a quorum: the peer whose answers count. Null: the next one that answers. */
+  /** Without a quorum, the peer whose answers are used. If null, the next one to answer is chosen. */
   #peer: PeerId | null = null
 
   constructor(options: ObserverOptions, hasQuorum: boolean) {
@@ -97,7 +97,7 @@ export class BullyObserver implements ObserverCore<SessionRequest, BullyReply> {
     const [newest] = fresh
       .map(({ state }) => state)
       .toSorted((left, right) => right.epoch - left.epoch || right.version - left.version)
-    // Peers that started again may have forgotten an epoch that this observer knows.
+    // Restarted peers may have forgotten an epoch that this observer knows.
     if (newest === undefined || (this.#hasQuorum && newest.epoch < observed.epoch)) return []
     const { epoch, version, leader } = newest
     observed.epoch = epoch

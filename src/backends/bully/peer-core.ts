@@ -88,7 +88,7 @@ export abstract class PeerCore<Message, Record> implements Core<
     now: number,
   ): readonly ProtocolEffect<Message, Record>[]
   protected abstract knows(session: SessionKey): boolean
-  /** Null: this peer knows of no leader. */
+  /** Returns null if this peer knows of no leader. */
   protected abstract leaderOf(
     election: string,
     now: number,
@@ -150,7 +150,7 @@ export abstract class PeerCore<Message, Record> implements Core<
       }
       case 'seek': {
         const { election, to, tag } = request
-        // The session that sends the question leads, so it does not wait.
+        // Exclude the asking session, which is the leader.
         const stands = this.waiting(election, now).some((one) => one.id === to && one.session !== session)
         return [reply({ type: 'sought', election, tag, stands })]
       }

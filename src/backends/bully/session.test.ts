@@ -19,7 +19,7 @@ const microtasks = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await Promise.resolve()
 }
 
-/** A session of the peer a. The test takes the part of that peer. */
+/** A session of the peer a. The test plays the role of that peer. */
 class PlayedPeer {
   readonly wins: bigint[] = []
   readonly session: ManagedSession

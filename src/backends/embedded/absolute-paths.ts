@@ -5,7 +5,7 @@ import type { EmbeddedOptions } from './options.ts'
 
 type Paths = Pick<EmbeddedOptions, 'dataDir' | 'secretFile' | 'tls'>
 
-/** The name of a missing file may be the secret itself, which its error has to recognize. */
+/** Leaves a missing file's name as it is, because it may be the secret itself, which the error must recognize. */
 const ofFile = (file: string): string => (existsSync(file) ? resolve(file) : file)
 
 export function absolutePaths({ dataDir, secretFile, tls }: Paths): Paths {

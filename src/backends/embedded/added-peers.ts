@@ -1,12 +1,12 @@
 /**
  * Lets a client that stays connected learn of peers that were added, because it may outlive all peers of its list. Only
- * a handshake shows their addresses. So the client opens another connection when a message names an unknown voter.
+ * a handshake carries their addresses, so the client opens another connection when a message names an unknown voter.
  */
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
 import type { GatewayMessage } from '../../cluster/wire/messages.ts'
 import type { Clock } from '../../seams/clock.ts'
 
-/** The peer that answers may not know the voter yet. The pause before the next question doubles. */
+/** The first delay before asking again, which then doubles. The peer that answers may not know the voter yet. */
 const FIRST_PAUSE_MS = 1000
 
 export class AddedPeers {
@@ -29,7 +29,7 @@ export class AddedPeers {
     this.#connect = connect
   }
 
-  /** Takes each message of a peer. Only those of Raft name voters. */
+  /** Called with every message from a peer. Only Raft's messages name voters. */
   heard(message: { readonly type: string }): void {
     const named = votersIn(message as GatewayMessage)
     this.voters = named ?? this.voters

@@ -1,4 +1,4 @@
-/** Asks an embedded cluster something over a link of its own, through any peer, again and again until it is answered. */
+/** Sends a request to an embedded cluster over a dedicated link, through any peer, and repeats it until answered. */
 import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { Cancellable } from '../../contract/backend.ts'
@@ -7,17 +7,17 @@ import { deferred } from '../../waiting/deferred.ts'
 
 export interface Question<FromHolder, ToHolder, Answer> {
   readonly message: FromHolder
-  /** Undefined: this message does not answer the question, or not alone. */
+  /** Returns undefined if this message does not answer the question, or not by itself. */
   answer(message: ToHolder): Answer | undefined
 }
 
 export interface Asking extends Cancellable {
   readonly clock: Clock
-  /** Between two repetitions, in ms. */
+  /** The interval between repeats, in ms. */
   readonly everyMs: number
 }
 
-/** Repetitions after which a client tries another peer: one that is cut off takes questions all the same. */
+/** After this many repeats a client tries another peer, because a partitioned one still accepts requests. */
 const PATIENCE = 4
 
 /** @throws CANCELLED, and CLOSED when the peer of this process stopped */

@@ -10,11 +10,11 @@ interface Asked {
 }
 
 export class CandidateSessions {
-  /** By candidate id, of the session that was opened last: one that was given up may not have ended yet. */
+  /** The most recent session of each candidate id. An earlier one that was given up may not have ended yet. */
   readonly #last = new Map<string, Asked>()
   readonly #live = new Set<EmbeddedSession>()
 
-  /** @throws INVALID_OPTIONS for a second lease of one candidate, and what opening throws */
+  /** @throws INVALID_OPTIONS for a second lease of one candidate, and any error from opening the session */
   async open<Session extends EmbeddedSession>(
     asked: Asked,
     create: () => Session,
@@ -39,7 +39,7 @@ export class CandidateSessions {
     }
   }
 
-  /** The cluster does not exist any more. */
+  /** Ends all sessions, because the cluster no longer exists. */
   endAll(error: MandateError): void {
     for (const session of this.#live) session.life.end(error, 'session-lost')
   }

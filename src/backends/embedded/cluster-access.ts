@@ -1,6 +1,6 @@
 /**
- * A process's way into an embedded cluster, the same for every engine: it owns the peer of this process, if it is one, and
- * connects sessions, readers and questions for the status to it or, for a client, to any peer.
+ * A process's access to an embedded cluster, for all engines. It owns the process's peer, if there is one, and connects
+ * sessions, observers and status requests to that peer or, in a client, to any peer.
  */
 import { connectAsClient, type ClientOptions, type PeerRound } from '../../cluster/links/client.ts'
 import type { EmbeddedPeer } from '../../cluster/peer/embedded-peer.ts'
@@ -29,37 +29,39 @@ import { commonKind, type Problem } from '../../errors/kinds.ts'
 
 export type { ClusterView, StatusRequest } from './cluster-view.ts'
 
-/** For a peer that has accepted the connection. It looks for a quorum by its own timing, which may be `calm`. */
+/**
+ * The timeout once a peer has accepted the connection. It waits for a quorum by its own timing, which may be `calm`.
+ */
 const CONNECTED_ANSWER_MS = 4000
 
-/** To one peer. */
+/** A status request to one peer. */
 export interface Question extends StatusRequest {
   readonly memo?: MemoField
 }
 
 export interface AccessOptions<ToPeer, FromHolder, ToHolder> {
-  /** id → address. A client notes here which peers join later. */
+  /** The peers' addresses by id. A client adds peers that join later to this object. */
   readonly peers: Record<string, string>
   /** The peers to ask for the status and for memos. @default all */
   readonly gateways?: Readonly<Record<string, string>> | undefined
   readonly cluster: string
   readonly timing: { readonly heartbeatMs: number }
-  /** The peer in this process; undefined: this is a client. */
+  /** The peer in this process, or undefined for a client. */
   readonly self: string | undefined
   readonly connectClient: ConnectClient<FromHolder, ToHolder>
-  /** Null: a client. */
+  /** Null for a client. */
   readonly startPeer: (() => Promise<EmbeddedPeer<ToPeer, FromHolder, ToHolder>>) | null
 }
 
 export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type: string }> {
   readonly #options: AccessOptions<ToPeer, FromHolder | AskStatus, ToHolder>
   readonly #env: BackendEnv
-  /** As this process was started. */
+  /** The peers that this process was started with. */
   readonly #listed: Readonly<Record<string, string>>
   readonly #added: AddedPeers
   /** Each `current()` opens a link, which begins with the peer that served the last one. */
   readonly #forReaders: PeerRound = { order: [], position: 0 }
-  /** By peer, the link for the next question about a memo. */
+  /** Each peer's shared link for requests about memos. */
   readonly #memoQuestions = new Map<string, PeerQuestions>()
   #peer: EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null = null
 
@@ -77,7 +79,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (this.#peer !== null) this.#peer.onPeerUp = onPeerUp
   }
 
-  /** Null: this process is a client, or its peer does not run. */
+  /** Null if this process is a client, or its peer is not running. */
   get peer(): EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null {
     return this.#peer
   }
@@ -89,7 +91,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     await peer?.close()
   }
 
-  /** `leaseMs`: of the session that connects. @throws CLOSED when the peer of this process does not run */
+  /** `leaseMs` is the connecting session's lease. @throws CLOSED if this process's peer is not running */
   connect(role: Role = 'observer', leaseMs = 0): ConnectGateway<FromHolder | AskStatus, ToHolder> {
     const peer = this.#peer
     if (peer === null) {
@@ -123,7 +125,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     this.#peer?.expectLease(leaseMs)
   }
 
-  /** To this very peer, which may be in this process. */
+  /** Connects to exactly this peer, which may be the one in this process. */
   connectTo(
     peer: string,
     role: Role,
@@ -133,7 +135,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     return this.#connectTo({ [peer]: this.#options.peers[peer] ?? '' }, role, unreachable)
   }
 
-  /** Asks every peer for its view, also those that this client learns of meanwhile. */
+  /** Asks every peer for its view, including those that this client learns of meanwhile. */
   async status({ isEnough, ...request }: StatusRequest): Promise<ClusterView> {
     const peers = this.#options.gateways ?? this.#options.peers
     const { length } = Object.keys(peers)
@@ -153,7 +155,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     return view.answers.length > 0 || lastVoters === undefined ? view : { ...view, lastVoters }
   }
 
-  /** Addresses in the list of this process stay, because it may see others. */
+  /** Adds a client's newly learned peers. Its own list takes precedence, because its view of the network may differ. */
   #learn(now: Readonly<Record<string, string>>): void {
     const { self, peers } = this.#options
     // A peer learns them from its log.

@@ -1,39 +1,40 @@
-/** What keeps clusters apart. Folders and handshakes compare it. */
+/** The id that keeps clusters apart. Data directories and handshakes are checked against it. */
 import { createHash } from 'node:crypto'
 
-/** Of a longer list not all parts are tried. This one has 4096. */
+/** The longest list whose subsets are searched. A list of this length has 4096. */
 const SEARCHED_MAX = 12
 
 export interface ClusterId {
   /** The scope of the tokens. */
   readonly name: string
-  /** With a hash of what the cluster began with. */
+  /** The full id, which includes a hash of the cluster's original settings. */
   readonly whole: string
-  /** As `cluster` in the options of a process whose list of peers is another one. */
+  /** The value for the `cluster` option of a process whose peer list differs from the original one. */
   readonly option: string
-  /** Those of the peers with which the cluster began, sorted. Undefined: some of them are missing. */
+  /** Returns the original peers among `peers`, sorted, or undefined if some of them are missing. */
   firstAmong(peers: readonly string[]): readonly string[] | undefined
   /**
    * Whether a cluster with this whole id may be ours: a named Raft cluster that began with a majority of our list. The
    * added peers are then too few to bootstrap a cluster of their own.
    */
   mayBe(whole: string): boolean
-  /** Takes over the id of such a cluster. Returns false if `mayBe` does. */
+  /** Adopts the id of such a cluster. Returns false if `mayBe` does. */
   adopt(whole: string): boolean
 }
 
 interface Agreed {
-  /** Absent: Raft. */
+  /** Empty for Raft. */
   readonly engine: readonly string[]
   readonly peers: Readonly<Record<string, string>>
   readonly tokenBase: bigint
 }
 
 /**
- * Processes must agree on the engine, the first voters and the base of the tokens. Other voters could elect a second leader, and
- * another base could give a token twice. In a cluster with a name, addresses may differ.
+ * Processes must agree on the engine, the original voters and the token base. Different voters could elect a second
+ * leader, and a different base could issue a token twice. In a cluster with a name, addresses may differ.
  *
- * `given`: a name, or the whole id of a cluster that runs: `billing~1f0c93ab`, or `~eeabc8dd14184883` if it has no name.
+ * `given` is a name, or the full id of a running cluster, such as `billing~1f0c93ab`, or `~eeabc8dd14184883` if it has
+ * no name.
  */
 export function clusterIdOf(given: string | undefined, { engine, peers, tokenBase }: Agreed): ClusterId {
   const [, givenName = given ?? '', givenHash] =
@@ -70,7 +71,7 @@ export function clusterIdOf(given: string | undefined, { engine, peers, tokenBas
   }
 }
 
-/** The first part of the list that passes. */
+/** Returns the first subset of `ids` that passes the test. */
 function partOf(
   ids: readonly string[],
   passes: (some: readonly string[]) => boolean,

@@ -16,7 +16,7 @@ export interface EmbeddedBackend<G extends Guarantee = 'linearizable'> extends B
   status(o?: StatusRequest): Promise<ClusterView>
   /**
    * Resolves once this process has caught up with a cluster that has a quorum, so that a rolling update may stop the
-   * next one. After that it resolves immediately, also during an outage. It starts the backend as `start()` does, so
+   * next one. After that it resolves immediately, even during an outage. It starts the backend as `start()` does, so
    * call `close()` when the process shuts down.
    * @throws CANCELLED, CLOSED, and what `start()` throws
    */
@@ -65,7 +65,7 @@ export interface StatusRequest extends Cancellable {
   readonly isEnough?: ((answer: PeerStatus) => boolean) | undefined
 }
 
-/** `ask` gives a peer's view, or why there is none. */
+/** `ask` returns a peer's view, or the reason why there is none. */
 export async function askPeers(
   peers: Readonly<Record<string, string>>,
   ask: (peer: string, address: string) => PeerStatus | Problem | Promise<PeerStatus | Problem>,

@@ -11,7 +11,7 @@ it('a peer that has a wrong address for another one is told the right one', () =
   expect(wrongAddress('c', { answers })).toMatch(/^no connection to b at h:7409; a has h:7402 for it/)
   expect(wrongAddress('c', { answers, isDiscovered: true })).toContain('open the firewall')
   expect(wrongAddress('a', { answers })).toBeUndefined()
-  // It may only be down.
+  // With the same address everywhere, the peer may simply be down.
   expect(wrongAddress('c', { answers: [answer('a', 'h:7402', false), answer('c', 'h:7402', false)] })).toBe(
     undefined,
   )

@@ -14,7 +14,7 @@ export function connectionProblems(view: ClusterView): readonly string[] {
   return [...found((peer) => closedPort(peer, view) ?? lostLeader(peer, view)), ...blank]
 }
 
-/** A peer without data only says that it waits. The others know whether their connections to it arrive. */
+/** A peer without data only says that it waits. Only the others know whether their connections to it arrive. */
 export function unreachedWithoutData(peer: string, { answers, silent }: ClusterView): string | undefined {
   if (!silent.some((each) => each.peer === peer && isBlank(each.kind))) return undefined
   for (const other of answers) {
@@ -25,7 +25,7 @@ export function unreachedWithoutData(peer: string, { answers, silent }: ClusterV
   return undefined
 }
 
-/** Why `peer` cannot reach another one: its list has an address at which nobody else finds that peer. */
+/** Explains that `peer` cannot reach another peer because its list has a different address than everybody else uses. */
 export function wrongAddress(
   peer: string,
   { answers, isDiscovered }: Pick<ClusterView, 'answers' | 'isDiscovered'>,
@@ -45,7 +45,7 @@ export function wrongAddress(
   return undefined
 }
 
-/** For a peer that runs, and to which no peer of the quorum can connect. */
+/** Explains that `peer` is running, but no peer of the quorum can connect to it. */
 export function closedPort(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
   const seen = answers.flatMap((other) =>
     other.peer === peer || !other.quorum ? [] : other.peers.filter(({ id }) => id === peer),
@@ -56,7 +56,7 @@ export function closedPort(peer: string, { answers }: Pick<ClusterView, 'answers
   return `no connection from the other peers, which dial ${first.address}${cause}: check that address, the firewall and \`listen\``
 }
 
-/** A peer of Raft may reach a majority, and still not the leader that this majority follows. */
+/** Explains that a Raft peer reaches a majority, but not the leader that this majority follows. */
 function lostLeader(peer: string, { answers }: Pick<ClusterView, 'answers'>): string | undefined {
   const own = answers.find((answer) => answer.peer === peer)
   const leader = answers.find(({ quorum }) => quorum)?.leader

@@ -63,7 +63,7 @@ function backendOf<G extends Guarantee>(client: Client<G>, seed = 1): Backend<G>
   })
 }
 
-/** The states that an observer gets while its client is cut off for longer than any lease, and afterwards. */
+/** The states that an observer gets while its client is partitioned for longer than any lease, and afterwards. */
 async function told<G extends Guarantee>(
   client: Client<G>,
   observerOf: (backend: Backend<G>) => Promise<Observer>,

@@ -1,4 +1,4 @@
-/** The backend of an embedded cluster, as far as it is the same for every engine. */
+/** The part of an embedded backend's driver that all engines share. */
 import type { Leaderships } from '../../cluster/wire/founding.ts'
 import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/wire/handover-router.ts'
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
@@ -38,7 +38,7 @@ type Told<ToHolder> = ToHolder | TellStatus | HandoverFromPeer
 
 /** Observes elections over one link to the cluster. */
 export interface ClusterObserver {
-  /** Tells the present state first, then changes; never from inside this call. */
+  /** Reports the current state and then every change, but never synchronously. */
   observe(election: string, on: ObserveEvents): Observation
   close(): void
 }
@@ -52,7 +52,7 @@ export interface EmbeddedOptions<ToPeer, FromHolder, ToHolder> extends AccessOpt
   readonly flush?: Connector['flush']
 }
 
-/** Longest id of a candidate. No peer takes a request with a longer one. */
+/** The longest candidate id. No peer accepts a request with a longer one. */
 const ID_MAX_BYTES = 128
 
 export abstract class EmbeddedDriver<
@@ -82,14 +82,14 @@ export abstract class EmbeddedDriver<
     )
   }
 
-  /** @throws UNSUPPORTED where this process may not stand */
+  /** @throws UNSUPPORTED if this process cannot be a candidate */
   protected abstract createSession(
     options: EmbeddedSessionOptions<Asked<FromHolder>, Told<ToHolder>>,
   ): EmbeddedSession
   protected abstract createObserver(
     connect: ConnectGateway<Asked<FromHolder>, Told<ToHolder>>,
   ): ClusterObserver
-  /** Takes the lease away from a session whose holder is surely dead: its successors need not wait for it. */
+  /** Ends a session whose holder is certainly dead, so that its successors need not wait for its lease. */
   abstract releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
 
   start(): Promise<void> {
@@ -165,12 +165,12 @@ export abstract class EmbeddedDriver<
     return this.#access.status(request)
   }
 
-  /** Ends every session at once: this process leaves the cluster. */
+  /** Ends every session immediately, because this process is leaving the cluster. */
   endSessions(error: MandateError): void {
     this.#sessions.endAll(error)
   }
 
-  /** The leaderships that the peer of this process knows. Undefined: there is no such peer. */
+  /** The leaderships that the peer of this process knows. Undefined if there is no such peer. */
   get leaderships(): Leaderships | undefined {
     return this.#access.peer?.leaderships
   }
@@ -180,12 +180,12 @@ export abstract class EmbeddedDriver<
     return this.memo.copyTo(voters, this.#access.peer?.memos ?? [])
   }
 
-  /** Candidates in other processes may need the vote of this process's peer. */
+  /** Whether candidates in other processes may need the vote of this process's peer. */
   protected servesOthers(mayComeLater: boolean): boolean {
     return this.#access.peer?.engine?.servesOthers?.(mayComeLater) === true
   }
 
-  /** From now on the peer of this process only votes: it gives up the lead of its cluster, and passes on no memos. */
+  /** Reduces this process's peer to voting. It hands over the Raft leadership, and stops passing on memos. */
   protected async stepBack(): Promise<void> {
     this.memo.close()
     await this.#access.peer?.engine?.handOver?.()

@@ -1,14 +1,14 @@
-/** How long a session waits for a majority's answers by way of one gateway before it tries another. */
+/** How long a session waits for a majority's answers through one gateway before it tries another. */
 import type { Clock } from '../../seams/clock.ts'
 
-/** After so many heartbeats without the answer of a majority, the session tries another gateway. */
+/** After this many heartbeats without the answer of a majority, the session tries another gateway. */
 const SILENT_HEARTBEATS = 4
 /**
- * The largest number of doublings. The answers may only be slow, and a session that always changed its gateway before
- * they came would never be supported again.
+ * How often the timeout may double. It grows because the answers may merely be slow, and a session that always changed
+ * its gateway before they arrived would never be supported again.
  */
 const DOUBLINGS_MAX = 4
-/** A stall counts as at most this share of the time limit, so that an answer has two more turns to arrive. */
+/** A stall counts as at most this fraction of the time limit, so that an answer has two more turns to arrive. */
 const STALL_SHARE = 0.49
 
 export class GatewayTimeout {
@@ -16,7 +16,7 @@ export class GatewayTimeout {
   /** When a majority answered last, or the gateway changed, by `monotonicMs()`. */
   #since: number
   #checkedAt = -Infinity
-  /** The number of changes since a majority answered. */
+  /** The number of gateway changes since a majority last answered. */
   #changes = 0
 
   constructor(options: { readonly clock: Clock; readonly heartbeatMs: number }) {
@@ -36,14 +36,14 @@ export class GatewayTimeout {
   }
 
   /**
-   * Called once a heartbeat. Calls `change` if the silence has lasted too long. That returns false if there is no gateway
+   * Called once per heartbeat. After too long a silence it calls `change`, which returns false if there is no gateway
    * to leave.
    */
   check(change: () => boolean): void {
     const { clock, heartbeatMs } = this.#options
     const timeoutMs = SILENT_HEARTBEATS * heartbeatMs * 2 ** this.#changes
     const now = clock.monotonicMs()
-    // While this process stood still, it sent no keepalive and read no answer.
+    // Discount a stall of this process, during which it sent no keepalive and read no answer.
     const gapMs = now - Math.max(this.#checkedAt, this.#since)
     this.#since += Math.max(0, gapMs - STALL_SHARE * timeoutMs)
     this.#checkedAt = now

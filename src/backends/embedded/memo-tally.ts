@@ -10,9 +10,9 @@ import { majoritySize } from '../../protocols/quorum/majority.ts'
 
 export class MemoTally {
   readonly #asked: readonly string[]
-  /** By peer, because two addresses of a wrong list may lead to the same one. */
+  /** The answers by peer id, because two addresses in a wrong list may lead to the same peer. */
   readonly #answers = new Map<string, TellStatus>()
-  /** The peers that were asked, until one of them tells which still vote. */
+  /** Initially all peers that were asked, until an answer says which of them still vote. */
   #voters: readonly string[]
 
   constructor(asked: readonly string[]) {
@@ -25,7 +25,7 @@ export class MemoTally {
     if (quorum && members !== undefined) this.#voters = members.voters
   }
 
-  /** The answers that make up a quorum. Undefined: there is none yet. */
+  /** The answers that form a quorum, or undefined if there is none yet. */
   get quorum(): readonly TellStatus[] | undefined {
     const all = [...this.#answers.values()]
     for (const answer of all) {

@@ -7,10 +7,10 @@ import { connectionProblems } from './connection-problems.ts'
 import { mayBeDown } from './refusals.ts'
 import { problemKindOf } from '../../cluster/wire/peer-problem.ts'
 
-/** A session that no majority answers for longer waits for peers, and its user wants to know for which. */
+/** If no majority answers a session for this long, the user is told which peers it is waiting for. */
 export const SILENT_MS = 5000
 
-/** Two replicas are the commonest number, and one fewer than a majority needs to survive a loss. */
+/** Two replicas are the most common setup, but a majority needs three to survive the loss of one. */
 export const TWO_PEERS =
   'a cluster of 2 peers has no leader while one of them is down: add a third peer (`mandate peer` on any machine is enough)'
 
@@ -18,7 +18,7 @@ export const TWO_PEERS =
 export const TWO_VOTERS =
   'a cluster of 2 voters has no leader while one of them is down: run three replicas with expect=3'
 
-/** One line for people, or undefined when there is a quorum. `showsRoles`: of the peers, which only Raft's have. */
+/** Returns a one-line explanation, or undefined if there is a quorum. `showsRoles` adds the peers' Raft roles. */
 export function missingQuorum(
   { answers, silent, noCluster, lastVoters, lostMajority }: ClusterView,
   showsRoles = false,
@@ -43,7 +43,7 @@ export function missingQuorum(
   return `no quorum yet: ${count} answer, ${must}. Answered: ${answered}${not}${waitIn(answers)}`
 }
 
-/** Peers without data refuse each other until a lease is over. That looks like a fault of the network. */
+/** Mentions that blank peers refuse each other until a lease has expired, which would look like a network fault. */
 export function waitIn(answers: ClusterView['answers']): string {
   const [waiting] = answers.flatMap((answer) =>
     answer.peers.filter(({ id }) => problemKindOf(answer, id) === 'blank-peer-awaits-lease'),
@@ -51,13 +51,13 @@ export function waitIn(answers: ClusterView['answers']): string {
   return waiting === undefined ? '' : `; ${waiting.problem}`
 }
 
-/** `silent`: the peers that `line` names as silent. */
+/** `silent` lists the peers that `line` names as not answering. */
 export function quorumFailure(line: string, silent: ClusterView['silent'] = []): BackgroundFailure {
   const advice = silent.some(mayBeDown) ? '. Start the other peers, or check their addresses' : ''
   return { during: 'looking for a quorum', activity: 'await-quorum', error: new Error(line + advice) }
 }
 
-/** Reports once why no majority answers a session. `on`: for the driver of that session. */
+/** Reports once why no majority answers a session. Pass the returned `on` to that session's driver. */
 export function watchQuorum(
   on: SessionEvents,
   env: BackendEnv,
@@ -67,7 +67,7 @@ export function watchQuorum(
   let answeredAt = clock.monotonicMs()
   let timer: Timer | undefined
   let isStopped = false
-  /** A problem of a connection was reported since the last answer. */
+  /** Whether a connection problem has been reported since the last answer. */
   let isReported = false
   const leftMs = (): number => answeredAt + SILENT_MS - clock.monotonicMs()
   const look = async (): Promise<void> => {
@@ -93,7 +93,7 @@ export function watchQuorum(
   watch()
   return {
     on: {
-      // There are ten renewals a second, so they leave the timer as it is.
+      // Renewals come ten times a second, so they do not restart a running timer.
       renewed: (renewal) => {
         answeredAt = clock.monotonicMs()
         isReported = false

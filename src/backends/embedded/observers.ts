@@ -9,9 +9,9 @@ interface Observed {
 }
 
 interface ObserversCallbacks {
-  /** The first observer of this election came. */
+  /** Called when an election gets its first observer. */
   began(election: string): void
-  /** The last one left. */
+  /** Called when an election's last observer has left. */
   ended(election: string): void
 }
 
@@ -27,7 +27,7 @@ export class Observers {
     return [...this.#observed.keys()]
   }
 
-  /** Tells nothing from inside this call. */
+  /** Adds an observer, which is never called synchronously. */
   add(election: string, on: ObserveEvents): Observation {
     const known = this.#observed.get(election)
     const observed: Observed = known ?? { observers: new Set(), state: null }

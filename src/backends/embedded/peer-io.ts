@@ -1,4 +1,4 @@
-/** How a process reaches the world as a peer or a client of an embedded cluster: real sockets, a real folder. */
+/** The I/O of a peer or client of an embedded cluster, with real sockets and a real data directory. */
 import { credentialsOf } from '../../cluster/tcp/credentials.ts'
 import { logStorage } from '../../cluster/log/log-storage.ts'
 import type { LogRecord } from '../../cluster/wire/messages.ts'
@@ -34,7 +34,7 @@ export interface PeerEdges<ToPeer, FromHolder, ToHolder> {
 }
 
 interface EdgeEnv {
-  /** What folders and handshakes compare. */
+  /** The id that data directories and handshakes are checked against. */
   readonly id: ClusterId
   readonly heartbeatMs: number
   readonly env: BackendEnv
@@ -101,7 +101,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
       }),
       transport: (identity) =>
         tcpTransport(wire, { ...identity, ...common, cluster: id.whole, mayBeOwn: id.mayBe }),
-      // Each id only once, or a peer between two clusters would change sides forever.
+      // Adopt each id only once, or a peer between two clusters would change sides forever.
       adoptCluster: (whole) => {
         const isNew = !adopted.has(whole)
         adopted.add(whole)
@@ -112,7 +112,7 @@ export function peerEdges<ToPeer, FromHolder, ToHolder>(
   }
 }
 
-/** A client whose list is longer than the cluster's first one learns the id from its first refusal. */
+/** A client whose list is longer than the cluster's original one learns the id when it is first refused. */
 function adopting<FromHolder, ToHolder>(
   id: ClusterId,
   connect: ConnectClient<FromHolder, ToHolder>,

@@ -30,7 +30,7 @@ function threePeers() {
   return { client, read }
 }
 
-it('any majority knows what another one has taken', async () => {
+it('every majority sees what another majority has stored', async () => {
   const { client, read } = threePeers()
   expect(await read('ab')).toBe(null)
   await client('ab').write('jobs', { from: null, to: 'one', token: 1n }, { signal })
@@ -38,7 +38,7 @@ it('any majority knows what another one has taken', async () => {
   expect(await read('ac')).toBe('one')
 })
 
-it('a text that one peer has taken is seen by no reader, or by all who come later', async () => {
+it('a value that one peer has stored is seen either by no reader, or by all later ones', async () => {
   const { client, read } = threePeers()
   const writer = client('c')
   await expect(writer.write('jobs', { from: null, to: 'one', token: 1n }, { signal })).rejects.toThrow(
@@ -49,7 +49,7 @@ it('a text that one peer has taken is seen by no reader, or by all who come late
   expect(await read('ab')).toBe('one')
 })
 
-it('a peer to which two addresses lead is no majority', async () => {
+it('one peer at two addresses does not count as a majority', async () => {
   const reader = threePeers().client('ab', ({ id }) => ({ type: 'status', id, status, memo: {} }))
   await expect(reader.read('jobs', { signal })).rejects.toThrow('1 of 3 peers answer')
 })
@@ -64,7 +64,7 @@ it('a late write of an earlier leader changes nothing', async () => {
   expect(await read('abc')).toBe('two')
 })
 
-it('of two writes of one process that begin with the same text, the first counts', async () => {
+it('if one process writes twice from the same value, the first write wins', async () => {
   const { client, read } = threePeers()
   const writer = client('abc')
   await Promise.all(
@@ -73,7 +73,7 @@ it('of two writes of one process that begin with the same text, the first counts
   expect(await read('abc')).toBe('one')
 })
 
-it('beside peers of an earlier version, the metadata of the leader tells the memo', async () => {
+it("with peers of an earlier version, the memo is read from the leader's metadata", async () => {
   const { client } = threePeers()
   const leader = { id: 'a', token: 7n, metadata: { 'mandate.ticks': 'shown' } }
   const elections = [{ name: 'jobs', leader }] as unknown as PeerStatus['elections']
@@ -100,7 +100,7 @@ it('peers that do not vote any more need not answer', async () => {
   expect(await later.read('jobs', { signal })).toBe('one')
 })
 
-it('a peer passes its memos on to another one, also if that one answers only later', async () => {
+it('a peer passes its memos on to another one, even if that one answers only later', async () => {
   const clock = manualClock()
   const taken: unknown[] = []
   let isUp = false

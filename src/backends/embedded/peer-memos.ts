@@ -1,6 +1,7 @@
 /**
- * The memos that the peers of an embedded cluster keep: for each election a register that a majority reads and writes (Attiya, Bar-Noy
- * and Dolev, "Sharing memory robustly in message-passing systems", 1995). Only leaders write, and their tokens order the versions.
+ * The client side of the memos that an embedded cluster's peers keep. Each election has a register that a majority
+ * reads and writes (Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", 1995). Only
+ * leaders write, and their tokens order the versions.
  */
 import type { MemoVersion } from '../../cluster/wire/fields.ts'
 import { newerOf, type Memos, type TellStatus } from '../../cluster/wire/memos.ts'
@@ -16,12 +17,12 @@ import { SHOWN_MEMO } from '../../contract/memo.ts'
 import type { ClusterAccess } from './cluster-access.ts'
 import { MemoTally } from './memo-tally.ts'
 
-/** A question may wait for an election among the peers. */
+/** The timeout for an answer, which may have to wait for an election among the peers. */
 const ANSWER_MS = 4000
-/** The pause after a peer has not taken a memo. It doubles. */
+/** The first delay after a peer has failed to store a memo. It doubles with each failure. */
 const PASS_PAUSE_MS = 250
 const PASS_TRIES = 8
-/** These share one connection. */
+/** How many memos are sent at a time, over one connection. */
 const PASS_AT_ONCE = 16
 
 /** Answers that were given while votes moved may not add up, so the peers are asked again. */
@@ -34,9 +35,9 @@ type Answers = readonly (MemoVersion | undefined)[]
 export class PeerMemos implements Memo {
   readonly #peers: Readonly<Record<string, string>>
   readonly #ask: ClusterAccess<never, never, never>['ask']
-  /** By election, the newest version that this process has seen or written. */
+  /** The newest version of each election's memo that this process has seen or written. */
   readonly #known = new Map<string, MemoVersion>()
-  /** By peer, what the latest `passOn` gives to it. */
+  /** The memos that the latest `passOn` is sending to each peer. */
   readonly #passing = new Map<string, Memos['all']>()
   readonly #closed = new AbortController()
   #reportOnce: BackendEnv['report'] | undefined
@@ -49,7 +50,7 @@ export class PeerMemos implements Memo {
     this.#reportOnce = report
     this.#peers = peers
     this.#ask = ask
-    // One for each question to each peer.
+    // Each request to each peer adds a listener.
     allowManyListeners(this.#closed.signal)
   }
 
@@ -58,7 +59,7 @@ export class PeerMemos implements Memo {
     const newest = answers.reduce(newerOf, this.#known.get(election))
     if (newest === undefined) return null
     this.#known.set(election, newest)
-    // Another majority has to know what this process acts on.
+    // Write the newest version back first, so that every later majority sees what this process acts on.
     if (answers.some((answer) => newerOf(answer, newest) !== answer))
       await settledOrAborted(this.#exchange(election, newest), signal)
     return newest.text
@@ -88,7 +89,7 @@ export class PeerMemos implements Memo {
         if (this.#passing.get(peer) !== memos) return
       }
     } catch {
-      // This process closes.
+      // This process is closing.
     }
     this.#passing.delete(peer)
   }
@@ -120,7 +121,7 @@ export class PeerMemos implements Memo {
     this.#closed.abort()
   }
 
-  /** Gives `newest` to all peers, and resolves with what a majority had or has taken. */
+  /** Sends `newest` to all peers, and resolves with the versions that a majority holds afterwards. */
   #exchange(election: string, newest?: MemoVersion, tries = MOVING_TRIES): Promise<Answers> {
     const { promise, resolve, reject } = deferred<Answers>()
     const peers = Object.keys(this.#peers)

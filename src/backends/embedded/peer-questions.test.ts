@@ -63,7 +63,7 @@ it('open questions are repeated on a new connection, and end if there is none', 
   expect(await Promise.all(answers)).toEqual([refused, refused])
 })
 
-it('a slow DNS server is not taken for a silent peer', async () => {
+it('a slow DNS server is not mistaken for a silent peer', async () => {
   const { clock, peer, ask } = stage()
   const answer = ask('jobs')
   peer.resolving?.(true)

@@ -8,7 +8,7 @@ import { settledOrAborted } from '../../waiting/abort.ts'
 import { deferred } from '../../waiting/deferred.ts'
 import type { Problem } from '../../errors/kinds.ts'
 
-/** So many memos of the largest size fit into the queue of a connection. */
+/** This many memos of the largest size fit into the queue of a connection. */
 const OPEN_MAX = 32
 
 export interface PeerQuestion {
@@ -33,7 +33,7 @@ export class PeerQuestions {
   #lastId = 0
   #isUp = false
   #isResolving = false
-  /** The link has failed a question, or is closed. */
+  /** Whether the link is closed, or has left a question unanswered. */
   #isSpent = false
 
   /** `connect` calls `unreachable` when it cannot reach the peer. */
@@ -58,7 +58,7 @@ export class PeerQuestions {
     })
   }
 
-  /** False: the next question needs a link of its own. */
+  /** False if the next question needs a new link. */
   get hasRoom(): boolean {
     return !this.#isSpent && this.#open.size < OPEN_MAX
   }

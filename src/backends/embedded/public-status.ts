@@ -1,4 +1,4 @@
-/** `status()` as users call it. */
+/** Wraps `ask` as the public `status()`. */
 import type { ElectionStatus } from '../../cluster/wire/messages.ts'
 import { checkElectionName, type Backend, type Guarantee } from '../../contract/backend.ts'
 import { signalIn } from '../../waiting/call-signal.ts'

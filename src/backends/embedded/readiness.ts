@@ -1,4 +1,4 @@
-/** When a deploy may continue with the next process. `backend.ready()` and `/readyz` share this rule. */
+/** Decides when a deploy may continue with the next process. `backend.ready()` and `/readyz` share this rule. */
 import { isBlank, ownProblem, problemKindOf } from '../../cluster/wire/peer-problem.ts'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { signalIn } from '../../waiting/call-signal.ts'
@@ -9,9 +9,9 @@ import { missingQuorum } from './missing-quorum.ts'
 const POLL_MS = 250
 
 /**
- * Why this process is not ready; undefined if it is. `self` is the id of its peer or replica. A voter is ready when it
- * follows a quorum, and in Raft it has then applied what the others have committed. A learner or client needs a quorum
- * among the voters.
+ * Returns why this process is not ready, or undefined if it is. `self` is the id of its peer or replica. A voter is
+ * ready when it follows a quorum, and in Raft it has then applied what the others have committed. A learner or client
+ * needs a quorum among the voters.
  */
 export function readinessProblem(view: ClusterView, self: string | undefined): string | undefined {
   const own = view.answers.find(({ peer }) => peer === self)
@@ -36,7 +36,7 @@ function awaitsList({ answers, silent }: ClusterView, self: string): boolean {
   )
 }
 
-/** `ready()` as users call it. */
+/** Builds the public `ready()`. */
 export function publicReady(
   backend: Backend<Guarantee>,
   status: EmbeddedBackend['status'],

@@ -19,7 +19,7 @@ export interface EmbeddedSessionOptions<FromHolder, ToHolder> {
   readonly on: SessionEvents
 }
 
-/** A session that may still be opening. */
+/** A session, which may still be opening. */
 export interface EmbeddedSession extends SessionDriver {
   readonly life: Pick<SessionLifecycle<never, never>, 'opened' | 'ended' | 'end'>
 }
@@ -27,14 +27,14 @@ export interface EmbeddedSession extends SessionDriver {
 export type SessionPhase = 'opening' | 'open' | 'closing' | 'over'
 
 export interface SessionParts<ToHolder> {
-  /** There is a gateway, again or for the first time, and the session is not being closed. */
+  /** Called when a gateway connects or reconnects, unless the session is closing. */
   up(): void
   down?(): void
   message(message: ToHolder): void
   beat?(): void
   /** Asks the cluster to end the session. */
   askToClose(): void
-  /** Ends timers and questions. No event afterwards. */
+  /** Cancels timers and questions. No event follows. */
   stop(): void
 }
 
@@ -87,7 +87,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
     return this.#phase === 'open'
   }
 
-  /** Neither closed nor ended. */
+  /** Whether the session is neither closing nor over. */
   get isLive(): boolean {
     return this.#phase === 'opening' || this.isOpen
   }
@@ -114,7 +114,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
     this.stop()
   }
 
-  /** As `end`, for a session that the cluster may still keep. The leader stops before the cluster is told. */
+  /** Like `end`, for a session that the cluster may still have. The leader stops before the cluster is told. */
   giveUp(error: MandateError): void {
     if (!this.isLive) return
     this.fail(error, 'session-lost')
@@ -122,7 +122,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
     this.stop()
   }
 
-  /** The session cannot hold anything any more. `stop` follows. */
+  /** Reports that the session can no longer hold anything. The caller must call `stop` next. */
   fail(error: Error, reason: LossReason | undefined): void {
     this.#phase = 'closing'
     this.#opening.reject(error)
@@ -139,7 +139,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
     this.stop()
   }
 
-  /** No majority answers through this gateway. False: there is none to leave. */
+  /** Called when no majority answers through this gateway. Returns false if there is no gateway to leave. */
   changeGateway(): boolean {
     const wasUp = this.#isUp
     if (wasUp) this.link.change('no majority of the peers answers through this one')

@@ -14,15 +14,15 @@ export interface CandidacyProtocol {
   /** Gives up the election and pending requests. Resolves with false if the cluster did not confirm it. */
   leave(heir: string | null, signal: AbortSignal | undefined): Promise<boolean>
   /**
-   * Whether this candidate is waiting, so that it can be named as successor; null: there was no answer. One question at
-   * a time.
+   * Whether this candidate is waiting, and so can be named as successor, or null if there was no answer. Only one such
+   * question may be open at a time.
    */
   stands(candidate: string, signal: AbortSignal | undefined): Promise<boolean | null>
   proclaim(
     metadata: Metadata,
     signal: AbortSignal | undefined,
   ): Promise<'done' | 'was-not-holder' | 'unknown'>
-  /** The session has no more use for the candidacy. */
+  /** Called when the session no longer needs the candidacy. */
   over(): void
 }
 
@@ -43,7 +43,7 @@ export class EngineCandidacy {
     this.won = settledOrAborted(this.#won.promise, claim.signal)
   }
 
-  /** The token without the base; null: the candidate does not lead. */
+  /** The token without the base, or null if the candidate does not lead. */
   get token(): number | null {
     return this.#token
   }
@@ -59,7 +59,7 @@ export class EngineCandidacy {
     this.#won.resolve(this.#tokenBase + BigInt(token))
   }
 
-  /** Advisory backends: the rank of this leadership rose. */
+  /** Reports that the rank of an advisory leadership has increased. */
   rose(token: number): void {
     if (!this.#isGranted) return
     this.#token = token
@@ -71,7 +71,7 @@ export class EngineCandidacy {
     this.#claim.lost(reason, cause)
   }
 
-  /** The election has the other exclusivity. */
+  /** Reports that the election uses the other exclusivity. */
   refused(theirs: Exclusivity): void {
     this.#won.reject(otherExclusivity(this.#claim, theirs))
   }

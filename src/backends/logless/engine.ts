@@ -1,6 +1,6 @@
 /**
- * The parts that an engine without a log (Paxos, bully) supplies to its backend. `session.ts` makes a session of them,
- * and the simulator one without promises.
+ * The parts that an engine without a log (Paxos, bully) supplies to its backend. `session.ts` builds a session from
+ * them, and the simulator builds its own without promises.
  */
 import type { AskMessage, Core, CoreStart, EngineMessages } from '../../cluster/logless/core.ts'
 import type { ObservedState } from '../../cluster/wire/messages.ts'
@@ -29,13 +29,13 @@ export interface Engine<Request, Reply, Written extends object, G extends Guaran
   createSession(options: ProtocolOptions, life: SessionLife<Request>): SessionProtocol<Reply>
   createObserver(options: ObserverOptions): ObserverCore<Request, Reply>
   /**
-   * The request to all peers to release a session whose process is surely dead. Each peer tells `asker` whether it knew
-   * the session.
+   * The request to all peers to release a session whose process is certainly dead. Each peer tells `asker` whether it
+   * knew the session.
    */
   release(session: SessionKey, random: BackendEnv['random']): Release<Request>
-  /** Whether the session was known; null: the reply is about something else. */
+  /** Whether the peer knew the session, or null if the reply is about something else. */
   wasKnown(reply: Reply): boolean | null
-  /** The number of answers after which the release counts. @default a majority of the peers */
+  /** How many answers confirm a release. @default a majority of the peers */
   releasedBy?(peers: number): number
 }
 
@@ -47,9 +47,9 @@ export interface EngineOptions {
   readonly tokenBase: bigint
   /** Shorter logs are not compacted. Only simulations and tests set it. */
   readonly logBytesMin?: number | undefined
-  /** `peers` as this process was started. Absent: they never change. */
+  /** The peers that this process was started with. Absent if they never change. */
   readonly listed?: Readonly<Record<string, string>> | undefined
-  /** Those of the peers with which the cluster began. Absent: it began with `peers`. */
+  /** Returns the original peers among the given ones. If absent, the cluster began with `peers`. */
   readonly firstAmong?: ((peers: readonly string[]) => readonly string[] | undefined) | undefined
 }
 
@@ -68,9 +68,9 @@ export interface ObserverOptions {
 }
 
 export type ObserverEffect<Request> =
-  /** `to` null: every peer. */
+  /** If `to` is null, the request goes to every peer. */
   | { readonly type: 'ask'; readonly to: PeerId | null; readonly request: Request }
-  /** `isSplit`: the state is unknown although a majority answers. */
+  /** `isSplit` means that the state is unknown although a majority answers. */
   | {
       readonly type: 'observed'
       readonly election: string
@@ -78,7 +78,7 @@ export type ObserverEffect<Request> =
       readonly isSplit?: boolean
     }
 
-/** The part of an engine that reads elections for an observer. Times by `clock.monotonicMs()`. */
+/** The part of an engine that reads elections for an observer. Times are `clock.monotonicMs()` readings. */
 export interface ObserverCore<Request, Reply> {
   /** How often `beat` is called while any election is observed. */
   readonly beatMs: number
@@ -87,14 +87,14 @@ export interface ObserverCore<Request, Reply> {
   beat(now: number): readonly ObserverEffect<Request>[]
   /** The link works again, perhaps to another peer. `beat` follows. */
   up?(): void
-  /** Called before a change of the peer. Answers over two peers that are cut off must not add up to a majority. */
+  /** Called before changing peers, so that answers from two sides of a partition do not add up to a majority. */
   forgetAnswers(): void
   received(from: PeerId, reply: Reply, now: number): readonly ObserverEffect<Request>[]
   close(): readonly ObserverEffect<Request>[]
 }
 
 export interface ProtocolOptions extends ObserverOptions {
-  /** The peer in this process; undefined: a client. */
+  /** The peer in this process, or undefined for a client. */
   readonly self: PeerId | undefined
   readonly candidateId: string
   readonly leaseMs: number
@@ -108,19 +108,19 @@ export type ToldCandidacy = Pick<
   'token' | 'waiting' | 'granted' | 'rose' | 'lost' | 'refused'
 >
 
-/** The session around an engine. */
+/** The interface through which an engine reports to its session. */
 export interface SessionLife<Request> {
   readonly phase: SessionPhase
   /** The candidacies that are not over, by election. */
   readonly candidacies: ReadonlyMap<string, ToldCandidacy>
   readonly post: Post<Request>
-  /** The peer answers, but its cluster does not. */
+  /** Tries another peer, because this one answers but its cluster does not. */
   changePeer(reason: string): void
   /** The cluster has opened the session, so its candidacies begin. */
   opened(): void
   /** A majority's answers moved the deadline. */
   renewed(renewal: Renewal): void
-  /** The session cannot hold anything any more, for this reason. `stop` follows. */
+  /** Reports why the session can no longer hold anything. `stop` follows. */
   fails(reason: LossReason, error: Error): void
   /** The cluster knows that the session is closed, or does not need to know. */
   closed(): void
@@ -132,13 +132,13 @@ export type SessionPhase = 'opening' | 'open' | 'closing' | 'over'
 /** The engine of one session. It keeps the session alive, and sends the requests of its candidacies. */
 export interface SessionProtocol<Reply> {
   readonly key: SessionKey
-  /** The link to the cluster works, for the first time or again. */
+  /** Called when the link to the cluster has connected or reconnected. */
   up(): void
   down(): void
   heard(from: PeerId, replies: readonly Reply[]): void
   candidacy(request: CandidacyRequest): CandidacyProtocol
   /** Closes the session at the cluster, and then calls `life.closed()`. */
   close(): void
-  /** No event follows. */
+  /** Stops the engine, after which no event follows. */
   stop(): void
 }

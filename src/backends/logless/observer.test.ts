@@ -75,7 +75,7 @@ const engines = {
 }
 
 describe.each(Object.entries(engines))('an observer of %s', (_, play) => {
-  it('reports no guess while its first connection hangs', async () => {
+  it('reports nothing while its first connection hangs', async () => {
     expect(await play({ hangsMs: helloMs, failing: 1 }, helloMs + 1000)).toEqual(['vacant'])
   })
 

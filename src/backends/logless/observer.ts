@@ -28,7 +28,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #wasUp = false
   /** The reason why no peer can be reached, after all were tried. */
   #problem: Problem | null = null
-  /** The elections whose state is unknown. `split`: a majority answers, but does not agree. */
+  /** The elections whose state is unknown. `split` means that a majority answers, but disagrees. */
   readonly #unknown = new Map<string, 'split' | 'silent'>()
   /** When the present peer was connected, in `clock.monotonicMs()`. */
   #triedSince = -Infinity
@@ -125,11 +125,14 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
     this.#observers.tell(election, state)
   }
 
-  /** This peer may be cut off from a majority that another one reaches. */
+  /**
+   * Changes peers if states stay unknown, because this peer may be partitioned from a majority that another reaches.
+   */
   #changePeerIfLost(): void {
     const hadTime = this.#now - this.#triedSince > 1.5 * this.#options.timing.electionTimeoutMs[1]
     if (!hadTime || this.#unknown.size === 0) return
-    // Changing the peer interrupts all elections. For a split, only a client that knows none of them does it.
+    // Changing the peer interrupts all elections. A split justifies that only for a client to which all of them are
+    // unknown.
     const mayChangeForSplit =
       this.#link.host === null && this.#unknown.size === this.#observers.elections.length
     if (!mayChangeForSplit && ![...this.#unknown.values()].includes('silent')) return

@@ -1,4 +1,4 @@
-/** Questions to the cluster without an answer yet. Each stays open for a lease. After that its subject has expired. */
+/** Unanswered questions to the cluster. Each stays open for one lease, after which its subject has expired. */
 import type { Clock } from '../../seams/clock.ts'
 import { deferred } from '../../waiting/deferred.ts'
 import { answerWithin } from '../../waiting/within.ts'
@@ -27,7 +27,7 @@ export class Questions<About, Answer> {
     this.#options = options
   }
 
-  /** Resolves with the answer. Null: the signal aborted, there was no answer for a lease, or the session ended. */
+  /** Resolves with the answer, or with null if the signal aborted, a lease passed or the session ended. */
   async ask(about: About, { signal, number = 0, send }: Asked): Promise<Answer | null> {
     const { promise, resolve } = deferred<Answer | null>()
     const question = { number, settle: resolve }

@@ -2,13 +2,13 @@
 import { carriedAtOnce, type AskMessage } from '../../cluster/logless/core.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 
-/** The longest metadata in one message, as JSON. With everything else it fits into a frame. */
+/** The most metadata in one message, measured as JSON. It leaves room in the frame for everything else. */
 const METADATA_BYTES_MAX = 256 * 1024
 
 const utf8 = new TextEncoder()
 
 interface Batch<Request> {
-  /** Null: to every peer. */
+  /** If null, the batch goes to every peer. */
   readonly to: PeerId | null
   readonly requests: Request[]
   metadataBytes: number
@@ -17,7 +17,7 @@ interface Batch<Request> {
 interface BatcherOptions<Request> {
   /** Runs `task` after the present call. @default queueMicrotask */
   readonly soon?: ((task: () => void) => void) | undefined
-  /** Returns the metadata in a request; undefined: there is none. */
+  /** Returns the metadata in a request, if it has any. */
   readonly metadataOf?: (request: Request) => object | undefined
 }
 

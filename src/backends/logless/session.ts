@@ -20,12 +20,12 @@ export interface EngineSessionOptions<Request, Reply>
 export class EngineSession<Request, Reply> implements EmbeddedSession {
   readonly scope: string
   readonly grantedMs: number
-  /** One peer reports that the session is open, but only a majority's answers support it. */
+  /** Opening is no renewal, because one peer reports it while only a majority's answers support the session. */
   readonly openingRenews = false
   readonly life: SessionLifecycle<AskMessage<Request>, AnswerMessage<Reply>>
   readonly #options: EngineSessionOptions<Request, Reply>
   readonly #protocol: SessionProtocol<Reply>
-  /** By election. */
+  /** The candidacies by election. */
   readonly #candidacies = new Map<string, EngineCandidacy>()
 
   constructor(

@@ -16,8 +16,8 @@ import type { SessionLife } from '../logless/engine.ts'
 import { Questions } from '../logless/questions.ts'
 
 /**
- * So many candidacies campaign at a time. If thousands did so together, their answers would take longer than the lease,
- * and everything that they won would expire.
+ * The most candidacies that campaign at a time. With thousands, their answers would take longer than the lease, and
+ * everything that they won would expire.
  */
 const ASKING_MAX = 200
 
@@ -36,10 +36,10 @@ export type CandidacyEffect = Extract<
 
 export class PaxosCandidacies {
   readonly #options: CandidaciesOptions
-  /** By instance and ballot, because a later candidacy may be in the same election already. */
+  /** Pending releases, by instance and ballot, because a later candidacy may already be in the same election. */
   readonly #leavings: Questions<string, true>
   readonly #seekings: Questions<string, boolean>
-  /** By instance and revision. */
+  /** Pending metadata changes, by instance and revision. */
   readonly #proclamations: Questions<string, boolean>
   /** Campaigns that have no answer yet. */
   readonly #asking = new Set<Instance>()
@@ -110,7 +110,7 @@ export class PaxosCandidacies {
     }
   }
 
-  /** A single peer answers its own sessions in microtasks, so campaigns could block the timer of the keepalives. */
+  /** Yields to the event loop. A lone peer answers in microtasks, so campaigns could starve the keepalive timer. */
   #letTimersRun(): void {
     this.#pause ??= this.#options.clock.setTimer(0, () => {
       this.#pause = undefined
@@ -119,7 +119,7 @@ export class PaxosCandidacies {
     })
   }
 
-  /** Campaigns without an answer make room for others. */
+  /** Frees the slots of unanswered campaigns, so that others can begin. */
   stopWaiting(): void {
     this.#asking.clear()
   }

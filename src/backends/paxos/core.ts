@@ -25,7 +25,7 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
   readonly #acceptor: Acceptor
   readonly #tokenBase: bigint
   /**
-   * A client that requests a longer lease gets no answer. Otherwise the lease would be written down, and every restart
+   * A client that requests a longer lease gets no answer. Otherwise the lease would be persisted, and every restart
    * would wait for it.
    */
   readonly #clientLeaseMs: number
@@ -68,8 +68,8 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
   leaderships(): Leaderships {
     const { records, recovered } = this.#acceptor
     const { ceiling } = records.at(-1) ?? recovered
-    // Includes leases that are over here. A peer that lost its data may have supported one of them while this one was
-    // cut off.
+    // Include leases that have expired here. A peer that lost its data may have supported one of them while this one
+    // was cut off.
     const longestLeaseMs = records.reduce(
       (longest, record) => Math.max(longest, record.longestLeaseMs),
       recovered.longestLeaseMs,
@@ -85,7 +85,7 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
       )
     const instance = electionInstance(election)
     const entry = entries.get(instance)
-    // An election that is asked for has a row also for its last reason.
+    // An unused election that is asked for by name still gets a row, to show its last reason.
     return electionRows(entry === undefined ? [] : [entry], (known) =>
       isUnused(known) && known.lastEnding === null ? null : this.#row(instance, known, now),
     )
@@ -116,7 +116,7 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
   }
 }
 
-/** No session owns it or waits for it. */
+/** Whether no session owns the instance or waits for it. */
 function isUnused(entry: Entry): boolean {
   return entry.accepted === null && queueOf(entry).length === 0
 }

@@ -67,7 +67,7 @@ async function started(world: World, traffic: Traffic): Promise<Backend[]> {
   return backends
 }
 
-/** The traffic of ten seconds in which so many elections are held. */
+/** The traffic of ten seconds in which this many elections are held. */
 async function costOf(elections: number): Promise<Traffic> {
   const world = engineWorld(paxosEngine, { timing: 'default' })
   const traffic: Traffic = { messages: 0, bytes: 0 }

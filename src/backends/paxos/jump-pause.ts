@@ -1,7 +1,7 @@
 /**
- * After a jump of the clock past the deadline, the proposer would release all elections at its next step.
- * Their leaders may still be stopping, and count on the rest of the lease. So the proposer pauses until they have released, or the lease is over.
- * To the protocol this is a paused process.
+ * Pauses the proposer after the clock has jumped past the deadline. It would otherwise release all elections at its
+ * next step, while their leaders may still be stopping and rely on the rest of the lease. The pause lasts until they
+ * have released or the lease has expired, and looks to the protocol like a paused process.
  */
 import { holderValidityMs, includesJump, type ClockBounds } from '../../lease/deadline.ts'
 import type { Clock } from '../../seams/clock.ts'
@@ -18,7 +18,7 @@ export class JumpPause {
   readonly #bounds: ClockBounds
   readonly #session: PausedSession
   #jumpedAfter: Renewal | undefined
-  /** Undefined: there is no pause. */
+  /** The steps that wait for the end of the pause, or undefined if there is no pause. */
   #delayed: (() => void)[] | undefined
 
   constructor(clock: Clock, bounds: ClockBounds, session: PausedSession) {

@@ -53,7 +53,7 @@ async function voters(driver: RaftDriver): Promise<readonly string[]> {
   }
 }
 
-it('voters are removed while a leader goes on', async () => {
+it('voters can be removed without interrupting a leadership', async () => {
   const driver = await operator()
   const job = campaign(world.session('x', undefined), 'job')
   await world.until(() => job.token !== null, 'a leader')
@@ -110,7 +110,7 @@ it.each<[unknown, string]>([
   })
 })
 
-it('a change that leaves no voter, or names no member, is refused with what to write', async () => {
+it('a change that leaves no voter, or names no member, is refused with a hint', async () => {
   const driver = await operator(['a', 'b', 'c'])
   const refusal = async (change: Parameters<RaftDriver['changeMembers']>[0]): Promise<string> => {
     const error: unknown = await settled(driver.changeMembers(change, {})).catch((cause: unknown) => cause)
@@ -137,7 +137,7 @@ it('an older peer is named, because it could not read the change', async () => {
   })
 })
 
-it('a member that has no data yet is not taken for an older one', async () => {
+it('a member that has no data yet is not mistaken for an older one', async () => {
   const members = { voters: ['a', 'b', 'c'], learners: [], wanted: { a: 'a:1', b: 'b:1', c: 'c:1' } }
   const leader = { peer: 'b', quorum: true, role: 'leader', term: 1, members } as unknown as PeerStatus
   const blank = { peer: 'a', quorum: false, role: 'follower', term: 0 } as unknown as PeerStatus
@@ -150,7 +150,7 @@ it('a member that has no data yet is not taken for an older one', async () => {
   await expect(changeMembers({ remove: ['c'] }, access, {})).resolves.toBeUndefined()
 })
 
-it('a peer that was removed already is not taken for an older one', async () => {
+it('a peer that was removed already is not mistaken for an older one', async () => {
   const members = { voters: ['b'], learners: [], wanted: { b: 'b:1' } }
   const leader = { peer: 'b', quorum: true, role: 'leader', members } as unknown as PeerStatus
   const removed = { peer: 'a', quorum: false, role: 'follower' } as unknown as PeerStatus

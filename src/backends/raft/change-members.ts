@@ -1,4 +1,4 @@
-/** Asks the Raft leader for other members until it has decided. */
+/** Repeats a membership change request to the Raft leader until it is committed. */
 import type { ErrorReply, PeerStatus } from '../../cluster/wire/messages.ts'
 import type { MembersRequest } from '../../cluster/raft/member-changes.ts'
 import { MandateError } from '../../errors.ts'
@@ -19,11 +19,11 @@ export interface MembersAccess {
   readonly pauseMs: number
   status(o: Cancellable): Promise<ClusterView>
   readonly report?: (failure: BackgroundFailure) => void
-  /** Null: it is decided. */
+  /** Resolves with null once the change is committed. */
   ask(leader: string, change: MembersRequest, o: Cancellable): Promise<ErrorReply | null>
 }
 
-/** Another peer may lead by then. */
+/** The timeout for one request, after which another peer may be the leader. */
 const ASK_MS = 2000
 
 /** Checked here, because the Raft leader validates only requests that arrive over the network. */
@@ -54,7 +54,7 @@ export async function changeMembers(
     }
     refuseOldPeers(answers, leader)
     if (leader !== undefined) {
-      // Later some of them may be removed already.
+      // Check this only before the first request, which may itself remove some of the peers.
       if (!hasAsked) refuseStrangers(leader, add, remove)
       hasAsked = true
       refuseTwins(leader, add, remove)
@@ -78,7 +78,7 @@ function silentMembers(silent: ClusterView['silent'], leader: PeerStatus | undef
     : `the change of the members waits; no answer from ${names.join(', ')}`
 }
 
-/** A key that is probably misspelt. It is not refused, because existing programs may pass more keys. */
+/** Returns a warning for a probably misspelt key. It is not refused, because existing programs may pass extra keys. */
 export function ignoredKey(change: MembersChange): MandateError<'INVALID_OPTIONS'> | undefined {
   const option = Object.keys(change).find((key) => !Object.hasOwn(CHANGE_RULES, key))
   if (option === undefined) return undefined
@@ -103,7 +103,10 @@ export function checkChange(change: MembersChange): void {
   }
 }
 
-/** A peer that was removed already names no members either. Nor does one without data, whose term is 0. */
+/**
+ * Refuses the change if a member's version cannot change members. Such a peer reports no members, but neither does one
+ * that has been removed, or one without data, whose term is 0.
+ */
 function refuseOldPeers(answers: readonly PeerStatus[], leader: PeerStatus | undefined): void {
   const { voters, learners = [] } = leader?.members ?? {}
   const isMember = (peer: string): boolean => voters === undefined || [...voters, ...learners].includes(peer)
@@ -113,7 +116,10 @@ function refuseOldPeers(answers: readonly PeerStatus[], leader: PeerStatus | und
   throw new MandateError('UNSUPPORTED', message, { feature: 'members' })
 }
 
-/** With a wrong id, a replacement would be one voter more. Otherwise nothing is left to do: the request is a repetition. */
+/**
+ * Refuses to replace an unknown peer, because a mistyped id would add a voter instead. If nothing new is added, an
+ * unknown id is accepted, since the request may be a repeat.
+ */
 function refuseStrangers(
   { members }: PeerStatus,
   add: Readonly<Record<string, string>>,
@@ -127,7 +133,7 @@ function refuseStrangers(
     throw invalidOption('members', stranger, `one of the members: ${known.toSorted().join(', ')}`)
 }
 
-/** An address belongs to one peer. Another one that is added there could never start. */
+/** Refuses to add a peer at another peer's address, where it could never start. */
 function refuseTwins(
   { members }: PeerStatus,
   add: Readonly<Record<string, string>>,

@@ -25,7 +25,7 @@ export interface LocalMember {
 }
 
 export interface ClusterLivesOptions {
-  /** Kept up to date with the address of each voter, by id. */
+  /** The address of each voter by id, which this class keeps up to date. */
   readonly peers: Record<string, string>
   createClient(plan: ClusterPlan, peers: Record<string, string>): RaftDriver
   /** `changed` is called when the log names other members. */
@@ -41,7 +41,7 @@ interface ClusterLivesParts {
   report(during: string, error: unknown): void
 }
 
-/** The time of this process in one cluster. */
+/** The period that this process spends in one cluster. */
 interface Life {
   readonly plan: ClusterPlan
   readonly since: number
@@ -74,7 +74,7 @@ export class ClusterLives {
     this.#parts = parts
   }
 
-  /** The best driver for a question. Undefined: there is no cluster. */
+  /** The best driver for a request, or undefined if there is no cluster. */
   get driver(): RaftDriver | undefined {
     return this.#serving?.driver ?? this.#life?.client
   }
@@ -97,7 +97,7 @@ export class ClusterLives {
 
   /** Brings the drivers in line with what this process knows, and has decided. */
   follow(): Promise<void> {
-    // One at a time. Otherwise a look during the start would open the data directory a second time.
+    // Run one at a time, or a search during the start would open the data directory a second time.
     const next = (): Promise<void> => this.#follow()
     return (this.#following = this.#following.then(next, next))
   }
@@ -155,7 +155,7 @@ export class ClusterLives {
     if (life !== undefined) await this.#retire(life.client)
   }
 
-  /** Undefined: the log of this member is lost, so the process continues as a new replica. */
+  /** Returns undefined if this member's log is lost, in which case the process continues as a new replica. */
   async #startMember(process: ReplicaProcess): Promise<LocalMember | undefined> {
     const { replica } = process
     const changed = (): void =>
@@ -172,7 +172,7 @@ export class ClusterLives {
       process.hasBegun()
       return member
     } catch (error) {
-      // The next look starts another peer.
+      // The next search starts another peer.
       await member.driver.close()
       replica.memory.standing = undefined
       if (!this.#parts.signal.aborted) await process.listen()

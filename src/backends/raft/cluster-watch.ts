@@ -1,4 +1,6 @@
-/** Looks for the other replicas as often as the state of this process requires, and reports what keeps it waiting. */
+/**
+ * Searches for the other replicas as often as the state of this process requires, and reports what keeps it waiting.
+ */
 import type { ClusterMemory } from '../../cluster/discovery/cluster-memory.ts'
 import { isAt, recoveryAdvice } from '../../cluster/discovery/known-cluster.ts'
 import { membersIn, peerIdOf } from '../../cluster/wire/discovery-messages.ts'
@@ -10,13 +12,13 @@ import type { ReplicaProcess } from './replica-process.ts'
 import type { Look, ReplicaSearch } from './replica-search.ts'
 import { reasonIn } from './view-without-cluster.ts'
 
-/** The pause between two looks of a process that has no cluster. */
+/** The pause between two searches of a process that has no cluster. */
 const TICK_MS = 250
-/** A change of the Raft leader is over sooner, and so is an admission. */
+/** The search interval during an outage. It is longer than a change of Raft leader or an admission takes. */
 const OUTAGE_LOOK_MS = 750
-/** For a replica that waits for room among the members. */
+/** The search interval for a replica that waits for room among the members. */
 const SPARE_LOOK_MS = 2000
-/** Clients follow the voters, and voters look for a second cluster. */
+/** The search interval in a healthy cluster, where clients track the voters and voters check for a second cluster. */
 const IDLE_LOOK_MS = 10_000
 /** A failure that comes back after this time belongs to a new outage. */
 const OUTAGE_GAP_MS = 600_000
@@ -33,7 +35,7 @@ interface WatchParts {
 
 export class ClusterWatch {
   readonly #parts: WatchParts
-  /** By text, when the failure last happened. */
+  /** When each failure last happened, by its text. */
   readonly #reported = new Map<string, number>()
   #looking: Promise<void> | undefined
   #lookedAt = -Infinity
@@ -54,7 +56,7 @@ export class ClusterWatch {
       if (memory.standing?.hasLeader === true) {
         this.#ledAt = this.#now
         memory.settle()
-        // A learner that gets a vote should not start a look in the middle of the deploy.
+        // A learner that gets a vote should not start a search in the middle of the deploy.
         if (!this.#isVoter) this.#lookedAt = this.#now
       }
       if (this.#isDue) {
@@ -70,12 +72,12 @@ export class ClusterWatch {
     await this.#looking?.catch(() => undefined)
   }
 
-  /** Something has changed, so the next tick looks. */
+  /** Makes the next tick search, because something has changed. */
   lookSoon(): void {
     this.#lookedAt = -Infinity
   }
 
-  /** Looks now, or waits for the look that is under way. */
+  /** Searches now, or waits for the search in progress. */
   look(scope = this.#scope): Promise<void> {
     this.#looking ??= this.#lookOnce(scope).finally(() => (this.#looking = undefined))
     return this.#looking
@@ -95,7 +97,7 @@ export class ClusterWatch {
     return `the Raft leader has not admitted this replica yet: check that the others can connect to ${process.address}`
   }
 
-  /** Reports each text once in an outage, whose causes often alternate. */
+  /** Reports each distinct failure once per outage, because its causes often alternate. */
   report(failure: BackgroundFailure): void {
     if (this.#parts.signal.aborted) return
     const text = String(failure.error)
@@ -161,7 +163,9 @@ export class ClusterWatch {
     this.#noteAddresses()
   }
 
-  /** A peer without a leader may be new, or the others may have moved. */
+  /**
+   * Updates the peer's addresses from the search, because a leaderless peer may be new or the others may have moved.
+   */
   #noteAddresses(): void {
     const { lives, search } = this.#parts
     const { known, standing } = this.#parts.memory()

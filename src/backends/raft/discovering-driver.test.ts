@@ -81,7 +81,7 @@ function restartedVoter(hasBegun: () => void, starting: () => void = () => undef
   return { driver, events, reports, replica }
 }
 
-it('stops a voter whose beginning cannot be written down', async () => {
+it('stops a voter if the start of its log cannot be recorded', async () => {
   const full = new Error('the disk is full')
   const { driver, events } = restartedVoter(() => {
     throw full

@@ -37,7 +37,7 @@ import type { ReplicaProcess } from './replica-process.ts'
 import { ReplicaSearch } from './replica-search.ts'
 import { viewWithoutCluster } from './view-without-cluster.ts'
 
-/** How long a replica that stops waits for its vote to move. Docker kills a process after 10 s. */
+/** How long a stopping replica waits for its vote to move. Docker kills a process after 10 s. */
 const HANDOVER_MS = 8000
 const HANDOVER_POLL_MS = 20
 /** How often a replica asks again for a lease that is not in force yet. */
@@ -49,9 +49,9 @@ export interface DiscoveringOptions extends ClusterLivesOptions {
   /** The longest lease that this replica asks its cluster to grant. */
   readonly leaseMaxMs: number
   readonly lookUp: LookUp
-  /** To ask other replicas. */
+  /** The connector for querying other replicas. */
   readonly connector: Connector
-  /** Null: this process is a client, which never votes. */
+  /** Null if this process is a client, which never votes. */
   readonly startReplica: ((othersChanged: () => void) => Promise<ReplicaProcess>) | null
 }
 
@@ -68,7 +68,7 @@ export class DiscoveringDriver implements BackendDriver {
   readonly #lives: ClusterLives
   readonly #watch: ClusterWatch
   #memory: ClusterMemory
-  /** Undefined: this process is a client, or has not started yet. */
+  /** Undefined if this process is a client, or has not started yet. */
   #process: ReplicaProcess | undefined
   #watching: Promise<void> | undefined
 
@@ -117,7 +117,7 @@ export class DiscoveringDriver implements BackendDriver {
 
   /**
    * Announces the stop, and waits until the vote of this replica has moved. If the vote ends with this process instead,
-   * it returns the addresses to tell, because silence would keep the others waiting.
+   * it returns the addresses to say goodbye to, because the others would keep waiting for a silent member.
    */
   async #handOver(replica: Replica): Promise<readonly string[] | undefined> {
     const { clock } = this.#env
@@ -135,12 +135,12 @@ export class DiscoveringDriver implements BackendDriver {
     return Object.values(others)
   }
 
-  /** A voter may have left. */
+  /** Searches again soon, because a voter may have left. */
   lookSoon(): void {
     this.#watch.lookSoon()
   }
 
-  /** Replicas grant no longer lease than they wait for, so they need not know it. */
+  /** Does nothing, because a bootstrap already waits for the longest lease that the replicas grant. */
   expectSession(): void {}
 
   async open(request: SessionRequest, o: Cancellable): Promise<ManagedSession> {
@@ -183,7 +183,7 @@ export class DiscoveringDriver implements BackendDriver {
       } = viewWithoutCluster(this.#search.view, this.#options.cluster)
       on.unknown(noCluster(reason, answers.length === 0 ? commonKind(silent) : undefined))
     }
-    // A command asks immediately, and its first look finds the cluster.
+    // A CLI command asks right after it starts, so wait for the first search to find the cluster.
     void this.#watch.look().then(tell, tell)
     return {
       close: () => {
@@ -202,7 +202,7 @@ export class DiscoveringDriver implements BackendDriver {
   }
 
   async status(request: StatusRequest): Promise<ClusterView> {
-    // A client usually looks only for the voters of its cluster, and there may be another one.
+    // A client's usual search covers only its cluster's voters, and would miss a second cluster.
     const scope = this.#process === undefined ? 'all' : undefined
     if (this.#memory.standing === undefined) await settledOrAborted(this.#watch.look(scope), request.signal)
     const { driver } = this.#lives

@@ -1,4 +1,4 @@
-/** Discovery over seams: `raft({ discover })` runs it on real sockets and folders, and the simulator on others. */
+/** Wires up discovery. `raft({ discover })` gives it real sockets and directories, and the simulator virtual ones. */
 import { connectClientOf } from '../../cluster/links/client-connection.ts'
 import { peerTransport } from '../../cluster/links/transport.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
@@ -31,7 +31,7 @@ export interface DiscoverySettings {
 export interface DiscoveryEdges {
   readonly lookUp: LookUp
   readonly connector: Connector
-  /** Null: this process is a client. */
+  /** Null if this process is a client. */
   readonly replica: Pick<
     ReplicaProcessOptions,
     'id' | 'expect' | 'highestToken' | 'isManual' | 'dataDir' | 'listen'
@@ -39,7 +39,7 @@ export interface DiscoveryEdges {
   readonly tap?: PeerTap | undefined
 }
 
-/** Links refuse each other like this when a new replica has the address or id of an old one. The search finds real duplicates. */
+/** Refusals that are normal when a new replica takes an old one's address or id. The search finds real duplicates. */
 const REPLACED = new Set<FailureKind | undefined>(['wrong-address', 'duplicate-peer'])
 
 /** Only replicas of the same plan work together. */
@@ -56,7 +56,7 @@ export function discoveringDriver(
   const inCluster: BackendEnv = {
     clock: env.clock,
     random: env.random,
-    // Voters come and go. Whoever waits for a quorum is told why there is none.
+    // Failed connections are normal, because voters come and go. A missing quorum is reported separately.
     report: (failure) => {
       if (failure.activity !== 'connect' && !REPLACED.has(kindOf(failure.error))) env.report(failure)
     },
@@ -120,7 +120,7 @@ function connectTo(
 }
 
 interface MemberParts {
-  /** The cluster until its log has a roster. */
+  /** The cluster's initial members, which apply until its log has a roster. */
   readonly first: KnownCluster
   readonly process: ReplicaProcess
   readonly changed: () => void

@@ -1,4 +1,4 @@
-/** The embedded Raft backend over seams: `raft()` runs it on real sockets and disks, tests and the simulator on others. */
+/** The driver of the embedded Raft backend. `raft()` runs it on real sockets and disks, and tests on virtual ones. */
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
 import type { ErrorReply, HolderMessage, PeerMessage, GatewayMessage } from '../../cluster/wire/messages.ts'
 import type { PeerOptions, TuningMode } from '../../cluster/peer/peer-options.ts'
@@ -16,7 +16,7 @@ import { RaftObserver } from './observer.ts'
 import type { MembersChange } from './raft-backend.ts'
 import { RaftSession } from './session.ts'
 
-/** How this backend reaches the world. */
+/** The driver's network and storage. */
 export interface RaftEdges {
   /** The peer in this process; null for a client. */
   readonly peer:
@@ -34,14 +34,16 @@ export interface RaftDriverOptions {
   /** @default 'fixed' */
   readonly tuning?: TuningMode | undefined
   readonly tokenBase: bigint
-  /** `peers` as this process was started. Absent: they never change. */
+  /** The peers that this process was started with. Absent if they never change. */
   readonly listed?: Readonly<Record<string, string>> | undefined
-  /** Those of the peers with which the cluster began. Absent: it began with `peers`. */
+  /** Returns the original peers among the given ones. If absent, the cluster began with `peers`. */
   readonly firstAmong?: ((peers: readonly string[]) => readonly string[] | undefined) | undefined
   readonly logBytesMax: number
   /** The peers to ask for the status and for memos. @default all */
   readonly gateways?: Readonly<Record<string, string>> | undefined
-  /** The peers have founded this cluster before they started, so a peer without data is a member. @default false */
+  /**
+   * True if the cluster was bootstrapped before the peers started, so a peer without data is a member. @default false
+   */
   readonly isFounded?: boolean | undefined
 }
 
@@ -52,7 +54,10 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
   readonly capabilities: BackendCapabilities
   readonly #options: RaftDriverOptions
   readonly #isPeer: boolean
-  /** Undefined: the list of this process lacks some of them. They change if it adopts the id of a running cluster. */
+  /**
+   * Returns the original voters, or undefined if this process's list lacks some. They change if it adopts the id of a
+   * running cluster.
+   */
   readonly #firstVoters: () => readonly string[] | undefined
 
   constructor(options: RaftDriverOptions, { peer, connectClient, flush }: RaftEdges, env: BackendEnv) {

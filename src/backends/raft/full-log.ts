@@ -1,6 +1,6 @@
 /**
- * The Raft leader refuses campaigns through the log, because each batch of a session has a number there. So above its limit the
- * log would grow by each further attempt: a session that was refused gives the same answer again for a while.
+ * Remembers that the log is full. The Raft leader's refusals go through the log, because each batch has a number there,
+ * so every further campaign would grow it. A refused session therefore repeats the refusal itself for a while.
  */
 import type { RequestResult } from '../../registry/types.ts'
 import type { Clock } from '../../seams/clock.ts'
@@ -14,7 +14,7 @@ export class FullLog {
   #refusal: Refusal | undefined
   #until = -Infinity
 
-  /** Returns the refusal. */
+  /** Remembers the refusal if it is about a full log, and returns it. */
   noted(refusal: Refusal, { clock }: { readonly clock: Clock }): Refusal {
     // Other limits have a name.
     if (refusal.code !== 'LIMIT_EXCEEDED' || refusal.expected !== undefined) return refusal
@@ -22,7 +22,7 @@ export class FullLog {
     return (this.#refusal = refusal)
   }
 
-  /** The refusal of a campaign, if it is known; undefined: ask the leader. */
+  /** Returns the remembered refusal, or undefined if the leader should be asked. */
   answer({ clock }: { readonly clock: Clock }): Refusal | undefined {
     return clock.monotonicMs() < this.#until ? this.#refusal : undefined
   }

@@ -58,7 +58,7 @@ export class LingeringDriver extends RaftDriver {
     lingering.add(this)
   }
 
-  /** Stops the peer, whoever needs it. */
+  /** Stops the peer, even if other processes need it. */
   stop(): Promise<void> {
     if (this.#stopping !== undefined) return this.#stopping
     process.off('beforeExit', this.#stopInBackground)
@@ -72,7 +72,7 @@ export class LingeringDriver extends RaftDriver {
   readonly #stopInBackground = (): void =>
     void this.stop().catch((error: unknown) => this.env.report({ during: 'close of the backend', error }))
 
-  /** A peer in another process may start late, or restart, and then needs a quorum. */
+  /** Whether to keep the peer running. A peer in another process may start late or restart, and then needs a quorum. */
   get #isNeeded(): boolean {
     const addresses = Object.values(this.#options.peers)
     return this.servesOthers(addresses.length > 1 && addresses.some((address) => !idle.has(address)))

@@ -109,7 +109,7 @@ describe('RaftLiveness', () => {
     expect(gaps.indexOf(silences[0] as number)).toBeGreaterThanOrEqual(10)
   })
 
-  it('counts the lease from before the keepalive was sent, also if the process is paused in between', () => {
+  it('counts the lease from before the keepalive was sent, even if the process is paused in between', () => {
     const { clock, liveness } = scene({ beats: true, stallMs: 800 })
     clock.advance(0)
     expect(liveness.renewal).not.toBeNull()

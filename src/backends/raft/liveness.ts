@@ -1,6 +1,6 @@
 /**
- * Keeps one session supported (A1 to A3 in docs/internals/leases.md): a numbered keepalive to every voter once a heartbeat, and from their
- * answers the instant since which a majority surely supports it.
+ * Keeps one session supported (A1 to A3 in docs/internals/leases.md). It sends a numbered keepalive to every voter once
+ * per heartbeat, and derives from their answers the instant from which the lease counts.
  */
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
@@ -30,24 +30,24 @@ export interface RaftLivenessOptions extends LeaseBounds {
 
 export interface RaftLivenessDuties {
   keepalive(keepalive: Omit<Keepalive, 'type' | 'session'>): void
-  /** The session lost single voters while a majority may still support it (A5). */
+  /** Called when some voters have withdrawn, while a majority may still support the session (A5). */
   reopen(epoch: number): void
   /** True if `heartbeatDue` is called at least once a heartbeat. The session then needs no timer. */
   beats(): boolean
   /** A majority's answer moved the deadline. */
   renewed(renewal: Renewal): void
-  /** No majority answers through this gateway, and another one may be better connected. False: there is none to leave. */
+  /** Tries another gateway, because no majority answers through this one. Returns false if there is none to leave. */
   changeGateway(): boolean
 }
 
 /**
- * A session without elections requests an immediate answer for one in so many keepalives, and for the first ones. Peers
- * space the campaigns of successors by these round trips.
+ * A session without elections requests an immediate answer for one in this many keepalives, and for the first ones.
+ * Peers space the campaigns of successors by these round trips.
  */
 const PROMPT_EVERY = 8
 
 /**
- * A session without a majority sends nothing for a lease and so many heartbeats. In this time an arbiter notices it,
+ * A session without a majority sends nothing for a lease plus this many heartbeats. In this time an arbiter notices it,
  * asks the voters, and counts their withdrawals.
  */
 const SILENT_HEARTBEATS = 6
@@ -64,7 +64,7 @@ export class RaftLiveness {
   #timer: Timer | null = null
   /** The time of the last `beat`, by `monotonicMs()`. */
   #beatAt = -Infinity
-  /** The session holds an election, which it loses if the answers come late. */
+  /** Whether the session holds an election, which late answers could make it lose. */
   #holds = false
   /** The number of keepalives since a majority answered, or since the last silence. */
   #unanswered = 0
@@ -77,7 +77,7 @@ export class RaftLiveness {
     this.#gatewayTimeout = new GatewayTimeout(options)
   }
 
-  /** The newest renewal, if it has not run out. */
+  /** The newest renewal, if it has not expired. */
   get renewal(): Renewal | null {
     return unexpired(this.#renewal, this.#options.clock, this.#options)
   }
@@ -88,8 +88,8 @@ export class RaftLiveness {
   }
 
   /**
-   * The log opened the session, or moved it to this epoch. `first`: the voters with which the cluster began. If there are none,
-   * only answers count that name their voters.
+   * The log opened the session, or moved it to this epoch. `first` lists the original voters. If it is empty, only
+   * answers that name their voters are counted.
    */
   opened(epoch: number, first = this.#options.voters): void {
     this.#endSilence()
@@ -107,16 +107,15 @@ export class RaftLiveness {
     this.#timer = null
   }
 
-  /** The gateway sends messages now, so a keepalive that is nearly due goes with them. */
+  /** Called when the gateway is sending anyway, so that a keepalive that is nearly due goes along. */
   heartbeatDue(): void {
     const { clock, heartbeatMs } = this.#options
     if (this.#isRunning && clock.monotonicMs() - this.#beatAt >= heartbeatMs / 2) this.beat()
   }
 
   /**
-   * Whether the session holds an election. While it does not, the answers may come a heartbeat late. With the first
-   * grant, the next keepalive asks for immediate answers. It is sent now if the last renewal is older than they would
-   * have made it.
+   * Whether the session holds an election. While it does not, the answers may come a heartbeat late. After the first
+   * grant, keepalives ask for immediate answers, and one is sent now if the last renewal is more than a heartbeat old.
    */
   set holds(holds: boolean) {
     if (this.#holds === holds) return
@@ -127,7 +126,9 @@ export class RaftLiveness {
     if (renewal === null || clock.elapsedMs(renewal.sentAt) > heartbeatMs) this.beat()
   }
 
-  /** Sends a keepalive, now and then once a heartbeat. Changes the gateway if no majority answers through this one. */
+  /**
+   * Sends a keepalive now, and then once per heartbeat. Changes the gateway if no majority answers through this one.
+   */
   beat(): void {
     const { clock, heartbeatMs } = this.#options
     this.stop()
@@ -136,7 +137,7 @@ export class RaftLiveness {
     this.#beatAt = clock.monotonicMs()
     const holder = this.#holder
     if (holder !== null && this.#maySend()) {
-      // The instant is read first. A delay before the message leaves then only makes the deadline earlier.
+      // Read the clock first, so that a delay before sending can only make the deadline earlier.
       const sentAt = clock.holderInstant()
       const sequence = ++this.#sequence
       sent(holder, sequence, sentAt)
@@ -157,9 +158,9 @@ export class RaftLiveness {
   }
 
   /**
-   * A session without a majority for a lease leads nothing, and may not know its own grants. If all voters received its
-   * keepalives, it would keep these elections from others forever. So it sends nothing until it has expired, and then
-   * tries again. The time is counted in keepalives, because a process that was paused may still get its answers.
+   * Whether a keepalive may be sent. After a lease without a majority, a session leads nothing and may not even know
+   * its own grants. If the voters still received its keepalives, it would block those elections forever, so it stays
+   * quiet until it has expired. The time is counted in keepalives, because a paused process may still get its answers.
    */
   #maySend(): boolean {
     const { clock, heartbeatMs, leaseMs } = this.#options

@@ -19,7 +19,7 @@ interface Observed {
 export interface RaftObserverOptions {
   readonly connect: ConnectGateway<HolderMessage, GatewayMessage>
   readonly clock: Clock
-  /** How long a gateway may take to answer, in ms. Null: it is the peer of this process. */
+  /** How long a gateway may take to answer, in ms. Null if the gateway is this process's own peer. */
   readonly timeoutMs: number | null
 }
 
@@ -34,7 +34,7 @@ export class RaftObserver implements ClusterObserver {
   })
   #lastId = 0
   #isUp = false
-  /** Why the state is unknown. Null: it is known, or no gateway was reached or missed yet. */
+  /** Why the state is unknown. Null if it is known, or if the first connection attempt is still in progress. */
   #problem: Problem | null = null
   #timer: Timer | undefined
   #isAnswerAwaited = false
@@ -120,7 +120,9 @@ export class RaftObserver implements ClusterObserver {
     this.#observers.tell(observed.election, state)
   }
 
-  /** A connection may stay open although its peer is cut off, and no session sends keepalives on it. */
+  /**
+   * Probes the gateway, whose connection may stay open during a partition because no session sends keepalives on it.
+   */
   #check(): void {
     const { clock, timeoutMs } = this.#options
     if (timeoutMs === null) return
@@ -136,7 +138,7 @@ export class RaftObserver implements ClusterObserver {
       this.#isAnswerAwaited = false
       const { peer, term } = message.status
       if (term === 0) this.#leaveBlank(peer)
-      // The only peer answers again: there was no other one to change to.
+      // The only peer is answering again. There was no other one to change to.
       else if (!this.#isUp) this.#up()
     }
     const observed = message.type === 'observed' ? this.#observed.get(message.id) : undefined

@@ -1,11 +1,11 @@
-/** The id of a replica and where it listens, if the user does not say it. */
+/** The id of a replica and where it listens, with defaults for what the user omits. */
 import { hostname } from 'node:os'
 import { isLoopback, parseAddress } from '../../cluster/tcp/address.ts'
 import { listedIn, portOf, type Discover } from '../../cluster/tcp/look-up.ts'
 
 export interface OwnPlace {
   readonly self: string
-  /** Undefined: `discover` names several ports, or none. */
+  /** Undefined if `discover` names several ports, or none. */
   readonly listen: string | undefined
 }
 
@@ -25,7 +25,10 @@ export function ownPlace({ discover, self, listen }: Given): OwnPlace {
   return { self: self ?? name, listen: address }
 }
 
-/** Why no other replica could find one that listens there. Undefined: perhaps it can, because a container may map its port. */
+/**
+ * Explains why no other replica could find one that listens at this address. Returns undefined if that is not certain,
+ * because a container may map its port.
+ */
 export function problemOfListener(listen: string, discover: Discover): string | undefined {
   const listed = listedIn(discover)
   const { host, port } = parseAddress(listen)

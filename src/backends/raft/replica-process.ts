@@ -1,4 +1,4 @@
-/** A replica as other processes reach it: its port and its data folder, which outlive the cluster that it is in. */
+/** Owns a replica's port and data directory, which outlive the cluster that it is in. */
 import { lastingListener, type LastingListener } from '../../cluster/discovery/shared-listener.ts'
 import { ramStorage } from '../../cluster/discovery/ram-storage.ts'
 import { Replica } from '../../cluster/discovery/replica.ts'
@@ -21,7 +21,7 @@ export interface ReplicaProcessOptions extends Omit<
   readonly dataDir: string | undefined
   readonly listen: string
   readonly connector: Connector
-  /** Another replica has stopped, or an operator has given an order. */
+  /** Another replica has stopped, or an operator has sent a command. */
   othersChanged(): void
 }
 
@@ -33,9 +33,9 @@ export interface ReplicaProcess {
   readonly asked: AnswerQuestion
   /** Answers replicas that look for others, until a cluster takes over the port. */
   listen(): Promise<void>
-  /** `cluster`: as handshakes name it. */
+  /** `cluster` is the id used in handshakes. */
   storageFor(plan: ClusterPlan, cluster: string): Storage<LogRecord>
-  /** The storage for its cluster exists. */
+  /** Records that the log for the replica's cluster now exists. */
   hasBegun(): void
   close(): Promise<void>
 }
@@ -116,7 +116,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
         storage.open = async () => {
           const recovered = await open()
           if (!folder.hasLog || recovered.earlier.length > 0) return recovered
-          // It voted in the cluster, and does not know how.
+          // The log is gone, so the replica may have voted in this cluster and forgotten how.
           await storage.close()
           replica.leave()
           throw new MandateError(

@@ -43,7 +43,7 @@ it('the search times out if the `discover` function never settles', async () => 
   await expect(looking).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
 })
 
-it('only one look waits for a silent address, and a slow answer is still found', async () => {
+it('only one search waits for a silent address, and a slow answer is still found', async () => {
   const host = { delayMs: 60_000 }
   const { search, look } = searchWith(() => Promise.resolve(['a:1']), host)
   const outcome = () => look().then((ms) => `${search.view.get('a:1')?.is} after ${ms} ms`)
@@ -52,7 +52,7 @@ it('only one look waits for a silent address, and a slow answer is still found',
   expect([await outcome(), await outcome()]).toEqual(['silent after 50 ms', 'refused after 300 ms'])
 })
 
-it('a slow lookup does not hold up a look, and a later look uses its answer', async () => {
+it('a slow lookup does not hold up a search, and a later search uses its answer', async () => {
   const clock = manualClock()
   const { search, look } = searchWith(() => pause(clock, 1400).then(() => ['new:1']), undefined, clock)
   await look({ ...FIRST_LOOK, known, needsNames: false })

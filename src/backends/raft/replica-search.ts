@@ -10,10 +10,10 @@ import { deferred } from '../../waiting/deferred.ts'
 import { answerWithin } from '../../waiting/within.ts'
 
 const LOOK_UP_MS = 30_000
-/** After this time, a look continues with the old addresses. A later look uses the answer. */
+/** After this time a search continues with the old addresses, and a later one uses the lookup's answer. */
 const SLOW_LOOK_UP_MS = 1000
 const GOODBYE_LOOK_UP_MS = 250
-/** A look waits only so long for an answer that it does not expect or does not need. */
+/** How long a search waits for an answer that it does not expect or does not need. */
 const STRAGGLER_MS = 50
 
 const NOT_AWAITED: Answer = { is: 'silent', reason: 'another replica has answered first' }
@@ -29,30 +29,30 @@ export interface SearchOptions {
 
 export interface Look {
   /**
-   * - `voters`: ask the known voters, and continue as for `leader` if they have none.
+   * - `voters`: ask the known voters, and continue as for `leader` if none has a leader.
    * - `leader`: ask all replicas, until one of them follows a leader.
    * - `all`: wait for all replicas.
    */
   readonly scope: 'voters' | 'leader' | 'all'
   /** Its members are asked too, whether or not `discover` names them. */
   readonly known: KnownCluster | null
-  /** The look is useless without a current answer of `discover`. */
+  /** Whether the search is useless without a current answer of `discover`. */
   readonly needsNames: boolean
   readonly proposal: ClusterPlan | null
 }
 
 export class ReplicaSearch {
-  /** The answers of the last look. */
+  /** The answers of the last search. */
   view: View = new Map()
-  /** What `discover` returned for the last look. Empty if it was not asked, was slow or failed. */
+  /** What `discover` returned for the last search. Empty if it was not asked, was slow or failed. */
   named: ReadonlySet<string> = new Set()
   /** Set while lookups fail. */
   failure: { readonly error: unknown } | undefined
   readonly #options: SearchOptions
-  /** The lookup whose answer no look has used yet. */
+  /** The lookup whose answer no search has used yet. */
   #unread: Promise<readonly string[]> | undefined
   #lastNames: readonly string[] = []
-  /** The addresses that have not answered since they were silent. */
+  /** The addresses that timed out, and have not answered since. */
   readonly #silent = new Map<string, Answer>()
   /** The addresses that have an open question. */
   readonly #asked = new Set<string>()
@@ -98,7 +98,7 @@ export class ReplicaSearch {
     for (const address of this.#silent.keys()) if (!view.has(address)) this.#silent.delete(address)
   }
 
-  /** Undefined: the lookup is slow or has failed. */
+  /** Returns undefined if the lookup is slow or has failed. */
   async #names(isNeeded: boolean): Promise<readonly string[] | undefined> {
     const { clock } = this.#options
     const ms = this.#unread === undefined && this.failure === undefined ? SLOW_LOOK_UP_MS : STRAGGLER_MS
@@ -114,7 +114,7 @@ export class ReplicaSearch {
     return names
   }
 
-  /** A user's function may never settle. */
+  /** Runs the lookup with a timeout, because a user's function may never settle. */
   async #lookUp(): Promise<readonly string[]> {
     const { lookUp, clock, signal } = this.#options
     const found = await answerWithin(lookUp(), undefined, { clock, ms: LOOK_UP_MS, signal })
@@ -143,7 +143,7 @@ export class ReplicaSearch {
     return settledOrAborted(askReplicas(addresses, { connector, clock, question }, ask), signal)
   }
 
-  /** The address of a deleted pod stays silent, so only one look waits for it. After a late answer, looks wait again. */
+  /** A deleted pod's address stays silent, so only one search waits for it. A late answer makes searches wait again. */
   async #askOne(address: string, asking: Asking): Promise<Answer> {
     const silence = this.#silent.get(address)
     // Node.js accepts one connection in each turn, so further questions would only queue up.

@@ -6,7 +6,7 @@ import type { RequestResult, SessionRequest } from '../../registry/types.ts'
 
 export interface Pending {
   readonly request: SessionRequest
-  /** `null`: the session ended before the answer came. */
+  /** The result is null if the session ended before the answer came. */
   answer(result: RequestResult | null): void
 }
 
@@ -16,14 +16,14 @@ export interface Batch {
 }
 
 export interface Requests {
-  /** They go with the next batch. */
+  /** The requests for the next batch. */
   waiting: Pending[]
   inFlight: Batch | null
   /** The number of the newest batch. */
   number: number
 }
 
-/** Requests of one batch: with the largest names and metadata they still fit a frame of 64 KiB. */
+/** The most requests per batch, which fit into a 64 KiB frame even with the largest names and metadata. */
 const BATCH_MAX = 12
 const SMALL_BATCH_MAX = 128
 
@@ -38,7 +38,7 @@ export function nextBatch(requests: Requests): Batch | null {
   return requests.inFlight
 }
 
-/** The results of batch `number`. Those of an earlier one are ignored. */
+/** Delivers the results of batch `number`. Those of an earlier batch are ignored. */
 export function answerBatch(requests: Requests, number: number, results: readonly RequestResult[]): void {
   const { inFlight } = requests
   if (inFlight?.number !== number) return
@@ -46,19 +46,19 @@ export function answerBatch(requests: Requests, number: number, results: readonl
   inFlight.items.forEach((item, index) => item.answer(results[index] ?? null))
 }
 
-/** Number of the newest batch whose results came; 0 before the first. */
+/** Returns the number of the newest answered batch, or 0 before the first. */
 export function answeredThrough({ number, inFlight }: Requests): number {
   return inFlight === null ? number : number - 1
 }
 
-/** True if the request had not been sent. Then it never will be, and is not answered. */
+/** Cancels a request that has not been sent yet, which then gets no answer. Returns false if it was already sent. */
 export function cancelRequest({ waiting }: Requests, pending: Pending): boolean {
   const at = waiting.indexOf(pending)
   if (at >= 0) waiting.splice(at, 1)
   return at >= 0
 }
 
-/** The session is over. */
+/** Answers all open requests with null, because the session is over. */
 export function answerAll(requests: Requests): void {
   const open = [...(requests.inFlight?.items ?? []), ...requests.waiting]
   requests.waiting = []

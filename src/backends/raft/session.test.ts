@@ -81,7 +81,7 @@ function openSession(
 }
 
 describe('a Raft session', () => {
-  it('takes neither the answer nor the grant of a cancelled campaign for those of the next one', async () => {
+  it("does not mistake a cancelled campaign's answer or grant for those of the next one", async () => {
     const { session, key, story, batches, tell, answer, campaign } = openSession()
     const first = campaign('first')
     await microtasks()

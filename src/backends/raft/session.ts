@@ -36,7 +36,7 @@ import { toError } from '../../cluster/wire/error-reply.ts'
 
 export interface RaftSessionOptions extends EmbeddedSessionOptions<HolderMessage, GatewayMessage> {
   readonly cluster: string
-  /** Those with which the cluster began. Null: this process knows later ones. */
+  /** The original voters, or null if this process knows only later ones. */
   readonly voters: readonly PeerId[] | null
   readonly heartbeatMs: number
   readonly maxClockDrift: number
@@ -46,14 +46,14 @@ export interface RaftSessionOptions extends EmbeddedSessionOptions<HolderMessage
 export class RaftSession implements EmbeddedSession {
   readonly scope: string
   readonly grantedMs: number
-  /** One peer has reported that the session is open. Only the answers of a majority support it. */
+  /** Opening is no renewal, because one peer reports it while only a majority's answers support the session. */
   readonly openingRenews = false
   readonly releaseCancels = true
   readonly life: SessionLifecycle<HolderMessage, GatewayMessage>
   readonly #options: RaftSessionOptions
   readonly #key: SessionKey
   readonly #liveness: RaftLiveness
-  /** By election. */
+  /** The claims by election. */
   readonly #claims = new Map<string, TrackedClaim>()
   readonly #held = new Set<TrackedClaim>()
   readonly #fullLog = new FullLog()
@@ -128,8 +128,8 @@ export class RaftSession implements EmbeddedSession {
     if (state.is === 'asking' && cancelRequest(this.#requests, state.campaign)) return 'absent'
     if (state.is === 'granted' && successor !== undefined) {
       const { token } = state
-      // If the successor has left, the next in the queue leads. Both are asked at once, so that they stand before any
-      // campaign that follows.
+      // If the successor has left, the next in the queue leads. Both requests are sent together, so that they precede
+      // any later campaign in the log.
       const [transferred] = await Promise.all([
         this.#ask({ type: 'transfer', election, token, to: successor }),
         this.#ask({ type: 'release', election, token }),
@@ -196,7 +196,7 @@ export class RaftSession implements EmbeddedSession {
     tracked.claim.lost(lossReasons[reason])
   }
 
-  /** Repeats the events that were missed without a gateway. */
+  /** Catches up on the events that were missed while there was no gateway. */
   #reconcile({ holds, waits }: SessionState): void {
     const held = new Map(holds.map(({ election, token }) => [election, token]))
     const queued = new Set(waits.map(({ election }) => election))
@@ -253,7 +253,9 @@ export class RaftSession implements EmbeddedSession {
     }
   }
 
-  /** Opened, or attached to another gateway. `first`: the first voters, as far as the gateway knows them. */
+  /**
+   * Called when the session has opened, or attached to another gateway. `first` lists the original voters, if known.
+   */
   #opened(state: SessionState, first: readonly PeerId[]): void {
     if (!this.life.isLive) return
     if (state.number < answeredThrough(this.#requests)) {
@@ -272,7 +274,7 @@ export class RaftSession implements EmbeddedSession {
 
   // ---- requests -------------------------------------------------------------------------------------------------
 
-  /** Null: the session has ended. */
+  /** Resolves with null if the session has ended. */
   #ask(request: Request): Promise<RequestResult | null> {
     return new Promise((answer) => this.#send({ request, answer }))
   }

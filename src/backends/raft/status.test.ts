@@ -55,7 +55,7 @@ it('a peer that does not answer is not waited for if another answer is enough', 
   expect(world.clock.monotonicMs() - askedAt).toBeLessThan(1000)
 })
 
-it('a peer without a quorum answers within the limit of a client, also with the timing calm', async () => {
+it('a peer without a quorum answers within the limit of a client, even with calm timing', async () => {
   const driver = await client({ timing: 'calm' })
   await world.advance(20_000)
   world.crash('b')

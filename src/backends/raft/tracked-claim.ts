@@ -38,7 +38,7 @@ export function refusal(
   })
 }
 
-/** The session campaigns again. */
+/** A transient error, after which the candidate campaigns again. */
 export function outOfQueue(election: string): MandateError {
   const reason = `the candidate was taken out of the queue of election ${JSON.stringify(election)}`
   return new MandateError('BACKEND_UNAVAILABLE', reason, {})

@@ -1,10 +1,10 @@
-/** The `status` of replicas that have not founded a cluster yet. */
+/** The `status` of replicas that have not bootstrapped a cluster yet. */
 import { replicasIn, type Answer, type View } from '../../cluster/wire/discovery-messages.ts'
 import { version } from '../../version.ts'
 import type { ClusterView } from '../embedded/cluster-view.ts'
 import type { Problem } from '../../errors/kinds.ts'
 
-/** `cluster`: the name that this process looks for. `own`: why this process waits, if it is a replica. */
+/** `cluster` is the name that this process looks for. `own` says why this process is waiting, if it is a replica. */
 export function viewWithoutCluster(view: View, cluster: string, own?: string | null): ClusterView {
   const replicas = replicasIn(view).filter(({ replica }) => replica.cluster === cluster)
   const peers = replicas.map(({ address, replica: { id, waits } }) => {
@@ -34,11 +34,11 @@ function problemOf(answer: Answer, cluster: string): Problem | undefined {
   return theirs === cluster ? undefined : { kind: 'other-cluster-name', reason }
 }
 
-/** Most replicas see the same, and give the same reason. */
+/** Explains why there is no cluster. Most replicas give the same reason, so duplicates are dropped. */
 export function reasonIn(view: View, cluster: string): string {
   const replicas = replicasIn(view)
   const names = replicas.map(({ replica }) => replica.cluster)
-  // Without a name, a list and a text of the same addresses name two clusters.
+  // Without a name, the same addresses given as an array and as a string identify two different clusters.
   if (names.length > 0 && !names.includes(cluster))
     return `this process looks for cluster '${cluster}', and the replicas belong to '${names[0]}': give it cluster=${names[0]}, or exactly the same \`discover\``
   const reasons = new Set(replicas.flatMap(({ replica }) => replica.waits ?? []))

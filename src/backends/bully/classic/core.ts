@@ -58,8 +58,7 @@ export class ClassicCore extends PeerCore<ClassicMessage, ClassicRecord> {
     if (!sessions.has(session)) return effects
     const { epoch, sequence } = request
     const ack = { epoch, sequence, voter: options.self, voterIncarnation: options.incarnation }
-    // Comes after the heartbeat to the other peers, because the session's deadline may only rely on heartbeats that
-    // they received.
+    // Acknowledge only after the heartbeat has been sent, so that the deadline never relies on an unsent one.
     return [...effects, { type: 'tell', session, news: { type: 'ack', ack } }]
   }
 
@@ -118,7 +117,7 @@ export class ClassicCore extends PeerCore<ClassicMessage, ClassicRecord> {
   }
 }
 
-/** A rank as one number in the same order. */
+/** Encodes a rank as a single number with the same order. */
 function rankNumber(rank: Pick<Leadership, 'epoch' | 'slot'>): number {
   return Number(orderOf(rank))
 }

@@ -1,6 +1,6 @@
 /**
- * The parts of the classic bully in an embedded backend. Its sessions are those of the bully, with one voter: their own
- * peer.
+ * The parts of the classic bully in an embedded backend. It reuses the quorum variant's sessions, with their own peer
+ * as the only voter.
  */
 import { idBytesMax } from '../../../cluster/wire/fields.ts'
 import { shortestLeaseMs } from '../../../lease/timing-rules.ts'

@@ -1,6 +1,6 @@
 /**
  * The messages between sessions, peers and observers of a classic bully cluster, and the records of a peer. Epochs in
- * replies are ranks as one number (`advisory-rank.ts`), so that a session need not know its slot.
+ * replies are ranks encoded as one number (`advisory-rank.ts`), so that a session need not know its slot.
  */
 import { election, id, metadata, session } from '../../../cluster/wire/fields.ts'
 import type { EngineMessages } from '../../../cluster/logless/core.ts'
