@@ -6,7 +6,7 @@ import { ShownStarts } from './starts.ts'
 
 const identitiesOf = (): PeerIdentities => new PeerIdentities([], () => undefined, 100)
 
-/** `earlier`: the runs of the starts right before this one, the newest first. */
+/** `earlier` lists the run ids of the preceding starts, newest first. */
 const shown = (
   storageId: string,
   incarnation: number,
@@ -132,7 +132,7 @@ describe('PeerIdentities', () => {
     }
   })
 
-  it('keeps peers apart', () => {
+  it('tracks each peer separately', () => {
     const identities = identitiesOf()
     identities.admit('b', shown('disk', 3, 'x'), 0, false)
     expect(identities.admit('c', shown('disk', 1, 'y'), 0, false)).toEqual({ is: 'new', first: true })
@@ -159,7 +159,7 @@ describe('PeerIdentities', () => {
     expect(identities.admit('b', folder.open(), 1e9, false).is).toBe('new')
   })
 
-  it('refuses the start of a crash that was counted twice: one number, two processes', () => {
+  it('refuses a second process with the same incarnation, as after a crash that lost a start', () => {
     const identities = identitiesOf()
     const folder = new Folder()
     const lost = folder.copy()
@@ -209,7 +209,7 @@ describe('a start that is too old for the list in a handshake', () => {
     starts.asked('a', 5)
     expect(numbers('a')).toEqual([5, ...newest])
     expect(numbers('c')).toEqual(newest)
-    // Starts that never were, or are shown anyway, add nothing.
+    // Requesting a start that never happened, or one that is shown anyway, adds nothing.
     for (const seen of [0, 100, 1e6, 99, null]) {
       starts.asked('a', seen)
       expect(numbers('a')).toEqual(newest)

@@ -134,7 +134,7 @@ it('dials at least every 400 ms while it may lead, so that peers without data le
   expect(Math.max(...dialledAt.slice(1).map((at, index) => at - dialledAt[index]!))).toBeLessThan(400)
 })
 
-it('links of one round begin with the peer that served last, and leave one that hangs or is cut off', async () => {
+it('links that share a round begin with the peer that served last, and leave one that hangs or is partitioned', async () => {
   const clock = manualClock()
   const round = { order: ['hangs', 'mute', 'cut', 'sound'], position: 0 }
   const peers = { sound: 'sound', cut: 'cut', mute: 'mute', hangs: 'hangs' }
@@ -165,7 +165,7 @@ it('links of one round begin with the peer that served last, and leave one that 
 
 it.each([
   [10_000, 'b'],
-  // The peer may be cut off, and name voters of long ago.
+  // The peer may be partitioned, and name outdated voters.
   [100, 'removed'],
 ])('after a connection of %i ms, dials %s', async (lastedMs, next) => {
   const clock = manualClock()
@@ -196,25 +196,28 @@ it.each([
   ['a', ['patient', 'patient', 'patient']],
   ['abc', [undefined, undefined, undefined]],
   ['abcde', [undefined, 'hurried', undefined]],
-])('of the peers %s, hurries past as many as may be dead beside the lost one', async (ids, expected) => {
-  const clock = manualClock()
-  const paces: unknown[] = []
-  const link = connectAsClient(
-    {
-      peers: Object.fromEntries(ids.split('').map((id) => [id, id])),
-      cluster: undefined,
-      role: 'candidate',
-      clock,
-      random: seededRandom(1),
-      connect: async ({ pace, events }) => {
-        if (paces.push(pace) > 1) throw new Error('no answer')
-        clock.setTimer(10, () => events.closed('restart'))
-        return { peer: 'a', cluster: '', send: () => undefined, close: () => undefined }
+])(
+  'with the peers %s, dials with a short timeout as often as further peers may be dead',
+  async (ids, expected) => {
+    const clock = manualClock()
+    const paces: unknown[] = []
+    const link = connectAsClient(
+      {
+        peers: Object.fromEntries(ids.split('').map((id) => [id, id])),
+        cluster: undefined,
+        role: 'candidate',
+        clock,
+        random: seededRandom(1),
+        connect: async ({ pace, events }) => {
+          if (paces.push(pace) > 1) throw new Error('no answer')
+          clock.setTimer(10, () => events.closed('restart'))
+          return { peer: 'a', cluster: '', send: () => undefined, close: () => undefined }
+        },
       },
-    },
-    { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
-  )
-  await clock.advanceAsync(1000)
-  link.close()
-  expect(paces.slice(0, 3)).toEqual(expected)
-})
+      { up: () => undefined, down: () => undefined, message: () => undefined, gone: () => undefined },
+    )
+    await clock.advanceAsync(1000)
+    link.close()
+    expect(paces.slice(0, 3)).toEqual(expected)
+  },
+)

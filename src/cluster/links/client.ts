@@ -13,7 +13,7 @@ import { exponentialMs } from '../../waiting/back-off.ts'
 import { commonKind, type Problem } from '../../errors/kinds.ts'
 
 export interface ClientOptions<FromHolder, ToHolder> {
-  /** id → address. A peer may move, so each attempt reads its address again. */
+  /** The peers' addresses by id. A peer may move, so each attempt reads its address again. */
   readonly peers: Readonly<Record<string, string>>
   /** The client refuses peers of other clusters. If this is undefined, it accepts any cluster. */
   readonly cluster: string | undefined
@@ -23,11 +23,11 @@ export interface ClientOptions<FromHolder, ToHolder> {
   readonly random: Random
   /** Called with the reason for each peer after all of them have failed in a row. */
   unreachable?(problems: readonly PeerProblem[]): void
-  /** Called when a peer answers that others are the peers today. Notes them in `peers`. */
+  /** Called when a peer reports that the members have changed. The callback should add them to `peers`. */
   moved?(peers: Readonly<Record<string, string>>): void
   /** Links that share a round continue at the peer where the last link ended. @default a new round */
   readonly round?: PeerRound | undefined
-  /** The voters that a peer named last. Undefined: none did. */
+  /** The voters that a peer last reported, if any has. */
   voters?(): readonly string[] | undefined
 }
 
@@ -41,15 +41,15 @@ export interface PeerRound {
 
 export interface PeerProblem extends Problem {
   readonly target: string
-  /** `BACKEND_UNAVAILABLE`: the peer did not answer, or cannot serve anybody at present. */
+  /** `BACKEND_UNAVAILABLE` means that the peer did not answer, or cannot serve anybody at the moment. */
   readonly code: MandateErrorCode
 }
 
 /** The pause between two rounds over all peers, in ms. It doubles from the first value to the second, with jitter. */
 const backOffMs = [50, 1000] as const
 /**
- * For a candidate that was connected, and may lead. Peers that come back without data wait for its lease only if it
- * connects within their first 600 ms (`blank-membership.ts`).
+ * The shorter back-off for a candidate that has been connected, and may be leading. Peers that come back without data
+ * wait for its lease only if it connects within their first 600 ms (`blank-membership.ts`).
  */
 const leaderBackOffMs = [50, 250] as const
 
@@ -135,7 +135,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     const round = this.#round
     const id = round.order[this.#position % round.order.length] as string
     const address = this.#options.peers[id] as string
-    // Also if this link is closed before there is an answer.
+    // Advance now, in case this link is closed before there is an answer.
     round.position = ++this.#position
     /** Set if the connection closes while it is being reported. */
     let over = false
@@ -183,7 +183,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   get #pace(): ConnectRequest<ToHolder>['pace'] {
     const { length } = this.#round.order
     if (length === 1) return 'patient'
-    // Besides the peer that was just lost, so many may be dead while a majority runs.
+    // This many peers may be dead, besides the one that was just lost, while a majority still runs.
     const dead = length - majoritySize(length) - 1
     return this.#mayLead && this.#failedRounds === 0 && this.#problems.length < dead ? 'hurried' : undefined
   }
@@ -198,8 +198,8 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   /**
-   * The machine of a removed peer may be off. A dial there could cost a leader its lease. The client skips such a peer
-   * only every second time, because its list of voters may be outdated.
+   * Skips removed peers, whose machines may be off, because dialling one could cost a leader its lease. It skips only
+   * every second time, because the client's list of voters may be outdated.
    */
   #skipRemoved(): void {
     this.#followPeers()
@@ -232,7 +232,8 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     const problems = this.#problems
     this.#problems = []
     const refusals = problems.filter((each) => each.code === 'FORBIDDEN')
-    // A silent peer may accept the credentials. Only a client that may lead waits for it if a majority refuses them.
+    // Give up if a majority refuses the credentials. A client that may be leading gives up only if all peers do,
+    // because a silent one may still accept them.
     if (refusals.length > (this.#mayLead ? problems.length - 1 : problems.length / 2)) {
       const why = refusals[0]!.reason
       this.close()

@@ -28,8 +28,8 @@ export interface DialRequest {
 
 export interface DialFailure extends Problem {
   /**
-   * `refused`: the host answered that no process listens. `broken`: the connection was accepted, and closed without an
-   * answer.
+   * `refused` means that no process listens at the address, and `broken` that the connection was accepted but closed
+   * without an answer.
    */
   readonly ending: 'refused' | 'broken' | 'rejected' | 'unreachable'
   /** The answer of the other side, if it was `rejected`. */
@@ -37,9 +37,9 @@ export interface DialFailure extends Problem {
 }
 
 export interface DialOutcome {
-  /** The name of the address is resolved. */
+  /** Called once the host name has been resolved. */
   connecting?(): void
-  /** One round trip of the handshake is done. */
+  /** Called after each round trip of the handshake. */
   progressed?(): void
   /** The caller must call `handOver` before this returns. */
   welcomed(connection: Connection, welcome: Welcome): void
@@ -47,7 +47,7 @@ export interface DialOutcome {
 }
 
 export interface Dial {
-  /** No outcome follows. */
+  /** Abandons the attempt, after which no outcome follows. */
   cancel(): void
 }
 
@@ -129,7 +129,7 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
   }
 }
 
-/** A peer without data says that it waits for the others. With the credentials of another peer, it waits in vain. */
+/** Explains a refusal. If a blank peer has another peer's credentials, that is reported instead of its endless wait. */
 function problemOfRefusal({ identity }: Connection, reply: ErrorReply, address: string): Problem {
   const problem = { kind: kindOfReply(reply), reason: reply.message }
   const id = reply.details?.['peer'] ?? idOfOlderBlankPeer(reply.message)

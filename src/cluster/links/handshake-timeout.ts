@@ -4,7 +4,10 @@
  */
 import type { Clock, Timer } from '../../seams/clock.ts'
 
-/** How long a listener waits for each half of a handshake: TLS, and the hello. Less than a frame may take. */
+/**
+ * How long a listener waits for each half of a handshake: TLS, and the hello. It is shorter than the time allowed for a
+ * frame.
+ */
 export const STRANGER_MS = 8000
 const BUSY_HEARTBEATS = 10
 const TURNS = 8

@@ -33,28 +33,24 @@ import {
   type Rival,
 } from '../wire/refusals.ts'
 
-/**
- * The largest number of earlier starts. A handshake with them stays well below the size that is accepted from
- * strangers.
- */
+/** The most earlier starts in a handshake, which keeps it well below the size accepted from unknown senders. */
 const MAX_EARLIER = 33
-/** Longer ones are refused when the members change (`raft/member-changes.ts`). */
+/** A membership change that would exceed this size is refused (`raft/member-changes.ts`). */
 const PEERS_BYTES_MAX = 12 * 1024
 
 export interface PeerHello extends ProcessIdentity {
   readonly protocol: number
-  /** Absent: Raft. */
+  /** If absent, the engine is Raft. */
   readonly engine?: EngineName
   readonly cluster: string
   readonly from: string
   readonly to: string
   readonly lane: Lane
   /**
-   * The start at which the sender last saw the peer that it dials. That peer must show this start. Null: it never saw
-   * one.
+   * The incarnation at which the sender last saw the dialled peer, which must show that start. Null if it never has.
    */
   readonly seen: number | null
-  /** Absent: the sender has a version without foundings. */
+  /** Absent if the sender runs a version without foundings. */
   readonly membership?: ShownMembership
   /** Where a replica of a discovered cluster listens. A host such as 0.0.0.0 stands for the one that it dials from. */
   readonly address?: string
@@ -65,24 +61,24 @@ interface ClientHello {
   readonly engine?: EngineName
   /** The cluster that the client looks for. With null it accepts any. */
   readonly cluster: string | null
-  /** The role that the client needs. Absent: it has a version without roles. */
+  /** The role that the client needs. Absent if it runs a version without roles. */
   readonly role?: Role
-  /** The client is a replica that looks for others. */
+  /** Set if the client is a replica that is looking for others. */
   readonly question?: Question
 }
 
 /** The question of a replica that looks for others. */
 export interface Question {
-  /** The cluster that it offers to found. */
+  /** The cluster that the replica proposes to bootstrap. */
   readonly proposal: ClusterPlan | null
-  /** True: the user founds the cluster with the replicas that run. */
+  /** True if an operator asks to bootstrap the cluster with the replicas that are running. */
   readonly bootstrap: boolean
   readonly news?: News | undefined
-  /** True: the user says that the missing voters never return. */
+  /** True if an operator declares that the missing voters will never return. */
   readonly recover?: boolean | undefined
 }
 
-/** A replica has stopped for good. Older releases also send it with `isStopping` false. */
+/** Announces that a replica has stopped for good. Older releases also send it with `isStopping` false. */
 interface News {
   readonly storageId: string
   readonly isStopping: boolean
@@ -91,11 +87,11 @@ interface News {
 export interface Welcome extends ProcessIdentity {
   readonly peer: string
   readonly cluster: string
-  /** Absent: a version without foundings, or an answer to a client. */
+  /** Absent in an answer to a client, and from a version without foundings. */
   readonly membership?: ShownMembership
-  /** To a client: where the peers are today. Absent: they are those of its list. */
+  /** Tells a client the current peers' addresses. Absent if the peers have not changed. */
   readonly peers?: Readonly<Record<string, string>>
-  /** The answer to a question. Absent: a peer with a fixed list. */
+  /** The answer to a question. Absent if the peer has a fixed list. */
   readonly replica?: ShownReplica
 }
 
@@ -220,7 +216,8 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
   const hasData = isMeant && (hello.membership?.founding ?? null) !== null
   const mismatch = wrongEngine(self, hello.engine, ours) ?? wrongCluster(hello.cluster, listener, hasData)
   if (mismatch !== null) {
-    // A blank peer in this list is no rival. If all peers list each other, only one side can have a majority.
+    // A blank peer that is on this peer's list is not a rival: if all list each other, only one side can have a
+    // majority.
     const isUnlisted = isMeant && !listener.peers.includes(hello.from)
     const error = isUnlisted ? { ...mismatch, details: { ...mismatch.details, isUnlisted } } : mismatch
     return { is: 'refused', error, ...((hasData || isUnlisted) && { rival: { id: hello.from, hasData } }) }

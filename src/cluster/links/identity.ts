@@ -3,7 +3,9 @@ import { roles, type Connection, type Role } from '../../seams/connector.ts'
 import type { ErrorReply } from '../wire/messages.ts'
 import type { Problem } from '../../errors/kinds.ts'
 
-/** Why the other end is not the peer `id`; undefined if it is, or if connections are not authenticated. */
+/**
+ * Explains why the other end is not the peer `id`. Returns undefined if it is, or if connections are not authenticated.
+ */
 export function strangerProblem(
   identity: Connection['identity'],
   id: string,

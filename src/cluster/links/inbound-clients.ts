@@ -33,7 +33,7 @@ export class InboundClients<FromHolder, ToHolder> {
     this.#options = options
   }
 
-  /** Welcomes the client, or returns why not. */
+  /** Welcomes the client, or returns the reason for refusing it. */
   accept(connection: Connection, role: Role): ErrorReply | undefined {
     const { self, maxClients: max, membership, wire, failures, welcome, events } = this.#options
     if (!mayActAs(connection.identity, role)) return forbidden(role)
@@ -60,8 +60,8 @@ export class InboundClients<FromHolder, ToHolder> {
             const reason = forbidden(needed).message
             throw new MandateError('PROTOCOL_ERROR', reason, { reason })
           }
-          // Only a candidate of 0.1.0 names no role. It counts a majority of its own list, not of today's voters.
-          // Its connection stays, because it would dial again without a pause.
+          // Only a 0.1.0 candidate names no role. It counts a majority of its own list rather than of the current
+          // voters, so drop its messages. Keep its connection, because it would redial without a pause.
           if (role === 'observer' && needed === 'candidate' && membership?.hasMovedPeers === true)
             return failures.garbage('frames of a client', `${connection.remote}: ${TOO_OLD}`)
           events()?.clientMessage(client, message)
@@ -82,14 +82,14 @@ export class InboundClients<FromHolder, ToHolder> {
     if (!connection.send({ type: 'message', payload })) failures.dropped()
   }
 
-  /** The clients connect again, and repeat their requests. */
+  /** Disconnects all clients, which then reconnect and repeat their requests. */
   disconnect(): void {
     const clients = [...this.#connections.keys()]
     this.close()
     for (const client of clients) this.#options.events()?.clientGone(client)
   }
 
-  /** Sends what waits, and ends every connection. */
+  /** Sends what is queued, and ends every connection. */
   close(): void {
     for (const connection of this.#connections.values()) connection.end()
     this.#connections.clear()

@@ -1,7 +1,7 @@
 /**
- * Decides which processes may act as the other peers, and holds the connections on which they send to this one. A peer is let in
- * by the folder that it shows (`admission.ts`) and by the cluster that it belongs to (`../membership.ts`). Both are checked
- * whichever side dials.
+ * Decides which processes may act as the other peers, and holds the connections on which they send to this one.
+ * Admission depends on a peer's data directory (`admission.ts`) and on its cluster (`../membership/membership.ts`).
+ * Both are checked whichever side dials.
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Connection, Frame } from '../../seams/connector.ts'
@@ -22,7 +22,7 @@ import { ShownStarts } from './starts.ts'
 import type { Problem } from '../../errors/kinds.ts'
 import { unavailableReply } from '../wire/error-reply.ts'
 
-/** Connections of one peer: two lanes, and those that it has replaced but not closed yet. */
+/** The most connections from one peer, allowing for its two lanes and for replaced ones that are not closed yet. */
 const MAX_INBOUND = 8
 
 /** The identity is that of `storage.open()`. */
@@ -33,11 +33,11 @@ export interface InboundPeersOptions extends ProcessIdentity {
   readonly remembered?: readonly PeerRecord[] | undefined
   /** Called when a process of another peer is let in for the first time. */
   readonly remember?: ((record: PeerRecord) => void) | undefined
-  /** Absent: this peer takes part from the start. */
+  /** If absent, this peer takes part from the start. */
   readonly membership?: Membership | undefined
   /** Set in a discovered cluster, whose replicas tell each other where they listen. */
   readonly discovery?: { readonly book: AddressBook; ownAddress(): string } | undefined
-  /** Every peer, id → `host:port`. Read again for each connection. */
+  /** Every peer's `host:port`, by id. It is read again for each connection. */
   readonly peers: Readonly<Record<string, string>>
   /** A running process sends at least this often. */
   readonly heartbeatMs: number
@@ -57,12 +57,12 @@ export class InboundPeers<ToPeer> {
   readonly #options: InboundPeersOptions
   readonly #parts: InboundPeersParts<ToPeer>
   readonly #starts: ShownStarts
-  /** By peer, the last process that showed another founding. */
+  /** The last process of each peer that reported a different founding. */
   readonly #otherRuns = new Map<string, string>()
   readonly #identities: PeerIdentities
-  /** False: other peers are the members than those with which this process was started. */
+  /** False if the members differ from those that this process was started with. */
   areListed = true
-  /** By peer, oldest first. */
+  /** Each peer's connections, oldest first. */
   readonly #connections = new Map<string, Map<Connection, Receipts>>()
 
   constructor(options: InboundPeersOptions, parts: InboundPeersParts<ToPeer>) {
@@ -91,7 +91,7 @@ export class InboundPeers<ToPeer> {
     })
   }
 
-  /** The answer to a hello. Null: of a client. `replaces`: as in `ShownMembership`. */
+  /** Builds the answer to a hello. `to` is null for a client. For `replaces`, see `ShownMembership`. */
   welcome(to: string | null, replaces = false): Frame {
     const { self: peer, cluster, peers, discovery } = this.#options
     const { membership } = to === null ? {} : this.#membershipShown
@@ -105,7 +105,7 @@ export class InboundPeers<ToPeer> {
     return membership === undefined ? {} : { membership: membership.shown }
   }
 
-  /** Why the process that answered at `address` may not act as `peer`; undefined if it may. */
+  /** Returns why the process that answered at `address` may not act as `peer`, or undefined if it may. */
   objection(peer: string, address: string, welcome: Welcome): Problem | undefined {
     const { cluster } = this.#options
     if (welcome.cluster !== cluster)
@@ -118,7 +118,7 @@ export class InboundPeers<ToPeer> {
     return this.#admit(peer, welcome, true)
   }
 
-  /** Welcomes the peer, or returns why not. */
+  /** Welcomes the peer, or returns the reason for refusing it. */
   accept(hello: PeerHello, connection: Connection): ErrorReply | undefined {
     const { from, lane } = hello
     const { self, membership, peers } = this.#options
@@ -136,7 +136,7 @@ export class InboundPeers<ToPeer> {
     const isNews = membership?.isNews(from, hello) === true
     const wasBlank = membership?.founding === null
     if (membership?.letsReplace(from, hello, this.#known(from)) === true) {
-      // The peer takes part once enough members have answered so, and then connects again.
+      // The peer takes part once enough members have given this answer, and then connects again.
       connection.send(this.welcome(from, true))
       connection.end()
       return undefined
@@ -146,7 +146,7 @@ export class InboundPeers<ToPeer> {
       return unavailableReply(self, membership.isShutOut ? membership.problem : waits)
     }
     const problem = this.#admit(from, hello, false)
-    // A refusal shows no founding. So this peer answers with its own hello, and the other one sees it, too.
+    // A refusal carries no founding, so dial back with a hello, which shows this peer's founding to the other one.
     if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)
     if (wasBlank) return unavailableReply(self, membership.problem)
     if (problem !== undefined)
@@ -162,7 +162,10 @@ export class InboundPeers<ToPeer> {
     return undefined
   }
 
-  /** True once for each process. It may be a stray one, and then the link to the true peer must not break again and again. */
+  /**
+   * Whether a process has another founding. True only once per process, so that a stray one cannot keep breaking the
+   * link to the real peer.
+   */
   #isNewOfOtherFounding({ from, run, membership }: PeerHello): boolean {
     const other = membership?.founding?.id
     if (other === undefined || other === this.#options.membership?.founding?.id) return false
@@ -196,7 +199,10 @@ export class InboundPeers<ToPeer> {
     )
   }
 
-  /** Why the process may not act as `peer`; undefined if it may. `letsIn`: it has accepted this one. */
+  /**
+   * Returns why the process may not act as `peer`, or undefined if it may. `letsIn` means that it has accepted this
+   * one.
+   */
   #admit(peer: string, shown: Welcome | PeerHello, letsIn: boolean): Problem | undefined {
     const objection = this.#options.membership?.met(peer, shown, { ...this.#known(peer), letsIn })
     if (objection !== undefined) return { kind: 'peer-not-ready', reason: objection }
@@ -204,7 +210,7 @@ export class InboundPeers<ToPeer> {
     const admission = this.#identities.admit(peer, shown, now, this.isConnected(peer))
     if (admission.is === 'refused') return { kind: admission.kind, reason: admission.message }
     this.#identities.heard(peer, now)
-    // Otherwise messages of the earlier process would be taken for those of the new one.
+    // Close the earlier process's connections, or its messages would be attributed to the new one.
     if (admission.is === 'new') this.#keepNewest(peer, 0)
     return undefined
   }
@@ -230,17 +236,17 @@ export class InboundPeers<ToPeer> {
     }
   }
 
-  /** Also before this process started. */
+  /** Whether the peer has ever been admitted, even before this process started. */
   wasLetIn(peer: string): boolean {
     return this.#identities.storageOf(peer) !== undefined
   }
 
-  /** The peers connect again. Without `only`: all. */
+  /** Disconnects the peer `only`, or all peers if it is omitted. They then reconnect. */
   disconnect(only?: string): void {
     for (const peer of only === undefined ? this.#connections.keys() : [only]) this.#keepNewest(peer, 0)
   }
 
-  /** Sends what waits, and ends every connection. */
+  /** Sends what is queued, and ends every connection. */
   close(): void {
     for (const connections of this.#connections.values())
       for (const [connection, receipts] of connections) {

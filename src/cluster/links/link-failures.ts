@@ -4,7 +4,7 @@ import type { Clock } from '../../seams/clock.ts'
 import type { ErrorReply } from '../wire/messages.ts'
 import { toError } from '../wire/error-reply.ts'
 
-/** Failures of the same kind are not reported again sooner. */
+/** The minimum time between two reports of the same kind of failure. */
 const REPORT_PAUSE_MS = 10_000
 
 /** Counted since the start of the peer. */

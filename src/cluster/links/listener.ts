@@ -1,6 +1,6 @@
 /**
- * Accepts connections, reads their hello, and passes them on as connections of peers or clients. A stranger is
- * disconnected after eight seconds without a valid hello. Strangers can never take the places of peers.
+ * Accepts connections, reads their hello, and passes them on as connections of peers or clients. Until its hello, a
+ * connection is a "stranger". Strangers are disconnected after eight seconds, and can never crowd out peers.
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Connector, Listening, Role } from '../../seams/connector.ts'
@@ -21,15 +21,15 @@ const isOrder = (question: Question | undefined): boolean =>
 export type AnswerQuestion = (question: Question, identity: Connection['identity']) => ShownReplica
 
 export interface ListenerEvents {
-  /** Welcomes the connection and takes it with `handOver`, or returns why not. */
+  /** Welcomes the connection and takes it with `handOver`, or returns the reason for refusing it. */
   peer(hello: PeerHello, connection: Connection): ErrorReply | undefined
   client(connection: Connection, role: Role): ErrorReply | undefined
   /**
-   * Answers a replica that looks for others. Absent: the replica is served as a client, which shows that this peer has
-   * a fixed list.
+   * Answers a replica that looks for others. If absent, the replica is served as a client, which shows that this peer
+   * has a fixed list.
    */
   readonly asked?: AnswerQuestion | undefined
-  /** The user says that the missing peers of a fixed list never return. */
+  /** Called when an operator declares that the missing peers of a fixed list will never return. */
   recover?(): void
   /** A peer of another cluster has dialled this one. */
   rival?(rival: Rival): void
@@ -48,7 +48,7 @@ export interface ListenerOptions {
 
 export class PeerListener {
   readonly #options: ListenerOptions
-  /** Each with a function that ends its time as a stranger. */
+  /** The connections that have not sent a hello yet, each with a function that stops tracking it. */
   readonly #strangers = new Map<Connection, () => void>()
   #listening: Listening | undefined
   #closed = false
@@ -90,7 +90,7 @@ export class PeerListener {
     let error: ErrorReply | undefined
     const stranger: ConnectionEvents = {
       frame: (frame) => {
-        // Read first, so that wrong bytes in the hello end the connection as a stranger's.
+        // Decode first, so that an invalid hello closes the connection while it still counts as a stranger.
         const greeting = readHello(frame, greeter)
         leave()
         const { identity } = connection

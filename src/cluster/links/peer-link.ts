@@ -14,16 +14,14 @@ import type { Problem } from '../../errors/kinds.ts'
 
 const FIRST_PAUSE_MS = 20
 const LONGEST_PAUSE_MS = 500
-/**
- * A link that lived shorter does not dial at once. Otherwise two peers that reject each other would do so in a loop.
- */
+/** A link that lasted less than this does not redial immediately, or two peers that reject each other would loop. */
 const STEADY_MS = 200
 /**
- * A dying process may close its connections a moment before its listener. The listener then accepts a connection and
- * resets it, and only the next one is refused. That happens at about every second `kill -9`.
+ * How often to redial immediately after a reset. A dying process may close its connections just before its listener,
+ * which then accepts one connection and resets it, so only the next is refused. About every second `kill -9` does this.
  */
 const DYING_ATTEMPTS = 5
-/** Urgent messages are small. If so many bytes wait, the peer has not read for a long time. */
+/** Urgent messages are small. If this many bytes wait, the peer has not read for a long time. */
 const MAX_URGENT_QUEUE_BYTES = 1024 * 1024
 const MAX_BULK_QUEUE_BYTES = 16 * 1024 * 1024
 
@@ -42,7 +40,7 @@ export interface LinkOptions {
   readonly peer: string
   readonly address: string
   readonly hello: (lane: Lane) => Frame
-  /** Why the answering process is not the expected one; undefined if it is. */
+  /** Returns why the answering process is not the expected one, or undefined if it is. */
   readonly objection: (welcome: Welcome) => Problem | undefined
   readonly connector: Connector
   readonly clock: Clock
@@ -70,7 +68,7 @@ export class PeerLink {
   #attempts = 0
   /** When the oldest urgent message without a receipt was sent; undefined if there is none. */
   #unansweredSinceMs: number | undefined
-  /** The link was up, and no refusal was reported since. */
+  /** Whether a refusal would be new evidence of death, because the link was up and none has been reported since. */
   #refusalIsEvidence = false
   #closed = false
 
@@ -88,8 +86,7 @@ export class PeerLink {
   }
 
   /**
-   * An urgent message has waited for its receipt for a long time. TCP may take many minutes to notice that a machine is
-   * gone.
+   * Whether an urgent message has long been waiting for its receipt. TCP may take many minutes to notice a dead host.
    */
   get isSilent(): boolean {
     const since = this.#unansweredSinceMs
@@ -110,7 +107,7 @@ export class PeerLink {
     return this.#lanes.bulk.hasRoomFor(frame.payload.length) && this.#lanes.bulk.send(frame)
   }
 
-  /** The peer has connected as process `run`. So it runs, and a link to an earlier process is useless. */
+  /** Called when the peer has connected as process `run`. Dials it now, and drops any link to an earlier process. */
   seen(run: string): void {
     if (this.#lanes !== undefined) {
       if (this.#lanes.run !== run) this.#broken('the peer restarted')
@@ -128,7 +125,7 @@ export class PeerLink {
   }
 
   /**
-   * Dials beside a link that seems stuck, and changes to the new connections if that succeeds. After a long partition,
+   * Dials again while a link seems stuck, and switches to the new connections if that succeeds. After a long partition,
    * TCP waits for many seconds before it sends again.
    */
   refresh(): void {

@@ -18,7 +18,7 @@ it('answer incoming frames once a second on a busy lane, without a timer that fi
     () => void sent.push(clock.trueMs()),
   )
   for (let beat = 0; beat < 50; beat++) {
-    // Several frames in one piece.
+    // Several frames arrive in one read.
     receipts.received()
     receipts.received()
     clock.advance(100)

@@ -17,7 +17,7 @@ export class Receipts {
   readonly #clock: Pick<Clock, 'monotonicMs' | 'setTimer'>
   readonly #send: (frame: Frame) => void
   #sentAtMs = -Infinity
-  /** Only for the last frames before a pause. On a busy lane, the next frame comes first. */
+  /** Sends the receipt for the last frames before a pause. On a busy lane, a later frame triggers it first. */
   #timer: Timer | undefined
 
   constructor(clock: Pick<Clock, 'monotonicMs' | 'setTimer'>, send: (frame: Frame) => void) {

@@ -1,11 +1,12 @@
 /**
  * The starts of its folder that a peer shows in handshakes. Other peers check that the folder continues from the start
  * that they remember. A handshake has room for the newest starts, which nearly always include that one. A peer that
- * remembers an older start requests it in its own hello. So every start can be shown, and no peer is let in without it.
+ * remembers an older start requests it in its own hello. Any start can thus be shown, and no peer is admitted without
+ * doing so.
  */
 import type { ProcessIdentity, Start } from '../../seams/storage.ts'
 
-/** Together with the requested start, they fit the list in the handshake. */
+/** How many recent starts are shown. Together with the requested one, they fill the list in the handshake. */
 const NEWEST = 32
 
 export class ShownStarts {
@@ -17,14 +18,14 @@ export class ShownStarts {
     this.#identity = { storageId, incarnation, run, earlier }
   }
 
-  /** `seen`: the start at which `peer` last saw this one. Must be called for every hello, including refused ones. */
+  /** `seen` is the start at which `peer` last saw this one. Must be called for every hello, including refused ones. */
   asked(peer: string, seen: number | null): void {
     const start = this.#identity.earlier.find(({ incarnation }) => incarnation === seen)
     if (start === undefined) this.#asked.delete(peer)
     else this.#asked.set(peer, start)
   }
 
-  /** Null: for a client, which checks nothing. */
+  /** Returns the identity to show to `peer`, which is null for a client, because clients check nothing. */
   shownTo(peer: string | null): ProcessIdentity {
     if (peer === null) return { ...this.#identity, earlier: [] }
     const newest = this.#identity.earlier.slice(-NEWEST)

@@ -223,7 +223,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
     await Promise.all([...gone, closed])
   }
 
-  /** Undefined once `close` was called: no event follows it. */
+  /** Undefined once `close` has been called, so that no event follows it. */
   get #openEvents(): TransportEvents<ToPeer, FromHolder> | undefined {
     return this.#closing === undefined ? this.#events : undefined
   }
@@ -276,7 +276,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
       : error.code === 'BACKEND_UNAVAILABLE'
   }
 
-  /** Dials afresh beside each link that seems stuck. */
+  /** Periodically replaces the connections of each link that seems stuck. */
   #watchSilence(): void {
     this.#silenceCheck = this.#options.clock.setTimer(SILENCE_CHECK_MS, () => {
       for (const link of this.#links.values()) if (link.isSilent) link.refresh()

@@ -13,7 +13,7 @@ it.each([
   ['a new Paxos client', { ...ask({ type: 'keepalive', sequence: 7, leaseMs: 60_000 }), isNew: true }, 1000],
   ['a client that no cluster serves', ask({ type: 'keepalive', sequence: 7, leaseMs: 600_001 }), 1000],
   ['a question for the status', { type: 'status', id: 1, election: null }, 1000],
-] as const)('a blank peer learns the lease of who may still lead: %s', (_, message, waitsFor) => {
+] as const)('a blank peer learns the lease of a client that may still lead: %s', (_, message, waitsFor) => {
   const unused = (): never => {
     throw new Error('not expected')
   }

@@ -20,7 +20,7 @@ export function answerOfBlank<ToHolder>(
   if (type === 'status' && status !== undefined && 'peer' in status) link.send(reply as ToHolder)
 }
 
-/** The leases of sessions that may still lead by a cluster that this peer has forgotten. */
+/** The leases of sessions that may still lead under a cluster that this peer has forgotten. */
 function leasesIn(message: unknown): readonly number[] {
   const { reattach, request, isNew, requests } = message as {
     readonly reattach?: boolean

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { DiskQueue } from './disk-queue.ts'
 
-/** `written` has a function for each write, which ends it. `told` has the reports. */
+/** `written` collects a function for each write, which completes it. `told` collects the reports. */
 function setUp() {
   const written: (() => void)[] = []
   const storage = { append: (_: readonly string[], done: () => void) => void written.push(done) } as never
@@ -30,7 +30,7 @@ it('sends a message whose record is durable, even behind one that waits for a la
   expect(told).toEqual(['waits for the first', 'waits for the second'])
 })
 
-it('reports a write that hangs once, but not at the first look after a stall', () => {
+it('reports a write that hangs once, but not at the first check after a stall', () => {
   const { written, clock, told, queue } = setUp()
   const problemAfter = (ms: number): string | undefined => {
     clock.advance(ms)

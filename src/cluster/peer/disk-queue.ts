@@ -11,7 +11,7 @@ type Room = (typeof allRooms)[number]
 const allRooms = ['raft', 'support', 'engine'] as const
 
 export const LATE_MS = 4000
-/** After a stall of this process, the answer of the disk may only be unread. */
+/** The extra wait before a hang is reported, because after a stall of this process the result may merely be unread. */
 export const CONFIRM_MS = 1000
 const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data directory`
 
@@ -64,11 +64,11 @@ export class DiskQueue<Record> {
   lastWriteMs: number | undefined
   /** The start of each write that is not durable yet, oldest first. */
   readonly #outstanding: number[] = []
-  /** Defined while a write hangs. This peer can then confirm nothing. */
+  /** Set while a write hangs, during which this peer can confirm nothing. */
   problem: string | undefined
   /** When the oldest write was first found to be late. */
   #lateSince: number | undefined
-  /** Slow writes in a row, and the end of the last one. */
+  /** The number of consecutive slow writes, and when the last one ended. */
   #slow = { count: 0, endedAt: -Infinity }
 
   constructor(
@@ -136,7 +136,7 @@ export class DiskQueue<Record> {
     // It is reported only once.
     if (this.#slow.count === SLOW_WRITES) return
     if (tookMs < SLOW_MS) this.#slow.count = 0
-    // One stall of this process delays all writes that are under way.
+    // Count only writes that do not overlap, because one stall of this process delays all that are in flight.
     else if (since >= this.#slow.endedAt) {
       this.#slow = { count: this.#slow.count + 1, endedAt: since + tookMs }
       if (this.#slow.count === SLOW_WRITES) this.#events.late(SLOW)

@@ -36,7 +36,7 @@ export async function startEmbeddedPeer<ToPeer, FromHolder, ToHolder>(
   }
 }
 
-/** How often a peer without data checks whether it may found a cluster. */
+/** How often a peer without data checks whether it may bootstrap a cluster. */
 const LOOK_MS = 200
 
 export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
@@ -126,14 +126,15 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     else this.#engine.started?.()
   }
 
-  /** Shows the other peers at once that this peer is ready to found a cluster. */
+  /** Waits until this blank peer is ready to bootstrap a cluster, and then tells the other peers immediately. */
   #foundWhenReady(wasReady = false): void {
     const { membership, timers, transport } = this.#life
     if (membership === undefined || membership.founding !== null) return
     const { readyInMs } = membership.blank
     if (readyInMs > 0) return timers.set('ready', Math.min(readyInMs, LOOK_MS), () => this.#foundWhenReady())
     if (!wasReady) transport.reconnect?.()
-    // A founding may still wait for other peers, and a peer that is alone gets no handshake that ends the wait.
+    // Keep polling, because a founding may still be waiting for others, and a lone peer gets no handshake to trigger
+    // it.
     timers.set('ready', LOOK_MS, () => this.#foundWhenReady(true))
     membership.blank.found()
   }
@@ -150,8 +151,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   }
 
   /**
-   * This peer has no data and may take part in the cluster. After this record is written, it never takes part in
-   * another one.
+   * Makes this blank peer a member. Once the record is written, its data directory never takes part in another cluster.
    */
   #join({ storageId, incarnation, run }: Recovered<LogRecord>, founding: Founding, replaces: boolean): void {
     const life = this.#life
@@ -174,7 +174,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     )
   }
 
-  /** Leaves the cluster for good. To the other peers this is one more lost folder. */
+  /** Leaves the cluster for good. To the other peers this looks like a lost disk. */
   #startOver(reason: string): void {
     if (this.#options.replaced !== undefined) return this.#options.replaced(reason)
     const led = this.#engine?.leaderships?.()
@@ -210,13 +210,15 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     return this.#holders.attach(holder)
   }
 
-  /** Also holds after this peer starts over, because a candidate that stands by does not tell its lease again. */
+  /** Records a local session's lease. It is kept across a reinitialization, because a standby does not repeat it. */
   expectLease(leaseMs: number): void {
     this.#expectedLeaseMs = Math.max(this.#expectedLeaseMs, leaseMs)
     this.#life.membership?.blank.expectLease(leaseMs)
   }
 
-  /** As `attach`, for callers that can change peers. They are told that the link is up when this peer has a cluster. */
+  /**
+   * Like `attach`, for callers that can change peers. They are told that the link is up when this peer has a cluster.
+   */
   connect(events: GatewayLinkEvents<ToHolder>): GatewayLink<FromHolder> {
     const link = this.attach(events)
     const beats = (): boolean => this.#engine?.beats === true
@@ -236,7 +238,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     }
   }
 
-  /** The status of a peer without data, or the reason why there is none. Undefined: ask the engine. */
+  /** The status of a peer without data, or the reason why there is none. Undefined if the engine can answer. */
   get blankStatus(): PeerStatus | Problem | undefined {
     const { membership } = this.#life
     if (this.#engine !== null || membership === undefined) return undefined
@@ -263,7 +265,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     return this.#memos.all
   }
 
-  /** The reason why this peer stopped by itself; undefined while it runs. */
+  /** The error that stopped this peer, or undefined if none has. */
   get failure(): unknown {
     return this.#failure
   }
@@ -307,7 +309,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     await this.#options.storage.close()
   }
 
-  /** This peer can promise nothing any more. It stops sending, and the others decide without it. */
+  /** Stops the peer after an error, because it can no longer promise anything. The others continue without it. */
   #fail(during: string, error: unknown): void {
     const { report } = this.#options
     this.#failure = error

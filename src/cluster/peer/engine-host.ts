@@ -1,4 +1,4 @@
-/** Shows an engine the peer around it. */
+/** Builds the `EngineHost` through which an engine uses its peer. */
 import type { Founding } from '../wire/founding.ts'
 import type { LogRecord } from '../wire/messages.ts'
 import type { EngineHost, HostOptions } from './peer-engine.ts'
@@ -6,7 +6,7 @@ import { followPeers, type PeerLife } from './peer-life.ts'
 import { peerStatus } from './peer-status.ts'
 
 interface Surroundings extends Pick<EngineHost<never, never>, 'memos' | 'beatHolders'> {
-  /** This peer has founded the cluster, or joined it, in this process. */
+  /** Whether this peer has bootstrapped or joined the cluster in this process. */
   readonly isNew: boolean
   isStopped(): boolean
   /** Called in a turn. */

@@ -16,7 +16,7 @@ export interface LocalHolders<FromHolder, ToHolder> {
   /** Called between turns. */
   up(): void
   beat(): void
-  /** Called outside of a turn. `isFinal`: nothing is delivered after it. */
+  /** Called outside of a turn. If `isFinal` is set, nothing is delivered afterwards. */
   gone(error: MandateError, isFinal: boolean): void
 }
 

@@ -11,7 +11,7 @@ it('a process is dead once a later start of its peer has answered', () => {
   ])
 })
 
-it('a process that answers is alive, although its new folder was made by a clock that is behind', () => {
+it('a process that answers is alive, even if its new data directory has a lower incarnation', () => {
   const contacts = new PeerContacts()
   contacts.up('c', 3_600_000)
   contacts.up('c', 7)

@@ -1,12 +1,12 @@
-/** Notes which processes of the other peers run. */
+/** Tracks which processes of the other peers are running. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionHost } from '../../registry/types.ts'
 
 interface Contact {
   isUp: boolean
-  /** Its host has refused a connection since the last one. */
+  /** Whether its host has refused a connection since the last successful one. */
   isRefused: boolean
-  /** The start that answered last; 0: none has. */
+  /** The incarnation that answered last, or 0 if none has. */
   incarnation: number
   heardAt: number | null
 }
@@ -14,11 +14,11 @@ interface Contact {
 export class PeerContacts {
   readonly #all = new Map<PeerId, Contact>()
 
-  /** Returns the newest start that has ended, if another process answers than before. */
+  /** Records that a peer is up. If it has restarted, returns the newest incarnation that has ended. */
   up(peer: PeerId, incarnation: number): number | null {
     const contact = this.#of(peer)
     const isReplaced = contact.incarnation > 0 && incarnation > contact.incarnation
-    // A new folder counts its starts from the clock of its machine, which may be behind that of the lost folder.
+    // The incarnation may decrease, because a new data directory counts from its machine's clock, which may be behind.
     Object.assign(contact, { isUp: true, isRefused: false, incarnation })
     return isReplaced ? incarnation - 1 : null
   }
@@ -27,7 +27,7 @@ export class PeerContacts {
     this.#of(peer).isUp = false
   }
 
-  /** Returns the start that has ended. */
+  /** Records a refused connection, and returns the incarnation that has ended. */
   refused(peer: PeerId): number {
     const contact = this.#of(peer)
     Object.assign(contact, { isUp: false, isRefused: true })
@@ -42,7 +42,7 @@ export class PeerContacts {
     return this.#all.get(peer)?.isUp === true
   }
 
-  /** Null: nothing was received from this peer. */
+  /** Returns null if nothing has been received from this peer. */
   silentMs(peer: PeerId, now: number): number | null {
     const heardAt = this.#all.get(peer)?.heardAt ?? null
     return heardAt === null ? null : now - heardAt

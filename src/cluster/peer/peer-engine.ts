@@ -26,9 +26,9 @@ export interface Link<ToHolder> {
 export interface LocalHolder<ToHolder> {
   /** Called between turns, never inside `send`. */
   message(message: ToHolder): void
-  /** This peer takes part in a cluster, and answers from now on. */
+  /** Called when the peer has become part of a cluster, and answers from now on. */
   up?(): void
-  /** This peer stopped by itself, or its cluster starts over. In the second case `up` may follow. */
+  /** Called when the peer has stopped because of an error, or is reinitializing. In the latter case `up` may follow. */
   gone?(error: MandateError): void
   /**
    * Called between turns, about once a heartbeat. Messages that are sent now share a turn and frames with those of the
@@ -52,37 +52,37 @@ export interface HolderGateway<FromHolder, ToHolder> {
 
 /** Answers questions about the members of a cluster, which may change. */
 export interface EngineMembers {
-  /** The voters of the newest members. */
+  /** The voters of the newest membership. */
   configuration(): Configuration
-  /** True until the log of a peer that was let in says so. Until then it names earlier members. */
+  /** True while an admitted peer's log does not say so yet, and still names earlier members. */
   isJoining(): boolean
-  /** Where the peers are today. Undefined: they never changed. */
+  /** The addresses of the current peers, or undefined if the peers have never changed. */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined
   /** The entry of the log that last changed the members. */
   changedAt(): LogBase
-  /** A majority of the voters may be no majority of the first peers. */
+  /** Whether a majority of the voters might not be a majority of the original peers. */
   mayHaveOtherVoters(): boolean
   /**
-   * A peer without data may take part, without another founding, although it may be a member that lost its folder. `isKnown`: this
-   * peer remembers an earlier folder.
+   * Whether a peer without data may take part without a new founding, although it may be a member that lost its data
+   * directory. `isKnown` means that this peer remembers an earlier directory of it.
    */
   canReplace(isKnown: boolean): boolean
-  /** An operator has removed this peer, and the others do not talk to it any more. */
+  /** Whether an operator has removed this peer, and the others no longer talk to it. */
   isRemoved(): boolean
-  /** An operator has removed this peer, and the newest set of voters in its log lacks it. */
+  /** Whether an operator has removed this peer, and the newest voters in its log no longer include it. */
   hasLeft(): boolean
-  /** False: members lost their folders, so a peer that this one does not remember may have voted. */
+  /** False if members have lost their data, so that a peer unknown to this one may still have voted. */
   remembersVoters(): boolean
-  /** The newest voters name this folder of a peer that was let in, also during the joint change. */
+  /** Whether the newest voters include this data directory of a readmitted peer, even during the joint change. */
   hasVote(peer: PeerId, storageId: string): boolean
-  /** This folder does not count, because another one has replaced it. */
+  /** Whether another data directory has replaced this one, so that it no longer counts. */
   isOutdated(peer: PeerId, storageId: string): boolean
 }
 
 /** The work of an engine at one peer. Calls about other peers, holders and the disk come inside a turn. */
 export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
   readonly gateway: HolderGateway<FromHolder, ToHolder>
-  /** Absent: all peers vote, and they never change. */
+  /** If absent, all peers vote, and they never change. */
   readonly members?: EngineMembers
   /**
    * True if the engine calls `beatHolders` once a heartbeat, so that sessions in this process need no timer for
@@ -91,13 +91,13 @@ export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
   readonly beats: boolean
   /** The links have started. No turn has run yet. */
   started?(): void
-  /** `gone`: another process answered before, and its starts up to this one have ended; null: there was none. */
+  /** If the peer has restarted, its incarnations up to `gone` have ended. Otherwise `gone` is null. */
   peerUp(peer: PeerId, gone: number | null): void
   /** The host of this peer refuses connections, so every start up to `gone` has ended. */
   peerRefused(peer: PeerId, gone: number): void
-  /** `storageId`: the storage id of the sending process. */
+  /** `storageId` is that of the sending process. */
   fromPeer(from: PeerId, message: ToPeer, storageId?: string): void
-  /** The answer to a client that must not send this message. Undefined: the gateway gets it. */
+  /** Returns the reply that refuses a client's message, or undefined to pass the message to the gateway. */
   refusal?(message: FromHolder): ToHolder | undefined
   /** Called after each task of a turn. */
   afterTask?(): void
@@ -105,31 +105,31 @@ export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
   settle(): boolean
   /** Called after the write to the disk has begun. */
   settled?(): void
-  /** A write to the disk has taken this time. */
+  /** Reports the duration of a write to the disk. */
   wrote?(ms: number): void
-  /** A timer of this peer has fired so late. */
+  /** Reports that one of this peer's timers fired `lateMs` late. */
   lagged?(lateMs: number): void
   /** Called when this peer closes. Leadership moves to another peer first. */
   handOver?(): Promise<void>
-  /** The vote of this peer can help other processes: they have sessions, or these `mayComeLater`. */
+  /** Whether other processes need this peer's vote, because they have sessions or, if `mayComeLater`, may get some. */
   servesOthers?(mayComeLater: boolean): boolean
-  /** For the peers that found the next cluster. */
+  /** Returns the highest token and the longest lease, which are needed to bootstrap a successor cluster. */
   leaderships?(): Leaderships
-  /** The last record to write when a peer closes in order. */
+  /** The last record to write when a peer shuts down cleanly. */
   lastRecord?(): LogRecord | null
-  /** This peer stopped by itself. */
+  /** Called when this peer has stopped because of an error. */
   failed?(): void
 }
 
-/** The peer around an engine. */
+/** What a peer provides to its engine. */
 export interface EngineHost<ToPeer, ToHolder> {
   readonly incarnation: number
   readonly storageId: string
-  /** Different from that of the process before, and below 2^21. So numbers that begin with it stay safe integers. */
+  /** Differs from the previous process's number, and is below 2^21, so that ids built on it stay safe integers. */
   readonly processNumber: number
-  /** Every token is above it. */
+  /** All tokens will be greater than this. */
   readonly tokenFloor: number
-  /** If this process has just founded the cluster, the first of the founders; null: the cluster is older. */
+  /** The first of the founders if this process has just bootstrapped the cluster, and null otherwise. */
   readonly founder: PeerId | null
   /** The storage id of this peer, if it has lost an earlier folder that took part in this cluster. */
   readonly replacedBy?: string | undefined
@@ -138,26 +138,28 @@ export interface EngineHost<ToPeer, ToHolder> {
   memberRecords(): readonly LogRecord[]
   /** True if every voter was seen since the start, and all of them know snapshots. */
   allKnowSnapshots(): boolean
-  /** A peer is too old to read changes of the members. */
+  /** Whether some peer is too old to read membership changes. */
   sawOldVersion?(): boolean
-  /** The peer was too old to read snapshots when it last connected. */
+  /** Whether the peer was too old to read snapshots when it last connected. */
   isOldVersion?(peer: PeerId): boolean
   readonly contacts: PeerContacts
   /** The part of the status that every engine has. */
   status(): PeerStatus
-  /** It answers questions for the status. */
+  /** Adds memos to the answers to status requests. */
   readonly memos: Pick<Memos, 'answer'>
   readonly transport: Pick<Transport<ToPeer, never, ToHolder>, 'send' | 'problem' | 'disconnectClients'>
   readonly timers: NamedTimers
   readonly disk: DiskQueue<LogRecord>
   readonly stopped: boolean
-  /** Runs the task by itself, in this turn or in the next one. */
+  /** Runs the task separately, in this turn or in the next one. */
   enqueue(task: () => void): void
   /** Between turns, tells every holder in this process that a heartbeat is due. */
   beatHolders(): void
-  /** Others are the peers, id → address. Those in the list of this process keep its address, which may be newer. */
+  /**
+   * Replaces the peers, given as addresses by id. This process's own list takes precedence, because it may be newer.
+   */
   followPeers?(peers: Readonly<Record<PeerId, string>>): void
-  /** Forgets the cluster, and begins as a peer without data. To the other peers this is one more lost folder. */
+  /** Forgets the cluster, and begins as a peer without data. To the other peers this looks like a lost disk. */
   startOver?(reason: string): void
   /** The engine has had no leader for longer than an election takes. */
   leaderless?(): void
@@ -165,22 +167,22 @@ export interface EngineHost<ToPeer, ToHolder> {
 
 export interface HostOptions<ToPeer, FromHolder, ToHolder> {
   readonly self: PeerId
-  /** id → address. Changes when other peers are the members. */
+  /** The peers' addresses by id. This object is updated when the members change. */
   readonly peers: Record<PeerId, string>
-  /** As this process was started. Absent: they never change. */
+  /** The peers that this process was started with. Absent if they never change. */
   readonly listed?: Readonly<Record<PeerId, string>> | undefined
   readonly cluster: string
   readonly version: string
   readonly clock: Clock
-  /** Absent: a peer without data takes part at once. */
+  /** If absent, a peer without data takes part immediately. */
   readonly founding?: FoundingOptions | undefined
   /** The peers that the status shows. @default all */
   readonly gateways?: Readonly<Record<PeerId, string>> | undefined
   /** This peer joins a running cluster, and takes no part until the log has admitted it. @default false */
   readonly joins?: boolean | undefined
-  /** Called, perhaps often, in place of starting over: the cluster no longer counts the log of this peer. */
+  /** Called instead of reinitializing, possibly repeatedly, when the cluster no longer counts this peer's log. */
   replaced?(reason: string): void
-  /** Returns true if new folders and links have this cluster id from now on. Only a peer without data asks. */
+  /** Asks to use this cluster id from now on, and returns true if it is adopted. Only a peer without data asks. */
   adoptCluster?(cluster: string): boolean
   readonly storage: Storage<LogRecord>
   /** Called when the storage is open, because the handshake needs the recovered identity. */

@@ -1,4 +1,4 @@
-/** The state of a peer as long as it has one folder. A peer that starts over begins another life. */
+/** A peer's state for as long as it keeps one data directory. A peer that reinitializes begins a new life. */
 import { MandateError } from '../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionHost } from '../../registry/types.ts'
@@ -27,15 +27,15 @@ export interface PeerLife<ToPeer, FromHolder, ToHolder> {
   readonly contacts: PeerContacts
   /** The newest record of each peer that was let in. */
   readonly peerRecords: Map<PeerId, PeerRecord>
-  /** This peer has lost an earlier folder that took part in the cluster. */
+  /** Whether this peer has lost an earlier data directory that took part in the cluster. */
   replaces: boolean
   isOver: boolean
-  /** Does nothing after this life. */
+  /** Queues a task, unless this life is over. */
   enqueue(task: () => void): void
 }
 
 export interface LifeEvents<ToPeer, FromHolder, ToHolder> {
-  /** Null: the peer has no data. */
+  /** Returns null if the peer has no data. */
   engine(): PeerEngine<ToPeer, FromHolder, ToHolder> | null
   enqueue(task: () => void): void
   join(founding: Founding, replaces: boolean): void
@@ -44,7 +44,7 @@ export interface LifeEvents<ToPeer, FromHolder, ToHolder> {
   diskFailed(error: unknown): void
 }
 
-/** `left`: the leaderships of the cluster that this peer has just left. */
+/** `left` describes the leaderships of the cluster that this peer has just left, if any. */
 export function beginLife<ToPeer, FromHolder, ToHolder>(
   options: HostOptions<ToPeer, FromHolder, ToHolder>,
   recovered: Recovered<LogRecord>,
@@ -54,13 +54,13 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
   const { self, clock, storage, founding: founds, peers } = options
   const { incarnation, records, storageId, blank } = recovered
   const { engine } = events
-  // The log may have left out peers that are members today.
+  // Restore the listed peers, because the old log may have dropped some that are members now.
   if (left !== null) Object.assign(peers, options.listed)
   const enqueue = (task: () => void): void => {
     if (!life.isOver) events.enqueue(task)
   }
   const contacts = new PeerContacts()
-  // Earlier starts of this peer have ended, as those of other peers have.
+  // Record this start, so that earlier processes of this peer count as dead like those of other peers.
   contacts.up(self, incarnation)
   const record = records.find(({ type }) => type === 'founding')
   const written = record?.type === 'founding' ? record : originalFounding
@@ -139,7 +139,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
   return life
 }
 
-/** Others are the peers from now on. Those in the list of this process keep its address, which may be newer. */
+/** Replaces the peers. This process's own list takes precedence for addresses, because it may be newer. */
 export function followPeers<ToPeer, FromHolder, ToHolder>(
   { self, peers, listed = {} }: HostOptions<ToPeer, FromHolder, ToHolder>,
   { transport, contacts }: PeerLife<ToPeer, FromHolder, ToHolder>,
@@ -154,7 +154,7 @@ export function followPeers<ToPeer, FromHolder, ToHolder>(
   transport.followPeers?.()
 }
 
-/** Makes tasks for the engine from the events of the links. */
+/** Turns the links' events into tasks for the engine. */
 export function linkEvents<ToPeer, FromHolder, ToHolder>(
   { contacts, clients, enqueue, membership, transport, peerRecords }: PeerLife<ToPeer, FromHolder, ToHolder>,
   clock: Clock,

@@ -20,16 +20,19 @@ export interface PeerTiming {
   readonly tickMs: number
 }
 
-/** `fixed`: timeouts as configured. `adaptive`: shorter where the measured network allows it (docs/internals/failure-detection.md). */
+/**
+ * `fixed` uses the configured timeouts. `adaptive` shortens them where the measured network allows it
+ * (docs/internals/failure-detection.md).
+ */
 export type TuningMode = 'fixed' | 'adaptive'
 
 export interface PeerOptions {
   readonly self: PeerId
-  /** id → address. Changes when other peers are the members. */
+  /** The peers' addresses by id. This object is updated when the members change. */
   readonly peers: Record<PeerId, string>
-  /** `peers` as this process was started. Absent: they never change. */
+  /** The peers that this process was started with. Absent if they never change. */
   readonly listed?: Readonly<Record<PeerId, string>> | undefined
-  /** Those of the peers with which the cluster began. Absent: it began with `peers`. */
+  /** Returns the original peers among the given ones. If absent, the cluster began with `peers`. */
   readonly firstAmong?: ((peers: readonly PeerId[]) => readonly PeerId[] | undefined) | undefined
   readonly cluster: string
   readonly tokenBase: bigint
@@ -37,7 +40,7 @@ export interface PeerOptions {
   /** @default 'fixed' */
   readonly tuning?: TuningMode | undefined
   /**
-   * The Raft leader replaces dead voters by learners, and keeps this number of voters. Absent: the voters never change.
+   * The number of voters that the Raft leader maintains by replacing dead ones with learners. If absent, it does not.
    */
   readonly wantedVoters?: WantedVoters | undefined
   /** Set in a discovered cluster, whose leader chooses the voters among the replicas. */
@@ -48,7 +51,7 @@ export interface PeerOptions {
   readonly clock: Clock
   readonly random: Random
   readonly storage: Storage<LogRecord>
-  /** Absent: a peer without data takes part at once. */
+  /** If absent, a peer without data takes part immediately. */
   readonly founding?: FoundingOptions | undefined
   /** As in `HostOptions`. */
   readonly joins?: boolean | undefined
@@ -60,7 +63,7 @@ export interface PeerOptions {
   wrote?(ms: number): void
   /** Events that the simulator cannot observe at the seams. */
   readonly tap?: PeerTap | undefined
-  /** As `HostOptions.soon`. */
+  /** See `HostOptions.soon`. */
   soon?(task: () => void): void
 }
 
@@ -71,9 +74,7 @@ export interface PeerTap {
   restored?(index: number, applied: number): void
   /** This peer is the leader of this term. */
   led(term: number): void
-  /**
-   * This peer does not lead any more. `term`: its present term. If it gave up by itself, that is the term that it led.
-   */
+  /** Called when this peer stops leading. `term` is its current term, which is the one it led unless it was deposed. */
   steppedDown(term: number): void
   /** The changes that this entry made in the registry of this peer. */
   applied?(index: number, events: readonly RegistryEvent[]): void

@@ -12,7 +12,7 @@ interface StatusParts {
   readonly disk: Pick<DiskQueue<never>, 'lastWriteMs' | 'problem'>
 }
 
-/** The status of a peer without data. Engines add their own facts. */
+/** The part of the status that needs no engine, and so is all that a peer without data reports. */
 export function peerStatus(
   { self, cluster, version, peers, gateways = peers, storage, clock }: HostOptions<never, never, never>,
   { contacts, transport, disk }: StatusParts,

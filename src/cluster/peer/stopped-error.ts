@@ -1,6 +1,6 @@
 import { MandateError } from '../../errors.ts'
 
-/** The error for callers of a peer that stopped by itself. */
+/** The error for callers of a peer that stopped because of an error. */
 export function stoppedError(failure: unknown): MandateError {
   return new MandateError(
     'CLOSED',

@@ -31,7 +31,7 @@ describe('NamedTimers', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
-  it('that are moved forward fire then, and not again', () => {
+  it('that are brought forward fire at the earlier time, and only once', () => {
     const { clock, timers, fired, note } = scene()
     timers.set('a', 500, note('late'))
     timers.set('a', 100, note('early'))
@@ -84,7 +84,7 @@ describe('NamedTimers', () => {
     expect(fired).toEqual(['later at 100'])
   })
 
-  it('end all at once', () => {
+  it('can all be stopped at once', () => {
     const { clock, timers, fired, note } = scene()
     timers.set('a', 10, note('a'))
     timers.setAfterPoll('b', note('b'))

@@ -8,7 +8,7 @@ import type { Clock, Timer } from '../../seams/clock.ts'
 interface Named {
   /** The next callback: a timer, or the end of a poll phase. */
   handle: Timer
-  /** When the handle fires. It can be postponed, but not moved forward. */
+  /** When the handle fires. The due time can be postponed without replacing it, but not brought forward. */
   firesAt: number
   dueAt: number
   /** True if one poll phase must pass first. */
@@ -22,7 +22,7 @@ export class NamedTimers {
   readonly #lagged: (lateMs: number) => void
   #stopped = false
 
-  /** `lagged` is called for every timer, with the delay after its time. */
+  /** `lagged` is called for every timer, with how late it fired. */
   constructor(clock: Clock, lagged: (lateMs: number) => void = () => undefined) {
     this.#clock = clock
     this.#lagged = lagged
@@ -33,8 +33,8 @@ export class NamedTimers {
   }
 
   /**
-   * A timer that suspects another process. After a stall, timers fire before the waiting frames are read, so these are
-   * read first. `fire` gets the delay of this process.
+   * Sets a timer whose expiry suspects another process. After a stall, timers fire before pending frames are read, so
+   * this one waits for them. `fire` is told how late this process was.
    */
   setAccusation(name: string, delayMs: number, fire: (lateMs: number) => void): void {
     this.#set(name, delayMs, fire, true)
