@@ -30,7 +30,7 @@ function follower() {
   }
 }
 
-it('reports the present state, and every change once', () => {
+it('reports the current state, and every change once', () => {
   const f = follower()
   expect(f.reads(0, null, 0, 0n).tell).toEqual({ is: 'vacant' })
   expect(f.reads(1, null, 0, 0n).tell).toBeNull()
@@ -50,7 +50,7 @@ it('never reports an older token, nor an older vacancy', () => {
   expect(f.reads(3, led, 5, 5n).tell).toBeNull()
 })
 
-it('reports unknown after the store was restored from a backup, and then its present state', () => {
+it('reports unknown after the store was restored from a backup, and then its current state', () => {
   const f = follower()
   f.reads(0, led, 5, 5n)
   const restored = { ...led, holder: 'b' }

@@ -57,7 +57,7 @@ describe('a candidate with a watch that includes the new record', () => {
     expect(types(m.sees(free, 6))).toEqual(['write'])
   })
 
-  it('reads at once if another holder was reported while its own write was under way', () => {
+  it('reads at once if another holder was reported while its own write was in flight', () => {
     const m = machine()
     m.input({ type: 'start' })
     m.sees(null, 0)

@@ -40,7 +40,7 @@ export type ReadOutcome<Version> =
       readonly is: 'read'
       readonly record: LeaseRecord | null
       readonly version: Version
-      /** The token of the present acquisition. */
+      /** The token of the current acquisition. */
       readonly token: bigint
     }
   | { readonly is: 'failed'; readonly error: unknown }

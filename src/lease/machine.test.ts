@@ -61,7 +61,7 @@ describe('a candidate', () => {
     expect(again).toMatchObject({ expect: 1, next: { transitions: 2 } })
   })
 
-  it('takes a released record at once, also after another holder', () => {
+  it('takes a released record at once, even after another holder', () => {
     const m = machine()
     m.input({ type: 'start' })
     expect(the(m.sees(free, 9), 'write')).toMatchObject({ expect: 9, next: { transitions: 5 } })
@@ -107,7 +107,7 @@ describe('a candidate', () => {
     expect(the(m.timer('look'), 'write')).toMatchObject({ expect: 7 })
   })
 
-  it('takes a released record at once, also after a read of an earlier one', () => {
+  it('takes a released record at once, even after a read of an earlier one', () => {
     const m = machine()
     m.input({ type: 'start' })
     m.sees(foreign, 5)

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 
 import { Heap } from './heap.ts'
 
-test('returns its items in order, also if some were removed in between', () => {
+test('returns its items in order, even if some were removed in between', () => {
   fc.assert(
     fc.property(fc.array(fc.option(fc.integer(), { nil: null })), (steps) => {
       const heap = new Heap<number>((a, b) => a < b)

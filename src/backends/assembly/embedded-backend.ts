@@ -1,5 +1,5 @@
 /**
- * The common part of `raft()`, `paxos()` and `bully()`: sockets, the data folder, and the check that peers belong to
+ * The common part of `raft()`, `paxos()` and `bully()`: sockets, the data directory, and the check that peers belong to
  * one cluster.
  */
 import type { Wire } from '../../cluster/wire/wire.ts'

@@ -100,7 +100,7 @@ test('all votes of a peer that takes over thousands of elections at once can be 
   stage.wake(0.9 * timing.leaseMs)
   const held = [{ epoch: 1, stand, isSilent: true }]
   for (const election of elections) {
-    // The number of the present round is one of these, because there is no other candidate.
+    // The number of the current round is one of these, because there is no other candidate.
     for (const round of [1, 2, 3, 4])
       stage.hear('p2', {
         type: 'answer',
@@ -145,7 +145,7 @@ test('an observer that sent no request for a long time gets no more messages', (
   expect(told()).toEqual(new Set(['observer~7']))
 })
 
-test('evidence about an earlier start of a peer does not affect the present one', () => {
+test('evidence about an earlier start of a peer does not affect the current one', () => {
   const stage = new CoreStage()
   const stand = standOf('p2')
   const again = { ...stand, of: { ...stand.of, session: 'p2~2', host: { peer: 'p2', incarnation: 2 } } }

@@ -108,7 +108,7 @@ const cases: Record<string, () => Promise<readonly string[]>> = {
 }
 
 describe.each(Object.entries(cases))('an observer in a client of %s', (_, play) => {
-  it('reports that the state is unknown while the client is cut off, and then the present state', async () => {
+  it('reports that the state is unknown while the client is cut off, and then the current state', async () => {
     expect(await play()).toEqual(['vacant', 'unknown', 'vacant'])
   })
 })

@@ -1,4 +1,4 @@
-/** The observers on one link. Each gets the present state of its election, and then the changes. */
+/** The observers on one link. Each gets the current state of its election, and then the changes. */
 import type { ObserveEvents } from '../../contract/backend.ts'
 import type { Observation } from '../../runtime/session/observations.ts'
 import { tellObserver, type ObserverState } from './notify-observer.ts'

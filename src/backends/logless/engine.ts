@@ -98,7 +98,7 @@ export interface ProtocolOptions extends ObserverOptions {
   readonly self: PeerId | undefined
   readonly candidateId: string
   readonly leaseMs: number
-  /** Runs `task` after the present call. @default queueMicrotask */
+  /** Runs `task` after the current call. @default queueMicrotask */
   soon?(task: () => void): void
 }
 

@@ -30,7 +30,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #problem: Problem | null = null
   /** The elections whose state is unknown. `split` means that a majority answers, but disagrees. */
   readonly #unknown = new Map<string, 'split' | 'silent'>()
-  /** When the present peer was connected, in `clock.monotonicMs()`. */
+  /** When the current peer was connected, in `clock.monotonicMs()`. */
   #triedSince = -Infinity
 
   constructor(

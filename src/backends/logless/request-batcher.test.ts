@@ -51,7 +51,7 @@ test('alternating requests to several peers leave in one message for each peer',
   ])
 })
 
-test('a message fits the frame of a client, also with metadata that JSON escapes sixfold', () => {
+test('a message fits the frame of a client, even with metadata that JSON escapes sixfold', () => {
   const metadata = { at: '\u0001'.repeat(4094) }
   const owner = { session: 's~1', id: 's', leaseMs: 1000, token: 1, revision: 0, metadata } as const
   const messages = posted((batcher) => {

@@ -15,7 +15,7 @@ interface Batch<Request> {
 }
 
 interface BatcherOptions<Request> {
-  /** Runs `task` after the present call. @default queueMicrotask */
+  /** Runs `task` after the current call. @default queueMicrotask */
   readonly soon?: ((task: () => void) => void) | undefined
   /** Returns the metadata in a request, if it has any. */
   readonly metadataOf?: (request: Request) => object | undefined
@@ -37,7 +37,7 @@ export class RequestBatcher<Request> {
     this.#options = options
   }
 
-  /** Sends the request after the present call. Each peer gets all requests in the order of the calls. */
+  /** Sends the request after the current call. Each peer gets all requests in the order of the calls. */
   add(to: PeerId | null, request: Request): void {
     const { soon = queueMicrotask, metadataOf } = this.#options
     if (this.#waiting.length === 0) soon(() => this.flush())

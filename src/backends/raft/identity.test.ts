@@ -30,7 +30,7 @@ const start = async (options: RaftOptions): Promise<RaftBackend> => {
 it.each([
   ['another token base', { tokenBase: 5n }],
   ['other voters', { peers: { a: '127.0.0.1:1', b: '127.0.0.1:2' } }],
-])('refuses the folder of a named cluster with %s', async (_, other) => {
+])('refuses the directory of a named cluster with %s', async (_, other) => {
   const peers = { a: await freeAddress() }
   const own = { self: 'a', peers, dataDir, cluster: 'billing' }
   const first = await start(own)

@@ -32,7 +32,7 @@ export interface RaftLivenessDuties {
   keepalive(keepalive: Omit<Keepalive, 'type' | 'session'>): void
   /** Called when some voters have withdrawn, while a majority may still support the session (A5). */
   reopen(epoch: number): void
-  /** True if `heartbeatDue` is called at least once a heartbeat. The session then needs no timer. */
+  /** True if `heartbeatDue` is called at least once per heartbeat. The session then needs no timer. */
   beats(): boolean
   /** A majority's answer moved the deadline. */
   renewed(renewal: Renewal): void

@@ -1,5 +1,5 @@
 /**
- * The storage of a peer without a data folder. Nothing is stored, so after a restart the process is another replica.
+ * The storage of a peer without a data directory. Nothing is stored, so after a restart the process is another replica.
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'

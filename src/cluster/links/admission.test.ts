@@ -20,7 +20,7 @@ const shown = (
 })
 
 let runs = 0
-/** A data folder: opened by one process after the other, and perhaps copied. */
+/** A data directory: opened by one process after the other, and perhaps copied. */
 class Folder {
   readonly #starts: Start[]
 
@@ -83,7 +83,7 @@ describe('PeerIdentities', () => {
     expect(identities.admit('b', shown('disk', 3, 'x'), 1e9, false).is).toBe('same')
   })
 
-  it('refuses an apparent restart while the first process still sends, because one of the folders is a copy', () => {
+  it('refuses an apparent restart while the first process still sends, because one of the directories is a copy', () => {
     const identities = identitiesOf()
     identities.admit('b', shown('disk', 3, 'x'), 0, false)
     const beside = identities.admit('b', shown('disk', 4, 'y', 'x'), 100, true)
@@ -138,7 +138,7 @@ describe('PeerIdentities', () => {
     expect(identities.admit('c', shown('disk', 1, 'y'), 0, false)).toEqual({ is: 'new', first: true })
   })
 
-  it('refuses a restored folder however often it is started, and explains the fix', () => {
+  it('refuses a restored directory however often it is started, and explains the fix', () => {
     const identities = identitiesOf()
     const folder = new Folder()
     folder.openTimes(3)
@@ -155,7 +155,7 @@ describe('PeerIdentities', () => {
       expect(told).toMatchObject({ message: expect.stringContaining('restored or copied') })
       expect(told).toMatchObject({ message: expect.stringContaining('Give it back its own directory') })
     }
-    // Its own folder is accepted all the while.
+    // Its own directory is accepted all the while.
     expect(identities.admit('b', folder.open(), 1e9, false).is).toBe('new')
   })
 
@@ -184,7 +184,7 @@ describe('a start that is too old for the list in a handshake', () => {
     expect(one.dials(other)).toBe(true)
   })
 
-  it('is not shown by a restored folder, which stays refused', () => {
+  it('is not shown by a restored directory, which stays refused', () => {
     const folder = new Folder()
     const backup = folder.copy()
     const remembered = remembering('b', folder.open())

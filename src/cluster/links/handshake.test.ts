@@ -48,7 +48,7 @@ function refusal(value: unknown): string | undefined {
 }
 
 describe('the hello of a peer', () => {
-  it('is read as it was written, with the starts of the folder', () => {
+  it('is read as it was written, with the starts of the directory', () => {
     expect(heard(peerHelloFrame(hello))).toEqual({ is: 'peer', hello: plain })
     expect(heard(peerHelloFrame({ ...hello, seen: null, earlier: [] }))).toMatchObject({
       hello: { seen: null, earlier: [] },

@@ -29,9 +29,9 @@ const MAX_INBOUND = 8
 export interface InboundPeersOptions extends ProcessIdentity {
   readonly self: string
   readonly cluster: string
-  /** The other peers as they were let in before this process started. */
+  /** The other peers as they were admitted before this process started. */
   readonly remembered?: readonly PeerRecord[] | undefined
-  /** Called when a process of another peer is let in for the first time. */
+  /** Called when a process of another peer is admitted for the first time. */
   readonly remember?: ((record: PeerRecord) => void) | undefined
   /** If absent, this peer takes part from the start. */
   readonly membership?: Membership | undefined

@@ -117,7 +117,7 @@ export class PeerLink {
     }
   }
 
-  /** Ends the present connections, and dials at once. */
+  /** Ends the current connections, and dials at once. */
   reconnect(): void {
     if (this.#lanes !== undefined) this.#broken('this peer reconnects')
     this.#attempts = 0

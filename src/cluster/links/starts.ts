@@ -1,8 +1,8 @@
 /**
- * The starts of its folder that a peer shows in handshakes. Other peers check that the folder continues from the start
- * that they remember. A handshake has room for the newest starts, which nearly always include that one. A peer that
- * remembers an older start requests it in its own hello. Any start can thus be shown, and no peer is admitted without
- * doing so.
+ * The starts of its directory that a peer shows in handshakes. Other peers check that the directory continues from the
+ * start that they remember. A handshake has room for the newest starts, which nearly always include that one. A peer
+ * that remembers an older start requests it in its own hello. Any start can thus be shown, and no peer is admitted
+ * without doing so.
  */
 import type { ProcessIdentity, Start } from '../../seams/storage.ts'
 

@@ -25,7 +25,7 @@ for (const [what, found, wanted] of [
     expect(message(found, wanted, 'b')).toMatch(/give each peer of each cluster a directory of its own\.$/)
   })
 
-test('a folder of another peer of the same cluster names the id that it needs', () => {
+test('a directory of another peer of the same cluster names the id that it needs', () => {
   expect(message(one, one, 'b')).toMatch(/a directory of its own\. If .+ set self to 'a'$/)
 })
 

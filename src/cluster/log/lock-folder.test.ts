@@ -91,7 +91,7 @@ function nameOf(path: string): string {
 const refusal = { code: 'DATA_DIR_IN_USE' }
 
 describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', (system) => {
-  it('accepts one holder at a time, also among many simultaneous callers, and leaves nothing in the folder', async () => {
+  it('accepts one holder at a time, also among many simultaneous callers, and leaves nothing in the directory', async () => {
     const tries = await Promise.allSettled(Array.from({ length: 10 }, () => lockFolder(folder, system)))
     const held = tries.filter((outcome) => outcome.status === 'fulfilled')
     expect(held).toHaveLength(1)
@@ -120,7 +120,7 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
   })
 
   it.runIf(isRoot)(
-    'leaves nothing of a killed process of root that the owner of the folder cannot remove',
+    'leaves nothing of a killed process of root that the owner of the directory cannot remove',
     async () => {
       chownSync(folder, NOBODY, NOBODY)
       const child = contender(system)
@@ -132,7 +132,7 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
     },
   )
 
-  it('recognizes the same folder behind another path', async () => {
+  it('recognizes the same directory behind another path', async () => {
     const held = await lockFolder(folder, system)
     const link = `${folder}-link`
     symlinkSync(folder, link)
@@ -140,7 +140,7 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
     await held.release()
   })
 
-  it('locks a folder whose path is too long for a socket', async () => {
+  it('locks a directory whose path is too long for a socket', async () => {
     const long = join(folder, 'x'.repeat(150))
     mkdirSync(long)
     const held = await lockFolder(long, system)
@@ -174,7 +174,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     expect(await line(binder(nameOf(folder)))).toBe('held')
   })
 
-  it('is the only lock if the folder accepts no socket', async () => {
+  it('is the only lock if the directory accepts no socket', async () => {
     mkdirSync(join(folder, 'in-use.sock', 'cannot be replaced'), { recursive: true })
     const held = await lockFolder(folder)
     expect(held.weakness?.message).toContain('another container is not kept out')
@@ -183,7 +183,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     await (await lockFolder(folder)).release()
   })
 
-  it.runIf(isRoot)('is ignored if a user without rights in the folder holds it', async () => {
+  it.runIf(isRoot)('is ignored if a user without rights in the directory holds it', async () => {
     // A setuid-root program, like `su`, that inherits the socket.
     const program = join(parent, 'cat')
     copyFileSync('/bin/cat', program)
@@ -195,7 +195,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     await held.release()
   })
 
-  it.runIf(isRoot)('is respected if the owner of the folder holds it', async () => {
+  it.runIf(isRoot)('is respected if the owner of the directory holds it', async () => {
     chownSync(folder, NOBODY, NOBODY)
     expect(await line(binder(nameOf(folder), NOBODY))).toBe('held')
     await expect(lockFolder(folder)).rejects.toMatchObject(refusal)
@@ -241,7 +241,7 @@ it.runIf(isLinux && isRoot)('refuses a lock that this user may not read', async 
 it.runIf(isRoot).each([
   ['770', '770'],
   ['1777', '700'],
-])("in root's folder with the mode %s, the lock has the mode %s", async (mode, ofLock) => {
+])("in root's directory with the mode %s, the lock has the mode %s", async (mode, ofLock) => {
   chmodSync(folder, mode)
   const held = await lockFolder(folder)
   expect((statSync(join(folder, 'in-use.sock')).mode & 0o7777).toString(8)).toBe(ofLock)

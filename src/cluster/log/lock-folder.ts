@@ -65,13 +65,13 @@ export async function lockFolder(folder: string, system: NodeJS.Platform = platf
 }
 
 /**
- * The lock is a folder `in-use.sock` with the holder's socket in it. Each process prepares such a folder under another
- * name, and renames it to `in-use.sock`. The file system refuses that unless this name is missing or an empty folder,
- * so one process wins. Before that, the process removes dead sockets. Their names are random and never used twice, so
- * it cannot remove a live one.
+ * The lock is a directory `in-use.sock` with the holder's socket in it. Each process prepares such a directory under
+ * another name, and renames it to `in-use.sock`. The file system refuses that unless this name is missing or an empty
+ * directory, so one process wins. Before that, the process removes dead sockets. Their names are random and never used
+ * twice, so it cannot remove a live one.
  */
 async function lockFile(folder: string): Promise<FolderLock> {
-  // Release 0.1.0 binds a socket of this name on macOS. It cannot replace a folder, so it is locked out too.
+  // Release 0.1.0 binds a socket of this name on macOS. It cannot replace a directory, so it is locked out too.
   const place = join(folder, 'in-use.sock')
   for (let tries = 1; ; tries++) {
     for (const path of socketsAt(place)) {
@@ -107,7 +107,7 @@ async function lockFile(folder: string): Promise<FolderLock> {
 async function shareWithOwner(draft: string, folder: string): Promise<void> {
   const { uid, gid, mode } = statSync(folder)
   const isSticky = (mode & 0o1000) !== 0
-  // In a folder such as /tmp, nobody else may replace root's lock.
+  // In a directory such as /tmp, nobody else may replace root's lock.
   if (uid === 0 && isSticky) return
   // In a container, root may lack the right to change owners, or to ignore modes. Copying the directory's mode then
   // gives both users access.
@@ -115,7 +115,8 @@ async function shareWithOwner(draft: string, folder: string): Promise<void> {
   await setMode().catch(() => undefined)
   try {
     await chown(draft, uid, gid)
-    // In a sticky folder, root needs FOWNER to rename the draft. If `setMode` fails, root lacks it and takes the draft back.
+    // In a sticky directory, root needs FOWNER to rename the draft. If `setMode` fails, root lacks it and takes the
+    // draft back.
     if (isSticky) await setMode().catch(() => chown(draft, 0, gid))
   } catch {
     // The draft stays with root.
@@ -192,7 +193,7 @@ async function withShortPath<T>(path: string, use: (path: string) => Promise<T>)
   if (Buffer.byteLength(path) <= SOCKET_PATH_BYTES_MAX) return use(path)
   // In a container, /tmp may be read-only.
   if (existsSync('/proc/self/fd')) {
-    // The folder of the socket may vanish at any time, unlike the one above it.
+    // The directory of the socket may vanish at any time, unlike the one above it.
     const above = dirname(dirname(path))
     const descriptor = openSync(above, 'r')
     return use(join(`/proc/self/fd/${descriptor}`, path.slice(above.length))).finally(() =>

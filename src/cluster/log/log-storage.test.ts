@@ -43,7 +43,7 @@ afterEach(async () => {
 let folders = 0
 const freshFolder = (): string => join(folder, String((folders += 1)), 'data')
 
-/** The writer creates its mark after `open` has resolved. That would refill the folder during its deletion. */
+/** The writer creates its mark after `open` has resolved. That would refill the directory during its deletion. */
 async function deleteOpen(dataDir: string): Promise<void> {
   await expect.poll(() => existsSync(join(dataDir, 'log.size')), { timeout: 30_000 }).toBe(true)
   rmSync(dataDir, { recursive: true })
@@ -70,7 +70,7 @@ const append = (storage: Storage<LogRecord>, ...records: LogRecord[]): Promise<u
 const vote = (term: number): LogRecord => ({ type: 'hard-state', term, votedFor: 'a' })
 
 describe('logStorage', () => {
-  it('creates a private folder, and recovers acknowledged records with a new incarnation and the same id', async () => {
+  it('creates a private directory, and recovers acknowledged records with a new incarnation and the same id', async () => {
     const dataDir = freshFolder()
     const first = storageIn(dataDir)
     const fresh = await first.open()
@@ -94,7 +94,7 @@ describe('logStorage', () => {
     })
   })
 
-  it('names the folder and the fix if it cannot reinitialize there', async () => {
+  it('names the directory and the fix if it cannot reinitialize there', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -146,7 +146,7 @@ describe('logStorage', () => {
     await expect(storageIn(dataDir).open()).resolves.toMatchObject({ incarnation: 2 })
   })
 
-  it('refuses a folder that is in use, by any path, and releases it on close', async () => {
+  it('refuses a directory that is in use, by any path, and releases it on close', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -158,7 +158,7 @@ describe('logStorage', () => {
     await storageIn(dataDir).open()
   })
 
-  it('refuses the folder of another peer or cluster and names both', async () => {
+  it('refuses the directory of another peer or cluster and names both', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -250,7 +250,7 @@ describe('logStorage', () => {
     await second.close()
   })
 
-  it('reports once that its folder was deleted while it is open', async () => {
+  it('reports once that its directory was deleted while it is open', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -272,7 +272,7 @@ describe('logStorage', () => {
     await storage.close()
   })
 
-  it('opens a folder without a mark, or with an empty one after a crash', async () => {
+  it('opens a directory without a mark, or with an empty one after a crash', async () => {
     const dataDir = freshFolder()
     const path = join(dataDir, 'log')
     const spoils = [
@@ -294,7 +294,7 @@ describe('logStorage', () => {
     expect(last.reports).toEqual([])
   })
 
-  it('refuses the folder of another peer even if its log was truncated', async () => {
+  it('refuses the directory of another peer even if its log was truncated', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()
@@ -337,7 +337,7 @@ describe('logStorage', () => {
     expect(existsSync(join(dataDir, 'log.new'))).toBe(false)
   })
 
-  it('distinguishes two copies of one folder only by the run of their start, which the handshake shows', async () => {
+  it('distinguishes two copies of one directory only by the run of their start, which the handshake shows', async () => {
     const dataDir = freshFolder()
     const copy = freshFolder()
     await storageIn(dataDir).open()
@@ -349,7 +349,7 @@ describe('logStorage', () => {
     expect(a.run).not.toBe(b.run)
   })
 
-  it('explains why a folder cannot be used', async () => {
+  it('explains why a directory cannot be used', async () => {
     const file = join(folder, 'a file')
     writeFileSync(file, '')
     for (const wrong of [file, join(file, 'below')]) {
@@ -369,11 +369,11 @@ describe('logStorage', () => {
   })
 
   // Node's own recursive `mkdirSync` never returns for this path.
-  it.runIf(process.platform === 'linux')('refuses a place where no folder can be created', async () => {
+  it.runIf(process.platform === 'linux')('refuses a place where no directory can be created', async () => {
     await expect(storageIn('/proc/mandate/a').open()).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
   })
 
-  it('creates missing parent folders', async () => {
+  it('creates missing parent directories', async () => {
     const dataDir = join(freshFolder(), 'one', 'two')
     await expect(storageIn(dataDir).open()).resolves.toMatchObject({ incarnation: 1 })
   })
@@ -563,7 +563,7 @@ describe('logStorage under kill -9', () => {
   })
 })
 
-it('reinitializes in a new folder if its own was removed meanwhile', async () => {
+it('reinitializes in a new directory if its own was removed meanwhile', async () => {
   const dataDir = freshFolder()
   const storage = storageIn(dataDir)
   const { storageId } = await storage.open()
@@ -574,7 +574,7 @@ it('reinitializes in a new folder if its own was removed meanwhile', async () =>
   await expect(storageIn(dataDir).open()).rejects.toMatchObject({ code: 'DATA_DIR_IN_USE' })
 })
 
-it('refuses the folder of a replica with discover, unless it has a log there already', async () => {
+it('refuses the directory of a replica with discover, unless it has a log there already', async () => {
   const [dataDir, used] = [freshFolder(), freshFolder()]
   const first = storageIn(used)
   await first.open()

@@ -35,7 +35,7 @@ import { isBlank, startsOf } from '../wire/folder-records.ts'
 const FILE_NAME = 'log'
 
 export interface LogStorageOptions {
-  /** Created if it does not exist. Each peer needs its own folder. Never copy it. */
+  /** Created if it does not exist. Each peer needs its own directory. Never copy it. */
   readonly dataDir: string
   readonly cluster: string
   /** Called with the id of another cluster if the directory belongs to one. Returning true adopts that id. */
@@ -62,7 +62,7 @@ class LogStorage implements Storage<LogRecord> {
   #lock: FolderLock | undefined
   #fd: number | undefined
   #writer: LogWriter | undefined
-  /** The identity and the starts of the folder. Every log begins with them. */
+  /** The identity and the starts of the directory. Every log begins with them. */
   #own: readonly LogRecord[] = []
   #closing: Promise<void> | undefined
 
@@ -142,7 +142,7 @@ class LogStorage implements Storage<LogRecord> {
     await this.#closeLog()
     const path = join(this.#dataDir, FILE_NAME)
     if (!existsSync(path)) {
-      // The folder may have been removed under the running peer, together with its lock.
+      // The directory may have been removed under the running peer, together with its lock.
       await this.#lock?.release()
       return this.#open()
     }

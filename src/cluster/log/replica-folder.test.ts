@@ -15,7 +15,7 @@ it('refuses a file with a changed digit', async () => {
   await expect(openReplicaFolder(path)).rejects.toMatchObject({ code: 'DATA_CORRUPT' })
 })
 
-it('does not advise to remove a folder whose file cannot be read', async () => {
+it('does not advise to remove a directory whose file cannot be read', async () => {
   const path = mkdtempSync(join(tmpdir(), 'mandate-replica-'))
   onTestFinished(() => rmSync(path, { recursive: true }))
   mkdirSync(join(path, 'replica.json'))

@@ -23,7 +23,7 @@ import {
 
 const FILE_NAME = 'replica.json'
 const LOG_PREFIX = 'cluster-'
-/** The folder may hold other files, such as `cluster-secret`. */
+/** The directory may hold other files, such as `cluster-secret`. */
 const LOG_NAME = /^cluster(-[\da-f]{16}){1,2}$/
 
 interface Content extends SavedReplica {
@@ -48,13 +48,13 @@ const contents = jsonCodec(
 )
 
 export interface ReplicaFolder {
-  /** Set if other containers cannot see the lock of the folder. */
+  /** Set if other containers cannot see the lock of the directory. */
   readonly weakness: Error | undefined
-  /** Null for an empty folder. */
+  /** Null for an empty directory. */
   readonly saved: SavedReplica | null
   /** Returns when it is durable. @throws DISK_FULL, … */
   save(saved: SavedReplica): void
-  /** The folder for the log of this cluster. */
+  /** The directory for the log of this cluster. */
   logOf(plan: ClusterPlan): string
   /** Whether the log of the current cluster has been created. */
   readonly hasLog: boolean
@@ -63,7 +63,7 @@ export interface ReplicaFolder {
   close(): Promise<void>
 }
 
-/** @throws DATA_DIR_IN_USE, DATA_CORRUPT, DISK_FULL, CLUSTER_MISMATCH for the folder of a peer with a fixed list */
+/** @throws DATA_DIR_IN_USE, DATA_CORRUPT, DISK_FULL, CLUSTER_MISMATCH for the directory of a peer with a fixed list */
 export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder> {
   const folder = resolve(dataDir)
   const file = join(folder, FILE_NAME)
@@ -121,7 +121,7 @@ export async function openReplicaFolder(dataDir: string): Promise<ReplicaFolder>
   }
 }
 
-/** @throws CLUSTER_MISMATCH if a peer with a fixed list would begin its log in the folder of a replica */
+/** @throws CLUSTER_MISMATCH if a peer with a fixed list would begin its log in the directory of a replica */
 export function checkNoReplicaIn(folder: string): void {
   if (existsSync(join(folder, 'log')) || !existsSync(join(folder, FILE_NAME))) return
   const message = `${folder} holds the data of a replica with \`discover\`. Peers with a fixed list are another cluster: stop all replicas first, and give each peer an empty directory`

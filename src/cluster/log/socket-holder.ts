@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * Whether the name is bound by a process of root, of this user, or of an owner of the folder or of a file in it. Only
- * root sees the sockets of other users' processes, so false may also mean that the process was not found.
+ * Whether the name is bound by a process of root, of this user, or of an owner of the directory or of a file in it.
+ * Only root sees the sockets of other users' processes, so false may also mean that the process was not found.
  */
 export function isBoundByUserOf(folder: string, name: string): boolean {
   const shown = ` ${name.replaceAll('\0', '@')}`

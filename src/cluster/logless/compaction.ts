@@ -1,4 +1,4 @@
-/** Keeps the folder of a peer small, by rewriting its log without the records that later ones have replaced. */
+/** Keeps the directory of a peer small, by rewriting its log without the records that later ones have replaced. */
 import type { Storage } from '../../seams/storage.ts'
 import { GROWTH, LOG_BYTES_MIN, STAGGER } from '../peer/compaction-rules.ts'
 import type { LogRecord } from '../wire/messages.ts'

@@ -34,7 +34,7 @@ export type EnginePeer<Request, Reply> = EmbeddedPeer<
   AnswerMessage<Reply>
 >
 
-/** Opens the folder, recovers and listens. Resolves when the peer answers. It does not wait for a quorum. */
+/** Opens the directory, recovers and listens. Resolves when the peer answers. It does not wait for a quorum. */
 export function startEnginePeer<Request, Reply, Record extends object>(
   options: EnginePeerOptions<Request, Reply, Record>,
 ): Promise<EnginePeer<Request, Reply>> {

@@ -1,4 +1,4 @@
-/** Reads the records of a folder, for an engine without a log. */
+/** Reads the records of a directory, for an engine without a log. */
 import { MandateError } from '../../errors.ts'
 import type { Shape } from '../wire/shapes.ts'
 import type { LogRecord } from '../wire/messages.ts'

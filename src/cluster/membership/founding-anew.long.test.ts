@@ -1,4 +1,4 @@
-/** Any order of connections, lost folders and pauses, after a cluster has grown from three peers to five. */
+/** Any order of connections, lost directories and pauses, after a cluster has grown from three peers to five. */
 import { expect, it } from 'vitest'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Random } from '../../seams/random.ts'
@@ -64,7 +64,7 @@ class Walk {
       this.#clusters.get(membership.founding?.id ?? '')?.get(peer)
     const hasChanged = (): boolean => peer.voters.length !== first.length
     const peers = this.#lists.get(self) ?? []
-    /** Another cluster ran already. This peer is silent until the log names its folder. */
+    /** Another cluster ran already. This peer is silent until the log names its directory. */
     let hasJoined = false
     const membership: Membership = new Membership(
       {

@@ -301,7 +301,7 @@ describe('Membership', () => {
     expect(list.reasons).toEqual(new Set(['an operator has abandoned b and c']))
   })
 
-  it('does not count a replaced folder before it gives up missing peers', () => {
+  it('does not count a replaced directory before it gives up missing peers', () => {
     const list = new List('a', 'b', 'c')
     const founding = { id: 'first', tokenFloor: 1, members: {} }
     const a = list.start('a', { founding }, { isOutdated: (peer) => peer === 'b' })
@@ -334,7 +334,7 @@ describe('Membership', () => {
     expect(list.startedOver).toEqual(['a'])
   })
 
-  it('counts a peer again whose own folder is back after a start with an empty one', () => {
+  it('counts a peer again whose own directory is back after a start with an empty one', () => {
     const list = new List('a', 'b', 'c')
     const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
     const a = list.start('a', { founding }, { replaces: () => true })
@@ -599,7 +599,7 @@ describe('Membership', () => {
     },
   )
 
-  it('a later founding that names the same folders does not end the cluster with the majority', () => {
+  it('a later founding that names the same directories does not end the cluster with the majority', () => {
     const list = new List('a', 'b', 'c')
     const first = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0' } }
     for (const id of ['a', 'b']) list.start(id, { founding: first, storageId: `${id} 0` })

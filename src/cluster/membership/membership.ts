@@ -40,7 +40,10 @@ export class Membership {
   readonly #events: MembershipEvents
   readonly #since: number
   readonly #seen: SeenPeers
-  /** The members that have lost their folders. The value is the storage id of the lost folder, if it may come back. */
+  /**
+   * The members that have lost their directories. The value is the storage id of the lost directory, if it may come
+   * back.
+   */
   readonly #lost = new Map<PeerId, string | undefined>()
   #founding: Founding | null
   /** When an operator last declared the others lost while this peer had no data. */
@@ -140,7 +143,7 @@ export class Membership {
     const { known, isLive, letsIn } = how
     if (this.#founding === null) return this.blank.met(peer, shown, letsIn)
     const seen = this.#note(peer, shown)
-    // Two processes with one id are refused, but they do not prove that a folder was lost.
+    // Two processes with one id are refused, but they do not prove that a directory was lost.
     return isLive && known !== seen.storageId ? undefined : this.#metAsMember(peer, seen, known)
   }
 

@@ -1,6 +1,6 @@
 /**
- * The peer of one process, for every engine. It opens the data folder, runs turns, disk, timers, links and clients, and
- * closes all of them after a failure. The engine decides everything else.
+ * The peer of one process, for every engine. It opens the data directory, runs turns, disk, timers, links and clients,
+ * and closes all of them after a failure. The engine decides everything else.
  */
 import { MandateError } from '../../errors.ts'
 import type { Recovered } from '../../seams/storage.ts'
@@ -20,7 +20,7 @@ import { peerStatus } from './peer-status.ts'
 import { createTurns, type Turns } from './turns.ts'
 import type { Problem } from '../../errors/kinds.ts'
 
-/** Opens the folder, recovers and listens. Resolves when the peer answers. It does not wait for a quorum. */
+/** Opens the directory, recovers and listens. Resolves when the peer answers. It does not wait for a quorum. */
 export async function startEmbeddedPeer<ToPeer, FromHolder, ToHolder>(
   options: HostOptions<ToPeer, FromHolder, ToHolder>,
   createEngine: (host: EngineHost<ToPeer, ToHolder>) => PeerEngine<ToPeer, FromHolder, ToHolder>,
@@ -156,7 +156,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   #join({ storageId, incarnation, run }: Recovered<LogRecord>, founding: Founding, replaces: boolean): void {
     const life = this.#life
     const self: LogRecord = { type: 'peer', peer: this.#options.self, storageId, incarnation, run }
-    // Peers of a version without foundings must be able to read the folder.
+    // Peers of a version without foundings must be able to read the directory.
     const record: LogRecord =
       founding.id === '' && !replaces
         ? self
@@ -187,7 +187,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     this.#renew(left)
   }
 
-  /** Begins another life with an empty folder. */
+  /** Begins another life with an empty directory. */
   #renew(left: LeftCluster | null): void {
     const { storage } = this.#options
     const { transport, timers } = this.#life
@@ -317,7 +317,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     this.#stop().catch((cause: unknown) => report({ during: 'closing the peer', error: cause }))
     this.#engine?.failed?.()
     const stopped = stoppedError(error)
-    // In a turn of its own, because the present call may be inside a turn.
+    // In a turn of its own, because the current call may be inside a turn.
     this.#soon(() => this.#holders.gone(stopped, true))
   }
 

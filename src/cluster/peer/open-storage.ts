@@ -1,4 +1,6 @@
-/** Opens the data folder of a peer. The peer does not listen before that, so only its own report can tell of a hang. */
+/**
+ * Opens the data directory of a peer. The peer does not listen before that, so only its own report can tell of a hang.
+ */
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Recovered, Storage } from '../../seams/storage.ts'

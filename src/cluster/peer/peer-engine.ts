@@ -31,8 +31,8 @@ export interface LocalHolder<ToHolder> {
   /** Called when the peer has stopped because of an error, or is reinitializing. In the latter case `up` may follow. */
   gone?(error: MandateError): void
   /**
-   * Called between turns, about once a heartbeat. Messages that are sent now share a turn and frames with those of the
-   * peer.
+   * Called between turns, about once per heartbeat. Messages that are sent now share a turn and frames with those of
+   * the peer.
    */
   beat?(): void
 }
@@ -85,7 +85,7 @@ export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
   /** If absent, all peers vote, and they never change. */
   readonly members?: EngineMembers
   /**
-   * True if the engine calls `beatHolders` once a heartbeat, so that sessions in this process need no timer for
+   * True if the engine calls `beatHolders` once per heartbeat, so that sessions in this process need no timer for
    * keepalives.
    */
   readonly beats: boolean
@@ -131,7 +131,7 @@ export interface EngineHost<ToPeer, ToHolder> {
   readonly tokenFloor: number
   /** The first of the founders if this process has just bootstrapped the cluster, and null otherwise. */
   readonly founder: PeerId | null
-  /** The storage id of this peer, if it has lost an earlier folder that took part in this cluster. */
+  /** The storage id of this peer, if it has lost an earlier directory that took part in this cluster. */
   readonly replacedBy?: string | undefined
   readonly records: readonly LogRecord[]
   /** The records about the cluster and its peers. They stay when the log is compacted. */
@@ -190,6 +190,8 @@ export interface HostOptions<ToPeer, FromHolder, ToHolder> {
   report(failure: { readonly during: string; readonly error: unknown; readonly stopped?: true }): void
   /** Called after each write to the log, with its duration. */
   wrote?(ms: number): void
-  /** Runs `task` once the present call is over. A host without promises has a queue of its own. @default queueMicrotask */
+  /**
+   * Runs `task` once the current call is over. A host without promises has a queue of its own. @default queueMicrotask
+   */
   soon?(task: () => void): void
 }

@@ -25,7 +25,7 @@ export interface PeerLife<ToPeer, FromHolder, ToHolder> {
   readonly disk: DiskQueue<LogRecord>
   readonly clients: Map<ClientId, Link<ToHolder>>
   readonly contacts: PeerContacts
-  /** The newest record of each peer that was let in. */
+  /** The newest record of each peer that was admitted. */
   readonly peerRecords: Map<PeerId, PeerRecord>
   /** Whether this peer has lost an earlier data directory that took part in the cluster. */
   replaces: boolean
@@ -182,7 +182,7 @@ export function linkEvents<ToPeer, FromHolder, ToHolder>(
         engine()?.peerRefused(peer, gone)
       }),
     peerMessage: (from, message) => {
-      // Another process with another folder may connect as this peer before the task runs.
+      // Another process with another directory may connect as this peer before the task runs.
       const storageId = peerRecords.get(from)?.storageId
       enqueue(() => {
         contacts.heard(from, clock.monotonicMs())

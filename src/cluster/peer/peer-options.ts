@@ -82,11 +82,11 @@ export interface PeerTap {
   readonly step?: typeof step<Command>
 }
 
-/** The identity of the folder, for handshakes. */
+/** The identity of the directory, for handshakes. */
 export interface PeerIdentity extends ProcessIdentity {
-  /** The other peers as they were let in before. */
+  /** The other peers as they were admitted before. */
   readonly remembered: readonly PeerRecord[]
-  /** A process of another peer was let in for the first time. The record must be written to the disk. */
+  /** A process of another peer was admitted for the first time. The record must be written to the disk. */
   remember(record: PeerRecord): void
   readonly membership?: Membership | undefined
   /** As in `PeerTransportOptions`. */

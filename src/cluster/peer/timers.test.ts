@@ -39,7 +39,7 @@ describe('NamedTimers', () => {
     expect(fired).toEqual(['early at 100'])
   })
 
-  it('do not fire once they are cancelled, also after a postponement, and can be set again', () => {
+  it('do not fire once they are cancelled, even after a postponement, and can be set again', () => {
     const { clock, timers, fired, note } = scene()
     timers.set('a', 100, note('first'))
     timers.set('a', 200, note('second'))
@@ -52,7 +52,7 @@ describe('NamedTimers', () => {
     expect(timers.has('a')).toBe(false)
   })
 
-  it('that suspect a process fire after all arrived messages were read, also if they were postponed', () => {
+  it('that suspect a process fire after all arrived messages were read, even if they were postponed', () => {
     const { clock, timers, fired, note } = scene()
     timers.setAccusation('a', 100, note('too early'))
     clock.advance(50)

@@ -196,7 +196,7 @@ export class Arbiter {
     )
   }
 
-  /** Looks for silent sessions. Called once a heartbeat, after a poll phase, and at once after new evidence. */
+  /** Looks for silent sessions. Called once per heartbeat, after a poll phase, and at once after new evidence. */
   examine(now: number): void {
     this.#admit(now)
     for (const [key, session] of this.#ahead.sessions) {

@@ -269,7 +269,7 @@ describe('three peers', () => {
     expect(world.clock.elapsedMs(client.renewal!.sentAt)).toBeLessThan(world.timing.leaseMs)
   })
 
-  it('notify observers of the present state, of every change, and when the state is unknown', async () => {
+  it('notify observers of the current state, of every change, and when the state is unknown', async () => {
     world = raftWorld()
     await world.start()
     const session = world.session('a', 'a')
@@ -415,7 +415,7 @@ describe('three peers', () => {
     expect(world.failures).toEqual([])
   })
 
-  it('give an observer the present state again once an unreachable leader can be reached', async () => {
+  it('give an observer the current state again once an unreachable leader can be reached', async () => {
     world = raftWorld()
     await world.start()
     await world.advance(1000)

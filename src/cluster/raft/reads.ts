@@ -65,7 +65,7 @@ export class Reads {
       return
     }
     const read = this.#asked.get(id)
-    // The read was refused. The next `retry` sends it to the present leader.
+    // The read was refused. The next `retry` sends it to the current leader.
     if (read === undefined || index === null) return
     this.#asked.delete(id)
     if (index <= this.#applied) read.done(true)

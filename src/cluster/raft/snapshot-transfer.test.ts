@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { createRegistry, snapshotOf } from '../../registry/registry.ts'
 import { SnapshotReceiver, SnapshotSender, type SnapshotPart } from './snapshot-transfer.ts'
 
-/** A leader whose registry is at entry 7. `sent`: the parts that it sent. */
+/** A leader whose registry is at entry 7. `sent` collects the parts that it sent. */
 function leader() {
   const sent: SnapshotPart[] = []
   const sender = new SnapshotSender((_, part) => void sent.push(part))

@@ -90,7 +90,7 @@ export class Tuning {
     if (message.type === 'heartbeat') this.#tuner?.sent(to, message.round, now)
   }
 
-  /** Called for answers of the present term. */
+  /** Called for answers of the current term. */
   answered(from: PeerId, round: number, now: number): void {
     this.#tuner?.answered(from, round, now)
   }

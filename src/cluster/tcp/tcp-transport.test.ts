@@ -62,7 +62,7 @@ function startOf(self: string, incarnation: number): Start {
   return { incarnation, run }
 }
 
-/** The starts of a folder that was never restored. A different `lineage` simulates a restored one. */
+/** The starts of a directory that was never restored. A different `lineage` simulates a restored one. */
 function startsOf(self: string, incarnation: number, lineage = ''): Omit<ProcessIdentity, 'storageId'> {
   const starts = Array.from({ length: incarnation }, (_, index) => ({
     incarnation: index + 1,
@@ -231,7 +231,7 @@ describe('tcpTransport handshakes', () => {
     expect(a.problem('c')).toBe("peer 'b' answers there, not 'c'; check the address of 'c'")
   })
 
-  it('refuses a folder that was restored to an earlier start', async () => {
+  it('refuses a directory that was restored to an earlier start', async () => {
     const peers = await peerTable('a', 'b')
     const a = await startPeer(peers, 'a')
     const b = await startPeer(peers, 'b', { incarnation: 5 })
@@ -244,7 +244,7 @@ describe('tcpTransport handshakes', () => {
     expect(a.seen.filter((line) => line.startsWith('up'))).toEqual(['up b 5'])
   })
 
-  it('refuses such a folder even if it was started more often since, and accepts the original one', async () => {
+  it('refuses such a directory even if it was started more often since, and accepts the original one', async () => {
     const peers = await peerTable('a', 'b')
     const a = await startPeer(peers, 'a')
     const b = await startPeer(peers, 'b', { incarnation: 5 })

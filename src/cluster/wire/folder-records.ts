@@ -1,16 +1,16 @@
-/** Reads the records that Raft, Paxos and bully all write to a peer's data folder. */
+/** Reads the records that Raft, Paxos and bully all write to a peer's data directory. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Start } from '../../seams/storage.ts'
 import type { LogRecord, PeerRecord } from './messages.ts'
 
-/** The starts of the folder, oldest first. */
+/** The starts of the directory, oldest first. */
 export function startsOf(records: readonly LogRecord[]): readonly Start[] {
   return records.flatMap((record) =>
     record.type === 'incarnation' ? [{ incarnation: record.incarnation, run: record.run }] : [],
   )
 }
 
-/** Whether this folder never took part in a cluster. Such a folder has no records except its starts. */
+/** Whether this directory never took part in a cluster. Such a directory has no records except its starts. */
 export function isBlank(records: readonly LogRecord[]): boolean {
   const [identity, ...others] = records
   return (

@@ -248,7 +248,7 @@ export const holderMessage = union('type', {
   reopen: epochFields,
   batch: batchFields,
   close: { session },
-  /** Requests the present state by a linearizable read, and then every change. */
+  /** Requests the current state by a linearizable read, and then every change. */
   observe: { id: count, election },
   unobserve: { id: count },
   /** If `election` is null, asks for all elections. */
@@ -450,7 +450,7 @@ export const registrySnapshot = object<RegistrySnapshot>({
 const peerFields = { peer: id, storageId: id, incarnation: count, run: id }
 
 export const logRecord = union('type', {
-  /** The first record of every folder. `blank` is absent in folders of a version without foundings. */
+  /** The first record of every directory. `blank` is absent in directories of a version without foundings. */
   identity: { cluster: text(253), peer: id, storageId: id, blank: optional(flag) },
   /** Written before this peer takes part in the cluster that this founding starts. */
   founding: { ...foundingFields, replaces: optional(flag) },

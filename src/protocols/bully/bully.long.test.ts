@@ -29,7 +29,7 @@ describe('B1: any single crash, and any order of recovery', () => {
       const alive = world.ids.filter((id) => id !== victim)
       expect(world.run(3_000, () => leadsOf(world).some((id) => alive.includes(id)))).toBe(true)
       world.run(1_000)
-      // The highest living peer leads, unless the present leader is alive.
+      // The highest living peer leads, unless the current leader is alive.
       expect(world.leaders('e')).toEqual([alive.at(-1)])
       world.start(victim)
       world.run(20)

@@ -12,7 +12,7 @@ export interface Progress {
   match: number
   /** The next entry to send. */
   next: number
-  /** `probe`: one append at a time, until the logs are known to agree. `replicate`: pipelined. */
+  /** `probe` sends one append at a time until the logs are known to match, and `replicate` pipelines them. */
   mode: 'probe' | 'replicate'
   /** The last index of each unanswered append, oldest first. */
   inflight: number[]

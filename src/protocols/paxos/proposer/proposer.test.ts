@@ -235,7 +235,7 @@ describe('a leader', () => {
 })
 
 describe('a candidate id', () => {
-  it('passes to the next process after a crash, also if the answers are read late', () => {
+  it('passes to the next process after a crash, even if the answers are read late', () => {
     const cluster = new PaxosCluster()
     cluster.join('p~1')
     cluster.campaign('p~1', 'i:p')

@@ -131,7 +131,7 @@ export function wake(proposer: Proposer, instance: Instance, moment: Moment): Pr
   return takeEffects(proposer)
 }
 
-/** Called once a heartbeat. `instant` was read before the call. */
+/** Called once per heartbeat. `instant` was read before the call. */
 export function beat<Instant>(
   proposer: Proposer<Instant>,
   { instant, ...moment }: Moment & { readonly instant: Instant },
