@@ -75,6 +75,16 @@ describe('PeerIdentities', () => {
     expect(identities.admit('b', shown('disk', 4, 'y', 'x'), 2, false)).toEqual({ is: 'new', first: false })
   })
 
+  it("accuses nobody if a dead process's handshake is read after its successor's, unless it keeps dialling", () => {
+    const identities = identitiesOf()
+    const folder = new Folder()
+    const [dead, restarted] = [folder.open(), folder.open()]
+    identities.admit('b', restarted, 0, false)
+    expect(identities.admit('b', dead, 5000, true)).toEqual({ is: 'overtaken' })
+    expect(identities.admit('b', restarted, 5001, true)).toEqual({ is: 'same' })
+    expect(identities.admit('b', dead, 7001, false).is).toBe('refused')
+  })
+
   it('refuses a lower start, and an equal one of another process, forever', () => {
     const identities = identitiesOf()
     identities.admit('b', shown('disk', 3, 'x'), 0, false)

@@ -28,12 +28,18 @@ interface Known extends Start {
   readonly storageId: string
   /** Undefined: nothing was received since this process started. */
   heardAtMs: number | undefined
+  /** The starts that came before this one. Empty until the peer has shown them to this process. */
+  earlier: readonly Start[]
+  /** When a handshake of one of those starts first arrived after this one's. */
+  overtakenAtMs?: number
 }
 
 export type Admission =
   | { readonly is: 'same' }
   /** Restarted, or seen for the first time. */
   | { readonly is: 'new'; readonly first: boolean }
+  /** Not let in, but no fault either: the sender has been restarted, and its successor's handshake was read first. */
+  | { readonly is: 'overtaken' }
   | { readonly is: 'refused'; readonly kind: FailureKind; readonly message: string }
 
 export class PeerIdentities {
@@ -48,7 +54,7 @@ export class PeerIdentities {
   ) {
     this.#liveMs = Math.max(CONNECTED_LIVE_MS, CONNECTED_LIVE_HEARTBEATS * heartbeatMs)
     for (const { peer, ...identity } of remembered)
-      this.#known.set(peer, { ...identity, heardAtMs: undefined })
+      this.#known.set(peer, { ...identity, heardAtMs: undefined, earlier: [] })
     this.#remember = remember
   }
 
@@ -75,15 +81,28 @@ export class PeerIdentities {
   /** `connected`: the known process of `peer` still has a connection. */
   admit(peer: string, shown: ProcessIdentity, nowMs: number, connected: boolean): Admission {
     const known = this.#known.get(peer)
+    if (known !== undefined && this.#isOvertaken(known, shown, nowMs)) return { is: 'overtaken' }
     const isLive = this.isLive(peer, nowMs, connected)
     const message = known === undefined ? undefined : objection(peer, known, shown, isLive)
     const kind = known?.storageId === shown.storageId ? 'duplicate-id' : 'duplicate-peer'
     if (message !== undefined) return { is: 'refused', kind, message }
-    if (known !== undefined && known.run === shown.run) return { is: 'same' }
-    const { storageId, incarnation, run } = shown
-    this.#known.set(peer, { storageId, incarnation, run, heardAtMs: nowMs })
+    const { storageId, incarnation, run, earlier } = shown
+    if (known?.run === run) {
+      known.earlier = earlier
+      return { is: 'same' }
+    }
+    this.#known.set(peer, { storageId, incarnation, run, earlier, heardAtMs: nowMs })
     this.#remember({ peer, storageId, incarnation, run })
     return { is: 'new', first: known === undefined }
+  }
+
+  /**
+   * After a pause, this process reads the handshakes that have piled up in any order, including those of dead
+   * processes. An earlier start that keeps dialling is alive, so its successor runs on a copy.
+   */
+  #isOvertaken(known: Known, shown: ProcessIdentity, nowMs: number): boolean {
+    if (!known.earlier.some(({ run }) => run === shown.run)) return false
+    return nowMs - (known.overtakenAtMs ??= nowMs) <= this.#liveMs
   }
 }
 

@@ -17,6 +17,7 @@ import { PeerIdentities } from './admission.ts'
 import { messageIn, peerHello, welcomeOf, type PeerHello, type Welcome } from './handshake.ts'
 import { strangerProblem } from './identity.ts'
 import type { LinkFailures } from './link-failures.ts'
+import { RESTARTED } from './peer-link.ts'
 import { Receipts } from './receipts.ts'
 import { ShownStarts } from './starts.ts'
 import type { Problem } from '../../errors/kinds.ts'
@@ -149,6 +150,7 @@ export class InboundPeers<ToPeer> {
     // A refusal carries no founding, so dial back with a hello, which shows this peer's founding to the other one.
     if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)
     if (wasBlank) return unavailableReply(self, membership.problem)
+    if (problem === RESTARTED) return unavailableReply(self, problem)
     if (problem !== undefined)
       return { code: 'DUPLICATE_ID', kind: problem.kind, message: problem.reason, details: { id: from } }
     // Earlier connections of the same process stay open, because messages on them still count.
@@ -208,6 +210,7 @@ export class InboundPeers<ToPeer> {
     if (objection !== undefined) return { kind: 'peer-not-ready', reason: objection }
     const now = this.#options.clock.monotonicMs()
     const admission = this.#identities.admit(peer, shown, now, this.isConnected(peer))
+    if (admission.is === 'overtaken') return RESTARTED
     if (admission.is === 'refused') return { kind: admission.kind, reason: admission.message }
     this.#identities.heard(peer, now)
     // Close the earlier process's connections, or its messages would be attributed to the new one.

@@ -59,6 +59,9 @@ interface Lanes {
 
 const unreachable = (reason: string): Problem => ({ kind: 'unreachable', reason })
 
+/** The process at the other end of a handshake has a successor. This passes by itself, so nobody is told. */
+export const RESTARTED = unreachable('the peer restarted')
+
 export class PeerLink {
   #problem = unreachable('not connected yet')
   readonly #options: LinkOptions
@@ -185,7 +188,8 @@ export class PeerLink {
       welcomed: (first, welcome) => {
         urgent = first
         const objection = this.#options.objection(welcome)
-        if (objection !== undefined) return fail({ ...objection, ending: 'rejected' })
+        if (objection !== undefined)
+          return fail({ ...objection, ending: objection === RESTARTED ? 'broken' : 'rejected' })
         first.handOver(
           {
             closed: (reason) => fail({ reason, kind: 'unreachable', ending: 'broken' }),
@@ -200,7 +204,7 @@ export class PeerLink {
           welcomed: (bulk, second) => {
             if (second.run === welcome.run) return this.#connected(first, bulk, welcome)
             bulk.destroy()
-            fail({ reason: 'the peer restarted', kind: 'unreachable', ending: 'broken' })
+            fail({ ...RESTARTED, ending: 'broken' })
           },
         })
       },
