@@ -1,51 +1,180 @@
 import type { HeldLeadership } from '../election/leadership.ts'
-import { messageOf } from '../errors.ts'
+import { isAbort } from '../election/run-work.ts'
+import { MandateError, messageOf } from '../errors.ts'
+import { formatDuration } from '../input/duration.ts'
 import type { Clock, Timer } from '../seams/clock.ts'
 import { deferred } from '../waiting/deferred.ts'
-import type { JobOutcome, RunEnd } from './record.ts'
-import type { JobRun, TickRequest } from './tick-request.ts'
+import type { JobSettings } from './options.ts'
+import type { JobRun, RunRequest } from './run-request.ts'
+import type { RunEnd } from './stored-job.ts'
 
-/** One call of a job's work. The election is kept until `allowRelease()`, even if the leadership is given up earlier. */
+/** Why this replica stops a run whose lease still holds, and how the record says so. */
+const STOP_REASONS = {
+  timeout: 'it timed out',
+  cancelled: 'an operator cancelled it',
+  resigned: 'an operator asked its replica to resign',
+  unhealthy: 'its replica became unhealthy',
+  closed: 'its replica was closed',
+  drained: 'its machine was drained',
+}
+
+export type StopReason = keyof typeof STOP_REASONS
+
+export interface AttemptEnd extends RunEnd {
+  /** What the work threw, or why it counts as failed. Absent if it only followed its signal. */
+  readonly failure?: { readonly error: unknown } | undefined
+  readonly mayRetry: boolean
+}
+
+type Settled = { readonly error: unknown } | 'returned'
+
+/**
+ * One call of a job's work. The election is kept until `allowRelease()`, even if the leadership is given up earlier.
+ *
+ * Work that is stopped gets one lease to settle, and is abandoned after that. A drain sets no such limit, and neither does
+ * a lost lease, because much correct work ignores its signal and neither of them keeps the job from running elsewhere.
+ */
 export class Attempt {
+  readonly request: RunRequest
   readonly run: HeldLeadership & JobRun
-  readonly #request: TickRequest
+  readonly #settings: JobSettings
   readonly #clock: Clock
+  readonly #reasons = new Set<StopReason>()
+  readonly #timers: Timer[] = []
   readonly #releasable = deferred<void>()
   readonly #abandoned = deferred<undefined>()
-  #patience: Timer | undefined
+  readonly #over = deferred<void>()
+  #isOver = false
+  #isHandover = false
+  /** The error of a run that timed out or was cancelled. */
+  #verdict: MandateError | undefined
 
-  constructor(request: TickRequest, attempt: number, leadership: HeldLeadership, clock: Clock) {
+  constructor(
+    request: RunRequest,
+    attempt: number,
+    leadership: HeldLeadership,
+    settings: JobSettings,
+    clock: Clock,
+  ) {
+    this.request = request
     this.run = Object.assign(leadership, { tick: new Date(request.tick), attempt })
-    this.#request = request
+    this.#settings = settings
     this.#clock = clock
     leadership.drainFirst(this.#releasable.promise)
+    void leadership.lost.then((reason) => reason === 'unhealthy' && this.stop(reason))
   }
 
-  /** Never rejects. */
-  async execute(): Promise<RunEnd> {
-    const { work } = this.#request.plan
-    const working = (async () => work(this.run))()
-    this.#request.attempt = working
-    const failure = working.then(() => undefined, messageOf)
-    const error = await Promise.race([failure, this.#abandoned.promise])
-    return { outcome: this.#outcome(error), endedAt: this.#clock.wallMs(), error }
+  /** Resolves when `close()` need not wait for the work any longer, which may be long after it was abandoned. */
+  get over(): Promise<void> {
+    return this.#over.promise
   }
 
-  /** Aborts the work's signal, and stops waiting for the work after `patienceMs`. */
-  interrupt(patienceMs: number): void {
-    this.run.end('resigned')
-    this.#patience ??= this.#clock.setTimer(patienceMs, () => this.#abandoned.resolve(undefined))
+  /** Resolves when the work has settled or was abandoned. `failedLate` gets the error of abandoned work. Never rejects. */
+  async execute(failedLate: (error: unknown) => void): Promise<AttemptEnd> {
+    const { timeoutMs } = this.#settings
+    if (timeoutMs !== Infinity) this.#timers.push(this.#clock.setTimer(timeoutMs, () => this.stop('timeout')))
+    // A cancellation may have arrived while the start was being recorded.
+    const working = (async () => this.#verdict ?? this.request.plan.work(this.run))()
+    const settling = working.then(
+      (): Settled => 'returned',
+      (error: unknown): Settled => ({ error }),
+    )
+    void settling.then(() => this.#finish())
+    this.request.attempt = Promise.race([settling, this.over]).then(() =>
+      this.#verdict === undefined ? working : Promise.reject(this.#verdict),
+    )
+    this.request.attempt.catch(() => undefined)
+    const settled = await Promise.race([settling, this.#abandoned.promise])
+    if (settled === undefined)
+      void settling.then((late) => this.#failureIn(late)).then((late) => late && failedLate(late.error))
+    return this.#endOf(settled)
+  }
+
+  /** Aborts the work's signal. `end` gives up the leadership in another way than by resigning. */
+  stop(reason: StopReason, end?: () => void): void {
+    if (this.#isOver || this.#reasons.has(reason)) return
+    this.#reasons.add(reason)
+    if (this.run.isValid()) this.#isHandover = reason === 'closed' || reason === 'drained'
+    if (reason === 'timeout' || reason === 'cancelled') this.#verdict ??= this.#errorFor(reason)
+    if (reason !== 'drained')
+      this.#timers.push(this.#clock.setTimer(this.#settings.leaseMs, () => this.#abandon(reason)))
+    end?.()
+    this.run.end('resigned', this.#verdict)
   }
 
   allowRelease(): void {
-    this.#patience?.cancel()
     this.#releasable.resolve()
   }
 
-  #outcome(error: string | undefined): JobOutcome {
+  /** A replica often turns unhealthy or resigns because it is shutting down, so `close()` still waits after those. */
+  #abandon(reason: StopReason): void {
+    this.#abandoned.resolve(undefined)
+    if (reason !== 'resigned' && reason !== 'unhealthy') this.#finish()
+  }
+
+  #finish(): void {
+    this.#isOver = true
+    for (const timer of this.#timers) timer.cancel()
+    this.#over.resolve()
+  }
+
+  /** `settled` is undefined if the work was abandoned. */
+  #endOf(settled: Settled | undefined): AttemptEnd {
+    const endedAt = this.#clock.wallMs()
+    const failure = this.#failureIn(settled)
+    // A closed replica is about to exit, which ends its work as a crash would.
+    const isStuck = [...this.#reasons].some((reason) => reason !== 'closed' && reason !== 'drained')
+    const verdict = settled === undefined && isStuck ? this.#abandonment() : this.#verdict
+    if (verdict !== undefined) {
+      const mayRetry = settled !== undefined && !this.#reasons.has('cancelled')
+      return { outcome: 'failed', endedAt, error: verdict.message, failure: { error: verdict }, mayRetry }
+    }
+    const error = failure && messageOf(failure.error)
     // Work may have stopped early only if it could see the loss. Synchronous work that outlasted its lease is complete.
-    if (this.run.reason !== undefined || this.run.wasFoundExpired) return 'interrupted'
-    if (this.#request.plan.source === 'node-cron') return 'ended'
-    return error === undefined ? 'succeeded' : 'failed'
+    if (this.run.reason !== undefined || this.run.wasFoundExpired) {
+      const why = error ?? `the run was stopped because ${this.#why()}`
+      return {
+        outcome: 'interrupted',
+        endedAt,
+        error: why,
+        failure,
+        isHandover: this.#isHandover,
+        mayRetry: false,
+      }
+    }
+    if (this.request.plan.source === 'node-cron') return { outcome: 'ended', endedAt, mayRetry: false }
+    return {
+      outcome: failure ? 'failed' : 'succeeded',
+      endedAt,
+      error,
+      failure,
+      mayRetry: failure !== undefined,
+    }
+  }
+
+  #failureIn(settled: Settled | undefined): AttemptEnd['failure'] {
+    if (typeof settled !== 'object') return undefined
+    return this.run.reason !== undefined && isAbort(settled.error, this.run.signal) ? undefined : settled
+  }
+
+  #why(): string {
+    const [reason] = this.#reasons
+    return reason === undefined
+      ? `its leadership ended (${this.run.reason ?? 'expired'})`
+      : STOP_REASONS[reason]
+  }
+
+  #errorFor(reason: 'timeout' | 'cancelled'): MandateError {
+    const afterMs = this.#settings.timeoutMs
+    return reason === 'timeout'
+      ? new MandateError('TIMEOUT', `the run timed out after ${formatDuration(afterMs)}`, { afterMs })
+      : new MandateError('CANCELLED', 'the run was cancelled by an operator', {})
+  }
+
+  #abandonment(): MandateError {
+    const afterMs = this.#settings.leaseMs
+    const stopped = this.#verdict?.message ?? `the run was stopped because ${this.#why()}`
+    const message = `${stopped}, and was abandoned when its work had not ended ${formatDuration(afterMs)} later`
+    return new MandateError('TIMEOUT', message, { afterMs }, { cause: this.#verdict })
   }
 }

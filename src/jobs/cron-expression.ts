@@ -8,6 +8,8 @@ import type { NextTick } from './timetable.ts'
 const EXPRESSION = "a cron expression such as '0 3 * * *'"
 const ZONE = "an IANA time zone such as 'Europe/Berlin'"
 const CACHED_MAX = 256
+/** Accepts steps such as `0/5`, and treats `0 2,14 * * *` like `0 2 * * *` when daylight saving time begins or ends. */
+const DIALECT = { sloppyRanges: true, fixedTimeRule: 'no-wildcard' } as const
 
 /** Jobs with the same times share their calculations, which take about half a millisecond each in a time zone. */
 export class CronExpressions {
@@ -25,14 +27,19 @@ export class CronExpressions {
   }
 }
 
-function cronOf(expression: string, timezone: string | undefined): Cron {
+/** @throws INVALID_OPTIONS */
+export function checkTimezone(timezone: string | undefined): void {
   try {
     if (timezone !== undefined) Intl.DateTimeFormat('en', { timeZone: timezone })
   } catch {
     throw invalidOption('timezone', timezone, ZONE)
   }
+}
+
+function cronOf(expression: string, timezone: string | undefined): Cron {
+  checkTimezone(timezone)
   try {
-    return new Cron(expression, timezone === undefined ? {} : { timezone })
+    return new Cron(expression, timezone === undefined ? DIALECT : { ...DIALECT, timezone })
   } catch (error) {
     throw invalidOption('expression', expression, `${EXPRESSION} (${messageOf(error)})`)
   }

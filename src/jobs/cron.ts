@@ -1,24 +1,22 @@
 /** Asks for the ticks of a `jobs.cron()` job: each one as it falls due, and whatever was outstanding at the start. */
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
-import { RETRY_MS, type Job } from './job.ts'
-import { hasBegun, mayBegin, type JobRecord } from './record.ts'
-import type { JobWork } from './tick-request.ts'
-import type { Timetable } from './timetable.ts'
+import type { Job } from './job.ts'
+import { RETRY_MS } from './memos.ts'
+import type { JobWork } from './run-request.ts'
+import { hasBegun, mayBegin } from './run-rules.ts'
+import { openLane, type StoredJob } from './stored-job.ts'
+import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
-/** Timers follow the monotonic clock, so a long wait is split up to notice a wall clock that was set. */
-const SLEEP_MAX_MS = 30_000
+/** How long a rolling deploy may take, during which old replicas still record the next tick of the old expression. */
+const DEPLOY_MS = 3_600_000
 
 type Ask = (tick: number) => void
 
 export function startCron(job: Job, timetable: Timetable, work: JobWork): void {
-  const { settings, reports } = job.parts
-  const { catchUpMs, repeats } = settings
-  const ask: Ask = (tick) => {
-    const result = job.ask({ tick, work, source: 'cron', deadline: tick + catchUpMs, repeats })
-    result.catch((error: unknown) => reports.workFailed(error))
-  }
-  job.timetable = timetable
+  const { catchUpMs } = job.parts.settings
+  const ask: Ask = (tick) => void job.ask({ tick, work, source: 'cron', deadline: tick + catchUpMs })
+  job.schedule(timetable, work)
   void keepTime(job, timetable, ask)
   void catchUp(job, timetable, ask)
 }
@@ -35,22 +33,41 @@ async function keepTime({ parts, closing }: Job, timetable: Timetable, ask: Ask)
 }
 
 async function catchUp(job: Job, timetable: Timetable, ask: Ask): Promise<void> {
-  const { backend, settings, reports, list } = job.parts
-  const record = await firstRead(job)
+  const { backend, settings, reports, list, controls } = job.parts
+  const record = await readPatiently(job)
   if (record === undefined) return
   reports.seen(record)
   list.add(record.job, { isNew: false })
-  const { tick, outcome, nextTick } = record
+  const { tick, outcome, nextTick, trigger } = record
   const nowMs = backend.env.clock.wallMs()
   const outstanding = timetable.firstOutstanding(record)
+  const isUnfinished =
+    tick !== null &&
+    hasBegun(tick, record) &&
+    (outcome === 'running' || mayBegin(tick, record, settings.repeats))
   if (outstanding <= nowMs) ask(timetable.latest(outstanding, nowMs))
-  else if (tick !== null && hasBegun(tick, record) && mayBegin(tick, record, settings.repeats)) ask(tick)
+  else if (isUnfinished) ask(tick)
+  const isControlled = controls.of(record.job).length > 0 || trigger?.retryAt !== undefined
   // A new job records its first tick, so that even this one is caught up after an outage.
-  else if (outcome === 'running' || nextTick !== outstanding) job.wantTurn()
+  if (nextTick !== outstanding || openLane(record) !== undefined || isControlled) job.wantTurn()
+  if (nextTick !== null && nextTick !== outstanding) await defendNextTick(job, timetable)
+}
+
+/** After the expression has changed, corrects the next tick until no replica with the old one has written it for a while. */
+async function defendNextTick(job: Job, timetable: Timetable): Promise<void> {
+  const { clock } = job.parts.backend.env
+  for (let untilMs = clock.monotonicMs() + DEPLOY_MS; clock.monotonicMs() < untilMs;) {
+    await pauseAtMost(clock, SLEEP_MAX_MS, job.closing)
+    const record = await readPatiently(job)
+    if (record === undefined) return
+    if (record.nextTick === timetable.withNextTick(record).nextTick) continue
+    job.wantTurn()
+    untilMs = clock.monotonicMs() + DEPLOY_MS
+  }
 }
 
 /** Retries until the store answers. Resolves with undefined if the job is closed first. */
-async function firstRead(job: Job): Promise<JobRecord | undefined> {
+async function readPatiently(job: Job): Promise<StoredJob | undefined> {
   const { clock, random } = job.parts.backend.env
   for (let attempt = 1; !job.closing.aborted; attempt++) {
     try {

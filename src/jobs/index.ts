@@ -4,7 +4,9 @@
  * @module
  */
 export { createJobs } from './jobs.ts'
-export type { Jobs } from './jobs.ts'
+export type { Jobs } from './jobs-api.ts'
 export type { CronOptions, JobOptions, JobsOptions } from './options.ts'
-export type { JobOutcome, JobRecord } from './record.ts'
-export type { JobRun, JobWork } from './tick-request.ts'
+export type { JobHistoryEntry, JobRecord } from './record.ts'
+export type { JobRun, JobWork } from './run-request.ts'
+export type { JobsState } from './state.ts'
+export type { JobOutcome } from './stored-job.ts'

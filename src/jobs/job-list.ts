@@ -3,13 +3,8 @@ import { jsonIn } from '../clients/foreign-data.ts'
 import type { Election } from '../election/election.ts'
 import { isMandateError, MandateError } from '../errors.ts'
 import { answerWithin } from '../waiting/within.ts'
-import { coalesced, type MemoBackend } from './memos.ts'
+import { CLOSE_MS, coalesced, MEMO_BYTES, type MemoBackend } from './memos.ts'
 import { SharedMemo } from './shared-memo.ts'
-
-/** Every store accepts a memo of this size. */
-export const MEMO_BYTES = 60_000
-/** How long `close()` waits for additions, so that a short-lived process still lists its jobs. */
-const CLOSE_MS = 2000
 
 interface Change {
   readonly job: string

@@ -1,64 +1,56 @@
 /**
- * One job on one replica. Every replica with a tick due campaigns in the job's election and gets a turn. The first one
- * runs the tick. The others are its standbys: on their turn they find the run finished, or else it was interrupted.
+ * One job on one replica. Every replica with a run due campaigns in the job's election and gets a turn. The first one
+ * makes the attempt. The others are its standbys: on their turn they find the run ended, or else it was interrupted.
  */
-import type { Election } from '../election/election.ts'
+import type { OngoingFailure } from '../contract/backend.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
-import { RetryRule } from '../election/retry-rule.ts'
-import { allowManyListeners } from '../waiting/call-signal.ts'
+import type { Timer } from '../seams/clock.ts'
 import { backOffMs } from '../waiting/back-off.ts'
+import { allowManyListeners } from '../waiting/call-signal.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
-import { Attempt } from './attempt.ts'
-import type { JobList } from './job-list.ts'
-import type { MemoBackend } from './memos.ts'
-import type { OldSchedule } from './old-schedule.ts'
-import type { JobSettings } from './options.ts'
-import { isAfter, withEnd, withMissed, withStart, type JobRecord } from './record.ts'
-import type { JobReports, MissReason } from './reports.ts'
-import type { StoredRecord } from './stored-record.ts'
-import { TickRequest, type JobRun, type TickPlan } from './tick-request.ts'
-import type { Timetable } from './timetable.ts'
+import { activePause, isCancelled } from './controls.ts'
+import { holdElection } from './hold-election.ts'
+import type { JobParts } from './job-parts.ts'
+import { RETRY_MS } from './memos.ts'
+import { RunRequest, type JobWork, type RunPlan } from './run-request.ts'
+import { mayBegin } from './run-rules.ts'
+import { Runner } from './runner.ts'
+import { SkippedTicks } from './skipped-ticks.ts'
+import { LANES, runIn, withEnd, withoutFurtherAttempts, type Lane, type StoredJob } from './stored-job.ts'
+import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 import { WaitingTick } from './waiting-tick.ts'
-
-export const RETRY_MS = [200, 4000] as const
-const MISSED_MAX = 1000
-
-export interface JobParts {
-  readonly settings: JobSettings
-  readonly backend: MemoBackend
-  readonly election: Election
-  readonly record: StoredRecord
-  readonly reports: JobReports
-  readonly list: JobList
-  readonly oldSchedule: OldSchedule
-}
+import { WaitingTrigger } from './waiting-trigger.ts'
 
 export class Job {
   readonly parts: JobParts
-  /** Set by `jobs.cron()`. */
-  timetable: Timetable | undefined
-  readonly #waiting: WaitingTick
-  readonly #retryRule: RetryRule
-  /** Ticks that this replica has reported as missed, and has yet to count in the record. */
-  readonly #missed = new Set<number>()
+  readonly runner: Runner
+  readonly #tick: WaitingTick
+  readonly #skipped: SkippedTicks
   readonly #closing = new AbortController()
-  /** Writes outlast `closing`, because a tick whose start is recorded still has to run. */
-  readonly #writes = new AbortController()
+  /** Only a job of `cron()` has work that can be triggered. */
+  #trigger: WaitingTrigger | undefined
   /** The request whose start is being recorded, or whose work runs. */
-  #current: TickRequest | undefined
-  #attempt: Attempt | undefined
+  #current: RunRequest | undefined
   #turns: Promise<void> | undefined
   #wantsTurn = false
+  #retryTimer: Timer | undefined
+  #failure: OngoingFailure | undefined
 
   constructor(parts: JobParts) {
     this.parts = parts
-    this.#retryRule = new RetryRule(parts.backend, 'campaign')
+    this.runner = new Runner(parts)
     allowManyListeners(this.closing)
-    this.#waiting = new WaitingTick({
+    this.#skipped = new SkippedTicks(parts, () => this.runner.timetable)
+    this.#tick = new WaitingTick({
       clock: parts.backend.env.clock,
       known: () => parts.record.newest,
       read: () => this.read(),
-      missed: (tick, reason) => this.#miss(tick, reason),
+      isPaused: (tick) => this.#skipped.isPaused(tick),
+      gaveUp: (tick, reason) => {
+        if (this.closing.aborted) return
+        this.#skipped.giveUp(tick, reason)
+        if (this.#skipped.isPending) this.wantTurn()
+      },
       storeFailed: (error) => this.storeFailed(error),
     })
   }
@@ -67,61 +59,73 @@ export class Job {
     return this.#closing.signal
   }
 
-  get run(): JobRun | undefined {
-    return this.#attempt?.run
+  get isCron(): boolean {
+    return this.#trigger !== undefined
+  }
+
+  /** Why this job cannot use the store at present. */
+  get failure(): OngoingFailure | undefined {
+    return this.#failure
+  }
+
+  schedule(timetable: Timetable, work: JobWork): void {
+    this.runner.timetable = timetable
+    this.#trigger = new WaitingTrigger(this.parts, work)
   }
 
   /** Settles like the work if the tick runs here, and resolves with undefined otherwise. */
-  async ask(plan: TickPlan): Promise<unknown> {
-    const isAsked = plan.tick === this.#current?.tick || plan.tick === this.#waiting.request?.tick
-    if (isAsked || this.closing.aborted) return undefined
-    const request = new TickRequest(plan)
-    this.#waiting.add(request)
+  ask(plan: RunPlan): Promise<unknown> {
+    const asked = [this.#current, this.#tick.request]
+    const isAsked = asked.some((request) => request?.lane === 'tick' && request.tick === plan.tick)
+    if (isAsked || this.closing.aborted) return Promise.resolve(undefined)
+    const request = new RunRequest(plan, this.parts.settings)
+    this.#tick.add(request)
     if (!request.settled.aborted) this.wantTurn()
     return request.result
   }
 
-  /** Wins the election once more, to bring the record up to date. */
+  /** Wins the election once more, to bring the record up to date and to begin whatever is due. */
   wantTurn(): void {
     this.#wantsTurn = true
     if (!this.closing.aborted) this.#turns ??= this.#takeTurns()
   }
 
-  read(): Promise<JobRecord> {
-    return this.#withOldSchedule(this.parts.record.read(this.closing))
+  controlsChanged(): void {
+    this.runner.stopCancelled()
+    this.wantTurn()
+  }
+
+  async read(): Promise<StoredJob> {
+    const record = await this.#withSharedMemos(this.parts.record.read(this.closing))
+    if (this.#turns === undefined) this.#failure = undefined
+    return record
   }
 
   storeFailed(error: unknown): void {
-    if (!this.closing.aborted) this.parts.reports.storeFailed(error)
+    if (this.closing.aborted) return
+    this.#failure = { error, since: this.#failure?.since ?? this.parts.backend.env.clock.wallMs() }
+    this.parts.reports.storeFailed(error)
   }
 
   /** Starts nothing new, and waits for the run that is under way. */
   async close(): Promise<void> {
-    this.#closing.abort()
+    this.#closing.abort('closed')
+    this.#retryTimer?.cancel()
     this.#leaveWaitingTick()
     await this.#turns
     this.#leaveWaitingTick()
+    await this.runner.finished()
     await this.parts.election.close()
-  }
-
-  /** Cuts `close()` short. */
-  interrupt(): void {
-    if (this.#attempt === undefined) this.#writes.abort()
-    else this.#attempt.interrupt(this.parts.settings.leaseMs)
   }
 
   async #takeTurns(): Promise<void> {
     const { backend, election } = this.parts
     const { clock, random } = backend.env
+    const options = { signal: this.closing, onHandoverRequest: this.runner.handOver }
     let failures = 0
-    while (!this.closing.aborted && (this.#wantsTurn || this.#waiting.request !== undefined)) {
+    while (!this.closing.aborted && (this.#wantsTurn || this.#dueRequest() !== undefined)) {
       try {
-        const leadership = (await election.campaign({ signal: this.closing })) as HeldLeadership
-        try {
-          await this.#takeTurn(leadership)
-        } finally {
-          await leadership.release()
-        }
+        await holdElection(backend, election, options, (leadership) => this.#takeTurn(leadership))
         failures = 0
       } catch (error) {
         this.#turnFailed(error)
@@ -129,42 +133,91 @@ export class Job {
       }
     }
     this.#turns = undefined
+    this.#awaitRetry()
   }
 
   /** A caller of `run()` gets a configuration error right away. `cron()` has no caller, so it reports and retries. */
   #turnFailed(error: unknown): void {
-    const hasCaller = this.timetable === undefined && this.#waiting.request !== undefined
-    const failsFast = hasCaller && !this.#retryRule.retries(error)
+    const hasCaller = !this.isCron && this.#tick.request !== undefined
+    const failsFast = hasCaller && !this.parts.retryRule.retries(error)
     this.#wantsTurn = !failsFast
-    if (failsFast) this.#waiting.take()?.fail(error)
+    if (failsFast) this.#tick.take()?.fail(error)
     else this.storeFailed(error)
   }
 
   async #takeTurn(leadership: HeldLeadership): Promise<void> {
-    const { record: stored, list, backend } = this.parts
-    const found = await this.#withOldSchedule(stored.open(this.closing))
+    const { record: stored, list, controls, backend, job } = this.parts
+    await this.#withSharedMemos(stored.open(this.closing))
     // Without the lease, an open run may belong to a healthy successor.
     if (!leadership.isValid()) return
-    list.add(found.job, { isNew: stored.isNew })
-    this.#waiting.review()
+    this.#failure = undefined
+    list.add(job, { isNew: stored.isNew })
+    controls.adviseIfDenied()
+    this.#settleRuns()
+    this.#skipped.confirm()
+    this.#tick.review(backend.env.clock.wallMs())
+    // The review may have dropped a request whose false start had kept its run open.
+    const found = this.#settleRuns()
     this.#wantsTurn = false
-    const request = this.#waiting.request
-    if (request !== undefined && !(await this.#claim(request, found, leadership))) return this.wantTurn()
-    const record = this.#countMissed(this.#closeOpenRun(found, request), request)
-    if (request === undefined) return this.#write(record, leadership)
+    const request = this.#dueRequest()
+    if (request?.lane === 'tick' && !(await this.#claim(request, found, leadership))) return this.wantTurn()
+    const record = this.#skipped.enterIn(found, this.#tick.request?.tick)
+    if (request === undefined) await this.runner.write(record, leadership)
+    else await this.#attempt(request, record, leadership)
+    this.#trigger?.removeFinished(stored.newest)
+  }
 
-    const token = leadership.token.toString()
-    const start = {
-      tick: request.tick,
-      replica: leadership.candidateId,
-      token,
-      startedAt: backend.env.clock.wallMs(),
+  /** Closes the runs that have lost their election, and applies pauses and cancellations to runs that could begin again. */
+  #settleRuns(): StoredJob {
+    const { record: stored, reports, settings } = this.parts
+    let record = stored.newest
+    for (const lane of LANES) {
+      const isOwn = this.#requests().some((request) => request.lane === lane && request.isFalseStart(record))
+      const isInterrupted = runIn(record, lane).outcome === 'running' && !isOwn
+      if (isInterrupted) record = withEnd(record, { outcome: 'interrupted', endedAt: null }, lane)
+      if (this.#isStopped(record, lane, isOwn)) record = withoutFurtherAttempts(record, lane)
+      const isSuperseded = lane === 'tick' && (this.#tick.request?.tick ?? record.tick) !== record.tick
+      // The report comes before the write, so that a crash in between cannot hide the interruption.
+      if (isInterrupted) reports.ended(runIn(record, lane), lane, settings.repeats && !isSuperseded)
     }
-    await this.#run(withStart(record, start), request, leadership)
+    return stored.remember(record)
+  }
+
+  #isStopped(record: StoredJob, lane: Lane, isFalseStart: boolean): boolean {
+    const run = runIn(record, lane)
+    if (run.tick === null || run.attempt === 0 || !(isFalseStart || mayBegin(run.tick, run, true)))
+      return false
+    const controls = this.parts.controls.of(this.parts.job)
+    return isCancelled(controls, lane, run.tick) || (lane === 'tick' && activePause(controls) !== undefined)
+  }
+
+  #requests(): RunRequest[] {
+    const requests = [this.#tick.request, this.#trigger?.requestIn(this.parts.record.newest)]
+    return requests.filter((request) => request !== undefined)
+  }
+
+  /** Ticks and triggers alternate, so that neither starves the other. A false start goes first, because its run is open. */
+  #dueRequest(): RunRequest | undefined {
+    const record = this.parts.record.newest
+    const nowMs = this.parts.backend.env.clock.wallMs()
+    const due = this.#requests().filter((request) => request.notBefore(record) <= nowMs)
+    return due.find((request) => request.isFalseStart(record)) ?? due.at(record.latest === 'trigger' ? 0 : -1)
+  }
+
+  /** Nobody holds the election while a retry waits, so that any replica can take it. */
+  #awaitRetry(): void {
+    const { backend, record } = this.parts
+    const { clock } = backend.env
+    const leftMs = Math.min(...this.#requests().map((each) => each.notBefore(record.newest))) - clock.wallMs()
+    this.#retryTimer?.cancel()
+    if (leftMs === Infinity || this.closing.aborted) return
+    this.#retryTimer = clock.setTimer(Math.min(Math.max(leftMs, 0), SLEEP_MAX_MS), () =>
+      leftMs <= SLEEP_MAX_MS ? this.wantTurn() : this.#awaitRetry(),
+    )
   }
 
   /** Whether `request` can still begin under this leadership, once no `createSchedule` can run its tick. */
-  async #claim(request: TickRequest, record: JobRecord, leadership: HeldLeadership): Promise<boolean> {
+  async #claim(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<boolean> {
     try {
       const isFree = await this.parts.oldSchedule.claim(record, request.tick, request.settled)
       return isFree && !request.settled.aborted && leadership.isValid()
@@ -174,79 +227,28 @@ export class Job {
     }
   }
 
-  /** Interruptions and misses are reported before they are written, so that a crash in between cannot hide them. */
-  #closeOpenRun(record: JobRecord, request: TickRequest | undefined): JobRecord {
-    if (record.outcome !== 'running' || request?.falseStarts.has(record.token) === true) return record
-    const ended = withEnd(record, { outcome: 'interrupted', endedAt: null })
-    const isSuperseded = request !== undefined && request.tick !== record.tick
-    this.parts.reports.ended(ended, 'interrupted', this.parts.settings.repeats && !isSuperseded)
-    return ended
-  }
-
-  #countMissed(record: JobRecord, request: TickRequest | undefined): JobRecord {
-    const reported = [...this.#missed].filter(
-      (tick) => isAfter(tick, record) && tick < (request?.tick ?? Infinity),
-    )
-    const outstanding =
-      this.timetable?.outstandingBefore(request?.tick ?? Math.max(...reported), record) ?? []
-    const unreported = outstanding.filter((tick) => !this.#missed.has(tick))
-    this.#missed.clear()
-    const ticks = [...reported, ...unreported].toSorted((a, b) => a - b)
-    if (ticks.length === 0) return record
-    if (unreported.length > 0) this.parts.reports.missed(outstanding, 'absent')
-    this.parts.reports.counted('missed', ticks.length)
-    return withMissed(record, ticks)
-  }
-
-  async #run(started: JobRecord, request: TickRequest, leadership: HeldLeadership): Promise<void> {
-    const { backend, record: stored, reports, settings } = this.parts
-    if (this.#waiting.request !== request) return this.wantTurn()
-    this.#current = this.#waiting.take()
-    let isOver = false
+  async #attempt(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<void> {
+    if (!request.mayBegin(record) || !this.#requests().includes(request)) return this.wantTurn()
+    if (request.lane === 'tick') this.#tick.take()
+    this.#current = request
     try {
-      request.falseStarts.add(started.token)
-      await this.#write(started, leadership)
-      if (!leadership.isValid()) return
-      request.falseStarts.clear()
-      this.#attempt = new Attempt(request, started.attempt, leadership, backend.env.clock)
-      const end = await this.#attempt.execute()
-      isOver = end.outcome !== 'interrupted' || request.plan.source === 'node-cron'
-      const ended = withEnd(started, end)
-      reports.ended(ended, end.outcome, settings.repeats)
-      // If this write fails, the next turn delivers the outcome.
-      stored.remember(ended)
-      await this.#write(ended, leadership)
+      await this.runner.attempt(request, record, leadership)
     } finally {
-      this.#attempt?.allowRelease()
-      this.#attempt = undefined
       this.#current = undefined
-      if (isOver) request.settle()
-      else this.#waiting.putBack(request)
+      // node-cron runs its task at most once for each call of its coordinator.
+      if (request.plan.source === 'node-cron' && request.attempt !== undefined) request.settle()
+      else if (request.lane === 'tick') this.#tick.putBack(request)
     }
   }
 
-  async #write(record: JobRecord, { token }: HeldLeadership): Promise<void> {
-    await this.parts.record.write(this.timetable?.withNextTick(record) ?? record, token, this.#writes.signal)
-    this.#retryRule.succeeded()
-    this.parts.reports.seen(record)
-  }
-
-  async #withOldSchedule(reading: Promise<JobRecord>): Promise<JobRecord> {
-    const { record, oldSchedule } = this.parts
-    await Promise.all([reading, oldSchedule.refresh()])
+  async #withSharedMemos(reading: Promise<StoredJob>): Promise<StoredJob> {
+    const { record, oldSchedule, controls } = this.parts
+    await Promise.all([reading, oldSchedule.refresh(), controls.refresh()])
     return record.remember(oldSchedule.mergeInto(record.newest))
   }
 
-  #miss(tick: number, reason: MissReason): void {
-    if (this.closing.aborted) return
-    this.parts.reports.missed([tick], reason)
-    if (!isAfter(tick, this.parts.record.newest) || this.#missed.size >= MISSED_MAX) return
-    this.#missed.add(tick)
-    this.wantTurn()
-  }
-
   #leaveWaitingTick(): void {
-    const request = this.#waiting.take()
+    const request = this.#tick.take()
     if (request === undefined) return
     this.parts.reports.leftToOthers(request.tick)
     request.settle()

@@ -1,93 +1,36 @@
+import { AsyncResource } from 'node:async_hooks'
+import type { OngoingFailure } from '../contract/backend.ts'
 import { createElection, type Election } from '../election/election.ts'
 import { checkKeys, ELECTION_OPTIONS, electionSettings } from '../election/options.ts'
 import type { ElectionOptions, ElectionSettings } from '../election/options.ts'
+import { RetryRule } from '../election/retry-rule.ts'
 import { MandateError } from '../errors.ts'
 import { prometheusText } from '../observability/prometheus-text.ts'
 import { machineDrain } from '../system/drain-folder.ts'
+import { inCurrentContext } from '../waiting/async-context.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
-import { CronExpressions } from './cron-expression.ts'
+import { checkTimezone, CronExpressions } from './cron-expression.ts'
 import { startCron } from './cron.ts'
 import { JobList } from './job-list.ts'
+import type { SharedParts } from './job-parts.ts'
 import { Job } from './job.ts'
-import type { MemoBackend } from './memos.ts'
+import type { Jobs } from './jobs-api.ts'
 import { jobMetrics } from './metrics.ts'
 import { jobElection, listElection } from './names.ts'
 import { NodeCronCoordinator } from './node-cron.ts'
 import { OldSchedule } from './old-schedule.ts'
-import {
-  CATCH_UP_MS,
-  check,
-  checkDuration,
-  checkedBackend,
-  checkedTick,
-  checkJobName,
-  JOB_OPTIONS,
-  jobSettings,
-} from './options.ts'
-import type { CronOptions, JobOptions, JobSettings, JobsOptions } from './options.ts'
-import { readJob, readJobs } from './read-jobs.ts'
-import type { JobRecord } from './record.ts'
-import { JobReports } from './reports.ts'
+import { JobOperator } from './operator.ts'
+import { check, checkDuration, checkedBackend, checkedTick, checkJobName } from './options.ts'
+import { defaultSettings, JOB_OPTIONS, jobSettings } from './options.ts'
+import type { JobOptions, JobSettings, JobsOptions } from './options.ts'
+import { readControls, readJob, readJobs } from './read-jobs.ts'
+import { JobReports, logSafely } from './reports.ts'
+import type { JobWork, RunPlan } from './run-request.ts'
+import { stateOf, type JobsState, type Phase } from './state.ts'
 import { stayConnected } from './stay-connected.ts'
+import { StoredControls } from './stored-controls.ts'
 import { StoredRecord } from './stored-record.ts'
-import type { JobRun, JobWork, TickPlan } from './tick-request.ts'
 import { Timetable } from './timetable.ts'
-
-/**
- * The scheduled jobs of one replica. A tick runs if any healthy replica asks for it. It begins at most once, unless the
- * job has `onInterrupted: 'repeat'`. Runs of one job do not overlap while the lease holds.
- *
- * The methods are bound, so you can destructure them.
- */
-export interface Jobs {
-  /**
-   * Runs `work` at the times of a cron expression, until `close()`. A tick that was missed during a deploy or an outage is
-   * caught up within `catchUpMs`. An error of `work` is recorded, and reported as a background failure.
-   * @throws INVALID_OPTIONS for a bad expression or time zone, or a job that is already registered; INVALID_NAME, CLOSED
-   */
-  readonly cron: (job: string, expression: string, work: JobWork, options?: CronOptions) => void
-  /**
-   * Asks for one tick on behalf of another scheduler. `tick` is the planned time, as a date or in ms since 1970, and must
-   * be the same on all replicas. Resolves with the value of `work`, or with undefined if the tick did not run here.
-   * A job keeps the options of its first call.
-   * @throws the error of `work`; the store's error if it has refused access from the start, or still fails after
-   * `catchUpMs`; INVALID_OPTIONS, INVALID_NAME, CLOSED
-   */
-  readonly run: <T>(
-    job: string,
-    tick: Date | number,
-    work: JobWork<T>,
-    options?: JobOptions,
-  ) => Promise<T | undefined>
-  /** Called by node-cron (`setRunCoordinator`) to ask whether a tick runs here. */
-  readonly shouldRun: (key: string) => Promise<boolean>
-  /** Called by node-cron when the task has ended. */
-  readonly onComplete: (key: string) => Promise<void>
-  /** The signal and token of a job while it runs on this replica, for node-cron tasks. */
-  readonly leadershipOf: (job: string) => JobRun | undefined
-  /**
-   * Reads the job's record from the store. Resolves with undefined if it has none.
-   * @throws BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, INVALID_OPTIONS, CLOSED
-   */
-  readonly last: (job: string) => Promise<JobRecord | undefined>
-  /**
-   * Reads the records of all jobs of this name, and formats them as Prometheus metrics.
-   * @throws BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, CLOSED
-   */
-  readonly metrics: () => Promise<string>
-  /**
-   * Removes a retired job from `mandate status`, the dashboard and the metrics. Its record stays.
-   * @throws BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, INVALID_OPTIONS, CLOSED
-   */
-  readonly forget: (job: string) => Promise<void>
-  /**
-   * Starts nothing new, and keeps renewing until this replica's runs have ended or `drainMs` has elapsed. Other jobs
-   * continue on other replicas meanwhile. Idempotent. Never rejects.
-   */
-  readonly close: () => Promise<void>
-  /** The same as `close()`. */
-  [Symbol.asyncDispose](): Promise<void>
-}
 
 /**
  * Creates this replica's side of the jobs called `name`, and connects to the backend in the background.
@@ -100,80 +43,115 @@ export function createJobs(options: JobsOptions): Jobs {
 class ReplicaJobs implements Jobs {
   readonly #options: ElectionOptions
   readonly #settings: ElectionSettings
-  readonly #backend: MemoBackend
   readonly #defaults: JobSettings
+  readonly #timezone: string | undefined
   readonly #drainMs: number
-  readonly #list: JobList
-  readonly #oldSchedule: OldSchedule
+  readonly #shared: SharedParts
+  readonly #operator: JobOperator
   readonly #jobs = new Map<string, Job>()
+  /** Unscheduled jobs whose last run may still be under way, with the end of their `close()`. */
+  readonly #retiring = new Map<Job, Promise<void>>()
   readonly #expressions = new CronExpressions()
   readonly #nodeCron = new NodeCronCoordinator((job, tick, work) =>
-    this.#ask(this.#job(job, {}), tick, work, 'node-cron'),
+    this.#ask(job, {}, tick, work, 'node-cron'),
   )
+  /** A job's loops outlive the call that starts them, so they run in the async context of `createJobs()`. */
+  readonly #context = new AsyncResource('mandate.jobs')
   readonly #closed = new AbortController()
   readonly #connected: Promise<void>
+  #phase: Phase
+  #failure: OngoingFailure | undefined
   #closing: Promise<void> | undefined
 
   constructor(options: JobsOptions) {
-    checkKeys(options, [...ELECTION_OPTIONS, 'onInterrupted', 'catchUpMs', 'drainMs'], '')
-    const { onInterrupted, catchUpMs, drainMs = Infinity, ...electionOptions } = options
+    checkKeys(options, [...new Set([...ELECTION_OPTIONS, ...JOB_OPTIONS]), 'timezone', 'drainMs'], '')
+    const { onInterrupted, catchUpMs, retries, timeoutMs, timezone, drainMs = Infinity, ...rest } = options
     checkDuration('drainMs', drainMs, 0)
+    checkTimezone(timezone)
     this.#drainMs = drainMs
-    this.#options = { ...electionOptions, logger: false }
-    this.#settings = electionSettings(electionOptions)
-    const { name, backend, leaseMs } = this.#settings
-    this.#backend = checkedBackend(backend)
-    this.#defaults = jobSettings(
-      { onInterrupted, catchUpMs },
-      { repeats: false, catchUpMs: CATCH_UP_MS, leaseMs },
-    )
-    this.#list = new JobList(this.#backend, this.#lock(listElection(name)))
-    this.#oldSchedule = new OldSchedule(this.#backend, this.#lock(name))
-    this.#connected = stayConnected(this.#settings, {
-      signal: allowManyListeners(this.#closed.signal),
-      beforeClose: () => {
-        this.#interrupt()
-        return this.close()
-      },
-    })
+    this.#timezone = timezone
+    this.#options = { ...rest, logger: false }
+    this.#settings = electionSettings(rest)
+    const { name, leaseMs } = this.#settings
+    this.#defaults = jobSettings({ onInterrupted, catchUpMs, retries, timeoutMs }, defaultSettings(leaseMs))
+    this.#shared = this.#sharedParts()
+    const { backend, controls } = this.#shared
+    this.#operator = new JobOperator({ name, backend, leaseMs, controls, offers: (job) => this.#offers(job) })
+    this.#phase = { type: 'connecting', since: this.#nowMs }
+    this.#connected = this.#connect()
+  }
+
+  get state(): JobsState {
+    const jobs = this.#allJobs
+    const failures = [this.#failure, this.#shared.controls.failure, ...jobs.map(({ failure }) => failure)]
+    const running = jobs.filter(({ runner }) => runner.run !== undefined).map(({ parts }) => parts.job)
+    return stateOf(this.#phase, failures, running)
   }
 
   readonly cron: Jobs['cron'] = (name, expression, work, options = {}) => {
     checkKeys(options, [...JOB_OPTIONS, 'timezone'], '')
-    check(typeof work === 'function', 'work', work, 'a function')
-    const nowMs = this.#backend.env.clock.wallMs()
-    const next = this.#expressions.parse(expression, options.timezone, nowMs)
-    const job = this.#job(name, options)
-    check(job.timetable === undefined, 'job', name, 'a name that no other call of cron() has')
-    startCron(job, new Timetable(next, nowMs), work)
+    const bound = boundWork(work)
+    const nowMs = this.#nowMs
+    const next = this.#expressions.parse(expression, options.timezone ?? this.#timezone, nowMs)
+    this.#context.runInAsyncScope(() => {
+      const job = this.#job(name, options)
+      check(
+        !job.isCron,
+        'job',
+        name,
+        'a name that no other call of cron() has, so unschedule() that job first',
+      )
+      startCron(job, new Timetable(next, nowMs), bound)
+    })
   }
 
   readonly run = async <T>(job: string, tick: Date | number, work: JobWork<T>, options: JobOptions = {}) => {
     checkKeys(options, JOB_OPTIONS, '')
-    check(typeof work === 'function', 'work', work, 'a function')
-    return (await this.#ask(this.#job(job, options), tick, work, 'run')) as T | undefined
+    return (await this.#ask(job, options, tick, boundWork(work), 'run')) as T | undefined
+  }
+
+  readonly trigger: Jobs['trigger'] = (job) => this.#operate('trigger', job)
+  readonly pause: Jobs['pause'] = (job) => this.#operate('pause', job)
+  readonly resume: Jobs['resume'] = (job) => this.#operate('resume', job)
+  readonly cancel: Jobs['cancel'] = (job) => this.#operate('cancel', job)
+
+  readonly unschedule: Jobs['unschedule'] = async (name) => {
+    checkJobName(name)
+    const job = this.#jobs.get(name)
+    if (job === undefined || this.#closing !== undefined) return
+    this.#jobs.delete(name)
+    // Waiting for the run would never end if the job's own work called this.
+    this.#retiring.set(
+      job,
+      job.close().finally(() => this.#retiring.delete(job)),
+    )
   }
 
   readonly shouldRun = this.#nodeCron.shouldRun
   readonly onComplete = this.#nodeCron.onComplete
-  readonly leadershipOf: Jobs['leadershipOf'] = (job) => this.#jobs.get(job)?.run
+
+  readonly leadershipOf: Jobs['leadershipOf'] = (name) =>
+    this.#jobsNamed(name).find(({ runner }) => runner.run !== undefined)?.runner.run
 
   readonly last: Jobs['last'] = async (job) => {
     checkJobName(job)
-    this.#closed.signal.throwIfAborted()
-    return readJob(this.#backend, jobElection(this.#settings.name, job), this.#closed.signal)
+    const { name } = this.#settings
+    const { backend } = this.#shared
+    const { signal } = this.#closed
+    signal.throwIfAborted()
+    return readJob(backend, jobElection(name, job), signal, await readControls(backend, name, signal))
   }
 
   readonly metrics: Jobs['metrics'] = async () => {
     const { name } = this.#settings
     this.#closed.signal.throwIfAborted()
-    return prometheusText(jobMetrics(name, await readJobs(this.#backend, name, this.#closed.signal)))
+    return prometheusText(jobMetrics(name, await readJobs(this.#shared.backend, name, this.#closed.signal)))
   }
 
   readonly forget: Jobs['forget'] = async (job) => {
     checkJobName(job)
     this.#closed.signal.throwIfAborted()
-    await this.#list.remove(job)
+    await this.#shared.list.remove(job)
   }
 
   readonly close = (): Promise<void> => (this.#closing ??= this.#close());
@@ -182,10 +160,88 @@ class ReplicaJobs implements Jobs {
     return this.close()
   }
 
-  #ask(job: Job, tick: Date | number, work: JobWork, source: TickPlan['source']): Promise<unknown> {
-    const nowMs = this.#backend.env.clock.wallMs()
-    const { catchUpMs, repeats } = job.parts.settings
-    return job.ask({ tick: checkedTick(tick, nowMs), work, source, deadline: nowMs + catchUpMs, repeats })
+  get #nowMs(): number {
+    return this.#settings.backend.env.clock.wallMs()
+  }
+
+  get #allJobs(): readonly Job[] {
+    return [...this.#jobs.values(), ...this.#retiring.keys()]
+  }
+
+  #jobsNamed(name: string): readonly Job[] {
+    return [this.#jobs.get(name), ...this.#retiring.keys()].filter(
+      (job): job is Job => job?.parts.job === name,
+    )
+  }
+
+  #offers(name: string): 'cron' | 'run' | undefined {
+    const job = this.#jobs.get(name)
+    return job && (job.isCron ? 'cron' : 'run')
+  }
+
+  #sharedParts(): SharedParts {
+    const { name, logger, exclusivity } = this.#settings
+    const backend = checkedBackend(this.#settings.backend)
+    const log = (message: string): void => logSafely(logger, this.#settings.env, message)
+    return {
+      backend,
+      drain: machineDrain(),
+      list: new JobList(backend, this.#lock(listElection(name), exclusivity)),
+      oldSchedule: new OldSchedule(backend, this.#lock(name, exclusivity), log),
+      controls: new StoredControls(backend, name, {
+        // All candidates of an election need the same mode, and `mandate job` does not know that of the replicas.
+        lock: (election) => this.#lock(election, 'time'),
+        changed: (job) => this.#jobsNamed(job).forEach((each) => each.controlsChanged()),
+      }),
+    }
+  }
+
+  /** An election that is held only to write its memo, which an unhealthy or drained replica may do as well. */
+  #lock(name: string, exclusivity: ElectionSettings['exclusivity']): Election {
+    const { candidateId: id, releaseOnExit } = this.#settings
+    return createElection({ ...this.#options, name, exclusivity, releaseOnExit, candidate: { id } })
+  }
+
+  #connect(): Promise<void> {
+    const beforeClose = (): Promise<void> => {
+      this.#interrupt()
+      return this.close()
+    }
+    return stayConnected(
+      this.#settings,
+      { signal: allowManyListeners(this.#closed.signal), beforeClose },
+      {
+        connected: () => {
+          this.#failure = undefined
+          if (this.#phase.type !== 'closed') this.#phase = { type: 'ready', since: this.#nowMs }
+        },
+        failed: (error) => (this.#failure = { error, since: this.#failure?.since ?? this.#nowMs }),
+      },
+    )
+  }
+
+  async #operate(action: 'trigger' | 'pause' | 'resume' | 'cancel', job: string): Promise<void> {
+    this.#closed.signal.throwIfAborted()
+    await this.#context.runInAsyncScope(() => this.#operator[action](job))
+  }
+
+  #ask(
+    name: string,
+    options: JobOptions,
+    tick: Date | number,
+    work: JobWork,
+    source: RunPlan['source'],
+  ): Promise<unknown> {
+    return this.#context.runInAsyncScope(() => {
+      const job = this.#job(name, options)
+      const nowMs = this.#nowMs
+      return job.ask({
+        tick: checkedTick(tick, nowMs),
+        work,
+        source,
+        deadline: nowMs + job.parts.settings.catchUpMs,
+      })
+    })
   }
 
   #job(name: string, options: JobOptions): Job {
@@ -196,44 +252,44 @@ class ReplicaJobs implements Jobs {
     const isUnchanged = JSON.stringify(jobSettings(options, settings)) === JSON.stringify(settings)
     check(isUnchanged, 'options', JSON.stringify(options), `the same options in every call for job '${name}'`)
     this.#jobs.set(name, job)
+    this.#shared.controls.follow()
     return job
   }
 
   #createJob(job: string, settings: JobSettings): Job {
     const { name, logger, candidateId } = this.#settings
     const { leaseMs } = settings
-    const backend = this.#backend
+    const { backend, drain } = this.#shared
     // A candidate id has one lease, so a job with another lease needs another id.
     const id = leaseMs === this.#defaults.leaseMs ? candidateId : `${candidateId}-${leaseMs}ms`
     const candidate = { ...this.#options.candidate, id }
     const options = { ...this.#options, name: jobElection(name, job), leaseMs, candidate }
     return new Job({
+      ...this.#shared,
+      job,
       settings,
-      backend,
-      election: createElection(options, machineDrain()),
+      election: createElection(options, drain),
+      retryRule: new RetryRule(backend, 'campaign'),
       record: new StoredRecord(backend, options.name, job),
-      reports: new JobReports({ name, job }, backend.env, logger),
-      list: this.#list,
-      oldSchedule: this.#oldSchedule,
+      reports: new JobReports({ name, job }, this.#settings.env, logger),
     })
   }
 
-  /** An election that is held only to write its memo, which an unhealthy or drained replica may do as well. */
-  #lock(name: string): Election {
-    return createElection({ ...this.#options, name, candidate: { id: this.#settings.candidateId } })
-  }
-
   #interrupt(): void {
-    for (const job of this.#jobs.values()) job.interrupt()
+    for (const { runner } of this.#allJobs) runner.interrupt()
   }
 
   async #close(): Promise<void> {
-    const { clock } = this.#backend.env
+    const { backend, list, oldSchedule, controls } = this.#shared
+    const { clock } = backend.env
+    this.#phase = { type: 'closed', since: this.#nowMs }
     const limit =
       this.#drainMs === Infinity ? undefined : clock.setTimer(this.#drainMs, () => this.#interrupt())
-    await Promise.all([...this.#jobs.values()].map((job) => job.close()))
+    for (const { runner } of this.#allJobs) runner.announceClosing()
+    await Promise.all([...[...this.#jobs.values()].map((job) => job.close()), ...this.#retiring.values()])
     limit?.cancel()
-    await Promise.all([this.#list.close(), this.#oldSchedule.close()])
+    // The controls stay open until now, so that a cancellation can end a run that holds up `close()`.
+    await Promise.all([list.close(), oldSchedule.close(), controls.close(this.#closedError())])
     this.#closed.abort(this.#closedError())
     await this.#connected
     this.#settings.releaseId()
@@ -242,4 +298,10 @@ class ReplicaJobs implements Jobs {
   #closedError(): MandateError {
     return new MandateError('CLOSED', `the jobs '${this.#settings.name}' are closed`, { what: 'jobs' })
   }
+}
+
+/** The work runs later, from a loop that all callers share, but must see the async context of its own caller. */
+function boundWork(work: JobWork): JobWork {
+  check(typeof work === 'function', 'work', work, 'a function')
+  return inCurrentContext(work)
 }

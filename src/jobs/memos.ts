@@ -1,10 +1,18 @@
 /** Confirmed writes to the memo of an election. Some backends let only the election's leader write it. */
 import type { Backend, Guarantee, Memo, MemoChange } from '../contract/backend.ts'
+import { MEMO_STORED } from '../contract/memo.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
 import { backOffMs } from '../waiting/back-off.ts'
 import { pause } from '../waiting/pause.ts'
 
 export type MemoBackend = Backend<Guarantee> & { readonly memo: Memo }
+
+/** Every store accepts a memo of this size. */
+export const MEMO_BYTES = 60_000
+/** How long `close()` waits for writes in the background, so that a short-lived process still completes them. */
+export const CLOSE_MS = 2000
+/** The first and the longest pause before the store is asked again after an error. */
+export const RETRY_MS = [200, 4000] as const
 
 const RETRY_FIRST_MS = 50
 const RETRY_MAX_MS = 1000
@@ -15,7 +23,7 @@ export function hasMemo(backend: Backend<Guarantee>): backend is MemoBackend {
 }
 
 /**
- * Resolves once the store shows the new text. A write may be dropped or lose its answer, so only reading it back counts.
+ * Resolves once the new text is stored. A write may be dropped in silence, so it is read back unless the driver confirms it.
  * @throws the store's error after a few seconds of retries, or BACKEND_UNAVAILABLE if somebody else changed the memo
  */
 export async function writeMemo(
@@ -28,7 +36,7 @@ export async function writeMemo(
   let failure: unknown
   for (let attempt = 1; env.clock.monotonicMs() < untilMs; attempt++) {
     try {
-      await memo.write(election, change, { signal })
+      if ((await memo.write(election, change, { signal })) === MEMO_STORED) return
       const found = await memo.read(election, { signal })
       if (found === change.to) return
       if (found !== change.from) break

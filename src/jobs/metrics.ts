@@ -1,6 +1,7 @@
 /** Prometheus metrics of jobs. They come from the records, so all replicas agree and a restart resets nothing. */
 import { gauge, type Labels, type MetricFamily } from '../observability/prometheus-text.ts'
-import { durationOf, OUTCOMES, type JobRecord } from './record.ts'
+import type { JobRecord } from './record.ts'
+import { durationOf, OUTCOMES } from './stored-job.ts'
 
 export function jobMetrics(name: string, records: readonly JobRecord[]): readonly MetricFamily[] {
   if (records.length === 0) return []

@@ -19,3 +19,18 @@ export function jobElection(name: string, job: string): string {
 export function listElection(name: string): string {
   return `${name}.jobs`
 }
+
+/** The election whose memo holds the triggers, pauses and cancellations. */
+export function controlsElection(name: string): string {
+  return `${name}.jobs.controls`
+}
+
+/** A `mandate job` command that can be pasted into a shell. */
+export function jobCommand(action: string, name: string, job: string): string {
+  const words = [name, job].map((word) =>
+    /^[\w.:/@=+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`,
+  )
+  return ['mandate job', action, ...(words.some((word) => /^'?-/.test(word)) ? ['--'] : []), ...words].join(
+    ' ',
+  )
+}

@@ -6,13 +6,14 @@
  */
 import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
 import type { Election } from '../election/election.ts'
+import { formatDuration } from '../input/duration.ts'
 import { AHEAD_MAX_MS, readTicks, writeTicks, type Begun } from '../schedule/ticks.ts'
 import type { Clock } from '../seams/clock.ts'
 import { pause } from '../waiting/pause.ts'
-import { MEMO_BYTES } from './job-list.ts'
-import { coalesced, type MemoBackend } from './memos.ts'
-import { isAfter, parseRecord, withEnd, withStart, type JobRecord } from './record.ts'
+import { coalesced, MEMO_BYTES, type MemoBackend } from './memos.ts'
+import { isAfter } from './run-rules.ts'
 import { SharedMemo } from './shared-memo.ts'
+import { parseRecord, withEnd, withStart, type StoredJob } from './stored-job.ts'
 
 /** Marks the entries that `createJobs` wrote. For those, the job's own record decides. */
 const OWN_TOKEN = 'jobs'
@@ -20,7 +21,7 @@ const OWN_TOKEN = 'jobs'
 const TAKEN_OVER_AT = 'mandate.takenOverAt'
 /** For this long after taking over, ticks are still entered, so that the deploy can be rolled back. */
 const ROLLBACK_MS = 7 * 86_400_000
-const FIRST_TICK_LOOKS = 30
+const FIRST_TICK_MS = 30_000
 const LOOK_MS = 1000
 
 interface Claim {
@@ -37,11 +38,18 @@ export class OldSchedule {
   readonly #clock: Clock
   readonly #memo: SharedMemo<Claim>
   readonly #hasLeader: () => Promise<boolean>
+  readonly #explainWait: () => void
   #text: string | null = null
   /** Undefined if no schedule has run a tick under this name. */
   #seen: ScheduleMemo | undefined
+  /** When all jobs stop waiting for a leader's first tick, on the monotonic clock. Set when the first job begins to wait. */
+  #waitUntilMs: number | undefined
 
-  constructor(backend: MemoBackend, election: Election) {
+  constructor(backend: MemoBackend, election: Election, log: (message: string) => void) {
+    this.#explainWait = () =>
+      log(
+        `the election '${election.name}' has a leader, so new jobs wait up to ${formatDuration(FIRST_TICK_MS)} in case it is a createSchedule()`,
+      )
     this.#clock = backend.env.clock
     this.#memo = new SharedMemo(backend, election, (text, claims) => this.#apply(text, claims))
     this.#hasLeader = coalesced(async () => (await election.current()).type === 'led')
@@ -52,7 +60,7 @@ export class OldSchedule {
   }
 
   /** Advances `record` to the newest tick that a schedule has begun. */
-  mergeInto(record: JobRecord): JobRecord {
+  mergeInto(record: StoredJob): StoredJob {
     const tick = this.#begunIn(this.#seen, record.job)
     if (tick === undefined || !isAfter(tick, record)) return record
     const begun = withStart(record, { tick, replica: null, token: null, startedAt: null })
@@ -61,7 +69,7 @@ export class OldSchedule {
   }
 
   /** Resolves when no schedule can begin `tick` any more. The result is false if one already has. */
-  async claim(record: JobRecord, tick: number, signal: AbortSignal): Promise<boolean> {
+  async claim(record: StoredJob, tick: number, signal: AbortSignal): Promise<boolean> {
     if (record.tick === null) await this.#awaitFirstTick(signal)
     if (this.#seen === undefined) return true
     if (this.#clock.wallMs() > (this.#seen.takenOverAt ?? Infinity) + ROLLBACK_MS) return true
@@ -75,8 +83,10 @@ export class OldSchedule {
 
   /** A leader without a memo is a schedule before its first tick, or an unrelated election. Only waiting tells which. */
   async #awaitFirstTick(signal: AbortSignal): Promise<void> {
-    for (let looks = 0; this.#seen === undefined && looks < FIRST_TICK_LOOKS; looks++) {
+    while (this.#seen === undefined && this.#clock.monotonicMs() < (this.#waitUntilMs ?? Infinity)) {
       if (!(await this.#hasLeader())) return this.refresh()
+      if (this.#waitUntilMs === undefined) this.#explainWait()
+      this.#waitUntilMs ??= this.#clock.monotonicMs() + FIRST_TICK_MS
       await pause(this.#clock, LOOK_MS, signal)
       await this.refresh()
     }

@@ -3,13 +3,14 @@ import type { ElectionOptions } from '../election/options.ts'
 import { MandateError } from '../errors.ts'
 import { invalidOption } from '../input/invalid-option.ts'
 import { hasMemo, type MemoBackend } from './memos.ts'
-import { isTime } from './record.ts'
+import { isTime } from './stored-job.ts'
 
 /** Options that can be given for all jobs, and overridden for one. */
 export interface JobOptions {
   /**
    * What happens to a tick whose replica died or lost its lease during the run. Either way it is reported as
-   * JOB_INTERRUPTED. With `repeat` it also runs again from the start, up to three attempts in all.
+   * JOB_INTERRUPTED. With `repeat` it also runs again from the start, until it has been interrupted three times.
+   * Interruptions by `close()` or a drain do not count.
    * @default 'skip'
    */
   readonly onInterrupted?: 'skip' | 'repeat' | undefined
@@ -24,6 +25,18 @@ export interface JobOptions {
    * @default the backend's
    */
   readonly leaseMs?: number | undefined
+  /**
+   * How often a failed run starts again, on any replica, until the next tick is due. The delay is 5 s at first, and grows
+   * fourfold up to 15 minutes. A run that was cancelled or abandoned is never retried.
+   * @default 0
+   */
+  readonly retries?: number | undefined
+  /**
+   * How long one attempt may take, in ms. Then its signal aborts and the attempt fails with TIMEOUT. Work that has not
+   * stopped one lease later is abandoned, so the next tick can overlap it.
+   * @default Infinity
+   */
+  readonly timeoutMs?: number | undefined
 }
 
 export interface CronOptions extends JobOptions {
@@ -31,7 +44,7 @@ export interface CronOptions extends JobOptions {
   readonly timezone?: string | undefined
 }
 
-export interface JobsOptions extends ElectionOptions, JobOptions {
+export interface JobsOptions extends ElectionOptions, CronOptions {
   /**
    * How long `close()` waits for running jobs before it aborts their signals, in ms. They then get one lease to stop.
    * @default Infinity
@@ -43,19 +56,26 @@ export interface JobSettings {
   readonly repeats: boolean
   readonly catchUpMs: number
   readonly leaseMs: number
+  readonly retries: number
+  readonly timeoutMs: number
 }
 
-export const JOB_OPTIONS = ['onInterrupted', 'catchUpMs', 'leaseMs'] as const
+export const JOB_OPTIONS = ['onInterrupted', 'catchUpMs', 'leaseMs', 'retries', 'timeoutMs'] as const
 
 /** Longer than a deploy or a database failover, yet short enough to keep a nightly job out of the working day. */
-export const CATCH_UP_MS = 3_600_000
+const CATCH_UP_MS = 3_600_000
 const CATCH_UP_MIN_MS = 1000
 /** Ticks only move forward, so one in a wrong unit would block its job for good. */
 const AHEAD_MAX_MS = 86_400_000
 
+export function defaultSettings(leaseMs: number): JobSettings {
+  return { repeats: false, catchUpMs: CATCH_UP_MS, leaseMs, retries: 0, timeoutMs: Infinity }
+}
+
 /** @throws INVALID_OPTIONS */
 export function jobSettings(options: JobOptions, defaults: JobSettings): JobSettings {
   const { onInterrupted, catchUpMs = defaults.catchUpMs, leaseMs = defaults.leaseMs } = options
+  const { retries = defaults.retries, timeoutMs = defaults.timeoutMs } = options
   check(
     [undefined, 'skip', 'repeat'].includes(onInterrupted),
     'onInterrupted',
@@ -63,8 +83,10 @@ export function jobSettings(options: JobOptions, defaults: JobSettings): JobSett
     "'skip' or 'repeat'",
   )
   checkDuration('catchUpMs', catchUpMs, CATCH_UP_MIN_MS)
+  checkDuration('timeoutMs', timeoutMs, 1)
+  check(Number.isInteger(retries) && retries >= 0, 'retries', retries, 'a whole number, at least 0')
   const repeats = onInterrupted === undefined ? defaults.repeats : onInterrupted === 'repeat'
-  return { repeats, catchUpMs, leaseMs }
+  return { repeats, catchUpMs, leaseMs, retries, timeoutMs }
 }
 
 /** @throws INVALID_OPTIONS, UNSUPPORTED */

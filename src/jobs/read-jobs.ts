@@ -1,33 +1,47 @@
 /** Reads the records of jobs without taking part in their elections. */
 import { createElection } from '../election/election.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
+import { controlsOf, NO_CONTROLS, parseControls, type Controls } from './controls.ts'
 import { parseList } from './job-list.ts'
 import type { MemoBackend } from './memos.ts'
-import { jobElection, listElection } from './names.ts'
-import { parseRecord, type JobRecord } from './record.ts'
+import { controlsElection, jobElection, listElection } from './names.ts'
+import { recordOf, type JobRecord } from './record.ts'
+import { isRefusal } from './stored-controls.ts'
+import { openLane, parseRecord, runIn, withEnd, type StoredJob } from './stored-job.ts'
 
 const READS_AT_ONCE = 50
 
-/** A run whose election is no longer held shows as interrupted, even if no replica is left to record that. */
-export async function readJob(
+export async function readStoredJob(
+  backend: MemoBackend,
+  election: string,
+  signal: AbortSignal,
+): Promise<StoredJob | undefined> {
+  return parseRecord(await backend.memo.read(election, { signal }))
+}
+
+/** Without permission to read them there are none, as for the replicas. */
+export async function readControls(
   backend: MemoBackend,
   name: string,
   signal: AbortSignal,
-): Promise<JobRecord | undefined> {
-  const read = async (): Promise<JobRecord | undefined> =>
-    parseRecord(await backend.memo.read(name, { signal }))
-  const record = await read()
-  if (record?.outcome !== 'running') return record
-  const election = createElection({ name, backend, logger: false })
+): Promise<Controls> {
   try {
-    if ((await election.current({ signal })).type !== 'vacant') return record
-  } finally {
-    await election.close()
+    return parseControls(await backend.memo.read(controlsElection(name), { signal })) ?? NO_CONTROLS
+  } catch (error) {
+    if (isRefusal(error)) return NO_CONTROLS
+    throw error
   }
-  // The run may have ended normally between the two requests.
-  const latest = await read()
-  const isAbandoned = latest?.outcome === 'running' && latest.token === record.token
-  return isAbandoned ? { ...latest, outcome: 'interrupted' } : latest
+}
+
+/** The record in the memo of `election`. Its job counts as paused if `controls` say so. */
+export async function readJob(
+  backend: MemoBackend,
+  election: string,
+  signal: AbortSignal,
+  controls = NO_CONTROLS,
+): Promise<JobRecord | undefined> {
+  const stored = await readNoticingCrashes(backend, election, signal)
+  return stored && recordOf(stored, controlsOf(controls, stored.job))
 }
 
 /** The records of the jobs that `createJobs` runs under `name`, sorted by job. */
@@ -38,10 +52,36 @@ export async function readJobs(
 ): Promise<JobRecord[]> {
   allowManyListeners(signal)
   const jobs = parseList(await backend.memo.read(listElection(name), { signal })).toSorted()
+  const controls = jobs.length === 0 ? NO_CONTROLS : await readControls(backend, name, signal)
   const records: (JobRecord | undefined)[] = []
   while (jobs.length > 0) {
-    const reads = jobs.splice(0, READS_AT_ONCE).map((job) => readJob(backend, jobElection(name, job), signal))
+    const reads = jobs
+      .splice(0, READS_AT_ONCE)
+      .map((job) => readJob(backend, jobElection(name, job), signal, controls))
     records.push(...(await Promise.all(reads)))
   }
   return records.filter((record) => record !== undefined)
+}
+
+/** A run whose election is no longer held shows as interrupted, even if no replica is left to record that. */
+async function readNoticingCrashes(
+  backend: MemoBackend,
+  name: string,
+  signal: AbortSignal,
+): Promise<StoredJob | undefined> {
+  const record = await readStoredJob(backend, name, signal)
+  const lane = record && openLane(record)
+  if (record === undefined || lane === undefined) return record
+  const election = createElection({ name, backend, logger: false })
+  try {
+    if ((await election.current({ signal })).type !== 'vacant') return record
+  } finally {
+    await election.close()
+  }
+  // The run may have ended normally between the two requests.
+  const latest = await readStoredJob(backend, name, signal)
+  if (latest === undefined || openLane(latest) !== lane) return latest
+  if (runIn(latest, lane).token !== runIn(record, lane).token) return latest
+  // The counts feed a counter, which must not fall if the run's replica records another outcome after all.
+  return { ...withEnd(latest, { outcome: 'interrupted', endedAt: null }, lane), counts: latest.counts }
 }

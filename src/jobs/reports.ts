@@ -4,13 +4,17 @@ import type { ElectionLogger } from '../election/logger.ts'
 import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
 import { publish } from '../observability/channels.ts'
-import { durationOf, mayBegin, type JobOutcome, type JobRecord } from './record.ts'
+import { jobCommand } from './names.ts'
+import type { JobRun } from './run-request.ts'
+import { mayBegin } from './run-rules.ts'
+import { durationOf, openLane, runIn } from './stored-job.ts'
+import type { JobOutcome, Lane, StoredJob, StoredRun } from './stored-job.ts'
 
 const MISS_REASONS = {
   absent: 'no replica was able to begin it in time',
   late: 'it could not begin within catchUpMs',
   superseded: 'a later tick was due before it could begin',
-  unreachable: 'this replica could not reach the store in time, although another one may have',
+  unreachable: 'the store could not be reached in time',
   future: 'its record holds a tick in the future. Check the clocks, and rename the job to start a new record',
 }
 
@@ -33,34 +37,48 @@ export class JobReports {
     this.#logger = logger
   }
 
-  /** `ticks` is sorted. The message leaves out the time, so that repeated warnings can be throttled. */
-  missed(ticks: readonly number[], reason: MissReason): void {
+  /** `ticks` is sorted. The message leaves out their times, so that repeated warnings can be throttled. */
+  missed(ticks: readonly number[], reason: MissReason, record?: StoredJob): void {
     const { job } = this.#about
     const [tick] = ticks
     if (tick === undefined) return
     const lastTick = ticks.at(-1)!
     const during = tick === lastTick ? `tick ${timeOf(tick)}` : `ticks ${timeOf(tick)} to ${timeOf(lastTick)}`
-    const message = `job '${job}' was missed: ${MISS_REASONS[reason]}`
+    const obstacle = reason === 'late' || reason === 'superseded' ? this.#obstacleIn(record) : ''
+    const message = `job '${job}' was missed: ${MISS_REASONS[reason]}${obstacle}`
     this.#env.report({
       during,
       error: new MandateError('JOB_MISSED', message, { job, tick, lastTick, reason }),
     })
   }
 
-  /** Reports how the run in `record` ended. */
-  ended(record: JobRecord, outcome: JobOutcome, repeats: boolean): void {
-    const { job, replica, attempt } = record
-    const tick = record.tick ?? 0
-    const durationMs = durationOf(record)
+  /** Reports how `run` ended. */
+  ended(run: StoredRun, lane: Lane, repeats: boolean): void {
+    const { job } = this.#about
+    const { replica, attempt, retryAt, endedAt, error } = run
+    const outcome = run.outcome as JobOutcome
+    const tick = run.tick ?? 0
+    const during = `${lane} ${timeOf(tick)}`
+    const durationMs = durationOf(run)
     this.counted(outcome, 1, durationMs)
-    if (outcome !== 'interrupted')
-      return this.#log(
-        `job '${job}' ${outcome} after ${formatDuration(durationMs ?? 0)} (tick ${timeOf(tick)})`,
-      )
-    const sequel = mayBegin(tick, record, repeats) ? 'can be repeated' : 'will not run again'
-    const message = `job '${job}' was interrupted on '${replica}' in attempt ${attempt} and may be half done. This tick ${sequel}`
-    const error = new MandateError('JOB_INTERRUPTED', message, { job, tick, replica, attempt })
-    this.#env.report({ during: `tick ${timeOf(tick)}`, error })
+    if (outcome !== 'interrupted') {
+      const retry =
+        retryAt === undefined ? '' : `, and will be retried in ${formatDuration(retryAt - endedAt!)}`
+      return this.#log(`job '${job}' ${outcome} after ${formatDuration(durationMs ?? 0)} (${during})${retry}`)
+    }
+    const why = error === null ? '' : ` (${error})`
+    const sequel = mayBegin(tick, run, repeats) ? 'can be repeated' : 'will not run again'
+    const message = `job '${job}' was interrupted on '${replica}' in attempt ${attempt}${why} and may be half done. This ${lane} ${sequel}`
+    this.#env.report({
+      during,
+      error: new MandateError('JOB_INTERRUPTED', message, { job, tick, replica, attempt }),
+    })
+  }
+
+  waitsFor(who: 'close()' | 'the drain', { tick }: JobRun): void {
+    this.#log(
+      `${who} waits for the run of ${timeOf(+tick)} of job '${this.#about.job}'. ${this.#cancelAdvice}`,
+    )
   }
 
   leftToOthers(tick: number): void {
@@ -79,15 +97,29 @@ export class JobReports {
     publish('mandate:job-outcome', () => ({ ...this.#about, outcome, count, durationMs }))
   }
 
-  seen({ lastSuccessAt }: JobRecord): void {
+  seen({ lastSuccessAt }: StoredJob): void {
     publish('mandate:job-record', () => ({ ...this.#about, lastSuccessAt }))
   }
 
   #log(message: string): void {
-    // A logger may throw, or return a promise that rejects.
-    const logged = (async () => this.#logger?.info(message))()
-    logged.catch((error: unknown) =>
-      this.#env.report({ during: 'logger of jobs', error, fromCallback: true }),
-    )
+    logSafely(this.#logger, this.#env, message)
   }
+
+  #obstacleIn(record: StoredJob | undefined): string {
+    const lane = record && openLane(record)
+    if (record === undefined || lane === undefined) return ''
+    const { tick, replica } = runIn(record, lane)
+    return `, because the run of ${timeOf(tick ?? 0)} is still going on '${replica}'. ${this.#cancelAdvice}`
+  }
+
+  get #cancelAdvice(): string {
+    return `If it hangs, end it with: ${jobCommand('cancel', this.#about.name, this.#about.job)}`
+  }
+}
+
+/** A logger may throw, or return a promise that rejects. */
+export function logSafely(logger: ElectionLogger | null, env: BackendEnv, message: string): void {
+  if (logger === null) return
+  const logged = (async () => logger.info(message))()
+  logged.catch((error: unknown) => env.report({ during: 'logger of jobs', error, fromCallback: true }))
 }

@@ -1,7 +1,7 @@
 import type { Election } from '../election/election.ts'
-import type { Leadership } from '../election/leadership.ts'
 import { settledOrAborted } from '../waiting/abort.ts'
 import { deferred, type Deferred } from '../waiting/deferred.ts'
+import { holdElection } from './hold-election.ts'
 import { coalesced, writeMemo, type MemoBackend } from './memos.ts'
 
 interface Update<Change> {
@@ -54,15 +54,12 @@ export class SharedMemo<Change> {
   async #writeAll(): Promise<void> {
     this.#isWriting = true
     while (this.#waiting.size > 0) {
-      let leadership: Leadership | undefined
       try {
-        leadership = await this.#election.campaign()
-        await this.#write(leadership.token)
+        await holdElection(this.#backend, this.#election, {}, ({ token }) => this.#write(token))
       } catch (error) {
         for (const { written } of this.#waiting) written.reject(error)
         this.#waiting.clear()
       }
-      await leadership?.resign()
     }
     this.#isWriting = false
   }

@@ -3,7 +3,7 @@ import type { ElectionSettings } from '../election/options.ts'
 import { isMandateError } from '../errors.ts'
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
-import { RETRY_MS } from './job.ts'
+import { RETRY_MS } from './memos.ts'
 
 /**
  * Keeps the backend running until `signal` aborts, although no election is held between ticks. That way an embedded peer
@@ -13,6 +13,7 @@ import { RETRY_MS } from './job.ts'
 export async function stayConnected(
   { name, backend, candidateId, leaseMs }: ElectionSettings,
   options: { readonly signal: AbortSignal; readonly beforeClose: () => Promise<void> },
+  on: { connected(): void; failed(error: unknown): void },
 ): Promise<void> {
   const { signal, beforeClose } = options
   const { env } = backend
@@ -27,12 +28,16 @@ export async function stayConnected(
       session = await backend.share({ candidateId, leaseMs }, options)
       await ended?.leave({}).catch(report)
       failures = 0
+      on.connected()
       // An outage may end the session. Checking for that sends no request.
       do await pauseAtMost(env.clock, leaseMs, signal)
       while (!signal.aborted && session.hasEnded !== true)
     } catch (error) {
       if (isMandateError(error, 'CLOSED')) void beforeClose()
-      else if (!signal.aborted) report(error)
+      else if (!signal.aborted) {
+        on.failed(error)
+        report(error)
+      }
       await pauseAtMost(env.clock, backOffMs(env.random, ++failures, ...RETRY_MS), signal)
     }
   }

@@ -1,12 +1,13 @@
 import { MandateError } from '../errors.ts'
 import { writeMemo, type MemoBackend } from './memos.ts'
-import { emptyRecord, isNewer, parseRecord, type JobRecord } from './record.ts'
+import { isNewer } from './run-rules.ts'
+import { emptyRecord, parseRecord, type StoredJob } from './stored-job.ts'
 
 /** One job's record in the store, and the newest version of it that this process has seen. */
 export class StoredRecord {
   readonly #backend: MemoBackend
   readonly #election: string
-  #newest: JobRecord
+  #newest: StoredJob
   /** The stored text, as of the last `open()` or `write()`. */
   #text: string | null = null
 
@@ -17,7 +18,7 @@ export class StoredRecord {
   }
 
   /** Never goes back, so a store that loses data does not make this process run a tick again. */
-  get newest(): JobRecord {
+  get newest(): StoredJob {
     return this.#newest
   }
 
@@ -26,24 +27,24 @@ export class StoredRecord {
     return this.#text === null
   }
 
-  remember(record: JobRecord | undefined): JobRecord {
+  remember(record: StoredJob | undefined): StoredJob {
     if (record !== undefined && !isNewer(this.#newest, record)) this.#newest = record
     return this.#newest
   }
 
-  async read(signal: AbortSignal): Promise<JobRecord> {
+  async read(signal: AbortSignal): Promise<StoredJob> {
     return this.remember(parseRecord(await this.#backend.memo.read(this.#election, { signal })))
   }
 
   /** Reads the record in order to change it. Call it after winning the election. */
-  async open(signal: AbortSignal): Promise<JobRecord> {
+  async open(signal: AbortSignal): Promise<StoredJob> {
     this.#text = await this.#backend.memo.read(this.#election, { signal })
     const record = parseRecord(this.#text)
     if (record === undefined && this.#text !== null) this.#reportDamage()
     return this.remember(record)
   }
 
-  async write(record: JobRecord, token: bigint, signal: AbortSignal): Promise<void> {
+  async write(record: StoredJob, token: bigint, signal: AbortSignal): Promise<void> {
     const to = JSON.stringify(record)
     if (to !== this.#text)
       await writeMemo(this.#backend, this.#election, { from: this.#text, to, token }, signal)

@@ -1,9 +1,12 @@
 /** Works out from a job's times and its record which ticks are outstanding. */
-import type { JobRecord } from './record.ts'
+import { accountedTick } from './run-rules.ts'
+import type { StoredJob } from './stored-job.ts'
 
 /** Returns the first tick after a time, or Infinity if there is none. Ticks are at least a second apart. */
 export type NextTick = (afterMs: number) => number
 
+/** Timers follow the monotonic clock, so a long wait is split up to notice a wall clock that was set. */
+export const SLEEP_MAX_MS = 30_000
 /** Counting every tick of a long outage would delay the run that ends it. */
 const COUNTED_MAX = 100
 
@@ -31,15 +34,17 @@ export class Timetable {
   }
 
   /**
-   * The first tick that the record does not account for. Starting from the recorded `nextTick` means that a changed
-   * expression invents no missed ticks.
+   * The first tick that the record does not account for. The recorded `nextTick` may stem from another expression. So
+   * earlier ticks count only since this process started, which neither invents missed ticks nor loses a real one.
    */
-  firstOutstanding({ tick, nextTick }: JobRecord): number {
-    return this.next(nextTick === null ? (tick ?? this.#sinceMs) : nextTick - 1)
+  firstOutstanding(record: StoredJob): number {
+    const accounted = accountedTick(record)
+    if (record.nextTick === null) return this.next(accounted ?? this.#sinceMs)
+    return this.next(Math.max(accounted ?? -Infinity, Math.min(record.nextTick - 1, this.#sinceMs)))
   }
 
   /** The outstanding ticks before `tick`. Of a very long series, it gives the first hundred and the last. */
-  outstandingBefore(tick: number, record: JobRecord): readonly number[] {
+  outstandingBefore(tick: number, record: StoredJob): readonly number[] {
     const ticks: number[] = []
     for (let each = this.firstOutstanding(record); each < tick; each = this.next(each)) {
       if (ticks.length === COUNTED_MAX) return [...ticks, this.latest(each, tick - 1)]
@@ -48,7 +53,7 @@ export class Timetable {
     return ticks
   }
 
-  withNextTick(record: JobRecord): JobRecord {
+  withNextTick(record: StoredJob): StoredJob {
     const nextTick = this.firstOutstanding(record)
     return { ...record, nextTick: nextTick === Infinity ? null : nextTick }
   }

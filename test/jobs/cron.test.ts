@@ -1,10 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import type { CronOptions } from '../../src/jobs/index.ts'
 import { playFleet } from './faulty-fleet.ts'
+import { DAY_MS, passUntil, THREE } from './nightly.ts'
 import { HOUR_MS, MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
-
-const DAY_MS = 24 * HOUR_MS
-const THREE = START + 3 * HOUR_MS
 
 function startNightly(world: World, id: string, options: CronOptions = {}, workMs = 0): Replica {
   const replica = world.start(id)
@@ -21,14 +19,17 @@ async function stoppedBeforeTick(): Promise<World> {
   return world
 }
 
-test('a new job waits for its first tick, and sends no request until then', async () => {
+test('a new job waits for its first tick, and until then only one poll serves all jobs', async () => {
   const world = testWorld({ wallMs: THREE + 1000 })
   const { jobs, backend } = startNightly(world, 'a')
+  for (const job of 'abc') jobs.cron(job, '0 0 1 6 *', () => undefined)
   await world.pass(1000)
   expect(await world.settle(jobs.last('report'))).toMatchObject({ tick: null, nextTick: THREE + DAY_MS })
   const read = vi.spyOn(backend.memo!, 'read')
-  await world.pass(5 * MINUTE_MS)
-  expect(read).not.toHaveBeenCalled()
+  await world.pass(MINUTE_MS)
+  expect(read.mock.calls.map(([name]) => name)).toEqual(
+    Array.from({ length: 30 }, () => 'jobs.jobs.controls'),
+  )
   expect(world.runs).toEqual([])
 })
 
@@ -76,6 +77,75 @@ test('a changed expression invents no missed tick', async () => {
   await world.pass(1000)
   expect([...world.runs, ...world.failures]).toEqual([])
   expect(await world.settle(a.jobs.last('report'))).toMatchObject({ nextTick: THREE + 23.5 * HOUR_MS })
+})
+
+test('after a deploy moves a job to an earlier time, that tick is next, and is caught up', async () => {
+  const world = testWorld({ wallMs: START, leaseMs: HOUR_MS })
+  const life = async (id: string, expression: string): Promise<number | null | undefined> => {
+    const replica = world.start(id, { timezone: 'UTC' })
+    replica.jobs.cron('report', expression, replica.work())
+    await world.pass(1000)
+    const record = await world.settle(replica.jobs.last('report'))
+    await world.settle(replica.jobs.close())
+    return record?.nextTick
+  }
+  expect(await life('old', '0 3 * * *')).toBe(THREE)
+  expect(await life('deployed', '0 1 * * *')).toBe(START + HOUR_MS)
+  await world.pass(HOUR_MS)
+  await life('restarted', '0 1 * * *')
+  expect(world.runs).toMatchObject([{ replica: 'restarted', tick: START + HOUR_MS }])
+})
+
+test('the last replica with the old expression does not leave the job overdue', async () => {
+  const world = testWorld()
+  const old = world.start('old')
+  old.jobs.cron('report', '*/10 * * * * *', old.work())
+  await world.pass(1000)
+  const { jobs } = startNightly(world, 'new')
+  await world.pass(2 * MINUTE_MS + 10_000)
+  await world.settle(old.jobs.close())
+  await world.pass(30_000)
+  expect(await world.settle(jobs.last('report'))).toMatchObject({ nextTick: THREE })
+  expect(world.failures).toEqual([])
+})
+
+test('a run by hand keeps the next tick', async () => {
+  const world = await stoppedBeforeTick()
+  const { jobs } = world.start('script')
+  await world.settle(jobs.run('report', THREE - 1, () => undefined))
+  expect(await world.settle(jobs.last('report'))).toMatchObject({ tick: THREE - 1, nextTick: THREE })
+})
+
+test.each([
+  ['another replica has run them', ['a'], 0],
+  ['no replica could', ['a', 'b'], 5],
+])('ticks during an outage are reported afterwards, and only if missed: %s', async (_, cutOff, missed) => {
+  const world = testWorld()
+  const replicas = ['a', 'b'].map((id) => world.start(id, { catchUpMs: 3000 }))
+  for (const replica of replicas) replica.jobs.cron('sync', '*/20 * * * * *', replica.work())
+  await world.pass(1000)
+  const backends = replicas.filter(({ id }) => cutOff.includes(id)).map(({ backend }) => backend)
+  for (const backend of backends) world.space.disconnect(backend)
+  await passUntil(world, START + 108_000)
+  expect(world.reported('JOB_MISSED')).toEqual([])
+  for (const backend of backends) world.space.reconnect(backend)
+  await world.pass(MINUTE_MS)
+  const reported = world.reported('JOB_MISSED').map(({ lastTick }) => lastTick)
+  expect(reported.filter((tick) => world.runs.some((run) => run.tick === tick))).toEqual([])
+  expect(reported.length > 0).toBe(missed > 0)
+  expect(await world.settle(replicas[0]!.jobs.last('sync'))).toMatchObject({ counts: { missed } })
+})
+
+test.each([
+  ['0 2,14 * * *', '2027-03-28T00:31Z', '2027-03-28T01:00Z'],
+  ['0 2,14 * * *', '2027-10-31T00:31Z', '2027-10-31T13:00Z'],
+  ['0/5 * * * *', '2027-03-28T00:31Z', '2027-03-28T00:35Z'],
+])("in the default zone of createJobs, '%s' after %s is next due at %s", async (expression, from, tick) => {
+  const world = testWorld({ wallMs: Date.parse(from) })
+  const { jobs } = world.start('a', { timezone: 'Europe/Berlin' })
+  jobs.cron('report', expression, () => undefined)
+  await world.pass(100)
+  expect(await world.settle(jobs.last('report'))).toMatchObject({ nextTick: Date.parse(tick) })
 })
 
 test.each([

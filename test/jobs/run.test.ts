@@ -249,6 +249,9 @@ test('bad input is refused with the name of the option', async () => {
     ['timeZone', () => jobs.cron('new', '0 3 * * *', work, { timeZone: 'UTC' } as never)],
     ['leaseMs', () => jobs.cron('new', '0 3 * * *', work, { leaseMs: -1 })],
     ['catchUpMs', () => createJobs({ name: 'jobs', backend, catchUpMs: 30 })],
+    ['retries', () => jobs.cron('new', '0 3 * * *', work, { retries: 1.5 })],
+    ['timeoutMs', () => jobs.cron('new', '0 3 * * *', work, { timeoutMs: '10m' as never })],
+    ['timezone', () => createJobs({ name: 'jobs', backend, timezone: 'Berlin' })],
     ['drainMs', () => createJobs({ name: 'jobs', backend, drainMs: NaN })],
     ['onInterrupted', () => createJobs({ name: 'jobs', backend, onInterrupted: 'retry' as never })],
   ]

@@ -8,7 +8,7 @@ import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { isMandateError, messageOf } from '../../../errors.ts'
 import type { MemoBackend } from '../../../jobs/memos.ts'
 import { checkedBackend } from '../../../jobs/options.ts'
-import { withEnd, withStart, type JobRecord, type RunEnd } from '../../../jobs/record.ts'
+import { withEnd, withStart, type RunEnd, type StoredJob } from '../../../jobs/stored-job.ts'
 import { StoredRecord } from '../../../jobs/stored-record.ts'
 import { isTransient } from '../../../waiting/back-off.ts'
 import { pauseAtMost } from '../../../waiting/pause.ts'
@@ -138,18 +138,18 @@ export class OncePer {
   }
 
   /** The start of the recorded run, unless the next one is due. */
-  #recentTick({ tick }: JobRecord): number | undefined {
+  #recentTick({ tick }: StoredJob): number | undefined {
     return tick === null || isDue(this.#tick, tick, this.#periodMs) ? undefined : tick
   }
 
   /** A process that began before the failure is a rival of that run, not its retry. */
-  #mayRetry({ outcome, replica, endedAt }: JobRecord): boolean {
+  #mayRetry({ outcome, replica, endedAt }: StoredJob): boolean {
     const { retryFailed, id } = this.#plan
     const followsFailure = outcome === 'failed' && endedAt !== null && endedAt <= this.#tick
     return retryFailed && followsFailure && isSameHost(id, replica, hostname())
   }
 
-  #skipping(record: JobRecord): Ending | undefined {
+  #skipping(record: StoredJob): Ending | undefined {
     const tick = this.#recentTick(record)
     if (tick === undefined || this.#mayRetry(record)) return undefined
     const run = `'${record.replica}' started this job at ${new Date(tick).toISOString()}`
@@ -159,7 +159,7 @@ export class OncePer {
     return { code: exitCode.configuration, whose: 'mandate', why }
   }
 
-  #closeOpenRun(record: JobRecord): JobRecord {
+  #closeOpenRun(record: StoredJob): StoredJob {
     if (record.outcome !== 'running') return record
     this.#log.warn(
       'backend',
@@ -173,7 +173,7 @@ export class OncePer {
   }
 }
 
-function outcomeOf({ outcome, error }: JobRecord): string {
+function outcomeOf({ outcome, error }: StoredJob): string {
   if (outcome === 'running') return 'that run is still going, unless its host has died'
   const what = outcome === 'interrupted' || outcome === 'missed' ? `was ${outcome}` : outcome
   return `that run ${what}${error === null ? '' : `: ${error}`}`

@@ -1,0 +1,37 @@
+import type { Backend, Guarantee } from '../contract/backend.ts'
+import type { CampaignOptions } from '../election/campaign.ts'
+import type { Election } from '../election/election.ts'
+import type { HeldLeadership } from '../election/leadership.ts'
+import { settledOrAborted } from '../waiting/abort.ts'
+import { deferred } from '../waiting/deferred.ts'
+
+/** By candidate and election, the end of the campaign or leadership that is under way in this process. */
+const underWay = new WeakMap<Backend<Guarantee>, Map<string, Promise<void>>>()
+
+/**
+ * Wins `election`, calls `use`, and releases it. A candidate may enter an election only once at a time, so two
+ * `createJobs()` of one name in one process take turns here.
+ */
+export async function holdElection(
+  backend: Backend<Guarantee>,
+  election: Election,
+  options: CampaignOptions,
+  use: (leadership: HeldLeadership) => Promise<void>,
+): Promise<void> {
+  const turns = underWay.get(backend) ?? new Map<string, Promise<void>>()
+  underWay.set(backend, turns)
+  const key = `${election.candidateId}\n${election.name}`
+  for (let turn = turns.get(key); turn !== undefined; turn = turns.get(key))
+    await settledOrAborted(turn, options.signal)
+  const ended = deferred<void>()
+  turns.set(key, ended.promise)
+  let leadership: HeldLeadership | undefined
+  try {
+    leadership = (await election.campaign(options)) as HeldLeadership
+    await use(leadership)
+  } finally {
+    await leadership?.release()
+    turns.delete(key)
+    ended.resolve()
+  }
+}

@@ -1,0 +1,92 @@
+import { MandateError } from '../errors.ts'
+import { formatDuration } from '../input/duration.ts'
+import { NoAnswer, requestWithin } from '../waiting/within.ts'
+import { withCancellation, withPause, withResumption, withTrigger, type Controls } from './controls.ts'
+import type { MemoBackend } from './memos.ts'
+import { jobElection } from './names.ts'
+import { check, checkJobName } from './options.ts'
+import { readStoredJob } from './read-jobs.ts'
+import type { StoredControls } from './stored-controls.ts'
+import { emptyRecord, runIn, type StoredJob } from './stored-job.ts'
+
+/** A request may have to wait for a process that died while it was storing its own. */
+const REQUEST_LEASES = 3
+const REQUEST_MIN_MS = 30_000
+
+export interface OperatorParts {
+  readonly name: string
+  readonly backend: MemoBackend
+  readonly leaseMs: number
+  readonly controls: StoredControls
+  /** How this process offers a job. Such a job may have no record yet. */
+  offers(job: string): 'cron' | 'run' | undefined
+}
+
+/** Stores the requests of `jobs.trigger()`, `pause()`, `resume()` and `cancel()`, and of `mandate job`. */
+export class JobOperator {
+  readonly #parts: OperatorParts
+
+  constructor(parts: OperatorParts) {
+    this.#parts = parts
+  }
+
+  /** Resolves with the id of the request, which becomes the `tick` of its run. */
+  async trigger(job: string): Promise<number> {
+    let id = 0
+    await this.#request(job, (record) => {
+      const hasWork = record.nextTick !== null || this.#parts.offers(job) === 'cron'
+      check(hasWork, 'job', job, 'a job of cron(), because run() leaves no work to trigger')
+      return (controls) => {
+        const changed = withTrigger(controls, job, this.#minId(record))
+        id = changed.lastId
+        return changed
+      }
+    })
+    return id
+  }
+
+  pause(job: string): Promise<void> {
+    return this.#request(job, () => (controls) => withPause(controls, job, this.#nowMs))
+  }
+
+  resume(job: string): Promise<void> {
+    return this.#request(job, () => (controls) => withResumption(controls, job, this.#nowMs))
+  }
+
+  cancel(job: string): Promise<void> {
+    return this.#request(job, (record) => {
+      const tick = record.attempt > 0 ? record.tick : record.previousTick
+      return (controls) => withCancellation(controls, job, tick, this.#minId(record))
+    })
+  }
+
+  get #nowMs(): number {
+    return Math.floor(this.#parts.backend.env.clock.wallMs())
+  }
+
+  /** The record counts too, in case the store has lost the controls. */
+  #minId(record: StoredJob): number {
+    return Math.max(this.#nowMs, (runIn(record, 'trigger').tick ?? 0) + 1)
+  }
+
+  async #request(
+    job: string,
+    changeFor: (record: StoredJob) => (controls: Controls) => Controls,
+  ): Promise<void> {
+    checkJobName(job)
+    const { name, backend, leaseMs, controls } = this.#parts
+    const timeoutMs = Math.max(REQUEST_MIN_MS, REQUEST_LEASES * leaseMs)
+    try {
+      await requestWithin(backend.env.clock, { timeoutMs }, async (signal) => {
+        const record = await readStoredJob(backend, jobElection(name, job), signal)
+        const isKnown = record !== undefined || this.#parts.offers(job) !== undefined
+        check(isKnown, 'job', job, `a job that a replica has registered under '${name}'`)
+        await controls.update(changeFor(record ?? emptyRecord(job)), signal)
+      })
+    } catch (error) {
+      if (!(error instanceof NoAnswer)) throw error
+      const message = `the store did not confirm the request for job '${job}' within ${formatDuration(timeoutMs)}, but may have stored it`
+      throw new MandateError('TIMEOUT', message, { afterMs: timeoutMs })
+    }
+  }
+}

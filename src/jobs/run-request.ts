@@ -1,0 +1,101 @@
+import type { Leadership } from '../election/leadership.ts'
+import { deferred } from '../waiting/deferred.ts'
+import type { JobSettings } from './options.ts'
+import { hasBegun, mayBegin } from './run-rules.ts'
+import { runIn, type Lane, type StoredJob } from './stored-job.ts'
+
+/** The leadership under which a job runs, with the tick that it runs for. */
+export interface JobRun extends Leadership {
+  /** The moment for which this run was planned, or at which it was triggered. */
+  readonly tick: Date
+  /** 1, or more if an earlier attempt at this tick failed or was interrupted. */
+  readonly attempt: number
+}
+
+/** The work of a job. It should stop when `run.signal` aborts. */
+export type JobWork<T = unknown> = (run: JobRun) => T | PromiseLike<T>
+
+export interface RunPlan {
+  readonly tick: number
+  readonly work: JobWork
+  /** Who asks. node-cron runs the work itself, can do so only once, and does not say whether it failed. */
+  readonly source: 'cron' | 'trigger' | 'run' | 'node-cron'
+  /** The first attempt may not begin after this time, in ms since 1970. */
+  readonly deadline: number
+}
+
+/** This replica's request to run one tick or trigger, with all its attempts. */
+export class RunRequest {
+  readonly plan: RunPlan
+  readonly tick: number
+  readonly lane: Lane
+  /** The tokens with which this replica may have recorded a start, although it never called the work. */
+  readonly falseStarts = new Set<string | null>()
+  /** The latest attempt on this replica. */
+  attempt: Promise<unknown> | undefined
+  readonly #settings: JobSettings
+  readonly #result = deferred<unknown>()
+  readonly #settled = new AbortController()
+
+  constructor(plan: RunPlan, settings: JobSettings) {
+    this.plan = plan
+    this.tick = plan.tick
+    this.lane = plan.source === 'trigger' ? 'trigger' : 'tick'
+    this.#settings = settings
+    // Only `run()` has a caller to hand the error to. For the others, each failed attempt is reported.
+    this.result.catch(() => undefined)
+  }
+
+  /** Settles like the last attempt on this replica, or resolves with undefined if there was none. */
+  get result(): Promise<unknown> {
+    return this.#result.promise
+  }
+
+  get settled(): AbortSignal {
+    return this.#settled.signal
+  }
+
+  hasBegun(record: StoredJob): boolean {
+    return hasBegun(this.tick, runIn(record, this.lane))
+  }
+
+  isFalseStart(record: StoredJob): boolean {
+    const run = runIn(record, this.lane)
+    return this.falseStarts.has(run.token) && run.isFinal !== true
+  }
+
+  mayBegin(record: StoredJob): boolean {
+    const wasPaused = this.lane === 'tick' && this.tick <= (record.pausedTick ?? -Infinity)
+    if (wasPaused) return false
+    return this.isFalseStart(record) || mayBegin(this.tick, runIn(record, this.lane), this.#settings.repeats)
+  }
+
+  /** Whether an attempt may begin here, now or after the one that is under way elsewhere. */
+  isOpen(record: StoredJob): boolean {
+    const { repeats, retries } = this.#settings
+    const isUnderWay = this.hasBegun(record) && runIn(record, this.lane).outcome === 'running'
+    return this.mayBegin(record) || (isUnderWay && (repeats || retries > 0))
+  }
+
+  /** The time before which the next attempt may not begin, in ms since 1970. */
+  notBefore(record: StoredJob): number {
+    return (this.hasBegun(record) ? runIn(record, this.lane).retryAt : undefined) ?? -Infinity
+  }
+
+  /** The deadline applies only to the first attempt, because a run may fail or be interrupted long after it. */
+  isLate(record: StoredJob, nowMs: number): boolean {
+    const isFirst = !this.hasBegun(record) || (record.attempt === 1 && this.isFalseStart(record))
+    return isFirst && nowMs >= this.plan.deadline
+  }
+
+  settle(): void {
+    this.#result.resolve(this.attempt)
+    // A reason saves the stack trace of the default one.
+    this.#settled.abort('settled')
+  }
+
+  fail(error: unknown): void {
+    this.#result.reject(error)
+    this.settle()
+  }
+}

@@ -1,0 +1,42 @@
+import type { OngoingFailure } from '../contract/backend.ts'
+import { messageOf } from '../errors.ts'
+
+/**
+ * Whether this replica can run its jobs. It is `connecting` until the store has answered, and `failing` while the store
+ * is unreachable or refuses access. A job whose work fails does not change it, because a restart would not help.
+ */
+export type JobsState = {
+  /** In ms since 1970. */
+  readonly since: number
+  /** The jobs that run on this replica now. */
+  readonly running: readonly string[]
+} & (
+  | { readonly type: 'connecting' | 'ready' | 'closed' }
+  | {
+      readonly type: 'failing'
+      /** The message of `error`, which survives `JSON.stringify`. */
+      readonly message: string
+      readonly error: unknown
+    }
+)
+
+export interface Phase {
+  readonly type: 'connecting' | 'ready' | 'closed'
+  readonly since: number
+}
+
+export function stateOf(
+  phase: Phase,
+  failures: readonly (OngoingFailure | undefined)[],
+  running: readonly string[],
+): JobsState {
+  const [oldest] = failures.filter((failure) => failure !== undefined).toSorted((a, b) => a.since - b.since)
+  if (oldest === undefined || phase.type === 'closed') return { ...phase, running }
+  return {
+    type: 'failing',
+    since: oldest.since,
+    running,
+    message: messageOf(oldest.error),
+    error: oldest.error,
+  }
+}

@@ -1,0 +1,158 @@
+import type { OngoingFailure } from '../contract/backend.ts'
+import type { Election } from '../election/election.ts'
+import { isMandateError, MandateError, messageOf } from '../errors.ts'
+import { pauseAtMost } from '../waiting/pause.ts'
+import { answerWithin } from '../waiting/within.ts'
+import { asSeenAt, controlsText, NO_CONTROLS, parseControls } from './controls.ts'
+import type { Control, Controls, JobControls } from './controls.ts'
+import { CLOSE_MS, coalesced, type MemoBackend } from './memos.ts'
+import { controlsElection } from './names.ts'
+import { SharedMemo } from './shared-memo.ts'
+
+type Change = (controls: Controls) => Controls
+
+const POLL_MIN_MS = 2000
+/** A backend with a very long lease is meant to be asked rarely. */
+const POLLS_PER_LEASE = 20
+/** Each refused request may be a line in an audit log. */
+const REFUSED_POLL_MS = 60_000
+/** A store of the user's own may refuse access with any error. After this long, ticks run without the controls. */
+const FIRST_READ_MS = 30_000
+const NONE: JobControls = []
+
+export interface ControlsHost {
+  /** Creates the election that serves as the lock of a memo. */
+  lock(election: string): Election
+  /** Called when the controls of `job` have changed. */
+  changed(job: string): void
+}
+
+/** Whether the store denies access to the controls, as it does with the permissions that 0.3.0 needed. */
+export function isRefusal(error: unknown): boolean {
+  return isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')
+}
+
+/**
+ * The controls of all jobs of one name in the store, and this replica's copy of them. One poll keeps the copy current for
+ * any number of jobs. A watch would be quicker, but not every store has one, and on MongoDB it slows down other writes.
+ */
+export class StoredControls {
+  readonly #backend: MemoBackend
+  readonly #election: string
+  readonly #host: ControlsHost
+  readonly #closed = new AbortController()
+  readonly #updates = new Set<Promise<unknown>>()
+  #memo: SharedMemo<Change> | undefined
+  #byJob = new Map<string, Control[]>()
+  /** Undefined until the first read has succeeded. */
+  #text: string | null | undefined
+  #failure: OngoingFailure | undefined
+  #polling: Promise<void> | undefined
+  #hasAdvised = false
+
+  constructor(backend: MemoBackend, name: string, host: ControlsHost) {
+    this.#backend = backend
+    this.#election = controlsElection(name)
+    this.#host = host
+  }
+
+  /** The outage that the polls have met. */
+  get failure(): OngoingFailure | undefined {
+    return this.#isDenied ? undefined : this.#failure
+  }
+
+  of(job: string): JobControls {
+    return this.#byJob.get(job) ?? NONE
+  }
+
+  /** Polls from now until `close()`. */
+  follow(): void {
+    this.#polling ??= this.#poll()
+  }
+
+  /** Brings the copy up to date. If the store denies access, the copy stays as it is. */
+  readonly refresh: () => Promise<void> = coalesced(async () => {
+    const before = this.#text
+    try {
+      const text = await this.#backend.memo.read(this.#election, this.#closed)
+      // A write of this process may have overtaken the read.
+      if (this.#text === before) this.#see(text)
+      this.#failure = undefined
+    } catch (error) {
+      this.#failure = { error, since: this.#failure?.since ?? this.#backend.env.clock.wallMs() }
+      if (!this.#isDenied) throw error
+    }
+  })
+
+  /** Call it when the store has allowed something else, so that a refusal of everything is not mistaken for this one. */
+  adviseIfDenied(): void {
+    if (this.#hasAdvised || !this.#isDenied) return
+    this.#hasAdvised = true
+    const message = `ticks run, but this replica ignores triggers, pauses and cancellations, because it cannot read '${this.#election}': ${messageOf(this.#failure?.error)}`
+    this.#backend.env.report({
+      during: 'reading the controls of jobs',
+      error: new Error(message),
+      isAdvice: true,
+    })
+  }
+
+  /** Resolves when the change is stored, and this replica's copy shows it. */
+  async update(change: Change, signal?: AbortSignal): Promise<void> {
+    this.#closed.signal.throwIfAborted()
+    this.#memo ??= new SharedMemo(this.#backend, this.#host.lock(this.#election), (text, changes) => {
+      const changed = changes.reduce((controls, each) => each(controls), this.#parse(text))
+      return controlsText(changed, this.#backend.env.clock.wallMs())
+    })
+    const updating = this.#memo.update(change, signal)
+    this.#updates.add(updating)
+    this.#see(await updating.finally(() => this.#updates.delete(updating)))
+  }
+
+  async close(reason: unknown): Promise<void> {
+    const { clock } = this.#backend.env
+    await answerWithin(Promise.allSettled(this.#updates), undefined, { clock, ms: CLOSE_MS })
+    this.#closed.abort(reason)
+    await Promise.all([this.#memo?.close(), this.#polling])
+  }
+
+  get #isDenied(): boolean {
+    if (this.#failure === undefined) return false
+    const { error, since } = this.#failure
+    if (isRefusal(error)) return true
+    return this.#text === undefined && this.#backend.env.clock.wallMs() - since >= FIRST_READ_MS
+  }
+
+  async #poll(): Promise<void> {
+    const { env, timing } = this.#backend
+    const { signal } = this.#closed
+    const pollMs = Math.max(POLL_MIN_MS, timing.leaseMs / POLLS_PER_LEASE)
+    for (;;) {
+      const isRefused = isRefusal(this.#failure?.error)
+      await pauseAtMost(env.clock, isRefused ? Math.max(pollMs, REFUSED_POLL_MS) : pollMs, signal)
+      if (signal.aborted) return
+      // The session reports outages, and `failure` keeps this one.
+      await this.refresh().catch(() => undefined)
+    }
+  }
+
+  #see(text: string | null): void {
+    if (text === this.#text) return
+    this.#text = text
+    const before = this.#byJob
+    this.#byJob = new Map()
+    for (const entry of asSeenAt(this.#parse(text), this.#backend.env.clock.wallMs()).entries)
+      this.#byJob.set(entry.job, [...this.of(entry.job), entry])
+    for (const [job, controls] of this.#byJob)
+      if (JSON.stringify(controls) !== JSON.stringify(before.get(job))) this.#host.changed(job)
+  }
+
+  #parse(text: string | null): Controls {
+    const controls = parseControls(text)
+    if (controls !== undefined) return controls
+    const message = `the triggers and pauses in '${this.#election}' are damaged, so paused jobs will run again`
+    const details = { file: this.#election, offset: 0, reason: 'not the controls of jobs' }
+    const error = new MandateError('DATA_CORRUPT', message, details)
+    this.#backend.env.report({ during: 'reading the controls of jobs', error })
+    return NO_CONTROLS
+  }
+}

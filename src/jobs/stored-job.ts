@@ -1,0 +1,255 @@
+/**
+ * The stored format of a job's record, and the pure functions that advance it.
+ *
+ * Ticks and triggered runs form two lanes, each with its latest run. The latest tick lies at the top level, where 0.3.0
+ * reads it. The optional fields are unknown to that release, which erases them whenever it records a tick.
+ */
+import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
+
+export const OUTCOMES = ['succeeded', 'failed', 'ended', 'interrupted', 'missed'] as const
+
+/**
+ * What became of a run.
+ *
+ * - `succeeded`: the work returned.
+ * - `failed`: the work threw, timed out, was cancelled, or was abandoned because it did not stop.
+ * - `ended`: the result is unknown, because node-cron's coordinator or `createSchedule` ran the tick.
+ * - `interrupted`: the process died or its leadership ended during the run.
+ * - `missed`: no replica began the tick in time.
+ */
+export type JobOutcome = 'succeeded' | 'failed' | 'ended' | 'interrupted' | 'missed'
+
+export type Lane = 'tick' | 'trigger'
+
+/** The latest run of a lane. The `tick` of a triggered run is the id of its request. */
+export interface StoredRun {
+  readonly tick: number | null
+  readonly outcome: JobOutcome | 'running' | null
+  readonly replica: string | null
+  readonly token: string | null
+  readonly attempt: number
+  readonly startedAt: number | null
+  readonly endedAt: number | null
+  readonly error: string | null
+  /** How many attempts have failed. */
+  readonly failures?: number | undefined
+  /** How many attempts were interrupted by `close()` or a drain. */
+  readonly handovers?: number | undefined
+  readonly timeoutAt?: number | undefined
+  readonly retryAt?: number | undefined
+  /** A pause or a cancellation has ruled out further attempts. */
+  readonly isFinal?: true | undefined
+}
+
+/** A tuple, because the record is written twice for each run. */
+export type HistoryRow = readonly [
+  tick: number,
+  outcome: JobOutcome,
+  replica: string | null,
+  attempt: number,
+  startedAt: number | null,
+  durationMs: number | null,
+  error: string | null,
+  lane: Lane,
+]
+
+export interface StoredJob extends StoredRun {
+  readonly job: string
+  readonly lastSuccessAt: number | null
+  readonly previousTick: number | null
+  readonly nextTick: number | null
+  readonly counts: Readonly<Record<JobOutcome, number>>
+  /** The latest tick that was skipped because of a pause. */
+  readonly pausedTick?: number | undefined
+  readonly trigger?: StoredRun | undefined
+  /** The lane that changed last. @default 'tick' */
+  readonly latest?: Lane | undefined
+  /** Newest first. */
+  readonly history?: readonly HistoryRow[] | undefined
+}
+
+export interface RunStart {
+  readonly tick: number
+  readonly replica: string | null
+  readonly token: string | null
+  readonly startedAt: number | null
+  readonly timeoutAt?: number | undefined
+}
+
+export interface RunEnd {
+  readonly outcome: JobOutcome
+  readonly endedAt: number | null
+  readonly error?: string | undefined
+  readonly retryAt?: number | undefined
+  /** `close()` or a drain has interrupted the run. */
+  readonly isHandover?: boolean
+}
+
+export const LANES: readonly Lane[] = ['tick', 'trigger']
+const HISTORY_LENGTH = 10
+const ERROR_LENGTH = 500
+const HISTORY_ERROR_LENGTH = 120
+
+const NO_RUN: StoredRun = {
+  tick: null,
+  outcome: null,
+  replica: null,
+  token: null,
+  attempt: 0,
+  startedAt: null,
+  endedAt: null,
+  error: null,
+}
+
+export function emptyRecord(job: string): StoredJob {
+  const counts = { succeeded: 0, failed: 0, ended: 0, interrupted: 0, missed: 0 }
+  return { job, ...NO_RUN, lastSuccessAt: null, previousTick: null, nextTick: null, counts }
+}
+
+/** Returns undefined if `text` is not a job's record. */
+export function parseRecord(text: string | null): StoredJob | undefined {
+  if (text === null) return undefined
+  const fields = fieldsOf(jsonIn(text))
+  const { job, counts, pausedTick = null, trigger = NO_RUN, history = [] } = fields
+  const isRecord =
+    typeof job === 'string' &&
+    [fields, trigger].every(isRun) &&
+    [fields['lastSuccessAt'], fields['previousTick'], fields['nextTick'], pausedTick].every(isTimeOrNull) &&
+    OUTCOMES.every((outcome) => Number.isInteger(fieldsOf(counts)[outcome])) &&
+    Array.isArray(history) &&
+    history.every(isHistoryRow)
+  return isRecord ? (fields as unknown as StoredJob) : undefined
+}
+
+export function isTime(value: unknown): value is number {
+  return typeof value === 'number' && !Number.isNaN(new Date(value).getTime())
+}
+
+export function runIn(record: StoredJob, lane: Lane): StoredRun {
+  return lane === 'tick' ? record : (record.trigger ?? NO_RUN)
+}
+
+/** The lane whose run has no recorded end. */
+export function openLane(record: StoredJob): Lane | undefined {
+  return LANES.find((lane) => runIn(record, lane).outcome === 'running')
+}
+
+export function withStart(record: StoredJob, start: RunStart, lane: Lane = 'tick'): StoredJob {
+  const before = runIn(record, lane)
+  const { attempt, failures, handovers } = start.tick === before.tick ? before : NO_RUN
+  const run: StoredRun = {
+    ...NO_RUN,
+    ...start,
+    outcome: 'running',
+    attempt: attempt + 1,
+    failures,
+    handovers,
+  }
+  if (lane === 'trigger') return { ...record, trigger: run, latest: lane }
+  return { ...atTick(record, start.tick), ...run }
+}
+
+export function withEnd(record: StoredJob, end: RunEnd, lane: Lane = 'tick'): StoredJob {
+  const { outcome, endedAt, error, retryAt, isHandover = false } = end
+  const { failures, handovers } = runIn(record, lane)
+  const ended = withChange(record, lane, {
+    outcome,
+    endedAt,
+    error: error?.slice(0, ERROR_LENGTH) ?? null,
+    failures: outcome === 'failed' ? (failures ?? 0) + 1 : failures,
+    handovers: isHandover ? (handovers ?? 0) + 1 : handovers,
+    timeoutAt: undefined,
+    retryAt,
+  })
+  const counted = withOutcome(ended, lane, outcome, 1)
+  if (outcome !== 'succeeded') return counted
+  // The work is done, so a retry in the other lane would only do it a second time.
+  const other = lane === 'tick' ? 'trigger' : 'tick'
+  const awaitsRetry = runIn(record, other).retryAt !== undefined
+  return { ...(awaitsRetry ? withoutFurtherAttempts(counted, other) : counted), lastSuccessAt: endedAt }
+}
+
+export function withoutFurtherAttempts(record: StoredJob, lane: Lane): StoredJob {
+  return withChange(record, lane, { retryAt: undefined, isFinal: true })
+}
+
+/** `ticks` is sorted and not empty. They get one row in the history, so that an outage does not push out the runs. */
+export function withMissed(record: StoredJob, ticks: readonly number[]): StoredJob {
+  const history = record.history?.filter(([, outcome], index) => index > 0 || outcome !== 'missed')
+  const missed: StoredJob = { ...atTick(record, ticks.at(-1)!), outcome: 'missed', history }
+  return withOutcome(missed, 'tick', 'missed', ticks.length)
+}
+
+/** Like any later tick, it ends the retries of the one before. */
+export function withPaused(record: StoredJob, pausedTick: number): StoredJob {
+  return { ...record, pausedTick, retryAt: undefined }
+}
+
+/** In ms. Null unless the run has a known start and end. */
+export function durationOf({ startedAt, endedAt }: Pick<StoredRun, 'startedAt' | 'endedAt'>): number | null {
+  return startedAt === null || endedAt === null ? null : Math.max(0, endedAt - startedAt)
+}
+
+function withChange(record: StoredJob, lane: Lane, change: Partial<StoredRun>): StoredJob {
+  return lane === 'tick'
+    ? { ...record, ...change }
+    : { ...record, trigger: { ...runIn(record, lane), ...change } }
+}
+
+function withOutcome(record: StoredJob, lane: Lane, outcome: JobOutcome, count: number): StoredJob {
+  const run = runIn(record, lane)
+  const error = run.error?.slice(0, HISTORY_ERROR_LENGTH) ?? null
+  const row: HistoryRow = [
+    run.tick ?? 0,
+    outcome,
+    run.replica,
+    run.attempt,
+    run.startedAt,
+    durationOf(run),
+    error,
+    lane,
+  ]
+  return {
+    ...record,
+    counts: { ...record.counts, [outcome]: record.counts[outcome] + count },
+    history: [row, ...(record.history ?? [])].slice(0, HISTORY_LENGTH),
+  }
+}
+
+function atTick(record: StoredJob, tick: number): StoredJob {
+  const { job, lastSuccessAt, counts, pausedTick, trigger, history } = record
+  const previousTick = tick !== record.tick && record.attempt > 0 ? record.tick : record.previousTick
+  // A caller of `run()` has no timetable, so it keeps the next tick of `cron()` for as long as that lies ahead.
+  const nextTick = (record.nextTick ?? tick) > tick ? record.nextTick : null
+  return { job, ...NO_RUN, tick, lastSuccessAt, previousTick, nextTick, counts, pausedTick, trigger, history }
+}
+
+function isRun(value: unknown): boolean {
+  const { tick, outcome, replica, token, attempt, startedAt, endedAt, error, ...optional } = fieldsOf(value)
+  const { failures = 0, handovers = 0, timeoutAt = null, retryAt = null } = optional
+  return (
+    [attempt, failures, handovers].every(Number.isInteger) &&
+    [tick, startedAt, endedAt, timeoutAt, retryAt].every(isTimeOrNull) &&
+    [outcome, replica, token, error].every(isTextOrNull)
+  )
+}
+
+function isHistoryRow(row: unknown): boolean {
+  if (!Array.isArray(row)) return false
+  const [tick, outcome, replica, attempt, startedAt, durationMs, error] = row as unknown[]
+  return (
+    isTime(tick) &&
+    OUTCOMES.includes(outcome as JobOutcome) &&
+    Number.isInteger(attempt) &&
+    [startedAt, durationMs].every(isTimeOrNull) &&
+    [replica, error].every(isTextOrNull)
+  )
+}
+
+function isTimeOrNull(value: unknown): boolean {
+  return value === null || isTime(value)
+}
+
+function isTextOrNull(value: unknown): boolean {
+  return value === null || typeof value === 'string'
+}

@@ -1,0 +1,251 @@
+import { describe, expect, test, vi } from 'vitest'
+import { MandateError } from '../../src/errors.ts'
+import { controlsText, NO_CONTROLS, withPause, withResumption } from '../../src/jobs/controls.ts'
+import {
+  DAY_MS,
+  failing,
+  passUntil,
+  POLL_MS,
+  recordIn,
+  slow,
+  startNightly,
+  THREE,
+  worldBeforeThree,
+} from './nightly.ts'
+import { MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
+
+const CONTROLS = 'jobs.jobs.controls'
+
+function startFrequent(world: World, id: string): Replica {
+  const replica = world.start(id)
+  replica.jobs.cron('sync', '*/10 * * * * *', replica.work())
+  return replica
+}
+
+/** What 0.3.0 leaves of the record when it records a tick. */
+function eraseAsOldRelease(world: World, tick: number): void {
+  const { memos } = world.space.arbiter
+  const stored = JSON.parse(memos.get('jobs.job.report')!) as object
+  const erased = { trigger: undefined, latest: undefined, history: undefined }
+  memos.set(
+    'jobs.job.report',
+    JSON.stringify({ ...stored, ...erased, tick, attempt: 1, outcome: 'succeeded' }),
+  )
+}
+
+describe('trigger()', () => {
+  test('runs the job once for each request, from a process without the job, and leaves the next tick alone', async () => {
+    const world = worldBeforeThree()
+    const [a] = ['a', 'b', 'c'].map((id) => startNightly(world, id, (replica) => replica.work(500)))
+    await world.pass(100)
+    const { jobs } = world.start('operator')
+    await world.settle(Promise.all([jobs.trigger('report'), jobs.trigger('report')]))
+    await world.pass(POLL_MS + 1000)
+    expect(world.runs.map(({ tick }) => tick)).toEqual([THREE - 9900, THREE - 9899])
+    expect(await recordIn(world, a!)).toMatchObject({
+      outcome: 'succeeded',
+      triggered: true,
+      nextTick: THREE,
+    })
+    expect(JSON.parse(world.space.arbiter.memos.get(CONTROLS)!)).toMatchObject({ entries: [] })
+    await world.pass(MINUTE_MS)
+    expect(world.runs).toHaveLength(3)
+    const { tick, triggered, history } = await recordIn(world, a!)
+    expect([tick, triggered, history.map((run) => run.triggered)]).toEqual([
+      THREE,
+      false,
+      [false, true, true],
+    ])
+    expect(world.failures).toEqual([])
+  })
+
+  test('does not cost the tick that is still to be caught up', async () => {
+    const world = worldBeforeThree()
+    const old = startNightly(world, 'old')
+    await world.pass(100)
+    await world.settle(old.jobs.close())
+    await world.pass(MINUTE_MS)
+    await world.settle(world.start('operator').jobs.trigger('report'))
+    startNightly(world, 'new')
+    await world.pass(1000)
+    expect(world.runs.map(({ tick }) => tick === THREE).toSorted()).toEqual([false, true])
+  })
+
+  test('gets its retries, also on another replica', async () => {
+    const world = testWorld()
+    const [a, b] = ['a', 'b'].map((id) => startNightly(world, id, failing(1), { retries: 1 }))
+    await world.settle(a!.jobs.trigger('report'))
+    await world.pass(POLL_MS + 100)
+    const survivor = world.runner === a ? b! : a!
+    world.runner.kill()
+    await world.pass(5000)
+    expect(await recordIn(world, survivor)).toMatchObject({
+      outcome: 'succeeded',
+      replica: survivor.id,
+      attempt: 2,
+    })
+  })
+
+  test('is reported by a standby if its replica dies', async () => {
+    const world = testWorld()
+    const [a] = ['a', 'b'].map((id) => startNightly(world, id, slow))
+    await world.settle(a!.jobs.trigger('report'))
+    const { runner } = world
+    runner.kill()
+    await world.pass(world.leaseMs + POLL_MS)
+    expect(world.reported('JOB_INTERRUPTED')).toMatchObject([{ replica: runner.id }])
+    expect(world.runs).toHaveLength(1)
+  })
+
+  test("ends a tick's retries if it succeeds", async () => {
+    const world = worldBeforeThree()
+    let isBroken = true
+    const a = startNightly(world, 'a', (replica) => (run) => failing(isBroken ? 9 : 0)(replica)(run), {
+      retries: 3,
+    })
+    await passUntil(world, THREE + 1000)
+    isBroken = false
+    await world.settle(a.jobs.trigger('report'))
+    await world.pass(5 * MINUTE_MS)
+    expect(world.runs).toHaveLength(2)
+    expect(await recordIn(world, a)).toMatchObject({ outcome: 'succeeded', retryAt: null })
+  })
+
+  test('does not run again after 0.3.0 has erased its run from the record', async () => {
+    const world = testWorld()
+    const a = startNightly(world, 'a', slow)
+    await world.settle(a.jobs.trigger('report'))
+    a.kill()
+    eraseAsOldRelease(world, START - 1)
+    startNightly(world, 'b', slow)
+    await world.pass(MINUTE_MS)
+    expect(world.runs).toHaveLength(1)
+  })
+
+  test('waits for a replica, unless it is cancelled', async () => {
+    const world = testWorld()
+    const a = startNightly(world, 'a')
+    await world.pass(100)
+    await world.settle(a.jobs.unschedule('report'))
+    await world.settle(a.jobs.trigger('report'))
+    await world.settle(a.jobs.cancel('report'))
+    await world.settle(a.jobs.trigger('report'))
+    await world.pass(MINUTE_MS)
+    startNightly(world, 'b')
+    await world.pass(1000)
+    expect(world.runs).toMatchObject([{ replica: 'b' }])
+  })
+})
+
+describe('pause()', () => {
+  test('skips ticks on all replicas and across restarts, without missing or catching up any', async () => {
+    const world = testWorld()
+    const [a, b] = [startFrequent(world, 'a'), startFrequent(world, 'b')]
+    await passUntil(world, START + 19_900)
+    await world.settle(a.jobs.pause('sync'))
+    await passUntil(world, START + 45_000)
+    expect(await recordIn(world, b, 'sync')).toMatchObject({
+      pausedAt: START + 19_900,
+      nextTick: START + 50_000,
+    })
+    await world.settle(Promise.all([a.jobs.close(), b.jobs.close()]))
+    await passUntil(world, START + 75_000)
+    const c = startFrequent(world, 'c')
+    await passUntil(world, START + 95_000)
+    await world.settle(c.jobs.close())
+    await passUntil(world, START + 122_000)
+    await world.settle(world.start('operator').jobs.resume('sync'))
+    const d = startFrequent(world, 'd')
+    await passUntil(world, START + 135_000)
+    expect(world.runs.map(({ tick }) => tick - START)).toEqual([10_000, 130_000])
+    expect(await recordIn(world, d, 'sync')).toMatchObject({ pausedAt: null, counts: { missed: 0 } })
+    expect(world.failures).toEqual([])
+  })
+
+  test('does not hide the ticks that were missed before it', async () => {
+    const world = testWorld()
+    const a = startFrequent(world, 'a')
+    await world.pass(100)
+    await world.settle(a.jobs.close())
+    await passUntil(world, START + 35_000)
+    await world.settle(world.start('operator').jobs.pause('sync'))
+    await passUntil(world, START + 65_000)
+    startFrequent(world, 'b')
+    await world.pass(1000)
+    expect(world.reported('JOB_MISSED')).toMatchObject([{ tick: START + 10_000, lastTick: START + 20_000 }])
+  })
+
+  test('ends retries and applies to run(), but lets a trigger through', async () => {
+    const world = worldBeforeThree()
+    const a = startNightly(world, 'a', failing(), { retries: 1 })
+    await passUntil(world, THREE + 1000)
+    await world.settle(a.jobs.pause('report'))
+    await world.pass(MINUTE_MS)
+    expect(await recordIn(world, a)).toMatchObject({ attempt: 1, retryAt: null })
+    expect(await world.settle(a.jobs.run('report', THREE + MINUTE_MS, () => 'ran'))).toBeUndefined()
+    await world.settle(a.jobs.trigger('report'))
+    await world.pass(MINUTE_MS)
+    expect(world.runs.map(({ attempt }) => attempt)).toEqual([1, 1, 2])
+  })
+
+  test("ends at once although the operator's clock is ahead", async () => {
+    const world = testWorld()
+    startFrequent(world, 'a')
+    const operator = world.start('operator')
+    await world.pass(100)
+    await world.settle(operator.jobs.pause('sync'))
+    operator.skewMs = DAY_MS
+    await world.settle(operator.jobs.resume('sync'))
+    await world.pass(11_000)
+    expect(world.runs).toHaveLength(1)
+  })
+
+  test('makes room by forgetting finished pauses, and is refused if that is not enough', () => {
+    const jobs = Array.from({ length: 400 }, (_, index) => `${index}`.padEnd(200, 'x'))
+    const paused = jobs.reduce((controls, job) => withPause(controls, job, START), NO_CONTROLS)
+    expect(() => controlsText(paused, START)).toThrow(expect.objectContaining({ code: 'LIMIT_EXCEEDED' }))
+    const resumed = jobs
+      .slice(1)
+      .reduce((controls, job, at) => withResumption(controls, job, START + at), paused)
+    const text = controlsText(resumed, START)
+    expect([0, 1, 399].map((index) => text.includes(`"${jobs[index]}"`))).toEqual([true, false, true])
+  })
+})
+
+describe('a request', () => {
+  test('is refused for a job that nobody has, and a trigger also for a job of run()', async () => {
+    const world = testWorld()
+    const { jobs } = world.start('a')
+    await world.settle(jobs.run('export', START, () => 1))
+    const calls = [jobs.trigger('export'), jobs.trigger('typo'), jobs.pause('typo'), jobs.cancel('')]
+    for (const call of calls) call.catch(() => undefined)
+    for (const call of calls)
+      await expect(world.settle(call)).rejects.toMatchObject({
+        code: 'INVALID_OPTIONS',
+        details: { option: 'job' },
+      })
+  })
+
+  test('does not wait for ever during an outage', async () => {
+    const world = testWorld()
+    const a = startNightly(world, 'a')
+    await world.settle(a.jobs.pause('report'))
+    vi.spyOn(a.backend.memo!, 'read').mockReturnValue(new Promise(() => undefined))
+    await expect(world.settle(a.jobs.resume('report'), 30_000)).rejects.toMatchObject({ code: 'TIMEOUT' })
+  })
+
+  test('fails without permission to read the controls, while ticks still run', async () => {
+    const world = testWorld()
+    const a = startFrequent(world, 'a')
+    const memo = a.backend.memo!
+    const { read } = memo
+    const refusal = new MandateError('FORBIDDEN', 'no', { reason: 'test' })
+    vi.spyOn(memo, 'read').mockImplementation((name, o) =>
+      name === CONTROLS ? Promise.reject(refusal) : read(name, o),
+    )
+    await world.pass(25_000)
+    expect(world.runs).toHaveLength(2)
+    expect([a.jobs.state.type, (await recordIn(world, a, 'sync')).outcome]).toEqual(['ready', 'succeeded'])
+    await expect(world.settle(a.jobs.pause('sync'))).rejects.toBe(refusal)
+  })
+})
