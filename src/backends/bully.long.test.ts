@@ -20,7 +20,7 @@ test('refuses a process that is not a peer before it connects', async () => {
 test('refuses options about a log or a leader of the cluster', () => {
   const peers = { a: '127.0.0.1:1' }
   for (const option of [{ logBytesMax: 1 }, { tuning: 'adaptive' }])
-    expect(() => bully({ peers, ...option })).toThrow(/no such option/)
+    expect(() => bully({ peers, ...option })).toThrow(/unknown option/)
 })
 
 test('quorum: false makes an advisory backend, in its type as well', async () => {

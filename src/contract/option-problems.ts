@@ -1,7 +1,8 @@
 /** Checks the options of a backend, and lists every problem in one error. */
 import { inspect } from 'node:util'
 import { MandateError } from '../errors.ts'
-import { unknownOptions } from '../input/unknown-options.ts'
+import { joinProblems } from '../errors/nearest-name.ts'
+import { unknownOption, unknownOptions } from '../input/unknown-options.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 
 /**
@@ -56,12 +57,16 @@ export function checkOptions<Options extends object>(
     for (const option of Object.keys(given)
       .filter((name) => !names.includes(name) && given[name] !== undefined)
       .slice(0, 3))
-      add(option, NOT_SHOWN, `no such option; the options are ${names.join(', ')}`)
+      problems.push(unknownOption(option, names))
     checkMore?.(add)
   }
   const [first] = problems
   if (first === undefined) return
-  throw new MandateError('INVALID_OPTIONS', problems.map(({ message }) => message).join('; '), first.details)
+  throw new MandateError(
+    'INVALID_OPTIONS',
+    joinProblems(problems.map(({ message }) => message)),
+    first.details,
+  )
 }
 
 /** As `checkOptions`, but returns a warning about unknown options, for a call that has always ignored them. */

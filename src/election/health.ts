@@ -1,4 +1,5 @@
 import type { BackendEnv } from '../contract/backend.ts'
+import { unknownOption } from '../input/unknown-options.ts'
 import { MandateError, shown } from '../errors.ts'
 import { afterCheck, unchecked, type Hysteresis } from '../protocols/detector/hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
@@ -47,10 +48,8 @@ export function healthSettings(
   if ('isHealthy' in given) return healthSettings(withCheck(given, option), option)
   const defaults = { intervalMs: 2000, timeoutMs: 1000, failures: 3, successes: 2 }
   const known = ['check', 'isHealthy', ...Object.keys(defaults)]
-  for (const [key, value] of Object.entries(given)) {
-    if (!known.includes(key))
-      throw invalidOption(`${option}.${key}`, value, `no such option; they are ${known.join(', ')}`)
-  }
+  for (const key of Object.keys(given))
+    if (!known.includes(key)) throw unknownOption(key, known, `${option}.`)
   const settings = { ...defaults, ...withoutAbsent(given) } as HealthSettings
   const { check, intervalMs, timeoutMs, failures, successes } = settings
   const isMethod = typeof Reflect.get(given, 'check') === 'function'

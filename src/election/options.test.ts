@@ -22,7 +22,12 @@ describe('createElection() refuses', () => {
     ['a control character', { ...valid, name: 'a\nb' }, 'INVALID_NAME', /control character/],
     ['half a surrogate pair', { ...valid, name: 'a\ud800' }, 'INVALID_NAME', /surrogate/],
     ['a name of 254 bytes', { ...valid, name: `${'ü'.repeat(126)}xx` }, 'INVALID_NAME', /254 bytes/],
-    ['a misspelt option', { ...valid, leaseMS: 5 }, 'INVALID_OPTIONS', /^leaseMS/],
+    [
+      'a misspelt option',
+      { ...valid, leaseMS: 5 },
+      'INVALID_OPTIONS',
+      /^unknown option 'leaseMS'; did you mean 'leaseMs'/,
+    ],
     [
       'a misspelt option of the candidate',
       { ...valid, candidate: { ID: 'x' } },

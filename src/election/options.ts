@@ -17,7 +17,7 @@ import type {
 } from '../contract/backend.ts'
 import { healthSettings } from './health.ts'
 import type { HealthCheck, HealthOptions, HealthPredicateOptions, HealthSettings } from './health.ts'
-import { unknownOptions } from '../input/unknown-options.ts'
+import { unknownOption, unknownOptions } from '../input/unknown-options.ts'
 import { DefaultCandidateId } from './candidate-id.ts'
 import { adviser, loggerOf } from './logger.ts'
 import type { ElectionLogger, NestStyleLogger } from './logger.ts'
@@ -167,15 +167,7 @@ export function checkKeys(options: unknown, known: readonly string[], prefix: st
       'an object',
     )
   }
-  for (const key of Object.keys(options)) {
-    if (known.includes(key)) continue
-    // The option may be meant for a backend, and hold a password.
-    throw invalidOption(
-      `${prefix}${key}`,
-      NOT_SHOWN,
-      `one of ${known.map((each) => prefix + each).join(', ')}`,
-    )
-  }
+  for (const key of Object.keys(options)) if (!known.includes(key)) throw unknownOption(key, known, prefix)
 }
 
 /** The signal of a call whose options may have only the `known` keys. */

@@ -52,7 +52,7 @@ test('reports an option that the guard of a store ignores, and refuses a tokenBa
   const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
   checkStoreOptions('consulGuard', { url: 'a', address: 'b', tokenBase: 1n }, ['url'])
   expect(emitted.mock.calls.map(([text]) => text)).toEqual([
-    'consulGuard() ignores address: its options are url, tokenBase',
+    "consulGuard(): ignoring the unknown option 'address'; expected one of url, tokenBase",
   ])
   emitted.mockRestore()
   expect(() => checkStoreOptions('etcdGuard', { tokenBase: '0' }, [])).toThrow(refusalOf('tokenBase'))

@@ -130,11 +130,8 @@ export function checkStoreOptions(guard: string, options: object, names: readonl
     throw invalidOption('options', typeof options, 'an object')
   const { tokenBase = 0n } = options as { readonly tokenBase?: unknown }
   if (typeof tokenBase !== 'bigint') throw invalidOption('tokenBase', tokenBase, 'a bigint, such as 0n')
-  const known = [...names, 'tokenBase']
-  const others = Object.keys(options).filter((name) => !known.includes(name))
-  if (others.length === 0) return
-  const text = `${guard}() ignores ${others.join(', ')}: its options are ${known.join(', ')}`
-  process.emitWarning(text, { type: 'MandateWarning' })
+  const unknown = unknownOptions(options, [...names, 'tokenBase'])
+  if (unknown !== undefined) process.emitWarning(`${guard}(): ${unknown.message}`, { type: 'MandateWarning' })
 }
 
 const warnings = new Set<string>()

@@ -1,8 +1,22 @@
+/** The errors for options that a call does not know. They leave out the values, which may be secrets. */
 import { MandateError } from '../errors.ts'
+import { unknownName } from '../errors/nearest-name.ts'
+import { NOT_SHOWN } from './invalid-option.ts'
+
+/** The error for an option that is not `known`. `prefix` is the path of a nested one, such as `candidate.`. */
+export function unknownOption(
+  name: string,
+  known: readonly string[],
+  prefix = '',
+): MandateError<'INVALID_OPTIONS'> {
+  const expected = `one of ${known.map((each) => prefix + each).join(', ')}`
+  const details = { option: prefix + name, value: NOT_SHOWN, expected }
+  return new MandateError('INVALID_OPTIONS', unknownName('option', name, known, prefix), details)
+}
 
 /**
  * A warning about the keys of `options` that are not `known`, or undefined if there are none. It is for calls that have
- * always ignored such keys, so that rejecting them would break programs. Values are left out, since they may be secrets.
+ * always ignored such keys, so that rejecting them would break programs.
  */
 export function unknownOptions(
   options: object,
@@ -12,6 +26,9 @@ export function unknownOptions(
   const [option] = unknown
   if (option === undefined) return undefined
   const expected = `one of ${known.join(', ')}`
-  const message = `ignoring the unknown option ${unknown.join(', ')}; expected ${expected}`
-  return new MandateError('INVALID_OPTIONS', message, { option, expected })
+  const problem =
+    unknown.length === 1
+      ? unknownName('option', option, known)
+      : `unknown options '${unknown.join("', '")}'; expected ${expected}`
+  return new MandateError('INVALID_OPTIONS', `ignoring the ${problem}`, { option, expected })
 }

@@ -1,4 +1,5 @@
 import { MandateError } from '../errors.ts'
+import { joinProblems, unknownName } from '../errors/nearest-name.ts'
 import { timingProblems } from './timing-rules.ts'
 import type { Timing } from './timing-rules.ts'
 
@@ -40,13 +41,13 @@ export function resolveTiming(input: TimingInput = 'default'): Timing {
   const unknown = Object.keys(input).filter((key) => !known.includes(key))
   const given = Object.fromEntries(Object.entries(input).filter(([, value]) => value !== undefined))
   const timing: Timing = { ...timingPresets.default, ...given }
-  const problems = unknown.map((key) => `timing.${key} is unknown: use ${known.join(', ')}`)
+  const problems = unknown.map((key) => unknownName('option', key, known, 'timing.'))
   problems.push(...timingProblems(timing))
   if (problems.length > 0) throw invalid(input, problems)
   return timing
 }
 
 function invalid(value: unknown, problems: readonly string[]): MandateError<'INVALID_OPTIONS'> {
-  const expected = problems.join('; ')
+  const expected = joinProblems(problems)
   return new MandateError('INVALID_OPTIONS', expected, { option: 'timing', value, expected })
 }

@@ -628,7 +628,7 @@ describe('a schedule', () => {
       "onInterrupted is 'again': expected 'skip' or 'repeat'",
     )
     expect(create({ logger: false })).not.toThrow()
-    expect(create({ catchUp: 5 })).toThrow('onInterrupted, catchUpMs')
+    expect(create({ catchUp: 5 })).toThrow("did you mean 'catchUpMs'?")
     expect(create({ catchUpMs: -1 })).toThrow('catchUpMs is -1: expected a number of ms, at least 1000')
     expect(create({ catchUpMs: '5000' })).toThrow("catchUpMs is the text '5000': expected")
     expect(create({ catchUpMs: Infinity })).not.toThrow()

@@ -153,7 +153,7 @@ it('a process that starts later has the same date as the others', async () => {
 })
 
 it('refuses a fault or an option that would do nothing', () => {
-  expect(() => testCluster({ lease: 5000 } as never)).toThrow('one of leaseMs, seed')
+  expect(() => testCluster({ lease: 5000 } as never)).toThrow("did you mean 'leaseMs'?")
   const cluster = testCluster()
   const { backend } = cluster.process('a')
   for (const fault of ['revoke', 'loseSession', 'evidence'] as const)

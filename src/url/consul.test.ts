@@ -45,7 +45,7 @@ test.each([
   ['consul://a?ttl=10', /has no unit/],
   ['consul://a?layout=deep', /use lock or key/],
   ['consul://a?token=s3cret', /is a secret/],
-  ['consul://a?wait=1s', /no key 'wait' \(known: ttl, check/],
+  ['consul://a?wait=1s', /unknown key 'wait'; expected one of ttl, check/],
 ])('%s is refused', (url, message) => {
   expect(() => parse(url)).toThrow(message)
 })
@@ -71,7 +71,7 @@ test('all problems of an object are reported together', () => {
     expect.stringContaining("ttl: '5' has no unit"),
     expect.stringContaining("serfHealth: 'maybe' is neither true nor false"),
     expect.stringContaining('namespace is 7 where a string is expected: put it in quotes'),
-    expect.stringContaining("no key 'color'"),
+    expect.stringContaining("unknown key 'color'"),
   ])
 })
 

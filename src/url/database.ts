@@ -5,7 +5,7 @@
  */
 import type { Backend } from '../contract/backend.ts'
 import { DatabaseUrl, URL_RULES } from '../input/database-url.ts'
-import { nearestName } from '../input/nearest-name.ts'
+import { nearestName } from '../errors/nearest-name.ts'
 import type { BackendContext, BackendKind } from './backend-kind.ts'
 import type { DatabaseDescription } from './description.ts'
 import { present } from './fields.ts'

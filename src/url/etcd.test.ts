@@ -35,7 +35,7 @@ describe('etcd://', () => {
     ['etcd://h?tls=false&tls-ca=c.pem', 'tls is false'],
     ['etcd://h/prefix/', 'ends in a slash'],
     ['etcd://h?token-base=x', 'whole number'],
-    ['etcd://h?nope=1', 'known: ttl, user, layout'],
+    ['etcd://h?nope=1', 'one of ttl, user, layout'],
     ['etcd://h?password=hunter2', "'password' is a secret"],
   ])('%s is refused', (url, problem) => {
     expect(problemsOf(url)).toContain(problem)

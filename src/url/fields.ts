@@ -1,6 +1,7 @@
 /** The settings of a backend, read in the same way from a URL and from a configuration file. */
 import { resolve } from 'node:path'
 import { parseDuration, parseDurationRange } from '../input/duration.ts'
+import { unknownName } from '../errors/nearest-name.ts'
 import { describe, isRecord, notText, type Parsed, parseBoolean } from '../input/values.ts'
 import { isContent, NOT_A_PATH } from '../input/inline-secret.ts'
 import type { TlsFiles } from './description.ts'
@@ -184,11 +185,10 @@ export class Fields {
 
   /** Reports unknown keys. Call it last, because a key counts as known once it has been read. */
   refuseUnknown(): void {
-    const known = this.#known.length === 0 ? 'there are none' : `known: ${this.#known.join(', ')}`
     for (const name of this.#source.values.keys()) {
       // Without a blank after the colon, YAML reads `password:x` as one key.
       if (!this.#known.includes(name))
-        this.problem(`there is no key '${name.replace(/:.+/s, ':…')}' (${known})`)
+        this.problem(unknownName('key', name.replace(/:.+/s, ':…'), this.#known))
     }
   }
 

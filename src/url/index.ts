@@ -5,6 +5,7 @@
  */
 import { resolve } from 'node:path'
 import type { Backend, Guarantee } from '../contract/backend.ts'
+import { joinProblems } from '../errors/nearest-name.ts'
 import { ENVIRONMENT_RULES, type EnvironmentOptions } from '../contract/common-options.ts'
 import { checkOptions, isText, type OptionRules } from '../contract/option-problems.ts'
 import { MandateError } from '../errors.ts'
@@ -67,7 +68,7 @@ function described(url: unknown): BackendDescription {
   const problems: string[] = []
   const description = describeUrl(String(url), '.', problems)
   if (description !== undefined && problems.length === 0) return description
-  throw urlError(`the URL of the backend cannot be used: ${problems.join('; ')}`)
+  throw urlError(`the URL of the backend cannot be used: ${joinProblems(problems)}`)
 }
 
 function withIdentity(description: BackendDescription, options: BackendUrlOptions): BackendDescription {

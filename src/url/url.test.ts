@@ -69,14 +69,13 @@ describe('raft URLs', () => {
     expect(problemsOf('raft://a@h:1?heartbeat=50')).toContain("'50' has no unit: write 50ms or 50s")
   })
 
-  test('all problems are reported together, with the known keys', () => {
+  test('all problems are reported together, with a suggestion for a misspelt key', () => {
     const message = problemsOf(
       'raft://a@h1,h2:7402,a@h3:7403?sefl=a&timing=slow&heartbeat=3&insecure=yes&insecure=no',
     )
     expect(message).toContain("'h1' has no port")
     expect(message).toContain("'h2:7402' has no id")
-    expect(message).toContain("no key 'sefl'")
-    expect(message).toContain('known: self, listen, data, timing, heartbeat, election-timeout')
+    expect(message).toContain("unknown key 'sefl'; did you mean 'self'?")
     expect(message).toContain("timing is 'slow': use fast or default or calm")
     expect(message).toContain("'3' has no unit")
     expect(message).toContain("'insecure' is given twice")
@@ -118,7 +117,7 @@ describe('raft URLs', () => {
     ['$DATABASE_URL', 'not a URL'],
     ['couchdb://h:1', "Unknown backend 'couchdb'. Use one of: raft,"],
     ['memory://x', 'no peers'],
-    ['memory://?x=1', "no key 'x'"],
+    ['memory://?x=1', "unknown key 'x'; there are no keys"],
   ])('%s is refused', (url, problem) => {
     expect(problemsOf(url)).toContain(problem)
   })

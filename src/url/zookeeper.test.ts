@@ -33,7 +33,7 @@ describe('zk://', () => {
     ['zk://h/a//b', 'not a path such as'],
     ['zk://h/a/', 'not a path such as'],
     ['zk://h?tls-cert=c.pem', 'given together'],
-    ['zk://h?nope=1', 'known: session, dialect'],
+    ['zk://h?nope=1', 'one of session, dialect'],
     ['zk://h?auth=u:hunter2', "'auth' is a secret"],
   ])('%s is refused', (url, problem) => {
     expect(problemsOf(url)).toContain(problem)

@@ -58,7 +58,7 @@ describe('raft() refuses', () => {
       'an unknown duration',
       { peers, timing: { leaseSeconds: 1 } },
       'timing',
-      ['leaseSeconds', 'use heartbeatMs'],
+      ['leaseSeconds', 'one of timing.heartbeatMs'],
     ],
     [
       'a lease shorter than two heartbeats',
@@ -72,7 +72,12 @@ describe('raft() refuses', () => {
       'timing',
       ['electionTimeoutMs[0] is 500 with heartbeatMs 300', 'raise it above 600'],
     ],
-    ['a misspelt option', { ...own, datadir: './data/a' }, 'datadir', ['no such option', 'dataDir']],
+    [
+      'a misspelt option',
+      { ...own, datadir: './data/a' },
+      'datadir',
+      ["unknown option 'datadir'", 'dataDir'],
+    ],
     [
       'an unknown clock policy',
       { peers, onClockStep: 'panic' },

@@ -58,7 +58,7 @@ describe('options', () => {
     ['no address', { address: 'http://' }, /host:port/],
     ['a key without its certificate', { tls: { key: 'x' } }, /or neither/],
     ['TLS over http', { address: 'http://a', tls: {} }, /https/],
-    ['a misspelt option', { ttl: '10s' } as never, /no such option; the options are address/],
+    ['a misspelt option', { ttl: '10s' } as never, /unknown option 'ttl'; did you mean 'ttlMs'\?/],
   ])('refuse %s', (_, options, message) => {
     expect(() => consulSettings(options)).toThrow(message)
   })

@@ -100,7 +100,7 @@ it.each<[unknown, string]>([
   [{ remove: new Set('c') }, 'expected a list of ids'],
   [{ add: ['h:1'] }, 'expected an object such as'],
   [{ add: new Map([['d', 'h:1']]) }, 'expected an object such as'],
-  [{ removes: ['c'] }, 'the options are add, remove'],
+  [{ removes: ['c'] }, "did you mean 'remove'?"],
   [undefined, 'an object with add, remove'],
 ])('a change of the shape %j is refused before it is sent', async (change, problem) => {
   const backend = raft({ peers: { a: '127.0.0.1:1' } })

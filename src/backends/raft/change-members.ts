@@ -12,6 +12,7 @@ import { pause } from '../../waiting/pause.ts'
 import { requestWithin } from '../../waiting/within.ts'
 import type { MembersChange } from './raft-backend.ts'
 import { invalidOption } from '../../input/invalid-option.ts'
+import { unknownOptions } from '../../input/unknown-options.ts'
 import { isAddress } from '../../input/address.ts'
 
 export interface MembersAccess {
@@ -80,9 +81,7 @@ function silentMembers(silent: ClusterView['silent'], leader: PeerStatus | undef
 
 /** Returns a warning for a probably misspelt key. It is not refused, because existing programs may pass extra keys. */
 export function ignoredKey(change: MembersChange): MandateError<'INVALID_OPTIONS'> | undefined {
-  const option = Object.keys(change).find((key) => !Object.hasOwn(CHANGE_RULES, key))
-  if (option === undefined) return undefined
-  return new MandateError('INVALID_OPTIONS', `'${option}' is ignored: write add or remove`, { option })
+  return unknownOptions(change, Object.keys(CHANGE_RULES))
 }
 
 /** @throws INVALID_OPTIONS */

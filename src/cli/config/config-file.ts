@@ -1,6 +1,7 @@
 /** The configuration file: YAML or JSON, at the path that `--config` or `MANDATE_CONFIG` names. Paths in it count from the file. */
 import { dirname, resolve } from 'node:path'
 import type { BackendDescription } from '../../url/description.ts'
+import { unknownName } from '../../errors/nearest-name.ts'
 import { describeObject, describeUrl } from '../../url/kinds.ts'
 import { backendWarnings } from './backend-warnings.ts'
 import { readStructured } from './config-text.ts'
@@ -68,7 +69,7 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
     const names = new Set(others.map((place) => place.replace(/\..*/, '')))
     // Without a blank after the colon, the value is a part of the key, and it may be a secret.
     const shown = name.replace(/([:=]).+/s, '$1…')
-    problems.push(`there is no key '${shown}' (known: ${[...names].join(', ')})`)
+    problems.push(unknownName('key', shown.slice(section.length), [...names], section))
   }
   return flat
 }

@@ -60,11 +60,9 @@ test('all problems of flags, variables and file are reported together', async ()
     "MANDATE_EXCLUSIVITY: 'both' is not a valid value for exclusivity: use time or token",
   )
   expect(message).toContain("lease: '3' has no unit")
-  expect(message).toContain(
-    "no key 'run.grase' (known: grace, wait, oncePer, retryFailed, quiet, onLoss, restart, shell, killSignal)",
-  )
+  expect(message).toContain("unknown key 'run.grase'; did you mean 'run.grace'?")
   expect(message).toContain("run.wait: 'soon' is not a duration")
-  expect(message).toContain("no key 'extra'")
+  expect(message).toContain("unknown key 'extra'")
   expect(message).toContain('version 2 is not known')
   expect(message).toContain("backend: the peer 'x' has no id")
 })
@@ -104,7 +102,7 @@ test('the object form of a backend lists its problems too', async () => {
   expect(message).toContain("timing.heartbeat: '50' has no unit")
   expect(message).toContain("timing.electionTimeout: '300ms-150ms' runs backwards")
   expect(message).toContain('insecure: 1')
-  expect(message).toContain("no key 'color'")
+  expect(message).toContain("unknown key 'color'")
 })
 
 test.each([
@@ -195,7 +193,7 @@ test.each(['hunter2', '- hunter2', 'auth: *hunter2'])(
 test.each([
   ['lease:\u00A03s', 'where a map is expected'],
   ['lease:\u00A03s\nrun: { grace: 1s }', 'line 1'],
-  ['serve: {httpToken:hunter2}', "no key 'serve.httpToken:…'"],
+  ['serve: {httpToken:hunter2}', "unknown key 'serve.httpToken:…'"],
   ['candidate: { metadata: { city: } }', '\'city\' has no value: write "" for an empty one'],
 ])('%j is refused, and the message names the cause', async (text, cause) => {
   expect(await messageOf(resolve({ config: file('m.yaml', text) }))).toContain(cause)

@@ -1,7 +1,7 @@
 /** Environment variables: their names, and the mistakes that files, Secrets and shells make in their values. */
 
 import { secretVariables } from '../../input/secrets.ts'
-import { nearestName } from '../../input/nearest-name.ts'
+import { nearestName } from '../../errors/nearest-name.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 

@@ -10,7 +10,7 @@ import type {
 import { fieldsOf, jsonIn } from '../../clients/foreign-data.ts'
 import { textOf } from '../../clients/http.ts'
 import { isMandateError } from '../../errors.ts'
-import { nearestName } from '../../input/nearest-name.ts'
+import { nearestName } from '../../errors/nearest-name.ts'
 import type { Operations } from './dashboard/picture.ts'
 import { checkElectionName } from '../config/election-name.ts'
 import { exitCode } from '../terminal/exit-codes.ts'

@@ -10,7 +10,7 @@ it.each<readonly [object, string]>([
   [{ leaseMs: 999 }, 'leaseMs is 999; this backend accepts 1000 to'],
   [{ pollMs: 0 }, 'pollMs is 0'],
   [{ maxClockDrift: 10 }, 'maxClockDrift'],
-  [{ lease: 5000 }, 'no such option; the options are leaseMs,'],
+  [{ lease: 5000 }, "unknown option 'lease'; did you mean 'leaseMs'?"],
 ])('refuses %o at once', (options, message) => {
   expect(() => defineRecordStore(store, options as RecordStoreOptions)).toThrow(message)
 })
