@@ -111,7 +111,7 @@ function describeEmbedded(type: EmbeddedEngine, fields: Fields): EmbeddedDescrip
   if (others.tuning !== undefined && type !== 'raft') fields.problem(`tuning belongs to raft, not to ${type}`)
   if (quorum !== undefined && type !== 'bully') fields.problem(`quorum belongs to bully, not to ${type}`)
   if (quorum === false && others.tokenBase !== undefined)
-    fields.problem('a base for tokens needs a quorum: without one there are no tokens')
+    fields.problem('a token base needs a quorum: without one there are no tokens')
   return quorum === false ? { ...others, quorum } : others
 }
 
@@ -125,11 +125,11 @@ function discoveryOf(type: EmbeddedEngine, fields: Fields) {
   const [given] = Object.keys(discovery)
   if (given === undefined) return discovery
   if (type !== 'raft')
-    fields.problem(`${given} belongs to raft://, not to ${type}://, whose peers are listed`)
+    fields.problem(`${given} belongs to raft://, not to ${type}://, which needs a list of peers`)
   else if (discovery.discover === undefined)
     fields.problem(`${given} needs discover=…, which says where the replicas are`)
   else if (fields.value('peers') !== undefined)
-    fields.problem('discover takes the place of the peers: leave out one of the two')
+    fields.problem('discover replaces the list of peers: leave out one of the two')
   return discovery
 }
 

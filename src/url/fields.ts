@@ -155,7 +155,7 @@ export class Fields {
       keyFile: this.file('tls.keyFile'),
     })
     if ((files.certFile === undefined) !== (files.keyFile === undefined))
-      this.problem('a certificate and its key are given together, or not at all')
+      this.problem('a certificate and its key must be given together')
     if (Object.keys(files).length === 0) return wanted || undefined
     if (wanted === false) this.problem('tls is false, but its files are given')
     return files

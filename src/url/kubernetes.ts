@@ -15,7 +15,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
       problems.push(`it names one namespace, and no server: write ${scheme}://jobs`)
     if (path !== '')
       problems.push(
-        `it has no path: write ${scheme}://NAMESPACE. The election's name is the Lease's, or add lease=NAME`,
+        `${scheme}:// has no path: write ${scheme}://NAMESPACE. The Lease is named after the election, unless you add lease=NAME`,
       )
     return { namespace: namespace?.host }
   },

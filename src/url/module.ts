@@ -41,7 +41,9 @@ async function load(
   { onBackgroundFailure }: BackendContext,
 ): Promise<Backend<Guarantee>> {
   const loaded = await importUserModule(module).catch((cause: unknown) => {
-    const hint = isAbsolute(module) ? '' : ' as a package beside Mandate. For a file, begin the name with ./'
+    const hint = isAbsolute(module)
+      ? ''
+      : ' as a package installed next to Mandate. For a file, begin the name with ./'
     throw isMandateError(cause) ? cause : wrongModule(module, `it cannot be loaded${hint}`, cause)
   })
   // Node finds only some of the names that a CommonJS module exports. All are in `default`.

@@ -53,7 +53,7 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
   // In `h1/app,h2/app` the second server would become a part of the path.
   if (/,[\w.-]+(:\d+|\/)/.test(path))
     problems.push('a server follows the path: name the path once, after the last server')
-  if (fragment !== undefined) problems.push("a '#' has no meaning in it: write %23 if it belongs to a value")
+  if (fragment !== undefined) problems.push("a '#' is not allowed in it: write %23 if it belongs to a value")
   return {
     scheme: scheme.toLowerCase(),
     peers:
@@ -72,7 +72,7 @@ function splitPeer(text: string, index: number, problems: string[]): UrlPeer | u
   const parsed = parseServer(address.trim())
   if (!parsed.ok) {
     problems.push(
-      `address ${index + 1} is not valid: ${parsed.problem}, with commas between addresses, and with id@ before that of an embedded peer`,
+      `address ${index + 1} is not valid: ${parsed.problem}, with commas between addresses, and with id@ before each embedded peer`,
     )
     return undefined
   }

@@ -152,7 +152,7 @@ export class KeyWatches {
         const keys = [...this.#followers.keys()]
         if (key !== '' || keys.length > OWN_QUERIES_MAX) return false
         // The error names the missing rule. Until an operator adds it, each key has a query of its own.
-        this.#options.env.report({ during: 'watching all elections by one query', error })
+        this.#options.env.report({ during: 'watching all elections with one query', error })
         this.#mayList = false
         this.#endQueries()
         for (const each of keys) this.#begin(each)
@@ -295,7 +295,7 @@ function tooMany(count: number, root: string): MandateError<'LIMIT_EXCEEDED'> {
       : [`under ${root}, whose keys may not be listed`, `allow key_prefix "${root}" { policy = "list" }`]
   return new MandateError(
     'LIMIT_EXCEEDED',
-    `${count} elections ${where}; one process follows ${OWN_QUERIES_MAX} there: ${fix}, so that one query sees them all`,
+    `${count} elections ${where}; one process can follow at most ${OWN_QUERIES_MAX} there: ${fix}, so that one query covers them all`,
     { limit: 'elections without a common query', value: count, max: OWN_QUERIES_MAX },
   )
 }

@@ -54,7 +54,7 @@ describe('options', () => {
     ['a short session', { ttlMs: 500 }, /1000 to 86400000 ms/],
     ['a short check', { checkMs: 100 }, /1000 ms up to ttlMs/],
     ['a long lock delay', { lockDelayMs: 61_000 }, /0 to 60000 ms/],
-    ['a slash too many', { prefix: '/leaders' }, /single slashes/],
+    ['a slash too many', { prefix: '/leaders' }, /without empty segments/],
     ['no address', { address: 'http://' }, /host:port/],
     ['a key without its certificate', { tls: { key: 'x' } }, /or neither/],
     ['TLS over http', { address: 'http://a', tls: {} }, /https/],

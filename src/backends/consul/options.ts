@@ -104,7 +104,7 @@ const rules: OptionRules<ConsulOptions> = {
   prefix: [
     (value: unknown) =>
       value === '' || (typeof value === 'string' && pathProblem(value) === undefined && !hasLineEnd(value)),
-    "parts with single slashes between them and no line break, such as 'service/leaders'",
+    "a path such as 'service/leaders', without empty segments or line breaks",
   ],
   layout: oneOf('lock', 'key'),
   ttlMs: [

@@ -325,7 +325,7 @@ function withoutUser(error: unknown): never {
 function mixed(expected: bigint, actual: bigint): MandateError<'CLUSTER_MISMATCH'> {
   return new MandateError(
     'CLUSTER_MISMATCH',
-    `an endpoint belongs to the etcd cluster ${actual}, those before to ${expected}: give endpoints of one cluster, or start this process again if the cluster was rebuilt or restored`,
+    `an endpoint belongs to etcd cluster ${actual}, but earlier answers came from ${expected}: list endpoints of one cluster only, or restart this process if the cluster was rebuilt or restored`,
     { expected: expected.toString(), actual: actual.toString() },
   )
 }

@@ -42,7 +42,7 @@ export function failureOf(error: unknown): Failure {
   if (isError(error) && isMandateError(error.cause)) return { is: 'final', error: error.cause }
   if (!isRpcError(error)) return { is: 'broken', reason: reasonOf(error) }
   if (error.code === UNIMPLEMENTED) {
-    const reason = `the server does not know a call of etcd's v3 API (${error.rawMessage})`
+    const reason = `the server does not implement etcd's v3 API (${error.rawMessage})`
     return { is: 'broken', reason, isStranger: true }
   }
   return refusalOf(error.rawMessage) ?? { is: 'broken', reason: reasonOf(error) }
@@ -73,19 +73,19 @@ export function reasonOf(error: unknown): string {
 export function unavailable(failures: ReadonlyMap<string, Failure>): MandateError<'BACKEND_UNAVAILABLE'> {
   const tried = [...failures].map(([target, failure]) => ({
     target,
-    reason: 'reason' in failure ? failure.reason : 'the auth token was not taken',
+    reason: 'reason' in failure ? failure.reason : 'the auth token was rejected',
   }))
   const reasons = tried.map(({ target, reason }) => `${target} (${reason})`).join(', ')
   const isSilent = [...failures.values()].every(({ is }) => is === 'broken')
   if (isSilent) {
-    const message = `no etcd endpoint answers: ${reasons}; check the addresses, the TLS settings, and that a majority of the servers runs`
+    const message = `no etcd endpoint answers: ${reasons}; check the addresses, the TLS settings, and that a majority of the servers is running`
     const kind = connectionKind(...tried.map(({ reason }) => reason))
     return new MandateError('BACKEND_UNAVAILABLE', message, { tried }, { kind })
   }
   const kind = [...failures.values()].some(isFull) ? 'store-full' : 'server-error'
   return new MandateError(
     'BACKEND_UNAVAILABLE',
-    `etcd cannot serve just now: ${reasons}`,
+    `etcd cannot serve requests right now: ${reasons}`,
     { tried },
     { kind },
   )

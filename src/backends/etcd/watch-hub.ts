@@ -273,7 +273,7 @@ export class WatchHub {
 
   #loseContact(): void {
     this.#isLost = true
-    const message = 'no etcd endpoint was heard for a lease'
+    const message = 'no etcd endpoint has answered for a whole lease'
     const cause = new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause: this.#cause })
     for (const { on } of this.#watches) on.lostContact(cause)
   }

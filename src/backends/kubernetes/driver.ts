@@ -317,7 +317,7 @@ function unreachable(server: string, cause: unknown): MandateError<'BACKEND_UNAV
  * leadership for its own.
  */
 function twoElections(lease: string, first: string, second: string): MandateError<'INVALID_OPTIONS'> {
-  const message = `the option lease is '${lease}', and both '${first}' and '${second}' would campaign on it: give each its own backend`
+  const message = `the option lease is '${lease}', and both '${first}' and '${second}' would campaign on it: give each election its own backend`
   return new MandateError('INVALID_OPTIONS', message, { option: 'lease', value: lease })
 }
 

@@ -43,7 +43,10 @@ export class LeaseEvents {
   tell(about: LeaseEventAbout, what: 'became leader' | 'stopped leading'): void {
     if (this.#closed.signal.aborted) return
     if (this.#waiting >= WAITING_MAX)
-      return this.#report(about, new Error(`${WAITING_MAX} events wait already: '${what}' is dropped`))
+      return this.#report(
+        about,
+        new Error(`${WAITING_MAX} events are already queued, so '${what}' was dropped`),
+      )
     this.#waiting++
     const event = this.#eventOf(about, what)
     this.#last = this.#last.then(() => this.#post(about, event)).finally(() => this.#waiting--)

@@ -40,7 +40,7 @@ const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
   403: ({ error, ...target }) => {
     const { server, what } = target
     const hint = lacksRight(error.message) ? `\nThis Role allows it:\n${roleFor(target)}` : ''
-    const message = `${server} forbids it (${what}): ${error.message}${hint}`
+    const message = `${server} forbids the request (${what}): ${error.message}${hint}`
     return new MandateError(
       'FORBIDDEN',
       message,
@@ -65,7 +65,7 @@ const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
 
 function invalid({ server, namespace, lease, what, error }: Refused): MandateError<'INVALID_OPTIONS'> {
   const details = { option: 'lease', value: `${namespace}/${lease}`, expected: error.message }
-  const message = `${server} refuses it (${what}): ${error.message}`
+  const message = `${server} rejects the request (${what}): ${error.message}`
   return new MandateError('INVALID_OPTIONS', message, details, { cause: error })
 }
 

@@ -76,8 +76,8 @@ describe('a candidate of one dialect', () => {
 
   it('is refused behind one of another dialect, with an error that names both', () => {
     const check = (): void => checkDialect(dialects['curator-latch'], [latch, kazoo], latch)
-    expect(check).toThrow(/'curator-latch', and '.*__lock__0000000003' .* by 'kazoo'/)
-    expect(() => checkDialect(dialects['curator-lock'], [latch, lock], lock)).toThrow("by 'curator-latch'")
+    expect(check).toThrow(/'curator-latch', but '.*__lock__0000000003' .* with 'kazoo'/)
+    expect(() => checkDialect(dialects['curator-lock'], [latch, lock], lock)).toThrow("with 'curator-latch'")
   })
 
   it('accepts later candidates of another dialect, and children of no dialect', () => {

@@ -95,8 +95,8 @@ export function checkDialect(own: Dialect, children: readonly string[], ownChild
     const found = children.find((child) => other.numberOf(child) < own.numberOf(ownChild))
     if (other === own || found === undefined) continue
     const message =
-      `this candidate has the dialect '${own.name}', and '${found}' campaigns in the election by '${other.name}' already: ` +
-      'neither would see the other, and both would lead; give all candidates of an election one dialect'
+      `this candidate uses the dialect '${own.name}', but '${found}' is already in the election with '${other.name}': ` +
+      'neither would see the other, and both would lead; give all candidates of an election the same dialect'
     const details = { option: 'dialect', value: own.name, expected: other.name }
     throw new MandateError('INVALID_OPTIONS', message, details)
   }

@@ -11,9 +11,9 @@ const refused = /[\ud800-\uf8ff\ufff0-\uffff]/
 export function checkZnodeName(election: string): void {
   const reason =
     election === '.' || election === '..'
-      ? 'means another znode'
+      ? 'is a relative path, which ZooKeeper does not allow'
       : election === '.mandate' || election === 'zookeeper'
-        ? 'is taken: a znode of that name serves another purpose'
+        ? 'is reserved: a znode of that name serves another purpose'
         : refused.test(election)
           ? 'contains a character that ZooKeeper refuses in paths (above U+FFFF, or private use)'
           : undefined

@@ -32,7 +32,7 @@ export async function scopeOf(
       }
     } catch (error) {
       if (isZooKeeperError(error, 'BADVERSION', 'CONNECTIONLOSS') && client.end === undefined) continue
-      const what = 'read or make the znode that names this data'
+      const what = 'read or create the znode that holds the token scope'
       throw await refusalOf(error, client, { what, path: ownPath })
     }
   }

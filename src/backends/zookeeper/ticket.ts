@@ -13,7 +13,7 @@ export function readTicket({ session }: SessionTicket): SessionIdentity {
   const [, id, password] = match ?? []
   if (id !== undefined && password !== undefined)
     return { id: BigInt.asIntN(64, BigInt(`0x${id}`)), password: Buffer.from(password, 'hex') }
-  throw new MandateError('INVALID_OPTIONS', 'this ticket is not one of a ZooKeeper session', {
+  throw new MandateError('INVALID_OPTIONS', 'not a ZooKeeper session ticket', {
     option: 'ticket',
     expected: 'the session id and its password, in hexadecimal digits',
   })

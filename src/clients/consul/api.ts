@@ -157,7 +157,7 @@ export class ConsulApi {
     const { datacenter: value, target } = this.#agent
     const expected = value === undefined ? '' : await this.datacenter(call)
     if (value === undefined || value === expected) return
-    const message = `datacenter is '${value}', but the agent at ${target} is in '${expected}', and can elect nobody elsewhere: use the address of an agent in '${value}'`
+    const message = `datacenter is '${value}', but the agent at ${target} is in '${expected}', and cannot run elections in another datacenter: use the address of an agent in '${value}'`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'datacenter', value, expected })
   }
 

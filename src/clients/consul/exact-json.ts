@@ -29,7 +29,7 @@ export function parseExact(text: string): unknown {
 export function malformed(reason: string, cause?: unknown): MandateError<'PROTOCOL_ERROR'> {
   return new MandateError(
     'PROTOCOL_ERROR',
-    `Consul's answer cannot be used: ${reason}`,
+    `Consul sent an invalid response: ${reason}`,
     { reason },
     { cause },
   )
@@ -38,7 +38,7 @@ export function malformed(reason: string, cause?: unknown): MandateError<'PROTOC
 /** Go writes an empty list as null. @throws PROTOCOL_ERROR for anything else that is not a list */
 export function listOf(value: unknown): readonly Fields[] {
   if (value === null || value === undefined) return []
-  if (!Array.isArray(value)) throw malformed('it has something else in place of a list')
+  if (!Array.isArray(value)) throw malformed('expected a list')
   return value.map(fieldsOf)
 }
 

@@ -6,8 +6,8 @@ const facts = { target: 'http://agent:8500', what: 'the key a', rule: 'key "a" {
 it.each([
   [403, 'ACL not found', 'UNAUTHORIZED', /CONSUL_HTTP_TOKEN/],
   [403, 'Permission denied', 'FORBIDDEN', /key "a" \{ policy = "write" \}/],
-  [403, 'Endpoint is blocked by agent configuration', 'FORBIDDEN', /is closed .*block_endpoints/],
-  [403, 'Access is restricted', 'FORBIDDEN', /is closed .*allow_write_http_from/],
+  [403, 'Endpoint is blocked by agent configuration', 'FORBIDDEN', /blocks requests .*block_endpoints/],
+  [403, 'Access is restricted', 'FORBIDDEN', /blocks requests .*allow_write_http_from/],
   // For a transaction, this error has the status of a conflict.
   [409, 'Permission denied', 'FORBIDDEN', /lacks key "a"/],
   [

@@ -32,7 +32,7 @@ const unavailable =
   (fix: string): Meaning =>
   (said, { what, target }) => {
     const reason = `${said}${fix}`
-    const message = `Consul at ${target} cannot answer for ${what}: ${reason}`
+    const message = `Consul at ${target} cannot serve the request for ${what}: ${reason}`
     return new MandateError('BACKEND_UNAVAILABLE', message, { tried: [{ target, reason }] })
   }
 
@@ -53,7 +53,7 @@ const forbidden: Meaning = (said, { what, rule }) => {
 const closed =
   (setting: string): Meaning =>
   (said, { what, target }) => {
-    const reason = `the agent at ${target} is closed to requests for ${what} (${said}): see \`http_config.${setting}\` in its configuration`
+    const reason = `the agent at ${target} blocks requests for ${what} (${said}): see \`http_config.${setting}\` in its configuration`
     return new MandateError('FORBIDDEN', reason, { reason })
   }
 
@@ -69,15 +69,15 @@ const invalidKey: Meaning = (said, { what }) => {
 }
 
 const limited = unavailable(
-  ': Consul limits requests. Raise `limits.rpc_rate` (requests of an agent to the servers), `limits.request_limits` (requests ' +
-    'that a server takes), or `limits.http_max_conns_per_client` (connections of one client)',
+  ': Consul limits requests. Raise `limits.rpc_rate` (requests from an agent to the servers), `limits.request_limits` (requests ' +
+    'that a server accepts), or `limits.http_max_conns_per_client` (connections per client)',
 )
 
 const noConsul: Meaning = (said, facts) => {
   const { what, target, wasServed } = facts
   if (wasServed === true) return unavailable('; a proxy may have lost its route to the agent')(said, facts)
-  const reason = `${target} knows no such request (${said})`
-  const message = `Consul cannot be asked for ${what}: ${reason}; check that the address is that of an agent`
+  const reason = `${target} has no such endpoint (${said})`
+  const message = `cannot ask Consul for ${what}: ${reason}; check that the address is that of an agent`
   return new MandateError('PROTOCOL_ERROR', message, { reason })
 }
 

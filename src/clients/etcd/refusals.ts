@@ -50,7 +50,9 @@ export function refusalOf(said: string): EtcdRefusal | undefined {
 export function unauthorized(said: string): MandateError<'UNAUTHORIZED'> {
   const fix = 'give `user` and `password` (on the command line: user=… in the URL and MANDATE_ETCD_PASSWORD)'
   const hint = said.includes('password') ? ', without a line break at the end' : ''
-  return new MandateError('UNAUTHORIZED', `etcd takes no call: ${said}; ${fix}${hint}`, { reason: said })
+  return new MandateError('UNAUTHORIZED', `etcd requires a valid login: ${said}; ${fix}${hint}`, {
+    reason: said,
+  })
 }
 
 function namedCertificate(said: string): MandateError<'UNAUTHORIZED'> {
@@ -64,7 +66,7 @@ function forbidden(said: string): MandateError<'FORBIDDEN'> {
     'grant the user read and write on PREFIX/NAME/, for a schedule also on PREFIX/.mandate/NAME, and for a guard on the keys that it writes, with `etcdctl role grant-permission --prefix`'
   return new MandateError(
     'FORBIDDEN',
-    `etcd denies it: ${said}; ${fix}`,
+    `etcd denied the request: ${said}; ${fix}`,
     { reason: said },
     { kind: 'election-permissions' },
   )
@@ -75,7 +77,7 @@ function tooLarge(said: string): MandateError<'LIMIT_EXCEEDED'> {
   const isCount = said.includes('operations')
   const limit = isCount ? '--max-txn-ops' : '--max-request-bytes'
   const max = isCount ? 128 : 1_572_864
-  const message = `etcd refuses the request: ${said}; send less at once, or raise ${limit} of the servers (${max} unless set)`
+  const message = `etcd refuses the request: ${said}; send less at once, or raise ${limit} of the servers (${max} by default)`
   return new MandateError('LIMIT_EXCEEDED', message, { limit, value: max + 1, max })
 }
 

@@ -40,7 +40,7 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
   },
   AUTHFAILED: ({ client }) => endError(client.end ?? { why: 'auth-failed' }),
   NOCHILDRENFOREPHEMERALS: ({ what, path, whole }) => {
-    const reason = `${whole} lies below an ephemeral znode, which has no children`
+    const reason = `${whole} is under an ephemeral znode, which cannot have children`
     return new MandateError('INVALID_NAME', `ZooKeeper refuses to ${what}: ${reason}`, { name: path, reason })
   },
   EPHEMERALONLOCALSESSION: ({ what }) => {
@@ -50,12 +50,12 @@ const refusals: Readonly<Record<string, (refused: Refused) => MandateError | Pro
   },
   ANSWERTOOLONG: ({ error, what, whole }) => {
     const { length = 0, max = 0 } = error.size ?? {}
-    const message = `ZooKeeper's answer has ${length} bytes, and this client reads ${max}, so it cannot ${what}: ${whole} has too many children`
+    const message = `ZooKeeper's answer has ${length} bytes, but this client reads at most ${max}, so it cannot ${what}: ${whole} has too many children`
     const details = { limit: 'bytes of an answer', value: length, max }
-    return new MandateError('LIMIT_EXCEEDED', `${message}; raise frameBytesMax, if they are right`, details)
+    return new MandateError('LIMIT_EXCEEDED', `${message}; if that is intended, raise frameBytesMax`, details)
   },
   QUEUEFULL: () =>
-    new MandateError('LIMIT_EXCEEDED', 'too many requests wait for ZooKeeper', {
+    new MandateError('LIMIT_EXCEEDED', 'too many requests to ZooKeeper are pending', {
       limit: 'requests',
       value: 65_536,
       max: 65_536,
@@ -74,20 +74,25 @@ export async function refusalOf(
   const { end } = client
   if (end?.why === 'unreachable') return endError(end)
   const cause = error instanceof Error ? error.message : String(error)
-  return new MandateError('BACKEND_UNAVAILABLE', `ZooKeeper did not ${what}: ${cause}`, {}, { cause: error })
+  return new MandateError(
+    'BACKEND_UNAVAILABLE',
+    `ZooKeeper failed to ${what}: ${cause}`,
+    {},
+    { cause: error },
+  )
 }
 
 /** The error for each way in which a session ends. */
 export function endError(end: SessionEnd): MandateError {
   switch (end.why) {
     case 'expired': {
-      const message = 'the ZooKeeper session has expired, or was closed by another'
+      const message = 'the ZooKeeper session has expired, or another client closed it'
       return new MandateError('BACKEND_UNAVAILABLE', message, {})
     }
     case 'closed':
       return new MandateError('CLOSED', 'the ZooKeeper session is closed', { what: 'session' })
     case 'auth-failed': {
-      const reason = 'ZooKeeper rejects these digest credentials, or accepts none at all'
+      const reason = 'ZooKeeper rejects these digest credentials, or does not accept digest authentication'
       return new MandateError('UNAUTHORIZED', reason, { reason })
     }
     case 'auth-required':

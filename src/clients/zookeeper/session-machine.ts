@@ -252,7 +252,7 @@ export class SessionMachine {
 
   #joined(phase: Extract<Phase, { is: 'joining' }>, { bytes, cut }: Frame, now: Now): void {
     const { sentAt } = phase
-    if (sentAt === undefined) throw protocolError('an answer came before the question')
+    if (sentAt === undefined) throw protocolError('a reply arrived before the connect request was sent')
     if (cut !== undefined) throw protocolError(`a frame of ${cut.length} bytes`)
     const { timeoutMs, sessionId, password } = decodeConnect(bytes)
     if (timeoutMs <= 0 || sessionId === 0n) return this.#end({ why: this.#closing ? 'closed' : 'expired' })

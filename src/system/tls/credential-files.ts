@@ -11,7 +11,7 @@ export type ReportUnusable = (failure: { readonly during: string; readonly error
 
 /** OpenSSL trusts only a chain that ends at a root. */
 export const NO_ROOT = 'caFile has an intermediate CA without its root; add the root'
-const READING_AGAIN = 'reading changed credentials, while the former ones stay in use'
+const READING_AGAIN = 'reading changed credentials (the previous ones stay in use)'
 export const SECRET_LENGTH_MIN = 32
 /** The first byte of a DER certificate. It is followed by a multi-byte length, which does not occur in text. */
 const DER_SEQUENCE = 0x30

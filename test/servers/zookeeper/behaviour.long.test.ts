@@ -192,7 +192,7 @@ describe('a session', () => {
       await electionOn(backend, 'a', 'another').campaign()
       const told = backend.failures.filter(({ during }) => during === 'opening a session')
       expect(told).toHaveLength(1)
-      expect(String(told[0]?.error)).toContain(`for ${granted} ms where ${asked} ms were asked for`)
+      expect(String(told[0]?.error)).toContain(`${granted} ms instead of the requested ${asked} ms`)
     },
   )
 

@@ -84,7 +84,7 @@ describe('a KubeConfig of @kubernetes/client-node', () => {
     const error = Object.assign(new Error('the session has expired\n'), { spawnargs: ['--secret=hunter2'] })
     const failing = { ...configured(() => ({})), applyToHTTPSOptions: () => Promise.reject(error) }
     const told: unknown = await fromClientNode(failing).catch((thrown: unknown) => thrown)
-    const reason = 'the KubeConfig gives no credentials: the session has expired'
+    const reason = 'the KubeConfig provided no credentials: the session has expired'
     const details = { tried: [{ target: 'https://10.0.0.1:6443/', reason }] }
     expect(told).toMatchObject({ code: 'BACKEND_UNAVAILABLE', message: reason, details })
     expect(told).not.toHaveProperty('cause')

@@ -44,7 +44,8 @@ export function execCredentials(
   let wasSlow = false
   const isSlow = (printed: string): void => {
     const program = `the kubeconfig's exec program '${entry.command}'`
-    if (!wasSlow) onSlow?.(`${program} has not ended after ${SLOW_MS / 1000} s${printed && `: ${printed}`}`)
+    if (!wasSlow)
+      onSlow?.(`${program} is still running after ${SLOW_MS / 1000} s${printed && `: ${printed}`}`)
     wasSlow = true
   }
   return refreshing(async () => credentialsOf(await run(entry, ended, isSlow), entry), wallMs)
@@ -73,7 +74,7 @@ function run(
         clearTimeout(timer)
         if (error === null) return resolve(stdout)
         const why = excerptOf(stderr) || `${error.signal ?? error.code}`
-        const problem = error.code === 'ENOENT' ? `is not there. ${entry.installHint}` : `failed: ${why}`
+        const problem = error.code === 'ENOENT' ? `was not found. ${entry.installHint}` : `failed: ${why}`
         // Leave out the cause. Node lists the program's arguments in it, and they may include a client secret.
         reject(new ApiFailure(0, `the kubeconfig's exec program '${entry.command}' ${problem.trim()}`))
       },

@@ -17,8 +17,8 @@ export async function findAccess(request: AccessRequest): Promise<ClusterAccess>
   const { kubeconfig, context } = request
   if (typeof kubeconfig === 'object') {
     if (context === undefined) return fromClientNode(kubeconfig)
-    const expected = 'no context beside a KubeConfig object: call its setCurrentContext()'
-    const message = `context is ${JSON.stringify(context)}: give ${expected}`
+    const expected = 'no context together with a KubeConfig object; call its setCurrentContext() instead'
+    const message = `context is ${JSON.stringify(context)}: expected ${expected}`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'context', value: context, expected })
   }
   const env = kubeconfig === undefined ? request.env : { ...request.env, KUBECONFIG: kubeconfig }

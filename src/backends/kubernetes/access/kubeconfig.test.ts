@@ -202,7 +202,7 @@ describe('a kubeconfig', () => {
     const access = await fromKubeconfig({ env: { KUBECONFIG }, ...clocks, onSlow, ended: ended.signal })
     const failed = shown(access)?.catch(() => undefined)
     vi.advanceTimersByTime(20_000)
-    expect(onSlow.mock.calls).toEqual([["the kubeconfig's exec program 'sleep' has not ended after 5 s"]])
+    expect(onSlow.mock.calls).toEqual([["the kubeconfig's exec program 'sleep' is still running after 5 s"]])
     ended.abort()
     await failed
   })
@@ -281,7 +281,7 @@ clusters: [{ name: c, cluster: { server: '${server}'${more} } }]`
     const access = await read(
       file('config', config('{ exec: { command: no-such-plugin, installHint: "Install it." } }')),
     )
-    await expect(shown(access)).rejects.toThrow(/no-such-plugin.*is not there\. Install it\./)
+    await expect(shown(access)).rejects.toThrow(/no-such-plugin.*was not found\. Install it\./)
   })
 
   it.each([

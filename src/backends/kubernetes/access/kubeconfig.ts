@@ -53,7 +53,7 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   if (merged.files.length === 0 && !isNamed) return undefined
   if (merged.files.length === 0) {
     const value = named.join(', ')
-    const message = `KUBECONFIG names ${value}, and there is no such file: correct it, or unset it`
+    const message = `KUBECONFIG names ${value}, but there is no such file: correct the variable, or unset it`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'KUBECONFIG', value, expected: 'a file' })
   }
   const name = o.context ?? merged.currentContext
