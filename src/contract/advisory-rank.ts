@@ -1,12 +1,15 @@
 /**
- * Ranks order the leaderships of an advisory election. Between a driver and `election/` a rank travels as one number,
- * in the field `token`.
+ * Ranks order the leaderships of an advisory election. A driver passes a rank to `election/` as one number, in the
+ * `token` field.
  */
 
 export interface AdvisoryRank {
   /** Greater than every epoch known on the leader's side of a partition. It increases when the network heals. */
   readonly epoch: number
-  /** The index of the leader's peer among all peers. It orders leaders of one epoch in two parts of the network. */
+  /**
+   * The index of the leader's peer among all peers. It breaks ties between leaders of one epoch on different sides of
+   * a partition.
+   */
   readonly slot: number
 }
 

@@ -1,9 +1,9 @@
 /**
- * The interface between elections and the systems that decide them. `BackendDriver` with its `Session` is what every
- * backend provides.
+ * The interface between elections and the systems that decide them. Every backend provides a `BackendDriver` and its
+ * `Session`s.
  *
- * Drivers report facts. `defineBackend` and `election/` handle deadlines, the order of callbacks, aborts, shared
- * sessions, and starting and closing once.
+ * Drivers only report facts. `defineBackend` and `election/` take care of deadlines, the order of callbacks, aborts,
+ * shared sessions, and starting and closing exactly once.
  */
 import type { DeprecatedClock } from './clock-option.ts'
 import type { ElectionList, ListOptions } from './election-list.ts'
@@ -53,7 +53,7 @@ export interface BackgroundFailure {
   readonly error: unknown
   /** A function that you passed in threw the error, such as the work of `lead()`. */
   readonly fromCallback?: true
-  /** The failure has stopped the peer in this process, a schedule or `election.start()` permanently. */
+  /** The failure has permanently stopped this process's peer, a schedule or `election.start()`. */
   readonly stopped?: true
   /** Nothing has failed, but something looks like a mistake. It goes to the logger, not to `onBackgroundFailure`. */
   readonly isAdvice?: true
@@ -66,7 +66,7 @@ export interface AdviceLogger {
   warn(message: string): void
 }
 
-/** An error that is being retried. `since` is the time of the first failure in a row, in ms since 1970. */
+/** An error that is being retried. `since` is when the current run of failures began, in ms since 1970. */
 export interface OngoingFailure {
   readonly error: unknown
   readonly since: number
@@ -95,8 +95,8 @@ export type LossReason =
   /** The machine slept, or the wall clock jumped, so that the deadline may have passed. */
   | 'suspended'
   /**
-   * Token mode: a quorum saw evidence of death and freed the election. Advisory election: the network healed, and a
-   * leader of higher rank exists.
+   * In token mode, a quorum saw evidence of death and freed the election. In an advisory election, the network
+   * healed, and there is a leader of higher rank.
    */
   | 'superseded'
   /** The store ended the grant before the lease expired, because of an operator, another tool or data loss. */
@@ -142,16 +142,16 @@ export interface Renewal {
 export interface CandidacyEvents {
   /** The candidate waits for another leadership to end. One call is enough. The number is ignored. */
   waiting(ahead?: number): void
-  /** Only with `expiry: 'observed'`: another leader has written its record since this candidacy began. */
+  /** Called only with `expiry: 'observed'`, when another leader has written its record since this candidacy began. */
   rivalIsAlive?(leader: LeaderRecord): void
   /**
    * Called at most once, after the win was verified, and only with a renewal that has not expired. For an advisory
    * backend `token` is the order of its rank (`advisory-rank.ts`).
    */
   won(grant: { readonly token: bigint; readonly renewal: Renewal }): void
-  /** Only after `won`. Renewals never go back in time. Not called once `Session.onRenewed` was. */
+  /** Called only after `won`, and never once `Session.onRenewed` has been used. Renewals never go back in time. */
   renewed(renewal: Renewal): void
-  /** Advisory backends, after `won`: the rank of this leadership has increased. */
+  /** Called only by advisory backends, after `won`, when the rank of this leadership has increased. */
   rankChanged?(order: bigint): void
   /** @deprecated Use `rankChanged`. */
   rose?(order: bigint): void
@@ -179,7 +179,8 @@ export interface Candidacy {
    */
   leave(o: Cancellable): Promise<'left' | 'was-not-holder' | 'unknown'>
   /**
-   * Hands over to the candidate `to`. On `done` the leadership has ended, and `ended('transferred')` was called before.
+   * Hands over to the candidate `to`. If it resolves with `done`, the leadership has ended, and
+   * `ended('transferred')` has already been called.
    */
   transfer(to: string, o: Cancellable): Promise<'done' | 'refused' | 'unknown'>
   proclaim(metadata: Metadata, o: Cancellable): Promise<'done' | 'was-not-holder' | 'unknown'>
@@ -193,7 +194,10 @@ export interface LeaderRecord {
 }
 
 export interface ObserveEvents {
-  /** Tokens never decrease, except those of advisory backends. `vacant` is called only for a state that is newer. */
+  /**
+   * Tokens never decrease, except on advisory backends. `vacant` is called only for a state newer than the last
+   * leader.
+   */
   led(leader: LeaderRecord): void
   vacant(): void
   /** The backend is unreachable, so the last state may be outdated. */
@@ -222,9 +226,9 @@ export type OperatorAnswer =
   | 'told'
   /** `to` is not a candidate of the election. The leader was not asked. */
   | 'no-such-candidate'
-  /** Another leadership is current, or none. No leader was asked. */
+  /** The token is not that of the current leadership, or there is none. No leader was asked. */
   | 'over'
-  /** The leadership ended during the request, perhaps because of it: the answer may have been lost. */
+  /** The leadership ended during the request. That may have been the request's effect, if its answer was lost. */
   | 'ended'
 
 /** Plain JSON that lets another process release this session once its owner is known to be dead. */
@@ -236,21 +240,24 @@ export interface SessionTicket {
 export interface Session {
   /** The scope within which tokens are comparable. */
   readonly scope: string
-  /** Present where each election has a scope of its own. Known once the election was won or observed. */
+  /** Present if each election has its own scope, which is known once the election has been won or observed. */
   scopeOf?(election: string): string
-  /** Synchronous. No event is delivered before it returns. At most one candidacy per election at a time. */
+  /**
+   * Starts a candidacy synchronously, and delivers no event before it returns. A session has at most one candidacy
+   * per election at a time.
+   */
   enter(request: CandidacyRequest, on: CandidacyEvents): Candidacy
   /**
    * Delivers the current state first, then changes. No event is delivered before it returns, and none after `close`.
    */
   observe(election: string, on: ObserveEvents): { close(): void }
   /**
-   * Present where one renewal covers everything that the session holds. After this call each renewal is passed to
-   * `told` once, however many elections the session carries, and `CandidacyEvents.renewed` is not called any more.
-   * Called at most once. Renewals never go back in time, and include those that come with a win.
+   * Present if one renewal covers everything that the session holds. After this call, each renewal is passed to
+   * `told` once, however many elections the session carries, and `CandidacyEvents.renewed` is no longer called. It is
+   * called at most once. Renewals never go back in time, and include those that come with a win.
    */
   onRenewed?(told: (renewal: Renewal) => void): void
-  /** Present where another process can release the session (`Backend.releaseSession`). */
+  /** Present if another process can release the session (`Backend.releaseSession`). */
   ticket?(): SessionTicket
   /** See `SessionDriver.releaseAtExit`. */
   readonly releaseAtExit?: (() => void) | undefined
@@ -278,23 +285,24 @@ export interface BackendDriver<G extends Guarantee = 'linearizable'> extends Has
   start?(o: Cancellable): Promise<void>
   /** @throws DUPLICATE_ID, BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, CANCELLED, … */
   open(request: SessionRequest, o: Cancellable): Promise<Session>
-  /** A session with this lease will open later. Present where this process may be a peer. */
+  /** Announces that a session with this lease will open later. Present if this process may be a peer. */
   expectSession?(leaseMs: number): void
   /** Present if the backend can store memos. */
   readonly memo?: Memo
-  /** For observers without a candidate. */
+  /** Opens a read-only view, for observers without a candidate. */
   openObserver(o: Cancellable): Promise<Observer & { close(): Promise<void> }>
   /** Releases the session of another process that is known to be dead. Idempotent, and both results mean success. */
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
   /**
-   * Carries an operator's request to the session that leads with this token, and repeats it until the session answers.
-   * It ends nothing itself. Without that leader it waits until `signal` aborts, and then rejects:
-   * `Backend.requestHandover` watches the election meanwhile. Present where the capabilities say `operatorRequests`.
+   * Carries an operator's request to the session that leads with this token, and repeats it until that session
+   * answers. It does not end the leadership itself. If there is no such leader, it waits until `signal` aborts and
+   * then rejects, while `Backend.requestHandover` watches the election. Present if the capabilities include
+   * `operatorRequests`.
    */
   requestHandover?(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
   /** @deprecated Use `requestHandover`. */
   ask?(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
-  /** Present where the store knows its elections and their standbys. */
+  /** Present if the store can list its elections and their standbys. */
   listElections?(o: ListOptions): Promise<ElectionList>
   /** Called once, after every session is closed. */
   close?(): Promise<void>
@@ -322,7 +330,10 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   /** @deprecated Use `capabilities`. */
   readonly facts: BackendCapabilities<G>
   readonly env: BackendEnv
-  /** The candidate id to use when none is given: a peer's own id. Undefined means host name and a random suffix. */
+  /**
+   * The candidate id to use when none is given, such as a peer's own id. Undefined means the host name and a random
+   * suffix.
+   */
   readonly defaultCandidateId: string | undefined
   readonly timing: LeaseTiming
   /** True if BACKEND_UNAVAILABLE means an outage that is worth waiting for. `defineStore` sets it. */
@@ -333,11 +344,14 @@ export interface Backend<G extends Guarantee = 'linearizable'> {
   close(): Promise<void>
   share(request: SessionRequest, o: ShareOptions): Promise<SessionShare>
   /**
-   * For a candidate that may not campaign yet: runs the peer of this process until `leave()`, so that it votes.
-   * Starts nothing where no peer can be in this process. `leaseMs` is that of the candidate.
+   * Runs this process's peer until `leave()`, so that it votes while its candidate may not campaign yet. It starts
+   * nothing if this process cannot be a peer. `leaseMs` is the candidate's lease.
    */
   standBy?(leaseMs: number, o: ShareOptions): Promise<{ leave(): Promise<void> }>
-  /** Resolves when a peer that was started only for cancelled calls has freed its data directory and its port. */
+  /**
+   * Resolves once a peer that was started only for calls that were then cancelled has freed its data directory and
+   * port.
+   */
   settled?(): Promise<void>
   shareObserver(o: ShareOptions): Promise<{ readonly observer: Observer; leave(): Promise<void> }>
   releaseSession?(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>

@@ -37,7 +37,7 @@ export interface BackendCapabilities<G extends Guarantee = 'linearizable'> {
   readonly order: 'fair' | 'queue' | 'rank' | 'race'
   readonly transfer: 'directed' | 'hint' | 'none'
   readonly proclaim: boolean
-  /** How a leadership can end before its lease, other than by its leader. */
+  /** What can end a leadership before its lease expires, other than the leader itself. */
   readonly earlyLoss: readonly ('operator' | 'health-check' | 'gossip')[]
   /** The backend can carry an operator's request to the leader (`BackendDriver.requestHandover`). @default false */
   readonly operatorRequests?: boolean
@@ -63,7 +63,7 @@ export interface HasCapabilities<G extends Guarantee = 'linearizable'> {
 
 /** @throws INVALID_OPTIONS */
 export function capabilitiesOf<G extends Guarantee>(from: HasCapabilities<G>): BackendCapabilities<G> {
-  // oxlint-disable-next-line typescript/no-deprecated -- still offered
+  // oxlint-disable-next-line typescript/no-deprecated -- still supported
   const capabilities = from.capabilities ?? from.facts
   if (capabilities !== undefined) return capabilities
   const expected = 'what the backend can do, as in docs/reference/custom-backend.md'

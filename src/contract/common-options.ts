@@ -34,7 +34,7 @@ export interface CommonOptions extends EnvironmentOptions {
   readonly candidateId?: string | undefined
 }
 
-/** Options of stores that count their tokens from zero. */
+/** Options of stores whose tokens count up from zero. */
 export interface StoreOptions extends CommonOptions {
   /**
    * Added to every token, for migrating an election from another backend. It must be the same in every process.

@@ -1,16 +1,19 @@
 import type { Memo } from './backend.ts'
 
-/** Under this key leaders show their memo in their metadata, if the backend has no other place for it. */
+/** The metadata key under which a leader publishes its memo, if the backend has no other place for it. */
 export const SHOWN_MEMO = 'mandate.ticks'
 
 /** Confirms a `Memo.write`. No client's own reply, which a custom backend may pass on, can be mistaken for it. */
 export const MEMO_STORED = 'mandate:stored'
 
-/** A value of a store that gives each of its values a version. */
+/** One versioned value in a store. */
 export interface VersionedValue<Version> {
   /** Resolves with undefined if the store has no value. */
   read(): Promise<{ readonly value?: string | undefined; readonly version: Version } | undefined>
-  /** Writes only if the version is unchanged. Undefined: only if there is no value. True: it has written. */
+  /**
+   * Writes only if the version is unchanged, or for an undefined version, only if there is no value. Resolves with
+   * true if it has written.
+   */
   replace(version: Version | undefined, value: string): Promise<boolean | void>
 }
 

@@ -18,7 +18,7 @@ test.each([
   ['a misspelt option of Consul', () => consul(misspelt as never)],
   ['a misspelt option of ZooKeeper', () => zookeeper({ servers: ['a:1'], ...misspelt })],
   ['a misspelt option of Raft', () => raft({ peers: { a: 'a:1' }, ...misspelt })],
-])('%s is refused without its secret', (_, make) => {
+])('the error for %s does not reveal the secret', (_, make) => {
   let refusal: unknown
   try {
     make()
@@ -29,7 +29,7 @@ test.each([
   expect(inspect(refusal)).not.toMatch(/hunter2|hunt\/er2/)
 })
 
-test.each(['secretFile', 'dataDir'])('the bytes of a file that is given as %s are not shown', (option) => {
+test.each(['secretFile', 'dataDir'])("does not reveal a file's content that was given as %s", (option) => {
   const create = () =>
     raft({ self: 'a', peers: { a: 'a:1' }, dataDir: 'd', [option]: Buffer.from('hunter2') })
   expect(create).toThrow(

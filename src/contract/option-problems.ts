@@ -6,12 +6,15 @@ import { unknownOption, unknownOptions } from '../input/unknown-options.ts'
 import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
 
 /**
- * The rule for a value, as a check and in words. Not called for an absent option. `secret`: messages don't show the
- * value.
+ * A check for an option's value, and a description of what it expects. The check is skipped for an absent option.
+ * With `secret`, messages do not show the value.
  */
 export type OptionRule = readonly [isRight: (value: never) => boolean, expected: string, secret?: 'secret']
 
-/** One rule for each option, so that a misspelt option is refused. Otherwise it would mean its default. */
+/**
+ * One rule for each option. Any other option is rejected, because a misspelt one would silently leave the default in
+ * place.
+ */
 export type OptionRules<Options> = { readonly [option in keyof Required<Options>]: OptionRule }
 
 type AddProblem = (option: string, value: unknown, expected: string) => void
@@ -20,7 +23,9 @@ type AddProblem = (option: string, value: unknown, expected: string) => void
 export const anything: OptionRule = [() => true, 'anything']
 
 export const isText = (value: unknown): boolean => typeof value === 'string' && value !== ''
-/** A variable from a file of Windows ends in a carriage return. As a prefix it would name another election. */
+/**
+ * Detects a trailing line break, as left by an env file from Windows. In a prefix, it would select another election.
+ */
 export const hasLineEnd = (value: string): boolean => /[\r\n]$/.test(value)
 export const isWithin = (value: unknown, min: number, max: number): boolean =>
   typeof value === 'number' && value >= min && value <= max
@@ -29,7 +34,7 @@ export const oneOf = (...values: readonly unknown[]): OptionRule => [
   values.map((value) => inspect(value)).join(' or '),
 ]
 
-/** `checkMore` checks combinations of options. @throws INVALID_OPTIONS */
+/** Checks each option against its rule, and their combinations with `checkMore`. @throws INVALID_OPTIONS */
 export function checkOptions<Options extends object>(
   options: Options,
   rules: OptionRules<Options>,
@@ -39,7 +44,7 @@ export function checkOptions<Options extends object>(
   const add: AddProblem = (option, value, expected) =>
     void problems.push(invalidOption(option, value, expected))
   if (typeof options !== 'object' || options === null)
-    // A text may be a connection string.
+    // Do not show a string, which may be a connection string.
     add(
       'options',
       typeof options === 'string' ? NOT_SHOWN : options,
@@ -53,7 +58,7 @@ export function checkOptions<Options extends object>(
         add(option, secret && value !== '' ? NOT_SHOWN : value, expected)
     }
     const names = Object.keys(rules)
-    // A client in the place of the options has dozens of fields.
+    // Report at most three, because a client that was passed instead of the options has dozens of fields.
     for (const option of Object.keys(given)
       .filter((name) => !names.includes(name) && given[name] !== undefined)
       .slice(0, 3))
@@ -69,7 +74,7 @@ export function checkOptions<Options extends object>(
   )
 }
 
-/** As `checkOptions`, but returns a warning about unknown options, for a call that has always ignored them. */
+/** Like `checkOptions`, but only returns a warning about unknown options, for a call that has always ignored them. */
 export function checkKnownOptions<Options extends object>(
   options: Options,
   rules: OptionRules<Options>,

@@ -12,13 +12,13 @@ import { holderValidityMs } from '../lease/deadline.ts'
 /** The limit for election names, whatever the backend allows, because names appear in URLs, headers and file names. */
 const NAME_BYTES_MAX = 253
 
-/** Every backend can store and send numbers up to this one. */
+/** The largest priority. Every backend can store and send numbers of this size. */
 const PRIORITY_MAX = 1_000_000
 
-/** A longer lease is surely a mistake of units. */
+/** A longer lease is almost certainly given in the wrong unit. */
 const LEASE_MAX_MS = 86_400_000
 
-// oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+// oxlint-disable-next-line no-control-regex -- the pattern is meant to find control characters
 const CONTROL = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/u
 
 const LONE_SURROGATE = /\p{Surrogate}/u
@@ -49,7 +49,9 @@ export function checkCandidateId(
   if (reason !== undefined) throw invalid(option, id, `${option} ${reason}`, `1 to ${maxBytes} bytes of text`)
 }
 
-/** @throws INVALID_OPTIONS, naming the mode that was asked for and those there are, or why there is none */
+/**
+ * @throws INVALID_OPTIONS, naming the requested mode and the supported ones, or why there are none
+ */
 export function checkExclusivity(
   exclusivity: unknown,
   capabilities: BackendCapabilities<Guarantee>,

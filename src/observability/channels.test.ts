@@ -11,7 +11,7 @@ it('builds no message without a subscriber', () => {
   expect(built).toBe(0)
 })
 
-it('hands the message to the subscribers of its own channel only', () => {
+it('delivers a message only to the subscribers of its channel', () => {
   const heard: unknown[] = []
   const listen = (message: unknown) => void heard.push(message)
   subscribe('mandate:lost', listen)

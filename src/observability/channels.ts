@@ -1,7 +1,10 @@
 import { channel, subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { Channel } from 'node:diagnostics_channel'
 
-/** In every message of an election. Tokens are decimal strings, so that a subscriber can write them as JSON. */
+/**
+ * The fields that every election message has. Tokens are decimal strings, so that a subscriber can write them as
+ * JSON.
+ */
 interface About {
   readonly election: string
   readonly candidateId: string
@@ -13,7 +16,10 @@ interface AboutJob {
   readonly job: string
 }
 
-/** The messages of each channel of `node:diagnostics_channel`. A subscriber runs inside of the election. */
+/**
+ * The messages of each `node:diagnostics_channel` channel. Subscribers are called synchronously from the election's
+ * code.
+ */
 export interface ChannelMessages {
   /** A candidate begins to campaign. */
   'mandate:campaign': About
@@ -61,8 +67,8 @@ const channels: { readonly [Name in keyof ChannelMessages]: Channel } = {
 }
 
 /**
- * Whether a leadership that ended for this reason was given up, and not lost. `lead()` and `mandate serve` have checks
- * of their own.
+ * True if a leadership that ended for this reason was given up voluntarily rather than lost. `lead()` and
+ * `mandate serve` have their own checks.
  */
 export function isGivenUp(reason: string): boolean {
   return reason === 'resigned' || reason === 'transferred'
@@ -77,7 +83,7 @@ export function publish<Name extends keyof ChannelMessages>(
   if (target.hasSubscribers) target.publish(message())
 }
 
-/** Gives the function that ends the subscription. */
+/** Subscribes to a channel, and returns a function that unsubscribes. */
 export function listen<Name extends keyof ChannelMessages>(
   name: Name,
   receive: (message: ChannelMessages[Name]) => void,
@@ -87,7 +93,7 @@ export function listen<Name extends keyof ChannelMessages>(
   return () => void unsubscribe(name, listener)
 }
 
-/** For callers that have to look for the message first. */
+/** Lets a caller skip the work of preparing a message that nobody would receive. */
 export function hasSubscribers(name: keyof ChannelMessages): boolean {
   return channels[name].hasSubscribers
 }

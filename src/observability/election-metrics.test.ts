@@ -23,7 +23,7 @@ test('counts the messages of its own candidate and election only', () => {
   publish('mandate:elected', () => ({ ...about, token: '7', tokenScope: 's' }))
   publish('mandate:slow-renewal', () => about)
   publish('mandate:renewed', () => ({ ...about, token: '7', remainingMs: 900 }))
-  // 250 ms later 650 of the 1000 ms are left, when the next renewal comes.
+  // The next renewal comes 250 ms later, when 650 of the 1000 ms are left.
   nowMs = 250
   publish('mandate:renewed', () => ({ ...about, token: '7', remainingMs: 900 }))
   publish('mandate:lost', () => ({ ...about, token: '7', reason: 'revoked' }))

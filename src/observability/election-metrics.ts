@@ -8,11 +8,11 @@ export interface ElectionMetricsOptions {
   readonly election: string
   readonly candidateId: string
   readonly leaseMs: number
-  /** Monotonic. */
+  /** Reads a monotonic clock, in ms. */
   readonly nowMs: () => number
 }
 
-/** Shares of the lease. Healthy renewals leave about two thirds. */
+/** The histogram's bounds, as fractions of the lease. Healthy renewals leave about two thirds. */
 const MARGIN_BOUNDS = [0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1]
 
 export class ElectionMetrics {
@@ -24,7 +24,7 @@ export class ElectionMetrics {
   readonly #renewals = new Counter()
   readonly #slowRenewals = new Counter()
   readonly #margin = new Histogram(MARGIN_BOUNDS)
-  /** When the lease ends, by the latest renewal. */
+  /** The current token, and when its lease ends according to the latest renewal. */
   #held: { readonly token: string; readonly untilMs: number } | undefined
   readonly #unsubscribe: (() => void)[]
 

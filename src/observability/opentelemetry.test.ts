@@ -25,7 +25,7 @@ function telemetry() {
     unregister()
     await meterProvider.shutdown()
   })
-  /** The values of a metric for the election: a sum, or the number of values with their attributes. */
+  /** Reads a metric's data points, each as its sum or count together with its loss reason or outcome. */
   const read = async (name: string): Promise<unknown[]> => {
     await meterProvider.forceFlush()
     const all =
@@ -76,7 +76,7 @@ test('the SDK of OpenTelemetry gets a span for each leadership, and metrics', as
   ])
 })
 
-test('an instrumentation that is switched off ends what it has begun', async () => {
+test('disabling the instrumentation ends its open spans', async () => {
   const { spans, read, unregister } = telemetry()
   const cluster = testCluster()
   const election = cluster.process('a').election('billing')

@@ -36,7 +36,7 @@ interface Held {
   readonly election: string
   readonly span: Span | undefined
   readonly sinceMs: number
-  /** By the latest renewal. */
+  /** The lease according to the latest renewal. */
   lease: { readonly untilMs: number; readonly lengthMs: number } | undefined
 }
 
@@ -99,7 +99,7 @@ export class MandateInstrumentation {
   #elected({ election, candidateId, token }: ChannelMessages['mandate:elected']): void {
     if (spreadOfElection(election) !== undefined) return
     const attributes = { ...labelsOf(election), 'mandate.candidate.id': candidateId, 'mandate.token': token }
-    // A leadership can outlast the trace in which the campaign began by days.
+    // Start a new trace, because a leadership can outlast the one in which its campaign began by days.
     const span = this.#tracer?.startSpan('mandate.leadership', { root: true, attributes })
     const held = { election, span, sinceMs: performance.now(), lease: undefined }
     this.#held.set(keyOf(election, candidateId), held)
@@ -120,7 +120,7 @@ export class MandateInstrumentation {
   #lost({ election, candidateId, reason }: ChannelMessages['mandate:lost']): void {
     const key = keyOf(election, candidateId)
     const held = this.#held.get(key)
-    // A win that came too late ends before it is reported.
+    // A win that came too late ends without ever having been reported.
     if (held === undefined) return
     const labels = { ...labelsOf(election), 'mandate.loss.reason': reason }
     this.#instruments?.duration.record((performance.now() - held.sinceMs) / 1000, labels)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Counter, Histogram, prometheusText } from './prometheus-text.ts'
 
-test('a page has a head for each family and a line for each sample', () => {
+test('a page has a header for each family and a line for each sample', () => {
   const up = {
     name: 'up',
     help: 'Is it up?',
@@ -20,7 +20,7 @@ test('a page has a head for each family and a line for each sample', () => {
   )
 })
 
-test('a label cannot end its line or its quotes', () => {
+test('escapes quotes and line breaks in a label', () => {
   const samples = [{ labels: { election: 'a"b\\c\nd' }, value: Number.POSITIVE_INFINITY }]
   const page = prometheusText([{ name: 'x', help: 'two\nlines', type: 'gauge', samples }])
   expect(page.split('\n')).toEqual([

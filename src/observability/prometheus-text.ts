@@ -1,6 +1,6 @@
 /**
- * Metrics, and the page that Prometheus reads (text format 0.0.4). The usual package for it keeps a global registry, and adds
- * metrics of the process that a library must not add.
+ * Metrics in Prometheus's text format 0.0.4. We do not use the usual package, because it keeps a global registry, and
+ * adds process metrics that a library must not add.
  */
 
 export type Labels = Readonly<Record<string, string>>
@@ -47,13 +47,13 @@ function escapeHelp(text: string): string {
   return text.replaceAll('\\', '\\\\').replaceAll('\n', '\\n')
 }
 
-/** `samples`: a number if there are no labels. */
+/** Creates a gauge. Pass a plain number as `samples` if there are no labels. */
 export function gauge(name: string, help: string, samples: number | readonly Sample[]): MetricFamily {
   const all = typeof samples === 'number' ? [{ labels: {}, value: samples }] : samples
   return { name, help, type: 'gauge', samples: all }
 }
 
-/** Counts by labels, which must come from a closed set. Otherwise the page would grow without a limit. */
+/** A counter with labels. They must come from a closed set, or the page would grow without limit. */
 export class Counter {
   readonly #counts = new Map<string, { readonly labels: Labels; count: number }>()
 
@@ -64,7 +64,7 @@ export class Counter {
     else entry.count++
   }
 
-  /** `zero`: labels that are shown with 0 before anything is counted, so that a rate includes the first event. */
+  /** The label sets in `zero` are shown as 0 until they are counted, so that a rate includes the first event. */
   family(name: string, help: string, zero: readonly Labels[] = []): MetricFamily {
     const missing = zero.filter((labels) => !this.#counts.has(JSON.stringify(labels)))
     const samples = [
@@ -81,7 +81,7 @@ export class Histogram {
   readonly #observations: number[]
   #sum = 0
 
-  /** `bounds` must rise. The last bucket is +Inf. */
+  /** `bounds` must be ascending. A last bucket of +Inf is added. */
   constructor(bounds: readonly number[]) {
     this.#bounds = [...bounds, Number.POSITIVE_INFINITY]
     this.#observations = this.#bounds.map(() => 0)

@@ -4,7 +4,7 @@ import { manualClock } from '../testing/manual-clock.ts'
 import { CarriedMemo } from './carried-memo.ts'
 import { readTicks, tickState } from './ticks.ts'
 
-it('lets no tick run again that an earlier leader may have begun before the first contact', async () => {
+it("does not rerun a tick that an earlier leader may have begun before this replica's first contact", async () => {
   const clock = manualClock()
   let on!: ObserveEvents
   const observe = (_election: string, events: ObserveEvents) => {

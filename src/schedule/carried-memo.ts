@@ -4,7 +4,7 @@ import { deferred } from '../waiting/deferred.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { writeGap } from './ticks.ts'
 
-/** How far the clock of an earlier leader may be ahead, so that it ran ticks which are not due here yet. */
+/** How far an earlier leader's clock may have been ahead, so that it ran ticks that are not due here yet. */
 const CLOCKS_DIFFER_MS = 5000
 
 interface Observation {
@@ -12,11 +12,11 @@ interface Observation {
 }
 
 /**
- * A memo for a backend that cannot keep one. Each leader shows it in its metadata, and every replica keeps what it saw there last. So it is
- * forgotten when no replica is left.
+ * A memo for a backend that cannot store one. Each leader publishes it in its metadata, and every replica keeps the
+ * last one that it saw. It is therefore lost when no replica is left.
  */
 export class CarriedMemo implements Memo {
-  /** What the metadata has room for. */
+  /** How many bytes the metadata has room for. */
   readonly bytesMax: number
   readonly #backend: Backend
   readonly #election: string
@@ -28,7 +28,7 @@ export class CarriedMemo implements Memo {
   #leadership: Leadership | undefined
   #observation: Promise<Observation> | undefined
 
-  /** `metadata`: what the leader shows besides. */
+  /** `metadata` is the candidate's own, which is published along with the memo. */
   constructor(backend: Backend, election: string, metadata: Metadata = {}) {
     this.#backend = backend
     this.#election = election
@@ -40,7 +40,10 @@ export class CarriedMemo implements Memo {
     this.#observe().catch(() => undefined)
   }
 
-  /** Shows the memo of the leader before, for replicas that start later. Never rejects: the next write shows it as well. */
+  /**
+   * Republishes the previous leader's memo, for replicas that start later. It never rejects, because the next write
+   * publishes the memo too.
+   */
   async inherit(leadership: Leadership): Promise<void> {
     this.#leadership = leadership
     try {
@@ -77,10 +80,14 @@ export class CarriedMemo implements Memo {
     }))
   }
 
-  /** A leader may have begun ticks and ended while this replica had no contact. Only the memo of a later leader tells which. */
+  /**
+   * Records a gap after a loss of contact, during which a leader may have begun ticks and gone. Only the memo of a
+   * later leader can tell which ticks.
+   */
   #regainContact(): void {
     if (this.#isCutOff) {
-      // Before its first contact, a replica remembers as little as one that starts later.
+      // Before its first contact, the gap begins at the replica's start, so that it knows no less than one that
+      // starts later.
       const fromMs = this.#hadContact ? undefined : this.#startedMs
       const untilMs = this.#backend.env.clock.wallMs() + CLOCKS_DIFFER_MS
       this.#text = writeGap(this.#text, { fromMs, untilMs }, this.bytesMax)
@@ -89,13 +96,16 @@ export class CarriedMemo implements Memo {
     this.#hadContact = true
   }
 
-  /** Resolves when the present leader is known. An election would leave out what changes fast. */
+  /**
+   * Observes the election, and resolves once its current state is known. It uses the backend's observer, because an
+   * `Election` would skip states that change quickly.
+   */
   async #open(): Promise<Observation> {
     const { observer, leave } = await this.#backend.shareObserver({})
     const known = deferred<void>()
     const led = ({ metadata }: LeaderRecord): void => {
       this.#regainContact()
-      // A leader that was just elected shows none yet.
+      // A newly elected leader has not published a memo yet.
       this.#text = metadata[SHOWN_MEMO] ?? this.#text
       known.resolve()
     }

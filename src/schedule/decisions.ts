@@ -1,4 +1,4 @@
-/** Decides for each tick that is due in this process whether it runs here. */
+/** Decides, for each tick that is due in this process, whether it runs here. */
 import type { BackendEnv, Memo } from '../contract/backend.ts'
 import { deferred, type Deferred } from '../waiting/deferred.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
@@ -22,7 +22,7 @@ export interface DecisionOptions extends Pick<MemoFailureOptions, 'leaseMs' | 'r
   readonly election: string
   readonly env: BackendEnv
   readonly memo: Memo
-  /** The longest text of the memo. */
+  /** The size limit of the memo, in bytes. */
   readonly bytesMax: number
   readonly catchUpMs: number
 }
@@ -31,40 +31,46 @@ interface Waiting {
   readonly tick: number
   readonly untilMs: number
   readonly decision: Deferred<Leadership | undefined>
-  /** This process has begun to write the tick down. */
+  /** Set once this process has started to record the tick. */
   isBeingWritten?: true
-  /** The token in its last write. */
+  /** The token with which this process last tried to record it. */
   token?: string
-  /** The newest tick that came since. If it replaced this one, a slow store would run no tick. */
+  /**
+   * The latest tick that became due in the meantime. It waits, because if it replaced this one, a slow store would
+   * run no tick at all.
+   */
   next?: Waiting
 }
 
 interface Unbegun extends Pick<Waiting, 'tick' | 'untilMs'> {
-  /** The newest tick that had begun at the first look. */
+  /** The job's latest begun tick when we first checked. */
   begunBefore?: number
 }
 
 /** How often the memo is read while ticks wait, in ms. */
 const LOOK_MS = 1000
-/** The clock of an earlier leader may have been ahead. */
+/** How far an earlier leader's clock may have been ahead. */
 const CLOCKS_DIFFER_MS = 600_000
-/** A tick of a job that was removed stays interrupted forever. */
+/** How long an interrupted tick is worth resigning for. That of a job that was removed stays interrupted forever. */
 const AWAITED_MAX_MS = 86_400_000
 
 export class Decisions {
   readonly #options: DecisionOptions
-  /** By job. Of several ticks that wait, only the newest runs. */
+  /** The waiting tick of each job. If several become due, only the latest runs. */
   readonly #waiting = new Map<string, Waiting>()
-  /** By job: the newest tick that ran here. A clock that is set back makes it due again. `dueMs` is the time of the monotonic clock. */
+  /**
+   * The latest tick of each job that ran here, which a clock that is set back would make due again. `dueMs` is on the
+   * monotonic clock.
+   */
   readonly #newest = new Map<string, { readonly tick: number; readonly dueMs: number }>()
-  /** By job: the oldest tick that waited here, and that no leader is known to have begun. */
+  /** The oldest tick of each job that waited here, and that no leader is known to have begun. */
   readonly #unbegun = new Map<string, Unbegun>()
-  /** The jobs of which a lost tick was reported, and none has run since. */
+  /** The jobs for which a lost tick was reported, and none has run since. */
   readonly #lost = new Set<string>()
-  /** The jobs whose ticks were reported to be in another unit than ms. */
+  /** The jobs whose ticks were reported as not being in ms. */
   readonly #inOtherUnit = new Set<string>()
   #leadership: Leadership | undefined
-  /** In ms since 1970. */
+  /** When this process last became leader, in ms since 1970. */
   #leadsSinceMs = 0
   #isDeciding = false
   /** The request that `#look` sent last. After an error, it is the one that failed. */
@@ -73,7 +79,7 @@ export class Decisions {
   readonly #failures: MemoFailures
   #hasForgotten = false
   #hadRecord = false
-  /** Set while the memo is damaged. Any tick up to this time may have begun. In ms since 1970. */
+  /** Set while the memo is damaged. Any tick up to this time, in ms since 1970, may have begun. */
   #damagedAtMs: number | undefined
   readonly #closed = new AbortController()
   readonly #ends: Ends = new Ends({
@@ -101,7 +107,7 @@ export class Decisions {
     return this.#waiting.size > 0
   }
 
-  /** The recent ticks that an earlier leadership began and did not end, each with its job. */
+  /** Lists the recent ticks that an earlier leadership began but did not finish, as `job:tick`. */
   async interrupted({ token }: Leadership): Promise<readonly string[]> {
     const now = { wallMs: this.#options.env.clock.wallMs(), token: token.toString(), repeats: true }
     const ticks = readTicks(await this.#read())
@@ -122,7 +128,7 @@ export class Decisions {
     this.#wake.abort()
   }
 
-  /** Gives the leadership with which the tick runs here, or undefined if it does not. */
+  /** Resolves with the leadership under which the tick runs here, or with undefined if it does not. */
   decide(job: string, tick: number): Promise<Leadership | undefined> {
     // An interrupted tick is decided again, perhaps after the next one.
     const older = this.#waiting.get(job)
@@ -136,23 +142,23 @@ export class Decisions {
       this.#waiting.set(job, { tick, untilMs, decision })
     }
     if (!this.#unbegun.has(job)) this.#unbegun.set(job, { tick, untilMs })
-    // A process that does not lead first gives the leader time to begin.
+    // Only a leader checks at once. Other processes first give it time to begin.
     if (this.leadership !== undefined) this.#wake.abort()
     if (!this.#isDeciding) void this.#decideAll()
     return decision.promise
   }
 
-  /** Gives whether an interrupted tick may run here again. */
+  /** Forgets that an interrupted tick ran here, and returns whether it may run here again. */
   forget(job: string, tick: number): boolean {
     return this.#options.repeats && this.#newest.get(job)?.tick === tick && this.#newest.delete(job)
   }
 
-  /** Writes down that a tick was ended, so that no later leader repeats it. */
+  /** Records that a tick has finished, so that no later leader repeats it. */
   async end(job: string, tick: number, leadership: Leadership): Promise<void> {
     if (this.#options.repeats) await this.#ends.add(job, tick, leadership)
   }
 
-  /** No tick runs here any more, except those that this leader is writing down. Gives their decisions. */
+  /** Drops all waiting ticks except those that this leader is already recording, and returns their decisions. */
   finish(): readonly Promise<unknown>[] {
     for (const [job, waiting] of this.#waiting) {
       waiting.next?.decision.resolve(undefined)
@@ -162,13 +168,13 @@ export class Decisions {
     return [...this.#waiting.values()].map(({ decision }) => decision.promise)
   }
 
-  /** No tick that waits runs here. */
+  /** Drops all waiting ticks. */
   stop(): void {
     for (const job of this.#waiting.keys()) this.#settle(job, undefined)
     this.#wake.abort()
   }
 
-  /** Ends requests that are still under way. */
+  /** Cancels the requests that are still in flight. */
   close(): void {
     this.#closed.abort()
   }
@@ -179,12 +185,13 @@ export class Decisions {
       await pauseAtMost(this.#options.env.clock, LOOK_MS, this.#wake.signal)
       this.#wake = new AbortController()
       try {
-        // A write may fail, and its answer may be lost. Only what is read counts.
+        // Read again after a write, and trust only that. The write may have failed, or its answer may have been lost.
         if (await this.#look()) await this.#look()
         if (this.leadership !== undefined) this.#failures.clear()
       } catch (error) {
         const { leadership } = this
-        // The others only wait for the leader, and their election reports that the backend is out of reach.
+        // Only the leader counts failures. The others just wait for it, and their election reports an unreachable
+        // backend.
         if (leadership !== undefined)
           this.#failures.add(error, leadership, [...this.#waiting.values()], this.#request)
         this.#settleOverdue()
@@ -193,7 +200,7 @@ export class Decisions {
     this.#isDeciding = false
   }
 
-  /** An overdue tick does not run here, whatever the store says. A tick that this leader may have written gets more time. */
+  /** Drops overdue ticks without asking the store. A tick that this leader may have recorded gets more time. */
   #settleOverdue(): void {
     const { env, repeats, leaseMs, catchUpMs } = this.#options
     if (repeats) return
@@ -208,12 +215,15 @@ export class Decisions {
     }
   }
 
-  /** Waits for the next tick, because the leader's timer may fire long after that of this process. */
+  /**
+   * Reports a tick that no replica has begun. It waits until the next tick is due, because the leader's timer may
+   * fire long after ours.
+   */
   #noticeLoss(job: string, tick: number, newestBegun = -Infinity): void {
     const unbegun: Unbegun = this.#unbegun.get(job) ?? { tick, untilMs: Infinity }
     const { tick: oldest, untilMs } = unbegun
     unbegun.begunBefore ??= newestBegun
-    // A leader that begins older ticks has a clock that is behind this one. It reaches this tick later.
+    // If the leader is beginning older ticks, its clock is behind ours, and it will reach this tick later.
     if (newestBegun >= oldest || newestBegun > unbegun.begunBefore) {
       this.#unbegun.delete(job)
       this.#lost.delete(job)
@@ -233,7 +243,7 @@ export class Decisions {
         tick,
         `runs no more, because its tick ${tick} is before a time at which the record of ticks was incomplete`,
       )
-    // The job has changed its unit, or counts from the start again. No clock is so far behind.
+    // The job has changed its unit, or has restarted its count, because no clock is this far behind.
     else if (tick < newest / 2 && this.leadership !== undefined)
       this.#reportUnit(
         job,
@@ -248,7 +258,10 @@ export class Decisions {
     )
   }
 
-  /** Settles the ticks whose fate is known. A leader writes down the others; then this gives true, because they may have begun. */
+  /**
+   * Reads the memo, and settles the ticks whose outcome is known. A leader records the others as begun, in which case
+   * this resolves with true.
+   */
   async #look(): Promise<boolean> {
     const { env, repeats } = this.#options
     this.#request = 'read'
@@ -269,7 +282,7 @@ export class Decisions {
       if (state === 'own') this.#newest.set(job, { tick, dueMs: nowMs - Math.max(0, now.wallMs - tick) })
       if (state === 'own' || state === 'over') this.#settle(job, state === 'own' ? leadership : undefined)
       else if (next !== undefined || (state === 'due' && nowMs >= untilMs)) this.#settle(job, undefined)
-      // Two leaderships do not overlap, so one that has begun the tick is over.
+      // Leaderships do not overlap, so any other leader that has begun this tick is gone.
       else if (token !== undefined) {
         const elapsedMs = ticks[job]?.tick === newest.tick ? nowMs - newest.dueMs : 0
         begun[job] = begin(ticks[job], { tick, token, elapsedMs })
@@ -299,7 +312,7 @@ export class Decisions {
     }
     if (this.#damagedAtMs === undefined) {
       const { election, env, repeats } = this.#options
-      // Ticks of this leadership ran here, and are known without the record.
+      // We know which ticks ran under this leadership without the record, so only earlier ones are in doubt.
       const othersUntilMs = this.leadership === undefined ? Infinity : this.#leadsSinceMs + CLOCKS_DIFFER_MS
       this.#damagedAtMs = Math.min(env.clock.wallMs(), othersUntilMs)
       const reason = hasVanished ? 'it has vanished' : 'it is not a JSON object, or has a wrong checksum'
@@ -309,7 +322,7 @@ export class Decisions {
         new MandateError('DATA_CORRUPT', message, { file: `memo of '${election}'`, offset: 0, reason }),
       )
     }
-    // The next leader learns of the ticks that ran here only from the new record.
+    // Put the ticks that ran here into the new record, because the next leader has no other way to learn of them.
     const ranHere = this.#options.repeats ? [] : [...this.#newest]
     const known = ranHere.map(([job, { tick }]) => [job, { tick, token: '0' }] as const)
     return { ...Object.fromEntries(known), ...unknownUntil(this.#damagedAtMs) }
@@ -339,7 +352,10 @@ export class Decisions {
     )
   }
 
-  /** Moves `next` to the end of the map, so that a running loop over the map visits it. */
+  /**
+   * Settles a job's waiting tick. Its `next` tick moves to the end of the map, so that a running loop still visits
+   * it.
+   */
   #settle(job: string, leadership: Leadership | undefined): void {
     const { decision, next, isBeingWritten } = this.#waiting.get(job) ?? {}
     if (isBeingWritten) this.#failures.hasLostTick = leadership === undefined && this.leadership !== undefined

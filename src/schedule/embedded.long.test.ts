@@ -18,7 +18,7 @@ describe.each([
   paxosConformance('peer'),
   bullyConformance(),
 ])('a schedule on $name', (setup) => {
-  /** Replicas that run each tick at once, or never end it. */
+  /** Opens a scene whose replicas either finish each tick at once, or never finish it. */
   const open = async (options: Partial<ScheduleOptions> = {}) => {
     const scene = new Scene(setup, await setup.create(), 'time')
     const runs: string[] = []

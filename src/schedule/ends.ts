@@ -1,4 +1,4 @@
-/** Writes down that ticks have ended, so that no later leader repeats them. */
+/** Records that ticks have finished, so that no later leader repeats them. */
 import { deferred } from '../waiting/deferred.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
@@ -6,9 +6,9 @@ import type { Ticks } from './ticks.ts'
 
 export interface TickRecord {
   read(): Promise<{ readonly from: string | null; readonly ticks: Ticks }>
-  /** Adds the ends by `markedIn`. Has no effect if the record is no longer `from`. */
+  /** Writes the ticks, adding the pending ends with `markedIn`. Has no effect if the record is no longer `from`. */
   write(from: string | null, ticks: Ticks, leadership: Leadership): Promise<void>
-  /** Before the next request, after one has failed. Never rejects. */
+  /** Waits before a retry. Never rejects. */
   pause(): Promise<void>
   report(error: unknown): void
 }
@@ -21,15 +21,18 @@ interface End {
   tries: number
 }
 
-/** How often an end is written, if other writes come first or requests fail. */
+/** How many times to try recording an end, if other writes come first or requests fail. */
 const TRIES = 5
 
-/** Each write replaces the whole record, so only one of several counts. Therefore each has all ends that wait. */
+/**
+ * Batches the ends. Each write replaces the whole record, and only one of several concurrent writes succeeds, so each
+ * includes all pending ends.
+ */
 export class Ends {
   readonly #record: TickRecord
   readonly #waiting = new Set<End>()
   #isWriting = false
-  /** An end that was given up is reported once for each leadership. */
+  /** The leadership for which giving up an end was last reported, so that it is reported only once. */
   #reportedOf: Leadership | undefined
 
   constructor(record: TickRecord) {
@@ -44,7 +47,7 @@ export class Ends {
     return promise
   }
 
-  /** The ticks with all ends that wait. Every write of the record calls this. */
+  /** Returns the ticks with all pending ends marked. Every write of the record calls this. */
   markedIn(ticks: Ticks): Ticks {
     const marked = { ...ticks }
     for (const end of this.#waiting) {

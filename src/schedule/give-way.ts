@@ -7,16 +7,16 @@ import { pauseAtMost } from '../waiting/pause.ts'
 import type { Leadership } from '../election/leadership.ts'
 import type { Decisions } from './decisions.ts'
 
-/** A leader first gets this long to reach the tick itself. */
+/** How long a new leader gets to reach the tick itself. */
 const AFTER_MS = 2000
-/** For each tick, because this process may win again, and there may be no other. */
+/** The limit on resignations for the same ticks. This process may win again, and there may be no other replica. */
 const TIMES_MAX = 3
 
 export class GiveWay {
   readonly #decisions: Decisions
   readonly #env: BackendEnv
   readonly #isWorking: () => boolean
-  /** The interrupted ticks for which this process resigned last, and how often. */
+  /** The interrupted ticks for which this process last resigned, and how many times. */
   #last = { ticks: '', times: 0 }
 
   constructor(decisions: Decisions, env: BackendEnv, isWorking: () => boolean) {
@@ -25,7 +25,7 @@ export class GiveWay {
     this.#isWorking = isWorking
   }
 
-  /** Never resigns while a job runs or waits here. Never rejects. */
+  /** Resigns if interrupted ticks remain, but never while a job is running or waiting here. Never rejects. */
   async watch(leadership: Leadership): Promise<void> {
     const { signal } = leadership
     while (!signal.aborted) {

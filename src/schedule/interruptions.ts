@@ -7,14 +7,14 @@ import { MandateError } from '../errors.ts'
 export type Ending = 'returned' | 'threw'
 
 /**
- * A job that blocks for longer than the lease is interrupted every time. One that returned may have done all its work,
- * so it gets fewer runs.
+ * The limit on runs of one tick, because a job that blocks for longer than the lease is interrupted every time. One
+ * that returned may have done all its work, so it gets fewer.
  */
 const RUNS_MAX = { returned: 2, threw: 5 }
 
 /**
- * True if a job may have stopped at its signal, or at `isValid()`, which turns false first. A new call of `isValid()`
- * would also count a synchronous job that has outlasted the lease and done all its work.
+ * True if a job may have stopped early because of its signal or `isValid()`, which turns false first. We do not call
+ * `isValid()` here, because that would also count a synchronous job that outlasted the lease but did all its work.
  */
 export function mayHaveStopped(leadership: Leadership): boolean {
   return leadership.signal.aborted || (leadership instanceof HeldLeadershipBase && leadership.wasFoundExpired)
@@ -22,14 +22,17 @@ export function mayHaveStopped(leadership: Leadership): boolean {
 
 export class Interruptions {
   readonly #env: BackendEnv
-  /** By job, for the tick that was interrupted last. A timer may ask for one tick in many calls. */
+  /**
+   * The run counts of each job's last interrupted tick. They are kept here, because a timer may ask for one tick in
+   * many calls.
+   */
   readonly #counts = new Map<string, { readonly tick: number; returned: number; threw: number }>()
 
   constructor(env: BackendEnv) {
     this.#env = env
   }
 
-  /** Counts an interrupted run. After the last run of the tick, it reports that and returns false. */
+  /** Counts an interrupted run. If that was the last one allowed, it reports this and returns false. */
   add(job: string, tick: number, ending: Ending): boolean {
     const known = this.#counts.get(job)
     const counts = known?.tick === tick ? known : { tick, returned: 0, threw: 0 }

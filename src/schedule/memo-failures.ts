@@ -1,4 +1,7 @@
-/** A leader that cannot use the memo runs no tick. Another replica may have the right or the connection that it lacks. */
+/**
+ * Decides when a leader that cannot use the memo resigns. It can run no tick, whereas another replica may have the
+ * permission or the connection that it lacks.
+ */
 import { isForbidden } from '../runtime/session/failures.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { MandateError } from '../errors.ts'
@@ -21,18 +24,21 @@ interface WaitingTick {
 }
 
 const PATIENCE_MIN_MS = 5000
-/** How long a written tick may delay others. It is below the default of `catchUpMs`. */
+/** How long a recorded tick may delay others while we try to read it back. This is below the default `catchUpMs`. */
 export const READ_BACK_MS = 25_000
 /** The time that a successor needs to begin a tick. */
 const HAND_OVER_MS = 5000
-/** Between two resignations for the same ticks. It doubles, because all replicas may have the same fault. */
+/**
+ * The first pause between two resignations for the same ticks. It doubles, because all replicas may have the same
+ * fault.
+ */
 const PAUSE_FIRST_MS = 2000
 
 export class MemoFailures {
-  /** The last tick that this process tried to write down ran nowhere. */
+  /** True if the last tick that this process tried to record ran nowhere. */
   hasLostTick = false
   readonly #options: MemoFailureOptions
-  /** The first of the failures in a row. */
+  /** The first failure of the current run of failures. */
   #first: { readonly leadership: Leadership; readonly atMs: number } | undefined
   #isReported = false
   #resigned: { readonly tick: number; readonly atMs: number; readonly pauseMs: number } | undefined
@@ -48,12 +54,15 @@ export class MemoFailures {
     this.#isReported = false
   }
 
-  /** The memo may come back unseen before the next tick. So failures count anew, if that tick can wait for them. */
+  /**
+   * Resets the count while no tick is waiting, because the memo may recover unnoticed. It does so only if the next
+   * tick has time to wait through a new run of failures.
+   */
   pause(catchUpMs: number): void {
     if (catchUpMs >= Math.max(this.#options.leaseMs, PATIENCE_MIN_MS) + HAND_OVER_MS) this.clear()
   }
 
-  /** Resigns only while another replica could still begin a tick, and no job runs here. */
+  /** Counts a failure. It resigns only if another replica could still begin a tick, and no job is running here. */
   add(
     error: unknown,
     leadership: Leadership,
@@ -62,7 +71,7 @@ export class MemoFailures {
   ): void {
     const { clock, leaseMs, repeats, isWorking, report } = this.#options
     const nowMs = clock.monotonicMs()
-    // The next look is soon, and may find what has just started.
+    // Ignore a first failure. The next read comes soon, and may reach a store that has just started.
     if (this.#first?.leadership !== leadership) return void (this.#first = { leadership, atMs: nowMs })
     if (!this.#isReported) report(error)
     this.#isReported = true
@@ -71,7 +80,7 @@ export class MemoFailures {
       .filter(({ untilMs }) => repeats || nowMs < untilMs)
     if (open.length === 0 || isWorking()) return
     const failedMs = nowMs - this.#first.atMs
-    // An outage of the whole backend ends the leadership within a lease.
+    // Wait at least a lease, because an outage of the whole backend would have ended the leadership by then.
     const lasts = failedMs > Math.max(leaseMs, PATIENCE_MIN_MS)
     // A failed write may still reach the memo, and a successor would then skip its tick, unless ticks repeat.
     // So the leader resigns for failed writes only after one tick was lost.

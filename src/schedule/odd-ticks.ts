@@ -2,21 +2,27 @@ import type { BackendEnv } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { AHEAD_MAX_MS } from './ticks.ts'
 
-/** Above every day of a year, every second of a day, and every time written as HHMMSS. */
+/**
+ * A tick below this is suspiciously small. It is above any day of the year, second of the day, or time written as
+ * HHMMSS.
+ */
 const SMALL_TICK = 240_000
 const REPORTED = -Infinity
-/** A program may generate the names of its jobs. */
+/** The limit on reported jobs, because a program may generate their names. */
 const JOBS_REPORTED_MAX = 10
 /** Two calls for one tick within this time come from two tasks. Later ones may come from a clock that was set back. */
 const AT_ONCE_MS = 500
 
-/** Warns of small ticks that fall, of ticks far ahead, and of tasks that share a name. Refuses none of them. */
+/**
+ * Warns about small ticks that decrease, ticks far in the future, and tasks that share a name. It rejects none of
+ * them.
+ */
 export class OddTicks {
   readonly #env: BackendEnv
   /** The latest small tick of each job. `REPORTED` replaces it after a warning. */
   readonly #smallTicks = new Map<string, number>()
   readonly #jobsAhead = new Set<string>()
-  /** The jobs for which node-cron has asked at its latest tick. `atMs` is the time of the first question. */
+  /** The jobs that node-cron has asked about for its latest tick. `atMs` is the time of the first call. */
   #asked = { tick: NaN, atMs: 0, jobs: new Set<string>() }
   readonly #sharedNames = new Set<string>()
 
@@ -33,7 +39,7 @@ export class OddTicks {
     this.#report(job, tick, `${problem}: ask for a tick when it is due, with a Date or ms since 1970`)
   }
 
-  /** node-cron asks once for each tick of a task, so a second question comes from another task. */
+  /** node-cron asks once per tick and task, so a second call must come from another task. */
   checkTask(job: string, tick: number): void {
     this.check(job, tick)
     const atMs = this.#env.clock.monotonicMs()
@@ -47,7 +53,7 @@ export class OddTicks {
     this.#report(job, tick, `${problem}: give each task a name of its own, and schedule it once`)
   }
 
-  /** An hour of the day, used as a tick, stops working at midnight. */
+  /** Warns when a small tick decreases, as an hour of the day does at midnight, after which the job stops running. */
   #checkSmall(job: string, tick: number): void {
     const before = this.#smallTicks.get(job) ?? tick
     if (before === REPORTED) return

@@ -12,7 +12,7 @@ const HOUR_MS = 60 * MINUTE_MS
 
 type Memory = Schedule['remembers']
 
-/** The same backend with another memo, or as if its arbiter could keep none. */
+/** Returns the same backend with another memo, or with none. */
 function changed(
   backend: Backend,
   change: { readonly memo: object | undefined; readonly env?: object },
@@ -142,7 +142,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await end()
   })
 
-  it('runs no tick that came too long ago', async () => {
+  it('skips a tick that was due too long ago', async () => {
     const { cluster, runs, start, end, leads } = replicasOf(memory, { catchUpMs: 5000 })
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -184,7 +184,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await cluster.run(b.schedule.close())
   })
 
-  it('repeats a tick whose leader died, if it shall', async () => {
+  it("repeats a tick whose leader died, with onInterrupted 'repeat'", async () => {
     const { cluster, runs, start, leads } = replicasOf(memory, { onInterrupted: 'repeat' }, 2 * MINUTE_MS)
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -201,7 +201,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await cluster.run(b.schedule.close())
   })
 
-  it('repeats none of many jobs that ended together', async () => {
+  it('repeats none of many jobs that finished at the same time', async () => {
     const { cluster, start, end, leads } = replicasOf(memory, { onInterrupted: 'repeat' })
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -218,7 +218,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await end()
   })
 
-  it('repeats a tick although the next leader has not reached it', async () => {
+  it('repeats a tick even if the next leader does not know of it', async () => {
     const { cluster, runs, start, leads } = replicasOf(memory, { onInterrupted: 'repeat' }, 2 * MINUTE_MS)
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -287,7 +287,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await end()
   })
 
-  it('runs the ticks that come after one of a clock that was years ahead', async () => {
+  it('keeps running ticks after one from a clock that was years ahead', async () => {
     const { cluster, runs, start, end, leads } = replicasOf(memory)
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -307,7 +307,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await end()
   })
 
-  it('runs no tick again after the clock was set back by hours, also not on the next leader', async () => {
+  it('does not rerun a tick after the clock was set back by hours, even on the next leader', async () => {
     const { cluster, runs, start, end, leads } = replicasOf(memory)
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -327,7 +327,7 @@ describe.each<Memory>(['store', 'replicas'])('a schedule that remembers in the %
     await end()
   })
 
-  it('lets the next replica lead when the job has ended', async () => {
+  it('lets the next replica lead only when the running job has ended', async () => {
     const { cluster, runs, start, end, leads } = replicasOf(memory, {}, 500)
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -389,7 +389,7 @@ describe('a schedule', () => {
     await end()
   })
 
-  it('reports once that a job with ticks in seconds has stopped with its record', async () => {
+  it('reports once that a damaged record has stopped a job whose ticks are in seconds', async () => {
     const { cluster, start, end } = replicasOf('store')
     const { process } = start('a')
     let text = 'damaged'
@@ -421,7 +421,7 @@ describe('a schedule', () => {
     await end()
   })
 
-  it('repeats a job once that returns after each leadership', async () => {
+  it('repeats a job only once if it always returns after losing its leadership', async () => {
     const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
     const { schedule } = start('a')
     let runs = 0
@@ -464,36 +464,33 @@ describe('a schedule', () => {
   it.each([
     ['returns', 2],
     ['throws', 5],
-  ])(
-    'runs a job that %s after each leadership %i times, however often a timer asks',
-    async (ending, most) => {
-      const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
-      const { process, schedule } = start('a')
-      const results: unknown[] = []
-      let runs = 0
-      const work = async ({ resign }: Leadership): Promise<number> => {
-        runs += 1
-        await resign()
-        if (ending === 'throws') throw new Error(`run ${runs}`)
-        return runs
-      }
-      for (let poll = 0; poll < 200; poll++) {
-        void schedule
-          .run('report', 1000, work)
-          .catch(String)
-          .then((result) => results.push(result))
-        await cluster.advance(100)
-      }
-      expect(runs).toBe(most)
-      expect(
-        process.failures.filter(({ error }) => String(error).includes('gives up the tick')),
-      ).toHaveLength(1)
-      expect(results).toContain(ending === 'throws' ? 'Error: run 5' : 2)
-      await end()
-    },
-  )
+  ])('runs a job that %s after each loss %i times, however often a timer asks', async (ending, most) => {
+    const { cluster, start, end } = replicasOf('store', { onInterrupted: 'repeat' })
+    const { process, schedule } = start('a')
+    const results: unknown[] = []
+    let runs = 0
+    const work = async ({ resign }: Leadership): Promise<number> => {
+      runs += 1
+      await resign()
+      if (ending === 'throws') throw new Error(`run ${runs}`)
+      return runs
+    }
+    for (let poll = 0; poll < 200; poll++) {
+      void schedule
+        .run('report', 1000, work)
+        .catch(String)
+        .then((result) => results.push(result))
+      await cluster.advance(100)
+    }
+    expect(runs).toBe(most)
+    expect(process.failures.filter(({ error }) => String(error).includes('gives up the tick'))).toHaveLength(
+      1,
+    )
+    expect(results).toContain(ending === 'throws' ? 'Error: run 5' : 2)
+    await end()
+  })
 
-  it('rejects a tick that waits when its candidate is refused', async () => {
+  it('rejects a waiting tick when its candidate is refused', async () => {
     const { cluster, start, end, leads } = replicasOf('store')
     const a = start('a')
     await cluster.until(() => leads(a))
@@ -558,7 +555,7 @@ describe('a schedule', () => {
   })
 
   it.each(['read', 'write'] as const)(
-    'begins no tick while it cannot %s the memo, nor later',
+    'skips a tick while it cannot %s the memo, and does not run it later',
     async (call) => {
       const { process } = replicasOf('store').start('a')
       const { memo } = process.backend
@@ -581,7 +578,7 @@ describe('a schedule', () => {
     },
   )
 
-  it('gives the job the leadership, and its caller the value', async () => {
+  it('passes the leadership to the job, and its result to the caller', async () => {
     const { cluster, start, end } = replicasOf('store')
     const { schedule } = start('a')
     const token = schedule.run('report', new Date(), (leadership) => leadership.token)
@@ -591,7 +588,7 @@ describe('a schedule', () => {
     await end()
   })
 
-  it('repeats no tick of a job that it forgot, and reports once that there are too many', async () => {
+  it('repeats no tick of a job that did not fit in the memo, and reports once that there are too many', async () => {
     const { cluster, start, end, leads } = replicasOf('replicas')
     const { process, schedule } = start('a')
     await cluster.until(() => leads({ schedule }))
@@ -619,7 +616,7 @@ describe('a schedule', () => {
     await end()
   })
 
-  it('names the problem in its options, its arguments and its state', async () => {
+  it('explains invalid options, invalid arguments and use after close()', async () => {
     const { cluster, start, end } = replicasOf('store')
     const { process, schedule } = start('a')
     const create = (options: object) => () =>
@@ -689,7 +686,7 @@ describe('a tick that no replica begins', () => {
     return { cluster, leader, process, reports, run, end: () => cluster.run(schedule.close()).then(end) }
   }
 
-  it('is not reported while a leader with a slower clock runs the ticks before it', async () => {
+  it('is not reported while a leader with a slower clock is running earlier ticks', async () => {
     const { cluster, leader, reports, run, end } = await follower()
     for (let tick = 10_000; tick < 200_000; tick += 10_000) {
       void leader.schedule.run('new', tick, () => 'ran')
@@ -717,7 +714,7 @@ describe('a tick that no replica begins', () => {
     await end()
   })
 
-  it('is given up after catchUpMs, also while the store is away', async () => {
+  it('is given up after catchUpMs, even while the store is unreachable', async () => {
     const { cluster, process, run, end } = await follower()
     process.disconnect()
     expect(await cluster.run(run(1000))).toBeUndefined()
@@ -742,20 +739,23 @@ describe('a store that takes 600 ms for each request', () => {
     return { cluster, clock, schedule, failures, recorded: () => memo!.read('jobs', new AbortController()) }
   }
 
-  it.each(['skip', 'repeat'] as const)('runs most ticks of each second, with %s', async (onInterrupted) => {
-    const { cluster, clock, schedule } = await slowLeader({ onInterrupted })
-    const ran: number[] = []
-    const runs: Promise<unknown>[] = []
-    for (let count = 0; count < 30; count++) {
-      const tick = clock.wallMs()
-      runs.push(schedule.run('report', tick, () => ran.push(tick)))
-      await cluster.advance(1000)
-    }
-    await cluster.run(Promise.all(runs))
-    expect(ran.length).toBeGreaterThan(15)
-    expect(ran).toEqual([...new Set(ran)].toSorted((a, b) => a - b))
-    await cluster.run(schedule.close())
-  })
+  it.each(['skip', 'repeat'] as const)(
+    'runs most ticks of a job that is due every second, with %s',
+    async (onInterrupted) => {
+      const { cluster, clock, schedule } = await slowLeader({ onInterrupted })
+      const ran: number[] = []
+      const runs: Promise<unknown>[] = []
+      for (let count = 0; count < 30; count++) {
+        const tick = clock.wallMs()
+        runs.push(schedule.run('report', tick, () => ran.push(tick)))
+        await cluster.advance(1000)
+      }
+      await cluster.run(Promise.all(runs))
+      expect(ran.length).toBeGreaterThan(15)
+      expect(ran).toEqual([...new Set(ran)].toSorted((a, b) => a - b))
+      await cluster.run(schedule.close())
+    },
+  )
 
   it('records the end of each job while other jobs keep beginning', async () => {
     const { cluster, clock, schedule, recorded } = await slowLeader({ onInterrupted: 'repeat' })
@@ -788,7 +788,7 @@ describe('a store that takes 600 ms for each request', () => {
   it.each([
     [300, undefined],
     [900, 'ran'],
-  ])('close() %d ms after a tick runs it only if it is written down', async (afterMs, outcome) => {
+  ])('close() %d ms after a tick runs it only if it is already being recorded', async (afterMs, outcome) => {
     const { cluster, clock, schedule } = await slowLeader()
     const run = schedule.run('report', clock.wallMs(), () => 'ran')
     await cluster.advance(afterMs)
@@ -820,7 +820,7 @@ it('reports the first tick of each job that is more than an hour ahead', async (
   await cluster.run(schedule.close())
 })
 
-it('reports once that two tasks of node-cron have one name', async () => {
+it('reports once that two node-cron tasks have the same name', async () => {
   const cluster = testCluster()
   const { backend, failures } = cluster.process('a')
   const schedule = createSchedule({ name: 'jobs', backend, logger: false })
@@ -837,7 +837,7 @@ it('reports once that two tasks of node-cron have one name', async () => {
   await cluster.run(schedule.close())
 })
 
-it('reports a time of the day as a tick when it begins anew', async () => {
+it('warns about a time of day used as a tick when it wraps around', async () => {
   const cluster = testCluster()
   const { backend, failures } = cluster.process('a')
   const schedule = createSchedule({ name: 'jobs', backend, logger: false })
@@ -852,7 +852,7 @@ it.each([
   [1500, true, 0],
   [60_000, false, 1],
 ])(
-  'a job ends while the store fails for %d ms: recorded %s, %d reports',
+  'if the store fails for %d ms as a job ends, recorded is %s, with %d reports',
   async (outageMs, isDone, reports) => {
     const cluster = testCluster()
     const { backend, clock, failures } = cluster.process('a')
@@ -885,7 +885,7 @@ it.each(['read', 'write'])(
     await cluster.advance(10 * MINUTE_MS)
     // A program that awaits each tick must get to the next one.
     expect(isOpen).toBe(false)
-    // Alone, it has stopped resigning.
+    // With no other replica, it has stopped resigning.
     expect(schedule.leadership?.token).toBeLessThan(30n)
     const tick = clock.wallMs()
     const run = schedule.run('report', tick, () => 'ran')
@@ -893,7 +893,7 @@ it.each(['read', 'write'])(
     await cluster.run(start('b').fire(tick))
     expect(runs).toMatchObject([{ id: 'b' }])
     expect(await cluster.run(run)).toBeUndefined()
-    // A tick that expires ends a row of refused writes.
+    // An expired tick resets the run of refused writes, so the next one is reported again.
     expect(failures.filter(({ error }) => String(error).includes('no right'))).toHaveLength(
       call === 'read' ? 1 : 2,
     )
@@ -931,7 +931,7 @@ it('a leader that cannot reach the memo for a lease resigns, but only after its 
   await end()
 })
 
-it('a leader that has written a tick down waits for the memo although another is due, and runs both', async () => {
+it('a leader that has recorded a tick waits for the memo even if another is due, and runs both', async () => {
   const cluster = testCluster()
   const { backend, clock } = cluster.process('a')
   const stored = backend.memo!
@@ -950,7 +950,7 @@ it('a leader that has written a tick down waits for the memo although another is
 })
 
 it.each([30_000, 3000])(
-  'a leader that never reads its write back gives that tick up, and passes on the next (catchUpMs %i)',
+  'a leader that cannot read its write back skips that tick, and hands over the next (catchUpMs %i)',
   async (catchUpMs) => {
     const { cluster, start, runs, end } = replicasOf('store')
     const { backend, clock, failures } = cluster.process('a')
@@ -989,7 +989,7 @@ it('refuses the name __proto__ for a task of node-cron', async () => {
   await cluster.run(schedule.close())
 })
 
-it('a leader that reads the memo and cannot write it waits for one tick, and passes on the next', async () => {
+it('a leader that can read but not write the memo waits through one tick, and hands over the next', async () => {
   const { cluster, start, runs, end } = replicasOf('store')
   const { backend, clock } = cluster.process('a')
   const memo = { read: backend.memo!.read.bind(backend.memo), write: () => Promise.reject(new Error('away')) }
@@ -1007,7 +1007,7 @@ it('a leader that reads the memo and cannot write it waits for one tick, and pas
 })
 
 it.each([{ catchUpMs: Infinity }, { onInterrupted: 'repeat' } as const])(
-  'a leader without the right to the memo resigns at growing intervals with %o',
+  'a leader without permission for the memo resigns at growing intervals with %o',
   async (options) => {
     const cluster = testCluster()
     const { backend, clock } = cluster.process('a')
@@ -1024,7 +1024,7 @@ it.each([{ catchUpMs: Infinity }, { onInterrupted: 'repeat' } as const])(
   },
 )
 
-it('a leader that cannot write the memo passes on the first tick if ticks repeat', async () => {
+it('a leader that cannot write the memo hands over the first tick if ticks repeat', async () => {
   const cluster = testCluster()
   const schedules = []
   for (const id of ['a', 'b']) {
@@ -1050,7 +1050,7 @@ it('a leader that cannot write the memo passes on the first tick if ticks repeat
 })
 
 it.each(['report', 'backup'])(
-  'a leader that cannot read back a tick of %s passes on the next report',
+  'a leader that cannot read back a tick of %s hands over the next report',
   async (job) => {
     const options = { catchUpMs: Infinity }
     const { cluster, start, runs, end } = replicasOf('store', options)
@@ -1075,7 +1075,7 @@ it.each(['report', 'backup'])(
 )
 
 it.each([10_000, 20_000, 30_000])(
-  'a leader that cannot read back a tick passes on another one within a catchUpMs of %i',
+  'a leader that cannot read back a tick hands over another within a catchUpMs of %i',
   async (catchUpMs) => {
     const { cluster, start, runs, end } = replicasOf('store', { catchUpMs })
     const { backend, clock } = cluster.process('a')

@@ -74,9 +74,9 @@ export interface Schedule {
 const CATCH_UP_MIN_MS = 1000
 const CATCH_UP_MS = 30_000
 const CATCH_UP_LEASES = 3
-/** The least that a store takes for one value, less some reserve. */
+/** The size limit of a memo: the smallest limit of any store for one value, minus a reserve. */
 const MEMO_BYTES = 60_000
-/** What node-cron puts behind the name of a job: a colon, and the tick as `Date.toISOString()` gives it. */
+/** Matches node-cron's key: the job's name, a colon, and the tick in the format of `Date.toISOString()`. */
 const KEY = /^(.+):(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z)$/s
 
 /** A tick that runs here. */
@@ -99,13 +99,13 @@ class ElectedSchedule implements Schedule {
   readonly remembers: Schedule['remembers']
   readonly #election: Election
   readonly #decisions: Decisions
-  /** Both are undefined if no tick is repeated. */
+  /** These two are undefined unless interrupted ticks are repeated. */
   readonly #giveWay: GiveWay | undefined
   readonly #interruptions: Interruptions | undefined
   readonly #leading: Promise<void>
   /** How long `close()` lets jobs run before it aborts their signal. */
   readonly #patience: { readonly clock: Clock; readonly ms: number }
-  /** By job and tick. */
+  /** The current runs, by job and tick. */
   readonly #running = new Map<string, Run>()
   /** Why no tick runs here any more. */
   #end: Error | undefined
@@ -179,7 +179,7 @@ class ElectedSchedule implements Schedule {
         () => true,
       )
       const mayRepeat = await this.#finish(job, atMs, hasFailed ? 'threw' : 'returned')
-      // This replica may be the next leader.
+      // Wait for the tick again, because this replica may be the next leader.
       leadership = mayRepeat && this.#end === undefined ? await this.#begin(job, atMs) : undefined
     }
     return outcome
@@ -199,7 +199,7 @@ class ElectedSchedule implements Schedule {
 
   readonly close = async (): Promise<void> => {
     this.#end ??= this.#closed()
-    // No other replica would begin a tick that is written down.
+    // Finish the ticks that are already recorded, because no other replica would begin them.
     const written = this.#decisions.finish()
     if (written.length + this.#running.size > 0) {
       const ended = Promise.all(written).then(() => this.#jobsEnded())
@@ -222,7 +222,7 @@ class ElectedSchedule implements Schedule {
       this.#decisions.lead(leadership)
       void this.#giveWay?.watch(leadership)
       await lost
-      // The next leader begins when these have ended.
+      // Keep the next leader waiting until the running jobs have ended.
       await this.#jobsEnded()
     }
     try {
@@ -288,7 +288,7 @@ function parsed(key: unknown): { readonly job: string; readonly tick: number } {
   return { job, tick: Date.parse(tick) }
 }
 
-/** The name becomes a key of an object. @throws INVALID_OPTIONS */
+/** Checks a job's name, which becomes an object key. @throws INVALID_OPTIONS */
 function checkJob(job: unknown): void {
   check(typeof job === 'string' && job !== '', 'job', job, 'the name of the job')
   check(job !== '__proto__', 'job', job, 'another name')

@@ -4,7 +4,10 @@ import { begin, readTicks, tickState, writeTicks, type Begun } from './ticks.ts'
 const HOUR_MS = 3_600_000
 const START_MS = Date.UTC(2026, 0, 1)
 
-/** Asks every 20 minutes for the newest tick, as a plain timer does. Gives the hours since the start at which ticks were planned. */
+/**
+ * Asks for the latest tick every 20 minutes, as a plain timer does. Returns the ticks that were begun, in hours since
+ * the start.
+ */
 function ticksOf(everyHours: number, clockAheadHours: (hour: number) => number, hours: number): number[] {
   let text: string | null = null
   let dueMs = 0
@@ -23,7 +26,7 @@ function ticksOf(everyHours: number, clockAheadHours: (hour: number) => number, 
 }
 
 it.each([1, 2, 24, 168])(
-  'begins each tick once, although the clock is ahead for a while, every %i hours',
+  'begins each tick of a job due every %i hours once, even if the clock is ahead for a while',
   (every) => {
     const planned = ticksOf(every, () => 0, 300)
     for (const ahead of [3, 30, 200])
@@ -42,13 +45,13 @@ it.each([1, 2, 24, 168])(
   },
 )
 
-it('does not repeat a tick that has ended, also if it lies hours ahead', () => {
+it('does not repeat a tick that has ended, even if it is hours ahead', () => {
   const tick = START_MS + 8 * HOUR_MS
   const ticks = { report: { tick, token: '1', isDone: true } } as const
   expect(tickState(ticks, 'report', tick, { wallMs: START_MS, token: '2', repeats: true })).toBe('over')
 })
 
-it('may repeat an interrupted tick, also if it lies hours ahead', () => {
+it('may repeat an interrupted tick, even if it is hours ahead', () => {
   const tick = START_MS + 8 * HOUR_MS
   const now = { wallMs: START_MS, token: '2', repeats: true }
   expect(tickState({ report: { tick, token: '1' } }, 'report', tick, now)).toBe('interruptible')
@@ -69,7 +72,7 @@ it.each([
   ['a pause and a jump', [0, 1, 65, 66, 130], 0],
   ['two jumps of a year', [0, 1, 8761, 17_521], 0],
   ['two jumps under one leader', [0, 1, 73, 145], HOUR_MS],
-])('does not take %s for the period of an hourly job', (_, hours, elapsedMs) => {
+])('does not mistake %s for the period of an hourly job', (_, hours, elapsedMs) => {
   let report!: Begun
   for (const hour of hours) report = begin(report, { tick: START_MS + hour * HOUR_MS, token: '1', elapsedMs })
   const wallMs = START_MS + 68 * HOUR_MS

@@ -1,4 +1,4 @@
-/** Which ticks have run: what leaders write down, and what follows from it for a tick that is due. */
+/** The record of which ticks have run, and what it implies for a tick that is due. */
 import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
 import { isRecord } from '../input/values.ts'
 
@@ -9,43 +9,49 @@ export interface Begun {
   /** The token of the leader, as decimal text. */
   readonly token: string
   readonly isDone?: true
-  /** Where the span that ends with `tick` begins. By default the span of a job is the one tick, and a gap has no beginning. */
+  /**
+   * The first tick of the span that ends with `tick`. By default, a job's span is just that tick, and a gap has no
+   * beginning.
+   */
   readonly fromMs?: number | undefined
-  /** The newest other span, if the clock was set meanwhile. */
+  /** The latest other span, if the clock was changed in between. */
   readonly other?: Span | undefined
 }
 
-/** The first and the last of ticks that ran one after the other. */
+/** The first and last of a series of consecutive ticks that ran. */
 type Span = readonly [number, number]
 
-/** While a replica had no contact, other leaders may have begun any tick. The same holds for jobs that the memo had no room for. */
+/**
+ * A period in which any tick may have been begun, because this replica had no contact, or the memo had no room for
+ * some jobs.
+ */
 export interface Gap {
-  /** The first tick that may have been begun, in ms since 1970. Undefined: all until `untilMs`. */
+  /** The first tick that may have been begun, in ms since 1970. Undefined means every tick up to `untilMs`. */
   readonly fromMs: number | undefined
   readonly untilMs: number
 }
 
-/** The gap stands in the place of a job, so that older versions pass it on. No job has this name. */
+/** The gap is stored like a job, so that older versions preserve it. No real job has this name. */
 const GAP = ''
 
 /** By the name of the job. */
 export type Ticks = Readonly<Record<string, Begun>>
 
-/** A wrong clock once wrote down a tick that is so far ahead. It must not keep the job from running until then. */
+/** A recorded tick that is further ahead than this came from a wrong clock, and must not block the job until then. */
 export const AHEAD_MAX_MS = 3_600_000
 
-/** Days and months differ in length by less. */
+/** The tolerance when comparing a job's periods. Days and months vary in length by less than this fraction. */
 const UNEVEN_SHARE = 0.15
 const PERIOD_MAX_MS = 32 * 86_400_000
 
-/** Whether `tick` needs nothing more, because of the newest one that has begun. */
+/** True if `tick` need not run, because the job's latest begun tick is no older and is plausible. */
 export const isCovered = (tick: number, newest: number, wallMs: number): boolean =>
   newest >= tick && newest <= wallMs + AHEAD_MAX_MS
 
 /**
- * What is written down when a tick begins. A tick that is further ahead than the time that has passed comes from a clock that was set,
- * and begins a new span: the ticks between the spans may still run when the clock is set back.
- * `elapsedMs`: since `before` was due, or 0 if it ran elsewhere.
+ * Returns the record for a tick that begins. A tick that is further ahead than the time that has passed comes from a
+ * clock that was changed, and begins a new span. That way, the ticks between the spans can still run when the clock
+ * is set back. `elapsedMs` is the time since `before` was due, or 0 if it ran elsewhere.
  */
 export function begin(
   before: Begun | undefined,
@@ -60,7 +66,10 @@ export function begin(
   return { tick, token, fromMs: joined?.[0], other }
 }
 
-/** Two steps of one length around a single tick are the period of the job, although no leader has measured both. */
+/**
+ * True if the steps before and after a lone tick are equally long. They are then the job's period rather than clock
+ * changes, even if no single leader has measured both.
+ */
 function repeatsStep({ tick: last, fromMs = last, other }: Begun, tick: number, elapsedMs: number): boolean {
   const stepMs = tick - last
   const longestMs = elapsedMs === 0 ? PERIOD_MAX_MS : elapsedMs + AHEAD_MAX_MS
@@ -78,10 +87,10 @@ export function readTicks(text: string | null): Ticks {
   return Object.fromEntries(entries.filter((entry): entry is [string, Begun] => isBegun(entry[1])))
 }
 
-/** Leaders write nothing but objects. */
+/** Leaders only ever write JSON objects, so anything else is damage. */
 export const isDamaged = (text: string | null): boolean => text !== null && !isRecord(jsonIn(text))
 
-/** Any tick until `untilMs` may have been begun. */
+/** Returns a record which says that any tick up to `untilMs` may have been begun. */
 export const unknownUntil = (untilMs: number): Ticks => ({ [GAP]: { tick: untilMs, token: '0' } })
 
 function isBegun(value: unknown): boolean {
@@ -89,8 +98,8 @@ function isBegun(value: unknown): boolean {
 }
 
 /**
- * Leaves out the jobs that ran longest ago if there is no room, and calls `leftOut` for each of them. The gap then covers their ticks.
- * Of jobs with the same tick, the first ones stay.
+ * Serializes the record. If it does not fit, the jobs that ran longest ago are left out, `leftOut` is called for
+ * each, and the gap covers their ticks. Among jobs with the same tick, the first ones stay.
  */
 export function writeTicks(
   ticks: Ticks,
@@ -118,8 +127,8 @@ export function writeGap(text: string | null, { fromMs, untilMs }: Gap, bytesMax
 /**
  * - `due`: nobody has begun it
  * - `own`: this leadership has begun it
- * - `interruptible`: another leadership has begun it, and not ended it. It runs again if that one is over
- * - `over`: it needs nothing more
+ * - `interruptible`: another leadership has begun but not finished it, so it runs again once that one has ended
+ * - `over`: it must not run again
  */
 export type TickState = 'due' | 'own' | 'interruptible' | 'over'
 
@@ -137,7 +146,7 @@ export function tickState(
   const gap = ticks[GAP]
   // This leadership may have left out the job before it began the tick, because too many were due at once.
   const isLeftOut = gap?.tick === tick && gap.token === now.token
-  // A job that may run twice runs rather than not at all.
+  // If ticks may repeat, ignore the gap, since running twice is then better than not at all.
   if (!now.repeats && !isLeftOut && covers(gap) && tick >= (gap?.fromMs ?? -Infinity)) return 'over'
   if (covers(begun)) return 'over'
   const hasRun = spansOf(begun).some(([first, last]) => first <= tick && tick <= last)

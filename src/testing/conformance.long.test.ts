@@ -18,7 +18,7 @@ playConformance(
   [],
 )
 
-it('registers every case with a test runner, by theme, what does not apply as skipped', () => {
+it('registers every case with a test runner by theme, and skips those that do not apply', () => {
   const heard: string[] = []
   const cases = testBackend(
     {
@@ -61,17 +61,17 @@ describe('the suite catches', () => {
   for (const { bug, setup, claims } of faults)
     it.each(claims)(`${bug}, by the case: %s`, (claim) => expectFailure(setup, claim))
 
-  it('an exclusivity that its capabilities do not name', async () => {
+  it('a backend that accepts an exclusivity which it does not declare', async () => {
     const lax = narrowMemory(({ exclusivity }) => exclusivity === 'token')
     await expectFailure(lax, "an exclusivity of 'token' is refused where it is not supported")
   })
 
-  it('a transfer that its capabilities do not name', async () => {
+  it('a backend that transfers although it declares that it cannot', async () => {
     const lax = narrowMemory(() => true)
     await expectFailure(lax, 'a backend without transfer refuses it, and the leader stays')
   })
 
-  it('a bug by every case', () => {
+  it('at least one planted bug with every case', () => {
     const failing = new Set(faults.flatMap(({ claims }) => claims))
     const claims = backendConformance(memoryConformance())
       .filter((each) => each.skipped === undefined)
@@ -134,7 +134,7 @@ function claimOf(name: string): string {
   return name.replace(/ \((?:time|token)\)$/, '')
 }
 
-/** The memory backend with fewer capabilities. It still accepts what `isAccepted` says. */
+/** The memory backend with fewer declared capabilities. It still accepts the requests that `isAccepted` selects. */
 function narrowMemory(isAccepted: (request: CandidacyRequest) => boolean): ConformanceSetup {
   const healthy = memoryConformance()
   const capabilities = {

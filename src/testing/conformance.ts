@@ -74,7 +74,8 @@ const DEFINITIONS: readonly CaseDefinition[] = [
  * @throws INVALID_OPTIONS if `skip` names a case that does not exist
  */
 export function backendConformance(given: ConformanceSetup<Guarantee>): readonly ConformanceCase[] {
-  // Sessions of every guarantee have the same methods, and cases that need another guarantee are skipped.
+  // The cast is safe, because sessions of every guarantee have the same methods, and cases that need another one are
+  // skipped.
   const setup = given as unknown as ConformanceSetup
   const capabilities = capabilitiesOf(setup)
   const skips = new Map(setup.skip?.map(({ case: name, reason }) => [presentName(name), reason]))

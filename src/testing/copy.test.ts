@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { copyOf } from './copy.ts'
 
-it('copies all levels, also below a key named __proto__', () => {
+it('copies all levels, even below a key named __proto__', () => {
   const metadata: unknown = JSON.parse('{"__proto__":{"a":1}}')
   const message = { token: 1n, list: [{ none: null }], bytes: new Uint8Array([1]), metadata }
   const copy = copyOf(message)

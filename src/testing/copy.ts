@@ -1,4 +1,4 @@
-/** As `structuredClone`, which takes several times as long for a small message. `value` has no cycles. */
+/** A faster `structuredClone` for small messages. `value` must have no cycles. */
 export function copyOf<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return value.map(copyOf) as T

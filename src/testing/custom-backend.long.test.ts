@@ -1,4 +1,6 @@
-/** Runs the suite with the driver in `docs/reference/custom-backend.md`, and with one of the older kind. */
+/**
+ * Runs the suite with the driver from `docs/reference/custom-backend.md`, and with one that manages its own sessions.
+ */
 import { expect, it } from 'vitest'
 import type { Backend } from '../contract/backend.ts'
 import { defineBackend } from '../runtime/define-backend.ts'
@@ -40,7 +42,7 @@ playConformance(
   skipped,
 )
 
-it('frees an election that it may not release, and leads the others again on a new session', async () => {
+it('lets an election expire if it may not release it, and leads the others again on a new session', async () => {
   const clock = manualClock()
   const store = new DocumentedStore(clock)
   const process = (id: string, dequeue?: StoreClient['dequeue']): Backend => {

@@ -1,6 +1,6 @@
 /**
- * The public test kit. For tests of an application: a cluster of processes with faults, a manual clock, and a history that
- * checks safety. For tests of a backend: the conformance suite.
+ * The public test kit. For testing an application, it has a cluster of processes with faults, a manual clock, and a
+ * history that checks safety. For testing a backend, it has the conformance suite.
  *
  * @module
  */

@@ -3,7 +3,7 @@ import type { LossReason } from '../contract/backend.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { leaderHistory } from './leader-history.ts'
 
-/** A leadership whose behaviour the test decides, right or wrong. */
+/** A leadership whose behaviour the test controls, including incorrect behaviour. */
 class Held {
   valid = true
   readonly leadership: Leadership
@@ -73,7 +73,7 @@ describe('leaderHistory', () => {
     ['a token twice', ['time', 3n, 3n], /token 3 of 'billing' was a's, and is b's/],
     ['a token twice in token mode', ['token', 3n, 3n], /token 3 of 'billing' was a's, and is b's/],
     ['a smaller token', ['time', 5n, 3n], /b leads 'billing' with 3, after 5/],
-  ] as const)('sees %s', async (_what, [exclusivity, first, second], message) => {
+  ] as const)('detects %s', async (_what, [exclusivity, first, second], message) => {
     const seen = history()
     const a = new Held('a', first, { exclusivity })
     seen.elected(a.leadership)
@@ -145,13 +145,13 @@ describe('leaderHistory', () => {
   })
 })
 
-it('refuses a test that leads past the watched election', () => {
+it('fails a test that campaigns without the result of watch()', () => {
   const recorded = history()
   recorded.watch({ name: 'billing', leadership: new Held('a', 1n).leadership } as never)
   expect(() => recorded.assertSafe()).toThrow('campaign with the result of watch()')
 })
 
-it('compares tokens that are text as numbers', () => {
+it('compares string tokens as numbers', () => {
   const recorded = history()
   for (const token of ['10', '9']) recorded.effect({ resource: 'ledger', token: token as never })
   expect(() => recorded.assertSafe()).toThrow("'ledger' took 9 after 10")

@@ -62,7 +62,7 @@ export function leaderHistory(options: LeaderHistoryOptions = {}): LeaderHistory
 
 interface Line {
   readonly atMs: number
-  /** Null: the line is for all candidates. */
+  /** Null if the line concerns all candidates. */
   readonly candidate: string | null
   readonly text: string
 }
@@ -120,7 +120,7 @@ class RecordedHistory implements LeaderHistory {
   }
 
   effect({ resource, token: given, election, accepted = true, note = '' }: Effect): void {
-    // A token from a header is text.
+    // Convert the token, which is a string if it came from a header.
     const token = BigInt(given)
     const owner = this.#leaderships.findLast(
       (one) => one.token === token && (election === undefined || one.electionName === election),
@@ -216,7 +216,7 @@ class RecordedHistory implements LeaderHistory {
   }
 
   #violated(message: string): void {
-    // Each later event finds the same violation again.
+    // Report each violation once, although every later event finds it again.
     if (this.violations.some((one) => one.message === message)) return
     this.violations.push({ atMs: this.#now(), message })
     this.#line(null, `VIOLATION: ${message}`)

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { manualClock } from './manual-clock.ts'
 
 describe('manualClock', () => {
-  it('refuses a number in quotes, which would be appended to the time', () => {
+  it('refuses a numeric string, which would be concatenated to the time', () => {
     expect(() => manualClock().advance('100' as never)).toThrow("the text '100'")
     expect(() => manualClock().stepWall('100' as never)).toThrow("the text '100'")
   })
@@ -25,7 +25,7 @@ describe('manualClock', () => {
     expect(String(stdout)).toContain('advanced')
   })
 
-  it('fires timers in order of time, then of creation, at their own instant', () => {
+  it('fires timers at their due time, in order of time and then of creation', () => {
     const clock = manualClock()
     const fired: string[] = []
     const note = (name: string) => () => fired.push(`${name}@${clock.trueMs()}`)
@@ -119,7 +119,7 @@ describe('manualClock', () => {
     expect(ignoring.elapsedMs(anchor)).toBe(7)
   })
 
-  it('gives each sibling its own rate on one true time', () => {
+  it('gives each sibling its own rate on a shared true time', () => {
     const clock = manualClock()
     const fast = clock.sibling({ rate: 2 })
     const order: string[] = []

@@ -44,7 +44,7 @@ export interface ManualClock extends Clock, DeprecatedClock {
 type Mode = 'running' | 'stalled' | 'suspended'
 
 interface Task {
-  /** On the monotonic clock of its machine. */
+  /** When the task is due, on its machine's monotonic clock. */
   readonly dueMs: number
   /** A poll runs after all timers that are due at the same time. */
   readonly kind: 'timer' | 'poll'
@@ -60,14 +60,14 @@ interface Machine {
   monotonicMs: number
   wallMs: number
   bootMs: number
-  /** Tasks that were not due when last looked at, by time. */
+  /** The tasks that were not yet due at the last check, ordered by time. */
   readonly later: Heap<Task>
   /** Tasks that are due, in the order in which they run. */
   readonly now: Heap<Task>
   pending: number
 }
 
-/** One true time, and its machines. */
+/** A true time, and the machines that share it. */
 interface Timeline {
   trueMs: number
   order: number
@@ -108,7 +108,7 @@ export async function advanceUntil(
 
 function clockOn(timeline: Timeline, options: ManualClockOptions): ManualClock {
   const { rate = 1, wallMs = FIRST_WALL_MS, onClockStep = 'count' } = options
-  // The clocks start at different values, so that a mix-up shows.
+  // The clocks start at different values, so that a test notices if they are mixed up.
   const machine: Machine = {
     rate,
     mode: 'running',

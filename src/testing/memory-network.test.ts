@@ -45,7 +45,7 @@ async function pair(options: { delayMs?: readonly [number, number] } = {}) {
 }
 
 describe('memoryNetwork', () => {
-  it('joins peers that start in any order, without retry timers', async () => {
+  it('connects peers that start in any order, without retry timers', async () => {
     const { start, clock, news } = setUp()
     const a = await start('a')
     clock.advance(100)
@@ -87,7 +87,7 @@ describe('memoryNetwork', () => {
     expect(news()).toEqual(['b: one from a', 'b: two from a'])
   })
 
-  it('loses frames with the link that is reset, and is not refused afterwards', async () => {
+  it('loses the frames on a link that is reset, and reconnects without reporting a refusal', async () => {
     const { a, network, clock, news } = await pair({ delayMs: [5, 5] })
     a.send('b', 'lost', 'urgent')
     network.reset('a', 'b')
@@ -95,7 +95,7 @@ describe('memoryNetwork', () => {
     expect(news()).toEqual(['a: down b, connection reset', 'a: up b 1'])
   })
 
-  it('delivers nothing that was sent to the process before', async () => {
+  it('delivers nothing that was sent to the previous process of a peer', async () => {
     const { a, network, start, clock, news } = await pair({ delayMs: [5, 5] })
     network.cut('b', 'a')
     network.crash('b')
@@ -153,7 +153,7 @@ describe('memoryNetwork clients', () => {
     return connecting
   }
 
-  it('speak in both directions and are reported gone', async () => {
+  it('exchange messages in both directions, and are reported when they disconnect', async () => {
     const world = await pair()
     const seen: string[] = []
     const client = await connect(world, seen)
@@ -179,7 +179,7 @@ describe('memoryNetwork clients', () => {
     expect(seen).toEqual(['closed: connection closed'])
   })
 
-  it('are refused by a dead peer and by another cluster, and wait for a silent one no longer than the dial', async () => {
+  it('are refused by a dead peer or another cluster, and time out on a silent one', async () => {
     const world = await pair()
     const events = { message() {}, closed() {} }
     const dead = world.network.connectClient({ address: 'nobody', events })

@@ -28,24 +28,24 @@ export interface MemoryNetworkOptions {
 export interface MemoryNetwork<PeerMessage, FromClient, ToClient> {
   /** Starts a new process of `peer`. The earlier one must have been closed or crashed. */
   transport(peer: string, incarnation: number): Transport<PeerMessage, FromClient, ToClient>
-  /** For the client 'client'. The address of a peer is its id. */
+  /** Connects the default client, named 'client'. A peer's address is its id. */
   readonly connectClient: ConnectClient<FromClient, ToClient>
-  /** For the client process `name`. */
+  /** Returns the connect function of the client process `name`. */
   client(name: string): ConnectClient<FromClient, ToClient>
   /** How many connections a client process has open. */
   connectionsOf(client: string): number
   delay(minMs: number, maxMs: number): void
   /** Sets the probability that a message between two peers is lost. */
   loss(probability: number): void
-  /** Holds all messages from `from` to `to` until they are healed. */
+  /** Holds back all messages from `from` to `to` until the route is healed. */
   cut(from: string, to: string): void
   /** Cuts both directions between `process` and every peer. */
   isolate(process: string): void
-  /** Heals one direction, all of one process, or everything. Messages that waited arrive in order. */
+  /** Heals one direction, all routes of one process, or everything. Messages that were held back arrive in order. */
   heal(from?: string, to?: string): void
   /** Delays every message to this client by `ms`. */
   delayTo(client: string, ms: number): void
-  /** Loses the next message to this client that is a reply, and its connection: TCP loses nothing else. */
+  /** Drops the next reply to this client along with its connection, which is the only way for TCP to lose one. */
   loseNextReply(client: string, isReply: (message: ToClient) => boolean): void
   /** Breaks the connection from `from` to `to`, with all messages on it. `from` connects again at once. */
   reset(from: string, to: string): void
@@ -100,7 +100,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
   let connections = 0
   let clientIds = 0
   const dead = new Set<string>()
-  /** By client process, what closes each of its connections. */
+  /** The functions that close each open connection, by client process. */
   const opened = new Map<string, Set<() => void>>()
   const late = new Map<string, number>()
   const losing = new Map<string, (message: ToClient) => boolean>()
@@ -120,7 +120,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
     })
   }
 
-  /** The same without a pipe, for handshakes and broken connections. */
+  /** Like `carry`, but without ordering, for handshakes and broken connections. */
   function carryAlone(from: string, to: string, arrive: () => void): void {
     connections += 1
     const name = `once ${connections}`
@@ -144,7 +144,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
           link.state = 'down'
           link.problem = `connection refused at ${to}`
           if (evidence) self.events.peerRefused(to)
-          // It may have started while the refusal was on its way.
+          // The peer may have started while the refusal was in flight.
           if (processes.has(to)) dial(self, to, false)
         } else {
           link.state = 'up'
@@ -186,7 +186,8 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
     const mine = link.connection
     const receiver = link.target
     carry(self.peer, to, `${mine} ${lane}`, () => {
-      // A message of a dead process still arrives. One to a dead process, or on a broken connection, does not.
+      // A message from a process that has since died still arrives. One to a dead process, or on a broken connection,
+      // does not.
       if (receiver === undefined || processes.get(to) !== receiver) return
       if (processes.get(self.peer) === self && link.connection !== mine) return
       delivered += 1

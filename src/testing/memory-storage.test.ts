@@ -17,7 +17,7 @@ describe('memoryDisk', () => {
     expect(disk.records).toEqual(['a', 'b', 'c'])
   })
 
-  it('loses the unacknowledged records in a crash, or keeps the first of them on request', async () => {
+  it('loses unacknowledged records in a crash, but keeps the first few on request', async () => {
     const disk = memoryDisk<string>()
     const log = disk.storage()
     await log.open()

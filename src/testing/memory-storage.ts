@@ -1,4 +1,4 @@
-/** A disk in memory, behind the `Storage` seam. It outlives the processes that use it. */
+/** An in-memory disk that implements `Storage`. It outlives the processes that use it. */
 import { MandateError } from '../errors.ts'
 import type { Clock } from '../seams/clock.ts'
 import type { Recovered, Start, Storage } from '../seams/storage.ts'
@@ -7,7 +7,7 @@ import { copyOf } from './copy.ts'
 export interface MemoryDiskOptions {
   /** @default 'memory-disk' */
   readonly storageId?: string
-  /** If given, every write takes `writeMs` of its time. Otherwise a write takes one microtask. */
+  /** If given, every write takes `writeMs` on this clock. Otherwise a write takes one microtask. */
   readonly clock?: Clock
   /** @default 0 */
   readonly writeMs?: number
@@ -22,8 +22,8 @@ export interface MemoryDisk<Record> {
   /** The next write and all later ones fail with `error`, until the storage is opened again. */
   fail(error: unknown): void
   /**
-   * Ends the process. Of the records that were not acknowledged, the first `keep` stay on the disk. No `done` is called
-   * any more. @default keep 0
+   * Kills the process, after which no `done` is called. The first `keep` unacknowledged records stay on the disk.
+   * @default keep 0
    */
   crash(options?: { readonly keep?: number }): void
   /** The records on the disk. */
@@ -64,7 +64,7 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
     if (scheduled || held || queue.length === 0) return
     scheduled = true
     const mine = life
-    // One flush covers all batches that wait when it begins, as on a real disk.
+    // One flush covers all batches that are queued when it begins, as on a real disk.
     const count = queue.length
     later(() => {
       if (mine !== life) return

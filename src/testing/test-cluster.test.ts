@@ -20,7 +20,7 @@ async function twoLeaders(o: { readonly exclusivity?: 'time' | 'token' } = {}) {
 }
 
 describe('testCluster', () => {
-  it('gives elections whose methods work without the object', async () => {
+  it('returns elections whose methods can be destructured', async () => {
     const cluster = testCluster()
     const { lead, current, close } = cluster.process('a').election('billing')
     expect(await cluster.run(lead(() => current()))).toMatchObject({ type: 'led' })
@@ -130,11 +130,11 @@ describe('testCluster', () => {
   })
 })
 
-it('refuses a condition that gives a promise', async () => {
+it('refuses a condition that returns a promise', async () => {
   await expect(testCluster().until((async () => false) as never)).rejects.toThrow('always true')
 })
 
-it('prints an error of the work, which may be a failed assertion', async () => {
+it('prints an error thrown by the work, which may be a failed assertion', async () => {
   const warned = vi.spyOn(process, 'emitWarning').mockReturnValue()
   onTestFinished(() => warned.mockRestore())
   const cluster = testCluster()

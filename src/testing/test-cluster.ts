@@ -147,7 +147,7 @@ class MemoryCluster implements TestCluster {
   async flap(election: string, { times, everyMs }: { times: number; everyMs: number }): Promise<void> {
     if (times === undefined || everyMs === undefined)
       throw new MandateError('INVALID_OPTIONS', 'flap needs times and everyMs', { option: 'times' })
-    // A process that crashed or is disconnected may still hold an old leadership. The newest valid one is the arbiter's.
+    // Take the newest valid leadership, because a crashed or disconnected process may still hold an older one.
     const leader = (): Leadership | undefined =>
       this.history.leading(election).findLast((leadership) => leadership.isValid())
     for (let time = 1; time <= times; time++) {
@@ -182,7 +182,7 @@ class MemoryProcess implements TestProcess {
       candidateId: id,
       onBackgroundFailure: (failure) => {
         this.failures.push(failure)
-        // It may be a failed assertion.
+        // Print an error from the user's code, because it may be a failed assertion.
         if (failure.fromCallback === true) warn(failure)
       },
     })

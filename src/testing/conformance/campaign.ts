@@ -52,12 +52,12 @@ export const campaign = theme('campaign', ({ it, when }) => {
   })
 
   when({ needs: ['delayReplies'] }, () => {
-    // node-redlock#299, #283: the extension was counted from the answer.
+    // Guards against node-redlock#299 and #283, where an extension was counted from the answer.
     it('the lease of a grant counts from before the request was sent, not from the answer', async (scene) => {
       const member = await scene.join('a')
       const { clock } = member.backend.env
       await scene.delayReplies(member, scene.leaseMs / 5)
-      // The clocks that delay and that measure may differ by their drift.
+      // The clock that delays the replies and the one that measures them may differ by their drift.
       const delayMs = (scene.leaseMs / 5) * 0.98
       const a = member.enter()
       let ageMs = -1

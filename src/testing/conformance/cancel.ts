@@ -4,7 +4,7 @@ import type { RecordedCandidacy } from './recorded-candidacy.ts'
 import type { Scene } from './scene.ts'
 import { theme } from './theme.ts'
 
-/** `cancelled` never wins, and `leader` leads undisturbed. */
+/** Checks that `cancelled` never wins, and that `leader` leads undisturbed. */
 async function neverWins(
   scene: Scene,
   cancelled: RecordedCandidacy,
@@ -28,7 +28,7 @@ export const cancel = theme('cancel', ({ it, when }) => {
     assert.equal(b.grant, undefined)
   })
 
-  // The Jepsen client for etcd revokes its lease when an acquire times out: the request can still win later.
+  // Jepsen's etcd client revokes its lease when an acquire times out, because the request can still win later.
   it('a candidacy that is cancelled at once never wins later, and blocks nobody', async (scene) => {
     const a = await scene.enter('a', scene.longLeaseMs)
     await a.leave()

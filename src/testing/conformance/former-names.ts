@@ -4,7 +4,7 @@ import type { ConformanceWorld } from './setup.ts'
 /** Cases of 0.1.0 that the suite does not have. A `skip` may still name them. */
 export const REMOVED_CASES = ['who waits is told how many stand before it, or that nobody knows']
 
-/** Names of cases in 0.1.0, for `skip`. */
+/** Maps the names that cases had in 0.1.0 to their current ones, so that old `skip` lists keep working. */
 const FORMER_NAMES: Readonly<Record<string, string>> = {
   'the facts found at run time are the documented ones': 'the backend declares the documented capabilities',
   'a campaign cancelled in the turn in which it began never wins later, and blocks nobody':
@@ -48,7 +48,7 @@ const FORMER_NAMES: Readonly<Record<string, string>> = {
     'closing a session that has just entered an election settles, and blocks nobody',
 }
 
-/** The present name of a case. A mode in brackets stays. */
+/** Returns the current name of a case, keeping any mode in brackets. */
 export function presentName(name: string): string {
   const [, claim = name, mode = ''] = /^(.*?)( \((?:time|token)\))?$/.exec(name) ?? []
   return (FORMER_NAMES[claim] ?? claim) + mode

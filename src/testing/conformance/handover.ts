@@ -4,7 +4,7 @@ import type { RecordedCandidacy } from './recorded-candidacy.ts'
 import type { Scene } from './scene.ts'
 import { theme } from './theme.ts'
 
-/** Lets `a` lead and the others wait, each with its priority, and gives the order in which they lead after it. */
+/** Lets `a` lead and the others wait with their priorities, and returns the order in which they succeed it. */
 async function orderOfSuccession(
   scene: Scene,
   others: readonly (readonly [id: string, priority: number])[],
@@ -105,7 +105,8 @@ export const handover = theme('handover', ({ it, when }) => {
       await c.wins(scene.expiryMs)
     })
 
-    // @codedependant/kubernetes-leader-election 1.0.1: two standbys, no acquisition in 134 s after the expiry.
+    // Guards against a bug of @codedependant/kubernetes-leader-election 1.0.1, where neither of two standbys took
+    // over within 134 s of the expiry.
     it('after a crash the election goes to a candidate that waits', async (scene) => {
       const a = await scene.leader('a')
       const b = await scene.enter('b')

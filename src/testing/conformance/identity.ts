@@ -33,7 +33,8 @@ async function isRefused(scene: Scene, id: string): Promise<void> {
 }
 
 export const identity = theme('identity', ({ it, when }) => {
-  // n8n#27126: a restart with the same identity found its own key and took it for its own leadership.
+  // Guards against n8n#27126, where a process restarted with the same identity, found its old key, and assumed that
+  // it led.
   it('a second process with the id of a connected leader is refused with DUPLICATE_ID', async (scene) => {
     const a = await scene.leader('a')
     const { token } = a

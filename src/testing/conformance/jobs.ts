@@ -6,10 +6,10 @@ import { ELECTION } from './member.ts'
 import type { Scene } from './scene.ts'
 import { theme } from './theme.ts'
 
-/** Kubernetes would refuse this as the name of an object, and etcd as the name of an election. */
+/** A job name that Kubernetes would refuse for an object, and etcd for an election. */
 const JOB = 'Reports/Zürich'
 
-/** The old and the new text of each write. Only the first and the fourth one find their old text. */
+/** The expected and the new text of each write. Only the first and the fourth find what they expect. */
 const WRITES = [
   [null, 'one'],
   [null, 'two'],

@@ -4,7 +4,7 @@ import type { Leadership } from '../../election/leadership.ts'
 import { begun } from './scene.ts'
 import { theme } from './theme.ts'
 
-/** Work that runs until its leadership ends, and the leaderships that it got. */
+/** Returns work that runs until its leadership ends, and the list of leaderships that it has been given. */
 function worker(): { readonly held: Leadership[]; work(leadership: Leadership): Promise<void> } {
   const held: Leadership[] = []
   return {

@@ -15,7 +15,7 @@ function campaignBehind({ election }: Candidate): { leadership: Leadership | und
   return result
 }
 
-/** Records the order of events at the end of a leadership, and what each finds. */
+/** Records the order of events at the end of a leadership, and the state that each one sees. */
 function recordEnd({ signal, lost, isValid }: Leadership): readonly string[] {
   const order: string[] = []
   signal.addEventListener('abort', () => order.push(`abort, valid: ${isValid()}`))

@@ -4,11 +4,13 @@ import { theme } from './theme.ts'
 
 export const loss = theme('loss', ({ it, when }) => {
   when({ mode: 'time', needs: ['disconnect'] }, () => {
-    // hashicorp/consul#9788, etcdctl lock 3.4: the old holder's work ran on beside the new one's.
+    // Guards against hashicorp/consul#9788 and `etcdctl lock` 3.4, where the old holder's work overlapped with the
+    // new one's.
     it('the leadership of a disconnected leader ends before another candidate wins', async (scene) => {
       const a = await scene.leader('a')
       const b = await scene.enter('b')
-      // Right after a renewal, a backend that counts a whole lease from now would pass.
+      // Wait a little, because right after a renewal, a backend that wrongly counts a whole lease from now would
+      // pass.
       await scene.advance(scene.leaseMs / 10)
       await scene.disconnect(a)
       await b.winsAbove(a.token, scene.expiryMs)
@@ -55,7 +57,7 @@ export const loss = theme('loss', ({ it, when }) => {
       assert.equal(a.token, token)
     })
 
-    // etcd#11456: a waiter whose lease had expired in the queue was told that it held the lock.
+    // Guards against etcd#11456, where a waiter whose lease had expired in the queue was told that it held the lock.
     it('a waiter whose session expired while it waited is never told that it won with that session', async (scene) => {
       const a = await scene.leader('a')
       const b = await scene.waiter('b')
@@ -73,7 +75,7 @@ export const loss = theme('loss', ({ it, when }) => {
       await scene.disconnect(member)
       await scene.advance(scene.silenceMs)
       await scene.reconnect(member)
-      // The backend may notice the end by the first candidacy only.
+      // Try twice, because the backend may only notice the end through the first candidacy.
       for (let turn = 0; turn < 2; turn += 1) {
         const a = member.enter()
         const isAnswered = (): boolean => a.grant !== undefined || a.end?.reason === 'session-lost'

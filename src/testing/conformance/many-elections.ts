@@ -31,7 +31,7 @@ export const manyElections = theme('many elections', ({ it, when }) => {
     const [first, second, third, ...rest] = await leadAll(scene, await scene.join('a'))
     const b = await scene.join('b')
     for (const resigned of [first, second, third]) {
-      // Behind the requests of so many elections the answer may be late. The win of b shows the release.
+      // The answer may be late behind so many requests, so 'unknown' is allowed. The win of b proves the release.
       assert.notEqual(await resigned?.leave(), 'was-not-holder')
       await b.enter({ election: resigned?.request.election ?? '' }).wins()
     }

@@ -17,11 +17,11 @@ export interface Stage {
   outcome<T>(what: string, promise: Promise<T>, withinMs?: number): Promise<T>
   /** Called when a candidacy wins, before it counts as the leader. */
   granted(winner: RecordedCandidacy, token: bigint): void
-  /** Fails the case when it ends. An exception would land in the backend that is tested. */
+  /** Records a broken rule, which fails the case when it ends. Throwing would land in the backend under test. */
   breach(what: string): void
 }
 
-/** One candidacy, with all events that it got. Reports every event that breaks the rules of `CandidacyEvents`. */
+/** Records all events of one candidacy, and reports each one that breaks the rules of `CandidacyEvents`. */
 export class RecordedCandidacy {
   readonly backend: Backend
   readonly request: CandidacyRequest
@@ -119,7 +119,7 @@ export class RecordedCandidacy {
     if (this.#phase === 'leading') this.events.renewed(renewal)
   }
 
-  /** For the report of a failure. */
+  /** Summarizes the events, for a failure message. */
   summary(): string {
     const parts: string[] = []
     if (this.hasWaited) parts.push('waited')

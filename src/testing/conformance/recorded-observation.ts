@@ -6,7 +6,7 @@ type Observation =
   | { readonly type: 'vacant' }
   | { readonly type: 'unknown' }
 
-/** One observer, with all states that it got. Reports every event that breaks the rules of `ObserveEvents`. */
+/** Records all states of one observer, and reports each event that breaks the rules of `ObserveEvents`. */
 export class RecordedObservation {
   readonly states: Observation[] = []
   readonly #label: string

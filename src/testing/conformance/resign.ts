@@ -27,7 +27,7 @@ export const resign = theme('resign', ({ it, when }) => {
   })
 
   when({ needs: ['disconnect'] }, () => {
-    // node-redlock#309: the wait went on after the abort.
+    // Guards against node-redlock#309, where a wait went on after its abort.
     it('a resignation that races the expiry of its lease settles, and the next leads', async (scene) => {
       for (const [index, share] of [0.5, 0.9, 1, 1.1, 1.5].entries()) {
         const election = `race-${index}`

@@ -12,7 +12,7 @@ import { ELECTION, Member } from './member.ts'
 import type { RecordedCandidacy, Stage } from './recorded-candidacy.ts'
 import type { ConformanceSetup, ConformanceWorld } from './setup.ts'
 
-/** A process, as the fault hooks of the world take it. */
+/** A process, in the form that the world's fault hooks take. */
 interface Process {
   readonly backend: Backend
 }
@@ -23,7 +23,9 @@ export interface Candidate extends Process {
   readonly election: Election
 }
 
-/** Keeps a promise that the case awaits later from being an unhandled rejection if the case fails before that. */
+/**
+ * Marks a promise that the case awaits later as handled, so that an earlier failure causes no unhandled rejection.
+ */
 export function begun<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => undefined)
   return promise
@@ -40,7 +42,7 @@ export class Scene implements Stage {
   readonly patienceMs: number
   readonly expiryMs: number
   readonly silenceMs: number
-  /** A lease that outlasts every wait, for cases in which the election must be free before it runs out. */
+  /** A lease that outlasts every wait, for cases which check that an election is freed without waiting for it. */
   readonly longLeaseMs: number
   /** Rules that were broken so far. */
   readonly breaches: string[] = []
@@ -94,7 +96,7 @@ export class Scene implements Stage {
     return candidacy
   }
 
-  /** A new process with an election, as a user makes it. */
+  /** A new process with an election, created as a user would. */
   async candidate(id: string, options: Partial<ElectionOptions> = {}): Promise<Candidate> {
     const backend = await this.process(id)
     return { id, backend, election: this.electionOn(id, backend, options) }
@@ -117,7 +119,7 @@ export class Scene implements Stage {
     })
   }
 
-  /** A session of a process that exists. */
+  /** Opens a session in an existing process. */
   async member(id: string, backend: Backend, leaseMs = this.leaseMs, withinMs?: number): Promise<Member> {
     const opening = backend.share({ candidateId: id, leaseMs }, {})
     const member = new Member(
@@ -156,7 +158,7 @@ export class Scene implements Stage {
     await this.until(`${what} settles`, () => isSettled, withinMs)
   }
 
-  /** Waits until `promise` rejects with this code, or one of these, and gives the error. */
+  /** Waits until `promise` rejects with one of the given codes, and returns the error. */
   async refusal(
     what: string,
     promise: Promise<unknown>,
@@ -240,7 +242,7 @@ export class Scene implements Stage {
     }
   }
 
-  /** Closes every process that lives, and then the world. */
+  /** Closes every live process, and then the world. */
   async close(): Promise<void> {
     for (const candidacy of this.#candidacies()) candidacy.isClosing = true
     for (const backend of this.#disconnected) await this.reconnect({ backend })
@@ -260,7 +262,7 @@ export class Scene implements Stage {
     return this.#inTurn(() => this.#world.settle(condition, withinMs))
   }
 
-  /** A world takes one wait at a time, and a case may begin several. */
+  /** Serializes waits, because a world handles one at a time, and a case may start several. */
   #inTurn<T>(run: () => Promise<T>): Promise<T> {
     const result = this.#turn.then(run)
     this.#turn = result.catch(() => undefined)
@@ -271,7 +273,7 @@ export class Scene implements Stage {
     return this.#members.flatMap(({ candidacies }) => candidacies)
   }
 
-  /** The events of the first candidacies, for the report of a failure. */
+  /** Summarizes the first few candidacies, for a failure message. */
   #summary(): readonly string[] {
     return this.#candidacies()
       .slice(0, 12)

@@ -63,7 +63,7 @@ export interface DeclaredSkip {
 export interface ConformanceSetup<G extends Guarantee = 'linearizable'> extends HasCapabilities<G> {
   /** The name of the backend in reports. */
   readonly name: string
-  /** Why the worlds of `create` do not have a fault hook. */
+  /** The reason for each fault hook that the worlds of `create` lack. */
   readonly absent?: Partial<Record<FaultHook, string>>
   readonly skip?: readonly DeclaredSkip[]
   /**

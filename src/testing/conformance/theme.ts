@@ -4,10 +4,10 @@ import type { FaultHook } from './setup.ts'
 
 /** When a case applies to a backend. One that does not apply is reported as skipped. */
 export interface Conditions {
-  /** `once`: in the first mode that the backend supports. @default in each of them */
+  /** The mode to run in, where `once` means the first that the backend supports. @default each supported mode */
   readonly mode?: 'once' | Exclusivity
   readonly needs?: readonly FaultHook[]
-  /** Gives the reason why the case does not apply. */
+  /** Returns the reason why the case does not apply, if any. */
   readonly unless?: (capabilities: BackendCapabilities) => string | undefined
 }
 

@@ -1,7 +1,7 @@
 import { theme } from './theme.ts'
 
 export const tokens = theme('tokens', ({ it, when }) => {
-  // Kubernetes: leaseTransitions does not grow when the same identity acquires again (client-go).
+  // In client-go, leaseTransitions does not grow when the same identity acquires again, so it cannot be the token.
   it('a token grows when the same id acquires again', async (scene) => {
     const member = await scene.join('a')
     let token = 0n
@@ -25,7 +25,7 @@ export const tokens = theme('tokens', ({ it, when }) => {
     }
   })
 
-  // Consul: LockIndex starts again when the key was deleted; its own `consul lock` deletes it.
+  // In Consul, LockIndex starts over when the key is deleted, as `consul lock` does, so it cannot be the token.
   it('a token grows across a time in which nobody stood in the election', async (scene) => {
     const member = await scene.join('a')
     const a = member.enter()
