@@ -67,7 +67,7 @@ export function capabilitiesOf<G extends Guarantee>(from: HasCapabilities<G>): B
   const capabilities = from.capabilities ?? from.facts
   if (capabilities !== undefined) return capabilities
   const expected = 'what the backend can do, as in docs/reference/custom-backend.md'
-  const message = `option capabilities is missing: pass ${expected}`
+  const message = `the option capabilities is missing: pass ${expected}`
   throw new MandateError('INVALID_OPTIONS', message, { option: 'capabilities', value: undefined, expected })
 }
 

@@ -61,7 +61,7 @@ export const COMMON_RULES: OptionRules<CommonOptions> = {
     (value: unknown) => value === null || isWithin(value, Number.MIN_VALUE, 0.1),
     'a ratio above 0 and below 0.1, such as 0.001 for 0.1 %',
   ],
-  candidateId: [isText, 'a text'],
+  candidateId: [isText, 'a non-empty string'],
 }
 
 export const STORE_RULES: OptionRules<StoreOptions> = {

@@ -71,7 +71,7 @@ export function checkExclusivity(
   throw invalid(
     'exclusivity',
     exclusivity,
-    `exclusivity is ${asked}, this backend supports only ${expected}`,
+    `exclusivity is ${asked}, but this backend supports only ${expected}`,
     expected,
   )
 }
@@ -108,7 +108,7 @@ export function checkMetadata(
   if (bytes <= max) return
   throw new MandateError(
     'LIMIT_EXCEEDED',
-    `${option} has ${bytes} bytes, this backend keeps ${max}: shorten it`,
+    `${option} has ${bytes} bytes, but this backend stores at most ${max}: shorten it`,
     {
       limit: 'metadataBytes',
       value: bytes,
@@ -161,7 +161,7 @@ function nameProblem(name: unknown, maxBytes: number, nested: boolean): string |
   if (CONTROL.test(name)) return 'contains a control character'
   if (LONE_SURROGATE.test(name)) return 'contains half of a surrogate pair, which is not valid Unicode'
   const bytes = Buffer.byteLength(name)
-  if (bytes > maxBytes) return `has ${bytes} bytes, the longest has ${maxBytes}`
+  if (bytes > maxBytes) return `has ${bytes} bytes, but the limit is ${maxBytes}`
   if (!nested && name.includes('/')) return `contains '/', which this backend does not accept`
   return undefined
 }
