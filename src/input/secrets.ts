@@ -20,7 +20,7 @@ export const hidden = '***'
 
 const secretWords =
   /^([a-z]*pass(word|wd|phrase)s?|pass|pwd|secrets?|tokens?|auth(orization)?|credentials?|bearer|cookie|sig(nature)?|(api|access|account|master|private|secret|signing)-?key)$/
-/** As in `secretFile` and `tokenBase`, which are not secrets. */
+/** A name that ends in one of these words is not a secret, as with `secretFile` and `tokenBase`. */
 const harmlessEndings = ['file', 'path', 'base', 'scope']
 
 /**

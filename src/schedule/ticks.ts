@@ -34,7 +34,7 @@ export interface Gap {
 /** The gap is stored like a job, so that older versions preserve it. No real job has this name. */
 const GAP = ''
 
-/** By the name of the job. */
+/** The record of each job, by its name. */
 export type Ticks = Readonly<Record<string, Begun>>
 
 /** A recorded tick that is further ahead than this came from a wrong clock, and must not block the job until then. */

@@ -26,7 +26,10 @@ export interface EtcdOptions extends StoreOptions {
    * 5000
    */
   readonly ttlMs?: number | undefined
-  /** `go`: as `etcdctl elect` and Go's `concurrency`. `etcd3`: as the npm package `etcd3`. @default 'go' */
+  /**
+   * The key layout: `go` is that of `etcdctl elect` and Go's `concurrency`, and `etcd3` that of the npm package.
+   * @default 'go'
+   */
   readonly layout?: LayoutName | undefined
   readonly user?: string | undefined
   readonly password?: string | undefined

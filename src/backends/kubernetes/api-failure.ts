@@ -15,7 +15,7 @@ interface Details {
 /** A request that was refused, or got no answer. */
 export class ApiFailure extends Error {
   override readonly name = 'ApiFailure'
-  /** The HTTP status; 0: there was no answer. */
+  /** The HTTP status, or 0 if there was no answer. */
   readonly status: number
   readonly about: string
   readonly isStatus: boolean

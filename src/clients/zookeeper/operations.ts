@@ -17,7 +17,7 @@ interface Create {
 interface Delete {
   readonly op: 'delete'
   readonly path: string
-  /** -1: any version. */
+  /** The expected version, or -1 for any. */
   readonly version: number
 }
 interface SetData {

@@ -23,7 +23,7 @@ export function readStat(reader: JuteReader): Stat {
   return { czxid, version, isEphemeral: owner !== 0n }
 }
 
-/** `perms`: read 1, write 2, create 4, delete 8, admin 16. */
+/** `perms` is a bit mask of read (1), write (2), create (4), delete (8) and admin (16). */
 export interface Acl {
   readonly perms: number
   readonly scheme: string
@@ -39,7 +39,7 @@ export function readAcl(reader: JuteReader): Acl {
 }
 
 export interface ConnectRequest {
-  /** 0n: a new session. */
+  /** The session to resume, or 0n for a new one. */
   readonly sessionId: bigint
   readonly password: Uint8Array
   readonly timeoutMs: number
