@@ -117,7 +117,7 @@ export function playTableRules<Server extends { close(): Promise<void> }>(
     it('with the longest lease is shown to the others', async () => {
       const { table, a } = await scene()
       await sessionIn(table, 'yearly', { leaseMs: 3 * LEASE_MS })
-      expect(await a.view()).toMatchObject({ longestLeaseMs: 3 * LEASE_MS })
+      expect(await a.view()).toMatchObject({ longest: { leaseMs: 3 * LEASE_MS, candidateId: 'yearly' } })
     })
   })
 

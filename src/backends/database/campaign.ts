@@ -51,16 +51,12 @@ export class Campaign {
     return this.#token
   }
 
-  /** Wins first and waits afterwards, so that a process with constant doubts still comes to lead. */
+  /** Most doubts are waited out after the win, so that a process with constant doubts still comes to lead. */
   async acquire(): Promise<bigint> {
     const { env, history } = this.#host
     const token = await this.#win()
     const waitMs = history.workFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
-    if (waitMs > 0) {
-      this.claim.waiting()
-      this.#host.explainWait(waitMs)
-      await pause(env.clock, waitMs, this.claim.signal)
-    }
+    if (waitMs > 0) await this.#waitOutDoubt(waitMs)
     return token
   }
 
@@ -112,7 +108,14 @@ export class Campaign {
     this.claim.lost(this.claim.exclusivity === 'token' ? 'superseded' : undefined)
   }
 
+  #waitOutDoubt(waitMs: number): Promise<void> {
+    this.claim.waiting()
+    this.#host.explainWait(waitMs, this.#session.leaseMs)
+    return pause(this.#host.env.clock, waitMs, this.claim.signal)
+  }
+
   async #win(): Promise<bigint> {
+    const { env, history } = this.#host
     const { election: name, signal } = this.claim
     const reader = new RowReader(this.#host, name, signal, () =>
       this.#session.exchange(name, undefined, signal),
@@ -120,7 +123,14 @@ export class Campaign {
     try {
       // The token to bid on, from a notice or from a read.
       let vacant: bigint | undefined
+      let hasHeldBack = false
       for (;;) {
+        const earlyMs = history.bidFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
+        if (vacant !== undefined && earlyMs > 0 && !hasHeldBack) {
+          hasHeldBack = true
+          vacant = undefined
+          await this.#waitOutDoubt(earlyMs)
+        }
         const earlierBid = this.#openBid
         const row = await (vacant === undefined ? reader.read() : this.#bid(vacant))
         const isMine = row.session === this.#session.id

@@ -95,6 +95,11 @@ export interface SyncRequest {
   readonly isStandby?: boolean
 }
 
+export interface LongestLease {
+  readonly leaseMs: number
+  readonly candidateId?: string | undefined
+}
+
 /** The state after the writes of a request. */
 export interface View {
   /** Tokens compare only within one scope. */
@@ -102,8 +107,8 @@ export interface View {
   readonly nowUs: number
   /** Changes whenever the server may have lost writes by a restart or a failover. Null if it offers no such value. */
   readonly identity: string | null
-  /** The longest lease of the sessions that were alive within their last lease, or 0. */
-  readonly longestLeaseMs: number
+  /** The longest lease of the sessions that were alive within their last lease. It is 0 if there are none. */
+  readonly longest: LongestLease
   /** The session row of the request's candidate id, which may have another `id`. */
   readonly own: SessionRow | null
   readonly isRenewed: boolean

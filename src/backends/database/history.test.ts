@@ -46,7 +46,7 @@ describe('a new process', () => {
     expect((await within(1.1 * LEASE_MS, start('b').election('job').campaign())).isValid()).toBe(true)
   })
 
-  it('waits for the longest lease that the store knows, and so does a later one', async () => {
+  it('waits for the longest lease that the store knows, and a later one says whose it is', async () => {
     const { clock, server, start, within, lead } = scene()
     const a = start('a', 5000)
     await lead(a, 'other')
@@ -55,8 +55,10 @@ describe('a new process', () => {
     a.cut()
     server.promote(100)
     await within(50, start('b').backend.share({ candidateId: 'b' }, {}))
-    await lead(start('c'))
+    const c = start('c')
+    await lead(c)
     expect(forgotten.isValid()).toBe(false)
+    expect(String(c.reports[0]?.error)).toContain("the candidate 'a' has the longest lease")
   })
 })
 
@@ -146,7 +148,82 @@ describe('a running process', () => {
   })
 })
 
+describe('a process that has lost its session', () => {
+  /** `a` is back after a cut, during which `b` has evicted it and led. A third process has a lease of ten minutes. */
+  async function afterCut() {
+    const stage = scene()
+    const { clock, start, within, lead } = stage
+    const [a, b] = [start('a'), start('b')]
+    await lead(start('yearly', 600_000), 'other')
+    const lost = await lead(a)
+    a.cut()
+    const successor = await lead(b)
+    await within(LEASE_MS, lost.lost)
+    const campaign = a.election('job').campaign()
+    a.heal()
+    await clock.advanceAsync(LEASE_MS / 2)
+    await within(50, successor.resign())
+    return { ...stage, a, b, campaign }
+  }
+
+  it("waits for the backend's lease, and not for an unrelated long one", async () => {
+    const { within, campaign } = await afterCut()
+    expect((await within(2 * LEASE_MS, campaign)).isValid()).toBe(true)
+  })
+
+  it('leaves the election to a healthy rival while it waits', async () => {
+    const { clock, start, within } = await afterCut()
+    await clock.advanceAsync(200)
+    expect((await within(50, start('c').election('job').campaign())).isValid()).toBe(true)
+  })
+
+  it('waits for a leader that a restore has lost while it was away', async () => {
+    const { clock, server, start, lead } = scene()
+    const [a, b] = [start('a'), start('b')]
+    await lead(a, 'other')
+    await clock.advanceAsync(3 * LEASE_MS)
+    await lead(b, 'third')
+    b.cut()
+    await clock.advanceAsync(1.2 * LEASE_MS)
+    const forgotten = await lead(a)
+    a.cut()
+    server.restore(2 * LEASE_MS)
+    b.heal()
+    await lead(b)
+    expect(forgotten.isValid()).toBe(false)
+  })
+
+  it('waits for the longest lease if the session cannot have expired, even after a lost answer', async () => {
+    const { clock, server, start, lead } = scene()
+    const [a, b] = [start('a', 5000), start('b')]
+    const forgotten = await lead(a)
+    await lead(b, 'other')
+    a.cut()
+    b.fate = () => ({ losesReply: true })
+    await clock.advanceAsync(0.4 * LEASE_MS)
+    b.fate = () => ({})
+    server.rows.delete('job')
+    server.sessions.delete('b')
+    await clock.advanceAsync(0.3 * LEASE_MS)
+    await lead(b)
+    expect(forgotten.isValid()).toBe(false)
+  })
+})
+
 describe('a leader', () => {
+  it('warns newcomers when its row has gone back to an older token', async () => {
+    const { clock, server, start, within, lead } = scene()
+    const [a, b] = [start('a'), start('b', 3 * LEASE_MS)]
+    const [forgotten, first] = [await lead(b), await lead(a, 'other')]
+    await lead(a, 'third')
+    b.cut()
+    for (const name of ['other', 'job']) server.rows.delete(name)
+    await within(LEASE_MS, first.lost)
+    await clock.advanceAsync(LEASE_MS)
+    await lead(start('c'))
+    expect(forgotten.isValid()).toBe(false)
+  })
+
   it('notices that its row is gone', async () => {
     const { server, start, within, lead } = scene()
     const leadership = await lead(start('a'))

@@ -6,21 +6,20 @@
  * the others, and lets a later process that finds the same identity start without waiting.
  */
 import type { Clock } from '../../seams/clock.ts'
-import type { Call, ElectionTable, View } from './election-table.ts'
+import type { Call, ElectionTable, LongestLease, View } from './election-table.ts'
 import { HISTORY_NOTE } from './row-names.ts'
 import { ServerClock } from './server-clock.ts'
 
-interface Note {
+/** Its lease is the longest that a forgotten leader may have had. */
+interface Note extends LongestLease {
   /** Grows with each note, so that a restored one is recognised. */
   readonly serial: number
   readonly identity: string | null
   readonly sinceUs: number
-  /** The longest lease that a forgotten leader may have had. */
-  readonly leaseMs: number
 }
 
 /** The reasons for a doubt, as the log gives them. */
-export const DOUBTS = {
+const DOUBTS = {
   empty: 'the store is new or was emptied',
   replaced: 'the server was restarted or replaced',
   noted: 'the store was just created, restarted or restored',
@@ -29,7 +28,7 @@ export const DOUBTS = {
   away: 'this process lost its session',
 } as const
 
-export type Doubt = keyof typeof DOUBTS
+type Doubt = keyof typeof DOUBTS
 
 /** All drivers of a backend share one, because a driver ends whenever its backend is not in use. */
 export class History {
@@ -40,29 +39,48 @@ export class History {
   scope: string | undefined
   /** Counts the doubts. After each one, a session checks what it holds. */
   version = 0
-  lastDoubt: Doubt = 'empty'
   readonly #clock: Clock
-  readonly #leaseMs: number
+  /** The lease of the backend. */
+  readonly #lease: LongestLease
   #view: View | undefined
-  #longestMs = 0
+  #longest: LongestLease
   #noteText: string | null = null
   #serial = 0
   #notedAtMs = -Infinity
   #isNoteDue = false
   #isSuspected = false
+  #lastDoubt: Doubt = 'empty'
   #doubtedAtMs = -Infinity
-  #quietUntilMs = -Infinity
+  #awayAtMs = -Infinity
+  /** The doubt that lasts longest, with the candidate whose lease makes it so. */
+  #quiet: { readonly untilMs: number; readonly reason: Doubt; readonly candidateId?: string | undefined } = {
+    untilMs: -Infinity,
+    reason: 'empty',
+  }
 
   /** `leaseMs` is the lease of the backend. */
   constructor(clock: Clock, leaseMs: number) {
     this.#clock = clock
-    this.#leaseMs = leaseMs
+    this.#longest = this.#lease = { leaseMs }
     this.serverClock = new ServerClock(clock)
   }
 
   /** When a candidate with this lease may begin to work if it wins now, in `clock.monotonicMs()`. */
   workFromMs(leaseMs: number): number {
-    return Math.max(this.#quietUntilMs, this.#doubtedAtMs + leaseMs)
+    return Math.max(this.#quiet.untilMs, this.#doubtedAtMs + leaseMs)
+  }
+
+  /** When such a candidate may bid. A win before that would only keep out the rivals, who have no reason to wait. */
+  bidFromMs(leaseMs: number): number {
+    return this.#awayAtMs + Math.max(leaseMs, this.#lease.leaseMs)
+  }
+
+  /** Says why a candidate with this lease has to wait. */
+  explain(leaseMs: number): string {
+    const { untilMs, reason, candidateId } = this.#quiet
+    if (candidateId === undefined || untilMs <= this.#doubtedAtMs + leaseMs)
+      return `${DOUBTS[this.#lastDoubt]}, so an earlier leader may still be at work`
+    return `${DOUBTS[reason]}, so an earlier leader may still be at work, and the candidate '${candidateId}' has the longest lease`
   }
 
   /** Writes the first note of a store that is new, or that earlier versions have used. True if the table vouched. */
@@ -70,7 +88,7 @@ export class History {
     if (this.#view !== undefined || noteIn(view) !== null) return false
     const safeFromUs = await table.safeFromUs(call)
     if (safeFromUs === undefined) return false
-    const leaseMs = Math.max(this.#leaseMs, Math.ceil((safeFromUs - view.nowUs) / 1000))
+    const leaseMs = Math.max(this.#lease.leaseMs, Math.ceil((safeFromUs - view.nowUs) / 1000))
     const note: Note = { serial: 0, identity: view.identity, sinceUs: safeFromUs - leaseMs * 1000, leaseMs }
     await table.swap([{ name: HISTORY_NOTE, from: null, to: JSON.stringify(note) }], call)
     return true
@@ -83,7 +101,7 @@ export class History {
     const hasMoved = view.identity !== last?.identity || view.scope !== last.scope
     const isNewNote = text !== this.#noteText
     // The store may have forgotten a session that the previous answer still showed.
-    this.#longestMs = Math.max(this.#leaseMs, view.longestLeaseMs, last?.longestLeaseMs ?? 0)
+    this.#longest = longer(longer(this.#lease, view.longest), last?.longest)
     this.#view = view
     this.#noteText = text
     if (this.#isSuspected) this.lostWrites(Infinity, 'replaced')
@@ -97,7 +115,7 @@ export class History {
     else if (isNewNote && note.identity === view.identity) this.#follow(note)
     else if (hasMoved) this.lostWrites(Infinity, 'replaced')
     // The writer uses another node of the same cluster. Overwriting its note would start a duel.
-    else this.doubt('noted')
+    else this.#doubt('noted')
   }
 
   /** Another server may be granting leases, so the next answer is doubted. */
@@ -107,31 +125,30 @@ export class History {
 
   /** A failover may have gone unseen. That is routine without an identity, so unrelated long leases do not count. */
   unwatched(): void {
-    this.doubt('unwatched', this.#clock.monotonicMs(), this.#leaseMs)
+    this.#doubt('unwatched', this.#lease)
   }
 
-  /** For a reason that concerns only this process. */
-  doubt(reason: Doubt, atMs = this.#clock.monotonicMs(), leaseMs = this.#longestMs): void {
-    this.version++
-    if (atMs >= this.#doubtedAtMs) this.lastDoubt = reason
-    this.#doubtedAtMs = Math.max(this.#doubtedAtMs, atMs)
-    this.#quietUntilMs = Math.max(this.#quietUntilMs, atMs + leaseMs)
+  /** A session has expired, so its row cannot show a loss. That is routine after a pause, like `unwatched`. */
+  away(): void {
+    this.#awayAtMs = this.#clock.monotonicMs()
+    this.#doubt('away', this.#lease)
   }
 
   /** For evidence of a loss after `afterMs`. The others are warned, unless a note has appeared since then. */
   lostWrites(afterMs = Infinity, reason: Doubt = 'lost'): void {
-    this.doubt(reason)
+    this.#doubt(reason)
     this.#isNoteDue ||= this.#notedAtMs <= afterMs
   }
 
   /** Writes the note if one is due. */
   async warnOthers(table: ElectionTable, call: Call): Promise<void> {
     if (!this.#isNoteDue || this.#view === undefined) return
+    const { untilMs, candidateId } = this.#quiet
     const note: Note = {
       serial: this.#serial + 1,
       identity: this.#view.identity,
       sinceUs: this.#view.nowUs,
-      leaseMs: Math.max(this.#longestMs, Math.ceil(this.#quietUntilMs - this.#doubtedAtMs)),
+      ...longer(this.#longest, { leaseMs: Math.ceil(untilMs - this.#doubtedAtMs), candidateId }),
     }
     const text = JSON.stringify(note)
     await table.swap([{ name: HISTORY_NOTE, from: this.#noteText, to: text }], call)
@@ -141,15 +158,26 @@ export class History {
     this.#serial = note.serial
     this.#notedAtMs = this.#clock.monotonicMs()
     // A leader whose row was deleted may have renewed its lease until it could read this note.
-    this.doubt(this.lastDoubt)
+    this.#doubt(this.#lastDoubt)
+  }
+
+  #doubt(reason: Doubt, { leaseMs, candidateId } = this.#longest, atMs = this.#clock.monotonicMs()): void {
+    this.version++
+    if (atMs >= this.#doubtedAtMs) this.#lastDoubt = reason
+    this.#doubtedAtMs = Math.max(this.#doubtedAtMs, atMs)
+    if (atMs + leaseMs > this.#quiet.untilMs) this.#quiet = { untilMs: atMs + leaseMs, reason, candidateId }
   }
 
   #follow(note: Note): void {
     const nowMs = this.#clock.monotonicMs()
-    const sinceMs = this.serverClock.latestMs(note.sinceUs, Math.max(note.leaseMs, this.#longestMs))
+    const sinceMs = this.serverClock.latestMs(note.sinceUs, longer(note, this.#longest).leaseMs)
     this.#notedAtMs = nowMs
-    this.doubt('noted', Math.min(nowMs, sinceMs), Math.max(note.leaseMs, this.#leaseMs))
+    this.#doubt('noted', longer(this.#lease, note), Math.min(nowMs, sinceMs))
   }
+}
+
+function longer(first: LongestLease, second: LongestLease | undefined): LongestLease {
+  return second !== undefined && second.leaseMs > first.leaseMs ? second : first
 }
 
 function noteIn({ rows }: View): string | null {

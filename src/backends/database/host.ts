@@ -2,7 +2,7 @@ import type { BackendEnv, LeaseTiming } from '../../contract/backend.ts'
 import { Batch } from './batch.ts'
 import type { Call, ElectionTable, NamedRow, Page, PageRequest } from './election-table.ts'
 import type { RowContent, RowVersion, Swap, SyncRequest } from './election-table.ts'
-import { DOUBTS, type History } from './history.ts'
+import type { History } from './history.ts'
 import { Leases } from './leases.ts'
 import type { Notices } from './notices.ts'
 import { RequestQueue } from './request-queue.ts'
@@ -138,12 +138,12 @@ export class DatabaseHost implements Database {
     return BigInt(this.#stampUs)
   }
 
-  /** Logs why a winner does not work yet, once for all elections. */
-  explainWait(waitMs: number): void {
+  /** Logs why a candidate with this lease does not work yet, once for all elections. */
+  explainWait(waitMs: number, leaseMs: number): void {
     const nowMs = this.env.clock.monotonicMs()
     if (waitMs < UNEXPLAINED_MS || nowMs < this.#explainedUntilMs) return
     this.#explainedUntilMs = nowMs + waitMs
-    const message = `${DOUBTS[this.history.lastDoubt]}, so an earlier leader may still be at work. This process starts leading in ${Math.round(waitMs / 1000)} s`
+    const message = `${this.history.explain(leaseMs)}. This process starts leading in ${Math.round(waitMs / 1000)} s at the earliest`
     this.env.report({
       during: 'waiting for a lease to end',
       activity: 'await-lease',

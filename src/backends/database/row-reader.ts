@@ -18,6 +18,8 @@ export class RowReader {
   /** The last row, if nothing has been announced since. */
   #unchanged: NamedRow | undefined
   #skips = 0
+  /** The `History.version` of the last read. A store that loses writes announces nothing. */
+  #version = 0
 
   /** It closes when `signal` aborts. */
   constructor(host: DatabaseHost, name: string, signal: AbortSignal, fetch: () => Promise<NamedRow>) {
@@ -27,11 +29,12 @@ export class RowReader {
   }
 
   async read(): Promise<NamedRow> {
-    const { probes, leases, notices } = this.#host
+    const { probes, leases, notices, history } = this.#host
     const last = this.#unchanged
     this.#unchanged = undefined
-    if (!last?.lease || !notices.arrive || ++this.#skips > SKIPS_MAX) {
+    if (!last?.lease || !notices.arrive || this.#version !== history.version || ++this.#skips > SKIPS_MAX) {
       this.#skips = 0
+      this.#version = history.version
       return this.#fetch()
     }
     const { id, expiresAtUs } = last.lease

@@ -36,7 +36,10 @@ export function viewOf(
     scope: first['scope'] as string,
     nowUs: Number(first['now_us']),
     identity: first['server_identity'] as string | null,
-    longestLeaseMs: Number(first['longest_ms']),
+    longest: {
+      leaseMs: Number(first['longest_ms']),
+      candidateId: (first['longest_id'] as string | null) ?? undefined,
+    },
     own: sessionRowOf(first['own_id'], first['own_expires_us'], first['own_lease_ms']),
     isRenewed: isTrue(first['is_renewed']),
     rows: rows.filter((row) => row['name'] !== null).map(watched),

@@ -118,9 +118,11 @@ export class Witness {
     const hasGap = this.#unanswered !== undefined || nowMs - this.#written.sentAtMs > 2 * this.beatMs
     if (view.identity === null && hasGap) history.unwatched()
     if (own?.id !== this.#session.id) {
-      // Others delete a session only after it has expired.
-      if (this.usedShare < 1 && nowUs < this.#written.expiresAtUs) history.lostWrites(lastSeenAtMs)
-      else history.doubt('away')
+      // Others delete a session only after it has expired. An unanswered bid may have cut its life to one lease.
+      const { sentAtMs, forMs, expiresAtUs } = this.#written
+      const lifeMs = this.#unanswered?.forMs ?? forMs
+      if (nowMs - sentAtMs < lifeMs && nowUs < expiresAtUs) history.lostWrites(lastSeenAtMs)
+      else history.away()
       return false
     }
     const { expiresAtUs } = own

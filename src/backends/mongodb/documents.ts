@@ -43,7 +43,7 @@ export interface ViewDocument extends StoreDocument {
   readonly now: Date
   readonly rows: readonly JoinedRow[]
   readonly own: readonly SessionDocument[]
-  readonly longest: readonly { readonly leaseMs: number }[]
+  readonly longest: readonly SessionDocument[]
 }
 
 /** The `StoreDocument` is kept among the elections, so that it disappears when they do. */
@@ -97,7 +97,8 @@ export function viewPipeline(
   const { elections, sessions } = collections
   const longest = [
     { $match: { $expr: { $gt: [FORGOTTEN_AT, '$$NOW'] } } },
-    { $group: { _id: null, leaseMs: { $max: '$leaseMs' } } },
+    { $sort: { leaseMs: -1 } },
+    { $limit: 1 },
   ]
   return [
     { $match: STORE },

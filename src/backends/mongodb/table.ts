@@ -173,7 +173,7 @@ export class MongodbTable implements ElectionTable {
       scope: view.scope,
       nowUs: microsOf(view.now),
       identity,
-      longestLeaseMs: view.longest[0]?.leaseMs ?? 0,
+      longest: { leaseMs: view.longest[0]?.leaseMs ?? 0, candidateId: view.longest[0]?._id },
       own: sessionRowOf(view.own[0]),
       isRenewed: false,
       rows: view.rows.map(namedRowOf),

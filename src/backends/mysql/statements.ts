@@ -92,9 +92,11 @@ WHERE candidate = $1 AND id = $2 AND ${microsOf('expires_at')} = $3 AND expires_
     read: `SELECT o.*, ${ROW}, ${features.locks ? `is_used_lock(coalesce(e.session, '-')) <> connection_id()` : '0'} AS can_hear
 FROM (
   SELECT concat('mysql:', scope) AS scope, ${NOW_US} AS now_us, ${features.identity ? IDENTITY : 'NULL'} AS server_identity,
-    (SELECT max(lease_us) / 1000 FROM ${session} WHERE ${microsOf('expires_at')} + lease_us > ${NOW_US}) AS longest_ms,
+    l.lease_us / 1000 AS longest_ms, l.candidate AS longest_id,
     m.id AS own_id, ${microsOf('m.expires_at')} AS own_expires_us, m.lease_us / 1000 AS own_lease_ms, ${IS_WRITABLE} AS is_writable
-  FROM ${store} LEFT JOIN ${session} m ON m.candidate = $2 LIMIT 1
+  FROM ${store} LEFT JOIN ${session} m ON m.candidate = $2 LEFT JOIN (
+    SELECT candidate, lease_us FROM ${session} WHERE ${microsOf('expires_at')} + lease_us > ${NOW_US} ORDER BY lease_us DESC LIMIT 1
+  ) l ON true LIMIT 1
 ) o LEFT JOIN ${election} e FORCE INDEX (PRIMARY) ON e.name IN ($1) LEFT JOIN ${session} s ON s.id = e.session`,
     make: `INSERT IGNORE INTO ${election} (name, token) SELECT c0, 0 FROM ($1) given WHERE ${IS_WRITABLE}`,
     unlocked: `SELECT name FROM ${election} FORCE INDEX (PRIMARY) WHERE name IN ($1) FOR UPDATE SKIP LOCKED`,

@@ -59,10 +59,12 @@ export function statementsFor(prefix: string, features: Features) {
   ${features.locks ? isUnwatched : 'false'} AS is_unwatched
 FROM (
   SELECT 'postgres:' || scope AS scope, ${NOW_US}::text AS now_us, ${features.identity ? identity : 'NULL'} AS server_identity,
-    (SELECT ${millisOf('max(lease)')} FROM ${session} WHERE expires_at + lease > now()) AS longest_ms,
+    ${millisOf('l.lease')} AS longest_ms, l.candidate AS longest_id,
     m.id AS own_id, ${millisOf('m.lease')} AS own_lease_ms, ${renewedUntil} IS NOT NULL AS is_renewed,
     ${microsOf(`coalesce(${renewedUntil}, m.expires_at)`)}::text AS own_expires_us
-  FROM ${store} LEFT JOIN ${session} m ON m.candidate = $2 LIMIT 1
+  FROM ${store} LEFT JOIN ${session} m ON m.candidate = $2
+    LEFT JOIN (SELECT candidate, lease FROM ${session} WHERE expires_at + lease > now() ORDER BY lease DESC LIMIT 1) l ON true
+  LIMIT 1
 ) o LEFT JOIN (${rows}) e ON true LEFT JOIN ${session} s ON s.id = e.session`
 
   /** $3: the session, $4: its last expiry, $5: its life in ms. */

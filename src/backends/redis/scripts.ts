@@ -87,13 +87,13 @@ for i = 4, #KEYS do
   end
   rows[i - 3] = row
 end
-local longest = 0
-for _, session in ipairs(candidate == '' and {} or redis.call('HVALS', KEYS[2])) do
-  local _, ends, lease = parse(session)
-  if ends + lease > now then longest = math.max(longest, lease) end
+local longest, longestId, sessions = 0, '', candidate == '' and {} or redis.call('HGETALL', KEYS[2])
+for i = 2, #sessions, 2 do
+  local _, ends, lease = parse(sessions[i])
+  if ends + lease > now and lease > longest then longest, longestId = lease, sessions[i - 1] end
 end
 local identity = string.match(replication, 'master_replid:%x+') or ''
-return {scope, text(now), identity, text(longest), redis.call('HGET', KEYS[2], candidate) or '', isRenewed and 1 or 0, rows}`,
+return {scope, text(now), identity, text(longest), longestId, redis.call('HGET', KEYS[2], candidate) or '', isRenewed and 1 or 0, rows}`,
 
   /** Candidate id, session, its expiry or 0; for each row: name. */
   leave: `${common}

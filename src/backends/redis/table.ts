@@ -32,7 +32,8 @@ type SyncReply = readonly [
   scope: string,
   now: string,
   info: string,
-  longest: string,
+  longestUs: string,
+  longestId: string,
   own: string,
   isRenewed: number,
   rows: readonly RowReply[],
@@ -101,12 +102,12 @@ export class RedisTable implements ElectionTable {
       return [answer, isNeeded ? await open.command('INFO', 'replication') : undefined] as const
     })
     if (reply === null) return undefined
-    const [scope, now, info, longest, own, isRenewed, rows] = reply
+    const [scope, now, info, longestUs, longestId, own, isRenewed, rows] = reply
     return {
       scope,
       nowUs: Number(now),
       identity: identityIn(outerInfo ?? info),
-      longestLeaseMs: Number(longest) / 1000,
+      longest: { leaseMs: Number(longestUs) / 1000, candidateId: longestId },
       own: sessionRowOf(own),
       isRenewed: isRenewed === 1,
       rows: rows.map((row, index) => namedRowOf(ordered[index]!, row)),

@@ -12,14 +12,15 @@ export class Holes {
   readonly #readAtMs = new Map<ModelProcess, number>()
   readonly #events: {
     readonly type: 'restore' | 'step'
-    readonly untilMs: number
+    readonly atMs: number
     readonly witnesses: ReadonlySet<ModelProcess>
     isOpenToAll: boolean
   }[] = []
   #steppedAtMs = 0
 
-  constructor(longestLeaseMs: number) {
-    this.#leaseMs = longestLeaseMs
+  /** `leaseMs` is the lease of the backends. */
+  constructor(leaseMs: number) {
+    this.#leaseMs = leaseMs
   }
 
   watch(process: ModelProcess): void {
@@ -53,9 +54,10 @@ export class Holes {
     this.#steppedAtMs = nowMs
   }
 
-  excuses(winner: ModelProcess, nowMs: number): boolean {
+  /** `leaseMs` is the longest lease of the election. */
+  excuses(winner: ModelProcess, nowMs: number, leaseMs: number): boolean {
     return this.#events.some(
-      ({ untilMs, witnesses, isOpenToAll }) => nowMs < untilMs && (isOpenToAll || !witnesses.has(winner)),
+      ({ atMs, witnesses, isOpenToAll }) => nowMs < atMs + leaseMs && (isOpenToAll || !witnesses.has(winner)),
     )
   }
 
@@ -66,6 +68,6 @@ export class Holes {
     afterMs: number,
   ): void {
     const witnesses = new Set([...contacts].flatMap(([process, atMs]) => (atMs > afterMs ? [process] : [])))
-    this.#events.push({ type, witnesses, untilMs: nowMs + this.#leaseMs, isOpenToAll: false })
+    this.#events.push({ type, witnesses, atMs: nowMs, isOpenToAll: false })
   }
 }

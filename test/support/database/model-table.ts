@@ -36,14 +36,16 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
       })
       server.announce('-', id, name)
     }
-    const recent = [...sessions.values()].filter((each) => each.expiresAtUs + each.leaseMs * 1000 > nowUs)
-    const longestLeaseMs = Math.max(0, ...recent.map(({ leaseMs }) => leaseMs))
+    const [longest = { leaseMs: 0 }] = [...sessions]
+      .filter(([, { expiresAtUs, leaseMs }]) => expiresAtUs + leaseMs * 1000 > nowUs)
+      .map(([candidateId, { leaseMs }]) => ({ candidateId, leaseMs }))
+      .sort((a, b) => b.leaseMs - a.leaseMs)
     const found = names.map((name) => server.read(name))
     return {
       scope,
       nowUs,
       identity,
-      longestLeaseMs,
+      longest,
       isRenewed,
       own: sessions.get(holder) ?? null,
       rows: found,

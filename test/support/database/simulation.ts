@@ -8,9 +8,15 @@ import { pauseAtMost } from '../../../src/waiting/pause.ts'
 import { Holes } from './holes.ts'
 import { ModelProcess, type Fate } from './model-process.ts'
 import { ModelServer } from './model-server.ts'
+import { Vacancies } from './vacancies.ts'
 
-/** The lease of every backend. Elections may have shorter ones. */
+/** The lease of every backend. Candidates may have shorter ones. */
 const LEASE_MS = 2000
+/** The lease of all candidates for `LONG`, which have processes of their own. */
+const LONG_LEASE_MS = 8 * LEASE_MS
+const LONG = 'time-long'
+/** After the last fault: a dead leader's lease, a doubt, and a winner that gives up and leaves another doubt. */
+const VACANCY_MAX_MS = 4 * LEASE_MS
 const FAULTS = 12
 /** A server without an identity is assumed to be unreachable for two beats during a failover. */
 const FAILOVER_MS = LEASE_MS / 5 + 10
@@ -34,7 +40,11 @@ class Simulation {
   readonly #holes = new Holes(LEASE_MS)
   readonly #names: readonly string[]
   readonly #stepsClock: boolean
-  readonly #running = new Set<ModelProcess>()
+  readonly #losesData: boolean
+  readonly #hasLongLease: boolean
+  readonly #vacancies: Vacancies
+  /** Each process with the elections for which it campaigns. */
+  readonly #running = new Map<ModelProcess, readonly string[]>()
   readonly #leaders = new Map<string, Map<Leadership, ModelProcess>>()
   readonly #tokens = new Map<string, bigint>()
   readonly #unled = new Set<string>()
@@ -51,54 +61,85 @@ class Simulation {
       (_, index) => `${index % 4 === 3 ? 'token' : 'time'}-${index}`,
     )
     this.#stepsClock = this.#chance(0.5)
+    this.#hasLongLease = this.#chance(0.4)
+    this.#losesData = !this.#hasLongLease || this.#chance(0.6)
+    this.#vacancies = new Vacancies(this.#names, VACANCY_MAX_MS)
   }
 
   async run(): Promise<Outcome> {
-    for (let count = this.#pick([2, 3, 4]); count > 0; count--) this.#start()
+    for (let count = this.#pick([2, 3, 4]); count > 0; count--) this.#start(this.#names)
+    for (let count = this.#hasLongLease ? 2 : 0; count > 0; count--) this.#start([LONG])
+    this.#watchVacancies()
     for (let round = 0; round < FAULTS; round++) {
       await this.#clock.advanceAsync(this.#upTo(2.5 * LEASE_MS))
       await this.#inflict()
     }
     this.#isHealed = true
     await this.#clock.advanceAsync(2 * LEASE_MS)
-    for (const name of this.#names) this.#unled.add(name)
-    for (let leases = 0; leases < 15 && this.#unled.size > 0; leases++)
-      await this.#clock.advanceAsync(LEASE_MS)
+    for (const name of [...this.#running.values()].flat()) this.#unled.add(name)
+    const endMs = this.#clock.trueMs() + 15 * this.#longestLeaseMs
+    while (this.#unled.size > 0 && this.#clock.trueMs() < endMs) await this.#clock.advanceAsync(LEASE_MS)
     for (const name of this.#unled) this.#violated(`nobody wins ${name} after the faults have ended`)
     return this.#outcome
   }
 
+  get #longestLeaseMs(): number {
+    return this.#hasLongLease ? LONG_LEASE_MS : LEASE_MS
+  }
+
+  #watchVacancies(): void {
+    for (const name of this.#vacancies.overdue(this.#clock.trueMs()))
+      this.#violated(`${name} has had no leader for ${VACANCY_MAX_MS} ms without a reason`)
+    this.#clock.setTimer(LEASE_MS / 4, () => this.#watchVacancies())
+  }
+
   async #inflict(): Promise<void> {
-    const victim = this.#pick([...this.#running])
-    const faults = {
+    const victim = this.#pick([...this.#running.keys()])
+    const ofProcess = {
       cut: () => this.#cut(victim),
-      stall: () => victim.clock.stallAsync(this.#upTo(2 * LEASE_MS)),
+      stall: () => this.#stall(victim),
       restart: () => this.#restart(victim),
+    }
+    const ofServer = {
       wipe: () => this.#server.wipe(),
       restore: () => this.#restore(),
       promote: () => this.#promote(),
       step: () => this.#step(),
     }
-    const [name, fault] = this.#pick(Object.entries(faults))
+    const [name, fault] = this.#pick(Object.entries({ ...ofProcess, ...(this.#losesData && ofServer) }))
+    // A process with the long lease may notice a loss only after that lease, and its warning lasts for another one.
+    this.#excuseVacancies(name in ofServer ? 2 * this.#longestLeaseMs : 0)
     this.#outcome.faults.push(`${Math.round(this.#clock.trueMs())} ms: ${name}`)
     await fault()
     // Lost data is most dangerous when a leader cannot find out, and a newcomer knows nothing.
     if (this.#chance(0.5)) this.#cut(victim)
-    if (this.#chance(0.3)) this.#restart(this.#pick([...this.#running]))
+    if (this.#chance(0.3)) this.#restart(this.#pick([...this.#running.keys()]))
+  }
+
+  /** Returns `forMs`. */
+  #excuseVacancies(forMs: number): number {
+    this.#vacancies.excuse(this.#clock.trueMs() + forMs)
+    return forMs
+  }
+
+  #stall({ clock }: ModelProcess): Promise<void> {
+    return clock.stallAsync(this.#excuseVacancies(this.#upTo(2 * LEASE_MS)))
   }
 
   #cut(process: ModelProcess): void {
     process.cut()
     if (this.#chance(0.5)) this.#server.disconnect(process.id)
-    this.#clock.setTimer(this.#upTo(2 * LEASE_MS), () => this.#running.has(process) && process.heal())
+    const forMs = this.#excuseVacancies(this.#upTo(2 * LEASE_MS))
+    this.#clock.setTimer(forMs, () => this.#running.has(process) && process.heal())
   }
 
   #restart(process: ModelProcess): void {
+    const names = this.#running.get(process)!
     this.#running.delete(process)
     if (this.#chance(0.7)) process.cut()
     this.#server.disconnect(process.id)
     void process.backend.close()
-    this.#start()
+    this.#start(names)
   }
 
   #restore(): void {
@@ -110,11 +151,11 @@ class Simulation {
   async #promote(): Promise<void> {
     // With an identity, even a failover that a proxy hides completely has to be noticed.
     const downMs = this.#server.hasIdentity ? 0 : FAILOVER_MS
-    for (const process of downMs > 0 ? this.#running : []) process.cut()
+    for (const process of downMs > 0 ? this.#running.keys() : []) process.cut()
     await this.#clock.advanceAsync(downMs)
     this.#server.promote(downMs + this.#upTo(this.#pick([50, LEASE_MS, 3 * LEASE_MS])))
     if (this.#chance(0.3)) this.#step()
-    for (const process of downMs > 0 ? this.#running : []) process.heal()
+    for (const process of downMs > 0 ? this.#running.keys() : []) process.heal()
   }
 
   #step(): void {
@@ -124,7 +165,7 @@ class Simulation {
     this.#clock.stepWall(byMs)
   }
 
-  #start(): void {
+  #start(names: readonly string[]): void {
     const clock = this.#clock.sibling({ rate: between(this.#random, 0.9991, 1.0009) })
     const process = new ModelProcess(this.#server, `p${++this.#started}`, {
       clock,
@@ -133,9 +174,11 @@ class Simulation {
     })
     process.fate = () => this.#fate()
     this.#holes.watch(process)
-    this.#running.add(process)
-    const leaseMs = this.#pick([LEASE_MS, LEASE_MS, LEASE_MS / 2, LEASE_MS / 4])
-    for (const name of this.#names) {
+    this.#running.set(process, names)
+    const leaseMs = names.includes(LONG)
+      ? LONG_LEASE_MS
+      : this.#pick([LEASE_MS, LEASE_MS, LEASE_MS / 2, LEASE_MS / 4])
+    for (const name of names) {
       const exclusivity = name.startsWith('token') ? 'token' : 'time'
       void this.#campaign(process, process.election(name, { leaseMs, exclusivity }))
     }
@@ -166,12 +209,14 @@ class Simulation {
   #judge(name: string, leadership: Leadership, winner: ModelProcess): void {
     const leaders = this.#leaders.get(name) ?? new Map<Leadership, ModelProcess>()
     const isByTime = name.startsWith('time')
-    const isExcused = this.#holes.excuses(winner, this.#clock.trueMs())
+    const excuses = (process: ModelProcess): boolean =>
+      this.#holes.excuses(process, this.#clock.trueMs(), name === LONG ? LONG_LEASE_MS : LEASE_MS)
+    const isExcused = excuses(winner)
     for (const [earlier, process] of leaders) {
       if (!earlier.isValid()) leaders.delete(earlier)
       else if (!isByTime) continue
       // The one who won too early may also have been the first to start.
-      else if (isExcused || this.#holes.excuses(process, this.#clock.trueMs())) this.#outcome.excused++
+      else if (isExcused || excuses(process)) this.#outcome.excused++
       else this.#violated(`${winner.id} leads ${name} beside ${process.id}`)
     }
     // In token mode a deposed winner may start after its successor, and guards then refuse it.
@@ -183,6 +228,7 @@ class Simulation {
     this.#leaders.set(name, leaders.set(leadership, winner))
     this.#tokens.set(name, leadership.token)
     this.#unled.delete(name)
+    this.#vacancies.led(leadership, this.#clock.trueMs())
     this.#outcome.leaderships++
   }
 
