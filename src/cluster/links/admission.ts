@@ -1,20 +1,20 @@
 /**
- * Decides which process may act as each peer. A peer with a restored or copied folder has forgotten something. It could
- * vote twice in one term, or help to elect a leader without an entry that it had acknowledged. So it is not let in. The
- * decision is stored, so that a restart of this peer does not forget it. For peers with an empty folder see
- * `membership.ts`.
+ * Decides which process may act as each peer. A peer with a restored or copied data directory is refused, because it
+ * has forgotten something: it could vote twice in one term, or help to elect a leader that lacks an entry which it had
+ * acknowledged. The decision is stored, so that it survives a restart of this peer. For peers with an empty directory,
+ * see `../membership/membership.ts`.
  *
- * A restored folder can be started until its number is above the remembered one, so the number proves nothing. The
- * folder must show the remembered start itself among its own.
+ * A higher incarnation proves nothing, because a restored directory can be started until it has one. The directory must
+ * list the very start that this peer remembers among its own.
  */
 import type { ProcessIdentity, Start } from '../../seams/storage.ts'
 import type { PeerRecord } from '../wire/messages.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
 
 /**
- * A process with a connection counts as running for this time after its last frame. A process may pause for so long at
- * any timing, and a copy of its folder must not be let in meanwhile. So fast timing does not shorten the time, and a
- * restarted machine may have to wait for the rest of it. Slow heartbeats make it longer.
+ * A connected process counts as running for this long after its last frame. A process may pause this long under any
+ * timing, and a copy of its data directory must not be admitted in the meantime. Fast timing therefore does not shorten
+ * it, even though a restarted machine may have to wait it out. Slow heartbeats lengthen it.
  */
 const CONNECTED_LIVE_MS = 2000
 const CONNECTED_LIVE_HEARTBEATS = 5
@@ -26,7 +26,7 @@ const WAY_OUT = 'Give it back its own directory, or delete this one: a peer with
 
 interface Known extends Start {
   readonly storageId: string
-  /** Undefined: nothing was received since this process started. */
+  /** Undefined if nothing has been received since this process started. */
   heardAtMs: number | undefined
   /** The starts that came before this one. Empty until the peer has shown them to this process. */
   earlier: readonly Start[]
@@ -58,7 +58,7 @@ export class PeerIdentities {
     this.#remember = remember
   }
 
-  /** The start at which the peer was let in last; null: never. */
+  /** Returns the incarnation at which the peer was last admitted, or null if it never was. */
   seen(peer: string): number | null {
     return this.#known.get(peer)?.incarnation ?? null
   }
@@ -67,18 +67,18 @@ export class PeerIdentities {
     return this.#known.get(peer)?.storageId
   }
 
-  /** `nowMs` by `clock.monotonicMs()`. */
+  /** `nowMs` is a `clock.monotonicMs()` reading. */
   heard(peer: string, nowMs: number): void {
     const known = this.#known.get(peer)
     if (known !== undefined) known.heardAtMs = nowMs
   }
 
-  /** Whether the known process of `peer` runs. `connected`: it still has a connection. */
+  /** Whether the known process of `peer` is running. `connected` says whether it still has a connection. */
   isLive(peer: string, nowMs: number, connected: boolean): boolean {
     return connected && nowMs - (this.#known.get(peer)?.heardAtMs ?? -Infinity) <= this.#liveMs
   }
 
-  /** `connected`: the known process of `peer` still has a connection. */
+  /** `connected` says whether the known process of `peer` still has a connection. */
   admit(peer: string, shown: ProcessIdentity, nowMs: number, connected: boolean): Admission {
     const known = this.#known.get(peer)
     if (known !== undefined && this.#isOvertaken(known, shown, nowMs)) return { is: 'overtaken' }
@@ -113,8 +113,7 @@ function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: b
       : undefined
   }
   if (known.run === shown.run) return undefined
-  // The first start on a copy has the same number as a restart. But a process that was restarted has closed its
-  // connections.
+  // The first start on a copy looks like a restart, except that a restarted process has closed its old connections.
   if (isLive) {
     return (
       `another process runs as peer '${peer}' on the same data${OR_RAN}, one of the two directories is a copy; ` +
