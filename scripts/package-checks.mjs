@@ -1,7 +1,7 @@
 // What a user gets: the packed package, seen from an ESM, a require() and a CommonJS TypeScript consumer.
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { importsOf, publicDeclarations } from './declarations.mjs'
 import { entries } from './entries.mjs'
 
@@ -58,6 +58,19 @@ export function checkPackedFiles({ installed }) {
       problems.push(`${path} must not be published`)
   }
   return problems
+}
+
+/** Every relative link in a published page leads to a published file, so the manual works from node_modules. */
+export function checkPackedLinks({ installed }) {
+  const pages = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    path.endsWith('.md'),
+  )
+  return pages.flatMap((page) => {
+    const prose = readFileSync(join(installed, page), 'utf8').replaceAll(/^```[^]*?^```|`[^`\n]*`/gm, '')
+    return [...prose.matchAll(/\]\((?![a-z]+:)([^)#]+)[^)]*\)/g)]
+      .filter(([, target]) => !existsSync(join(installed, dirname(page), target)))
+      .map(([, target]) => `${page} links to ${target}, which is not published`)
+  })
 }
 
 const runNode = (cwd, args) => {

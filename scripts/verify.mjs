@@ -14,6 +14,7 @@ import {
   checkLockFile,
   checkNoThirdParty,
   checkPackedFiles,
+  checkPackedLinks,
   checkRequire,
   packConsumer,
 } from './package-checks.mjs'
@@ -63,6 +64,7 @@ const sourceSteps = [
 const packageSteps = [
   { name: 'exports against the build', check: () => checkExports(root) },
   { name: 'packed files', check: () => checkPackedFiles(consumer()) },
+  { name: 'links in the packed pages', check: () => checkPackedLinks(consumer()) },
   { name: 'publint', check: () => tool(binary('publint'), 'run', consumer().tarball, '--strict') },
   {
     name: 'attw',
