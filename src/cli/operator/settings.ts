@@ -4,6 +4,8 @@ import type { Parsed } from '../../input/values.ts'
 
 /** Enough for a command to stop within its grace, and for a session to find another peer. */
 export const defaultWaitMs = 10_000
+/** Enough for a replica to see a request, and for cancelled work to use up its lease. */
+const JOB_WAIT_MS = 30_000
 const STATUS_WAIT_MS = 120_000
 
 export const operatorSettings = {
@@ -32,6 +34,14 @@ export const statusSettings = {
     // Without a value, the flag arrives as `true`.
     parse: (text): Parsed<number> =>
       text === 'true' ? { ok: true, value: STATUS_WAIT_MS } : duration.parse(text),
+  },
+} satisfies SettingTable
+
+export const jobSettings = {
+  wait: {
+    ...operatorSettings.wait,
+    help: 'exit with code 75 if no replica takes a trigger, or a cancelled run does not end, within this time',
+    fallback: JOB_WAIT_MS,
   },
 } satisfies SettingTable
 

@@ -1,0 +1,50 @@
+/** The text of `mandate job show`. */
+import { printable } from '../../../input/control-characters.ts'
+import { roughDuration } from '../../../input/duration.ts'
+import { jobCommand } from '../../../jobs/names.ts'
+import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
+import { table } from '../../terminal/table.ts'
+
+const HISTORY_COLUMNS = ['TICK', 'OUTCOME', 'ATTEMPT', 'REPLICA', 'DURATION', 'ERROR']
+
+export function describeJob(name: string, record: JobRecord, nowMs: number): string {
+  const { job, pausedAt, retryAt, timeoutAt, lastSuccessAt, nextTick, error, history } = record
+  const when = (ms: number | null): string | null => {
+    if (ms === null) return null
+    return `${timeText(ms)} (${ms > nowMs ? `in ${roughDuration(ms - nowMs)}` : `${roughDuration(nowMs - ms)} ago`})`
+  }
+  const facts = Object.entries({
+    job,
+    paused: pausedAt === null ? null : `${when(pausedAt)}; resume with: ${jobCommand('resume', name, job)}`,
+    'latest run': latestRun(record, when),
+    error,
+    'times out': when(timeoutAt),
+    retry: when(retryAt),
+    'last success': when(lastSuccessAt) ?? 'never',
+    'next tick': pausedAt === null ? when(nextTick) : null,
+  })
+  const lines = facts.flatMap(([label, text]) => (text === null ? [] : `${`${label}:`.padEnd(14)}${printable(text)}`))
+  if (history.length > 0) lines.push('', table(HISTORY_COLUMNS, history.map(cellsOf)))
+  return lines.join('\n')
+}
+
+export function timeText(ms: number | null): string {
+  return ms === null ? '' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
+}
+
+function latestRun(record: JobRecord, when: (ms: number | null) => string | null): string {
+  const { outcome, replica, startedAt, tick } = record
+  if (outcome === null) return 'none yet'
+  return startedAt === null ? `${outcome}, due ${when(tick)}` : `${outcome} on '${replica}', started ${when(startedAt)}`
+}
+
+function cellsOf({ tick, triggered, outcome, attempt, replica, durationMs, error }: JobHistoryEntry): string[] {
+  return [
+    `${timeText(tick)}${triggered ? ' (triggered)' : ''}`,
+    outcome,
+    attempt === 0 ? '-' : `${attempt}`,
+    replica ?? '-',
+    durationMs === null ? '-' : roughDuration(durationMs),
+    error ?? '',
+  ]
+}

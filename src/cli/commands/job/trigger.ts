@@ -1,0 +1,64 @@
+/** `mandate job trigger`: stores the request, and follows its run to the last attempt. */
+import { setTimeout as pause } from 'node:timers/promises'
+import { formatDuration, roughDuration } from '../../../input/duration.ts'
+import { jobCommand } from '../../../jobs/names.ts'
+import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
+import { exitCode } from '../../terminal/exit-codes.ts'
+import { tell } from '../../terminal/streams.ts'
+import { timeText } from './describe.ts'
+import { LOOK_MS, type JobResult, type RemoteJob } from './remote-job.ts'
+
+/** `waitMs` bounds each time without progress. The run itself, and the delay before a retry, take as long as they take. */
+export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise<JobResult> {
+  const id = await remote.operator.trigger(remote.job)
+  let attempt: JobHistoryEntry | undefined
+  let record: JobRecord | undefined
+  let hasBegun = false
+  let told: string | undefined
+  for (let untilMs = performance.now() + waitMs; performance.now() < untilMs; await pause(LOOK_MS)) {
+    const found = await remote.readAgain()
+    if (found === undefined) continue
+    record = found
+    attempt = record.history.find(({ tick, triggered }) => triggered && tick === id) ?? attempt
+    const progress = progressOf(record, id, attempt)
+    hasBegun ||= progress !== undefined || attempt !== undefined
+    if (attempt?.outcome === 'succeeded' || !remote.triggers.includes(id)) return resultOf(remote, attempt, hasBegun)
+    if (progress === undefined) continue
+    if (progress !== told) tell(progress)
+    told = progress
+    untilMs = performance.now() + waitMs
+  }
+  return hasBegun ? resultOf(remote, attempt, hasBegun) : notTaken(remote, record, waitMs)
+}
+
+/** Undefined unless the run is under way or waits for its retry. */
+function progressOf(record: JobRecord, id: number, attempt: JobHistoryEntry | undefined): string | undefined {
+  if (record.triggered && record.tick === id && record.outcome === 'running')
+    return `attempt ${record.attempt} is running on '${record.replica}'`
+  if (attempt?.outcome !== 'failed' || record.retryAt === null || record.retryAt < Date.now()) return undefined
+  return `attempt ${attempt.attempt} failed, and is retried at ${timeText(record.retryAt)}: ${attempt.error}`
+}
+
+function resultOf({ name, job }: RemoteJob, attempt: JobHistoryEntry | undefined, hasBegun: boolean): JobResult {
+  if (attempt === undefined && !hasBegun)
+    return { outcome: 'cancelled', code: exitCode.negative, text: 'the request was cancelled before it was taken' }
+  if (attempt === undefined) {
+    const text = `the outcome of the run could not be read. Look it up with: ${jobCommand('show', name, job)}`
+    return { outcome: 'late', code: exitCode.notElected, text }
+  }
+  const { outcome, replica, durationMs, error } = attempt
+  const verb = outcome === 'interrupted' ? 'was interrupted' : outcome
+  const after = durationMs === null ? '' : ` after ${roughDuration(durationMs)}`
+  const text = `job '${job}' ${verb} on '${replica}'${after}${error === null ? '' : `: ${error}`}`
+  if (outcome === 'interrupted') return { outcome, code: exitCode.leadershipLost, text }
+  return { outcome, code: outcome === 'succeeded' ? exitCode.done : exitCode.negative, text }
+}
+
+function notTaken({ name, job }: RemoteJob, record: JobRecord | undefined, waitMs: number): JobResult {
+  const why =
+    record?.outcome === 'running'
+      ? `, because the run of ${timeText(record.tick)} is still going on '${record.replica}'. The request runs after that one. To end both, run`
+      : '. It stays stored, and runs when a replica of 0.4.0 or later has the job and may read requests. To withdraw it, run'
+  const text = `no replica has taken the request within ${formatDuration(waitMs)}${why}: ${jobCommand('cancel', name, job)}`
+  return { outcome: 'not-taken', code: exitCode.notElected, text }
+}

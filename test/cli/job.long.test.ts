@@ -1,0 +1,70 @@
+/** `mandate job`, as a real process, against a replica in this process on the `local` backend. */
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { local } from '../../src/backends/local.ts'
+import { createJobs, type CronOptions, type Jobs, type JobWork } from '../../src/jobs/index.ts'
+import { Stage } from './processes.ts'
+
+let stage: Stage
+let jobs: Jobs
+
+beforeEach(() => {
+  stage = new Stage()
+  const backend = local({ folder: join(stage.folder, 'elections'), onBackgroundFailure: () => undefined })
+  jobs = createJobs({ name: 'shop', backend, candidate: { id: 'web-1' }, drainMs: 0 })
+})
+afterEach(async () => {
+  await jobs.close()
+  await stage.close()
+})
+
+const mandateJob = (...args: string[]) =>
+  stage.finish(['job', ...args], { MANDATE_BACKEND: `local://${join(stage.folder, 'elections')}` })
+
+async function register(work: JobWork, options: CronOptions = {}): Promise<void> {
+  jobs.cron('report', '0 3 29 2 *', work, options)
+  await expect.poll(jobs.metrics).toContain('mandate_job_next_tick_timestamp_seconds{')
+}
+
+it('trigger waits for the last attempt, and show lists them all', async () => {
+  await register(({ attempt }) => (attempt === 1 ? Promise.reject(new Error('no paper\n\u001b[2J')) : 1), { retries: 1 })
+  expect(await mandateJob('trigger', 'shop', 'report')).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^job 'report' succeeded on 'web-1' after/),
+  })
+  const { stdout } = await mandateJob('show', 'shop', 'report')
+  expect(stdout).toMatch(/\(triggered\) +succeeded +2 +web-1 .*\n.*\(triggered\) +failed +1 +web-1 .*no paper.*\n$/)
+  expect(stdout).not.toContain('\u001b')
+})
+
+it('cancel ends a run, and the trigger that waits for it exits with 1', async () => {
+  await register(({ signal }) => once(signal, 'abort'), { retries: 3 })
+  const triggered = mandateJob('trigger', 'shop', 'report', '--json')
+  await expect.poll(() => jobs.state.running).toEqual(['report'])
+  expect(await mandateJob('cancel', 'shop', 'report')).toMatchObject({ code: 0 })
+  const { code, stdout, stderr } = await triggered
+  expect([code, JSON.parse(stdout)]).toMatchObject([1, { outcome: 'failed', job: { attempt: 1 } }])
+  expect(stderr).toContain('cancelled by an operator')
+})
+
+it('trigger exits with 75 if no replica takes the request', async () => {
+  await register(() => undefined)
+  await jobs.unschedule('report')
+  expect(await mandateJob('trigger', 'shop', 'report', '--wait', '1s')).toMatchObject({
+    code: 75,
+    stderr: expect.stringMatching(/no replica has taken the request.*mandate job cancel shop report\n$/),
+  })
+})
+
+it('pause and resume are stored, and a misspelt job is refused', async () => {
+  await register(() => undefined)
+  expect(await mandateJob('pause', 'shop', 'report')).toMatchObject({ code: 0 })
+  expect((await jobs.last('report'))?.pausedAt).toEqual(expect.any(Number))
+  expect(await mandateJob('resume', 'shop', 'report')).toMatchObject({ code: 0 })
+  expect((await jobs.last('report'))?.pausedAt).toBeNull()
+  expect(await mandateJob('pause', 'shop', 'repot')).toMatchObject({
+    code: 64,
+    stderr: expect.stringContaining('its jobs are report'),
+  })
+})
