@@ -10,72 +10,120 @@ import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 /** How long a rolling deploy may take, during which old replicas still record the next tick of the old expression. */
 const DEPLOY_MS = 3_600_000
+/** Most runs are over within this time, and need no standby. */
+const STAND_BY_AFTER_MS = 1000
 
-type Ask = (tick: number) => void
+export class CronTicks {
+  readonly #job: Job
+  readonly #timetable: Timetable
+  readonly #work: JobWork
 
-export function startCron(job: Job, timetable: Timetable, work: JobWork): void {
-  const { catchUpMs } = job.parts.settings
-  const ask: Ask = (tick) => void job.ask({ tick, work, source: 'cron', deadline: tick + catchUpMs })
-  job.schedule(timetable, work)
-  void keepTime(job, timetable, ask)
-  void catchUp(job, timetable, ask)
-}
-
-async function keepTime({ parts, closing }: Job, timetable: Timetable, ask: Ask): Promise<void> {
-  const { clock } = parts.backend.env
-  let nowMs = clock.wallMs()
-  while (!closing.aborted) {
-    const tick = timetable.next(nowMs)
-    await pauseAtMost(clock, Math.min(Math.ceil(tick - clock.wallMs()), SLEEP_MAX_MS), closing)
-    nowMs = clock.wallMs()
-    if (tick <= nowMs) ask(timetable.latest(tick, nowMs))
+  constructor(job: Job, timetable: Timetable, work: JobWork) {
+    this.#job = job
+    this.#timetable = timetable
+    this.#work = work
   }
-}
 
-async function catchUp(job: Job, timetable: Timetable, ask: Ask): Promise<void> {
-  const { backend, settings, reports, list, controls } = job.parts
-  const record = await readPatiently(job)
-  if (record === undefined) return
-  reports.seen(record)
-  list.add(record.job, { isNew: false })
-  const { tick, outcome, nextTick, trigger } = record
-  const nowMs = backend.env.clock.wallMs()
-  const outstanding = timetable.firstOutstanding(record)
-  const isUnfinished =
-    tick !== null &&
-    hasBegun(tick, record) &&
-    (outcome === 'running' || mayBegin(tick, record, settings.repeats))
-  if (outstanding <= nowMs) ask(timetable.latest(outstanding, nowMs))
-  else if (isUnfinished) ask(tick)
-  const isControlled = controls.of(record.job).length > 0 || trigger?.retryAt !== undefined
-  // A new job records its first tick, so that even this one is caught up after an outage.
-  if (nextTick !== outstanding || openLane(record) !== undefined || isControlled) job.wantTurn()
-  if (nextTick !== null && nextTick !== outstanding) await defendNextTick(job, timetable)
-}
-
-/** After the expression has changed, corrects the next tick until no replica with the old one has written it for a while. */
-async function defendNextTick(job: Job, timetable: Timetable): Promise<void> {
-  const { clock } = job.parts.backend.env
-  for (let untilMs = clock.monotonicMs() + DEPLOY_MS; clock.monotonicMs() < untilMs;) {
-    await pauseAtMost(clock, SLEEP_MAX_MS, job.closing)
-    const record = await readPatiently(job)
-    if (record === undefined) return
-    if (record.nextTick === timetable.withNextTick(record).nextTick) continue
-    job.wantTurn()
-    untilMs = clock.monotonicMs() + DEPLOY_MS
+  /** Continues until the job is closed. */
+  start(): void {
+    this.#job.schedule(this.#timetable, this.#work)
+    void this.#keepTime()
+    void this.#catchUp()
   }
-}
 
-/** Retries until the store answers. Resolves with undefined if the job is closed first. */
-async function readPatiently(job: Job): Promise<StoredJob | undefined> {
-  const { clock, random } = job.parts.backend.env
-  for (let attempt = 1; !job.closing.aborted; attempt++) {
-    try {
-      return await job.read()
-    } catch (error) {
-      job.storeFailed(error)
-      await pauseAtMost(clock, backOffMs(random, attempt, ...RETRY_MS), job.closing)
+  async #keepTime(): Promise<void> {
+    const { parts, closing } = this.#job
+    const { clock } = parts.backend.env
+    let nowMs = clock.wallMs()
+    while (!closing.aborted) {
+      const tick = this.#timetable.next(nowMs)
+      await pauseAtMost(clock, Math.min(Math.ceil(tick - clock.wallMs()), SLEEP_MAX_MS), closing)
+      nowMs = clock.wallMs()
+      if (tick <= nowMs) await this.#askInWave(this.#timetable.latest(tick, nowMs))
     }
   }
-  return undefined
+
+  async #catchUp(): Promise<void> {
+    const { backend, reports, list, controls, job } = this.#job.parts
+    const record = await this.#readPatiently()
+    if (record === undefined) return
+    reports.seen(record)
+    list.add(job, { isNew: false })
+    const { nextTick, trigger } = record
+    const nowMs = backend.env.clock.wallMs()
+    const outstanding = this.#timetable.firstOutstanding(record)
+    if (outstanding <= nowMs) await this.#askInWave(this.#timetable.latest(outstanding, nowMs))
+    else this.#standBy(record)
+    const isControlled = controls.of(job).length > 0 || trigger?.retryAt !== undefined
+    // A new job records its first tick, so that even this one is caught up after an outage.
+    if (nextTick !== outstanding || isControlled) this.#job.wantTurn()
+    if (nextTick !== null && nextTick !== outstanding) await this.#defendNextTick()
+  }
+
+  /** A tick that another replica has begun while this one waited for its wave needs no bid. */
+  async #askInWave(tick: number): Promise<void> {
+    const place = await this.#job.parts.waves.enter()
+    const record = place.hasWaited ? await this.#peek() : undefined
+    if (record !== undefined && hasBegun(tick, record)) {
+      place.pass()
+      void this.#standBySoon(record)
+    } else {
+      this.#ask(tick)
+      place.holdWhile(() => this.#job.isBidding)
+    }
+  }
+
+  async #standBySoon(record: StoredJob): Promise<void> {
+    if (openLane(record) === undefined) return this.#standBy(record)
+    await pauseAtMost(this.#job.parts.backend.env.clock, STAND_BY_AFTER_MS, this.#job.closing)
+    this.#standBy((await this.#peek()) ?? record)
+  }
+
+  /** Waits in the election during a run, and asks for its tick in case that gets another attempt. */
+  #standBy(record: StoredJob): void {
+    const { tick, outcome } = record
+    const { repeats } = this.#job.parts.settings
+    if (tick !== null && hasBegun(tick, record) && (outcome === 'running' || mayBegin(tick, record, repeats)))
+      this.#ask(tick)
+    if (openLane(record) !== undefined) this.#job.wantTurn()
+  }
+
+  #ask(tick: number): void {
+    const deadline = tick + this.#job.parts.settings.catchUpMs
+    void this.#job.ask({ tick, work: this.#work, source: 'cron', deadline })
+  }
+
+  /** After the expression has changed, corrects the next tick until no replica with the old one has written it for a while. */
+  async #defendNextTick(): Promise<void> {
+    const { clock } = this.#job.parts.backend.env
+    for (let untilMs = clock.monotonicMs() + DEPLOY_MS; clock.monotonicMs() < untilMs;) {
+      await pauseAtMost(clock, SLEEP_MAX_MS, this.#job.closing)
+      const record = await this.#readPatiently()
+      if (record === undefined) return
+      if (record.nextTick === this.#timetable.withNextTick(record).nextTick) continue
+      this.#job.wantTurn()
+      untilMs = clock.monotonicMs() + DEPLOY_MS
+    }
+  }
+
+  /** Resolves with undefined after an error, which the bid that follows will meet and report. */
+  async #peek(): Promise<StoredJob | undefined> {
+    const { parts, closing } = this.#job
+    return closing.aborted ? undefined : parts.record.read(closing).catch(() => undefined)
+  }
+
+  /** Retries until the store answers. Resolves with undefined if the job is closed first. */
+  async #readPatiently(): Promise<StoredJob | undefined> {
+    const job = this.#job
+    const { clock, random } = job.parts.backend.env
+    for (let attempt = 1; !job.closing.aborted; attempt++) {
+      try {
+        return await job.read()
+      } catch (error) {
+        job.storeFailed(error)
+        await pauseAtMost(clock, backOffMs(random, attempt, ...RETRY_MS), job.closing)
+      }
+    }
+    return undefined
+  }
 }

@@ -8,6 +8,7 @@ import type { JobSettings } from './options.ts'
 import type { JobReports } from './reports.ts'
 import type { StoredControls } from './stored-controls.ts'
 import type { StoredRecord } from './stored-record.ts'
+import type { Waves } from './waves.ts'
 
 /** What all jobs of one `createJobs()` share. */
 export interface SharedParts {
@@ -16,6 +17,7 @@ export interface SharedParts {
   readonly list: JobList
   readonly controls: StoredControls
   readonly oldSchedule: OldSchedule
+  readonly waves: Waves
 }
 
 export interface JobParts extends SharedParts {

@@ -63,6 +63,13 @@ export class Job {
     return this.#trigger !== undefined
   }
 
+  /** Whether this job waits for the answer to a bid, or has won and is recording its start. */
+  get isBidding(): boolean {
+    const { state } = this.parts.election
+    if (state.type === 'waiting') return state.reason === 'connecting'
+    return state.type === 'leading' && this.runner.run === undefined
+  }
+
   /** Why this job cannot use the store at present. */
   get failure(): OngoingFailure | undefined {
     return this.#failure

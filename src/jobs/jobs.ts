@@ -10,7 +10,7 @@ import { machineDrain } from '../system/drain-folder.ts'
 import { inCurrentContext } from '../waiting/async-context.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
 import { checkTimezone, CronExpressions } from './cron-expression.ts'
-import { startCron } from './cron.ts'
+import { CronTicks } from './cron.ts'
 import { JobList } from './job-list.ts'
 import type { SharedParts } from './job-parts.ts'
 import { Job } from './job.ts'
@@ -31,6 +31,7 @@ import { stayConnected } from './stay-connected.ts'
 import { StoredControls } from './stored-controls.ts'
 import { StoredRecord } from './stored-record.ts'
 import { Timetable } from './timetable.ts'
+import { Waves } from './waves.ts'
 
 /**
  * Creates this replica's side of the jobs called `name`, and connects to the backend in the background.
@@ -101,7 +102,7 @@ class ReplicaJobs implements Jobs {
         name,
         'a name that no other call of cron() has, so unschedule() that job first',
       )
-      startCron(job, new Timetable(next, nowMs), bound)
+      new CronTicks(job, new Timetable(next, nowMs), bound).start()
     })
   }
 
@@ -186,6 +187,7 @@ class ReplicaJobs implements Jobs {
     return {
       backend,
       drain: machineDrain(),
+      waves: new Waves(backend.env, this.#closed.signal),
       list: new JobList(backend, this.#lock(listElection(name), exclusivity)),
       oldSchedule: new OldSchedule(backend, this.#lock(name, exclusivity), log),
       controls: new StoredControls(backend, name, {

@@ -14,7 +14,7 @@ export class SkippedTicks {
   readonly #parts: JobParts
   readonly #timetable: () => Timetable | undefined
   /** Ticks that were paused or reported, and have yet to be entered in the record. */
-  readonly #unrecorded = new Set<number>()
+  readonly #unrecorded = new Map<number, 'paused' | 'missed'>()
   /** Ticks that this replica gave up while it could not read the record. Another replica may have run them. */
   readonly #unconfirmed = new Set<number>()
 
@@ -42,42 +42,52 @@ export class SkippedTicks {
   giveUp(tick: number, reason: MissReason | 'unknown'): void {
     const { backend, record: stored, reports } = this.#parts
     const record = stored.newest
-    if (reason === 'unknown') return keep(this.#unconfirmed, tick)
+    const hasRoom = this.#unrecorded.size + this.#unconfirmed.size < KEPT_MAX
+    if (reason === 'unknown') return void (hasRoom && this.#unconfirmed.add(tick))
     const isBlocked = (record.tick ?? tick) > Math.max(tick, backend.env.clock.wallMs() + SKEW_MAX_MS)
     if (!isBlocked && !wasSkipped(tick, record)) return
     const isPaused = tick === record.pausedTick || this.isPaused(tick)
     if (!isPaused) reports.missed([tick], isBlocked ? 'future' : reason, record)
-    if (isUnaccounted(tick, record)) keep(this.#unrecorded, tick)
+    if (hasRoom && isUnaccounted(tick, record)) this.#unrecorded.set(tick, isPaused ? 'paused' : 'missed')
   }
 
   /** Call it after reading the record under the election. */
   confirm(): void {
-    for (const tick of this.#unconfirmed) this.giveUp(tick, 'unreachable')
+    const ticks = [...this.#unconfirmed]
     this.#unconfirmed.clear()
+    for (const tick of ticks) this.giveUp(tick, 'unreachable')
   }
 
   /** Enters the skipped ticks before `beforeTick` in the record, and reports those for which no replica has asked. */
   enterIn(record: StoredJob, beforeTick = Infinity): StoredJob {
     const { reports } = this.#parts
-    const known = [...this.#unrecorded].filter((tick) => isUnaccounted(tick, record) && tick < beforeTick)
+    const known = [...this.#unrecorded.keys()].filter(
+      (tick) => isUnaccounted(tick, record) && tick < beforeTick,
+    )
     const endTick = beforeTick === Infinity ? Math.max(...known) : beforeTick
     const outstanding = this.#timetable()?.outstandingBefore(endTick, record) ?? []
     const ticks = [...new Set([...known, ...outstanding])].toSorted((a, b) => a - b)
-    const missed = ticks.filter((tick) => !this.isPaused(tick))
+    const missed = ticks.filter((tick) => !this.#countsAsPaused(tick))
+    const pausedTick = ticks.findLast((tick) => this.#countsAsPaused(tick))
     if (missed.some((tick) => !this.#unrecorded.has(tick))) this.#reportAbsent(outstanding)
     this.#unrecorded.clear()
-    const pausedTick = ticks.findLast((tick) => this.isPaused(tick))
     const entered = pausedTick === undefined ? record : withPaused(record, pausedTick)
     if (missed.length === 0) return entered
     reports.counted('missed', missed.length)
     return withMissed(entered, missed)
   }
 
+  /** A tick that this replica has given up keeps its verdict, even if the controls have changed since. */
+  #countsAsPaused(tick: number): boolean {
+    const verdict = this.#unrecorded.get(tick)
+    return verdict === undefined ? this.isPaused(tick) : verdict === 'paused'
+  }
+
   /** A report names the first and the last tick of a series, so a pause splits it. */
   #reportAbsent(ticks: readonly number[]): void {
     let series: number[] = []
     for (const tick of [...ticks, undefined]) {
-      if (tick !== undefined && !this.isPaused(tick)) series.push(tick)
+      if (tick !== undefined && !this.#countsAsPaused(tick)) series.push(tick)
       else {
         this.#parts.reports.missed(series, 'absent')
         series = []
@@ -88,8 +98,4 @@ export class SkippedTicks {
 
 function isUnaccounted(tick: number, record: StoredJob): boolean {
   return tick > (accountedTick(record) ?? -Infinity)
-}
-
-function keep(ticks: Set<number>, tick: number): void {
-  if (ticks.size < KEPT_MAX) ticks.add(tick)
 }

@@ -28,13 +28,17 @@ async function register(work: JobWork, options: CronOptions = {}): Promise<void>
 }
 
 it('trigger waits for the last attempt, and show lists them all', async () => {
-  await register(({ attempt }) => (attempt === 1 ? Promise.reject(new Error('no paper\n\u001b[2J')) : 1), { retries: 1 })
+  await register(({ attempt }) => (attempt === 1 ? Promise.reject(new Error('no paper\n\u001b[2J')) : 1), {
+    retries: 1,
+  })
   expect(await mandateJob('trigger', 'shop', 'report')).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/^job 'report' succeeded on 'web-1' after/),
   })
   const { stdout } = await mandateJob('show', 'shop', 'report')
-  expect(stdout).toMatch(/\(triggered\) +succeeded +2 +web-1 .*\n.*\(triggered\) +failed +1 +web-1 .*no paper.*\n$/)
+  expect(stdout).toMatch(
+    /\(triggered\) +succeeded +2 +web-1 .*\n.*\(triggered\) +failed +1 +web-1 .*no paper.*\n$/,
+  )
   expect(stdout).not.toContain('\u001b')
 })
 

@@ -1,37 +1,29 @@
-/** Three replicas run cron jobs under seeded kills, pauses, deploys, clock skew and store outages. */
-import type { JobRun } from '../../src/jobs/index.ts'
+/**
+ * Three replicas run cron jobs under seeded kills, freezes, deploys, clock skew, store outages and dropped writes. The
+ * work sometimes throws or hangs, and an operator triggers, pauses and cancels.
+ */
+import type { JobRun, Jobs } from '../../src/jobs/index.ts'
 import { between } from '../../src/seams/random.ts'
 import { pause } from '../../src/waiting/pause.ts'
+import { FleetLog, JOBS, PERIOD_MS, SKEW_MAX_MS, type JobName, type Verdict } from './fleet-log.ts'
 import { START, World, type Replica } from './replicas.ts'
 
-const PERIOD_MS = 10_000
-const MODES = ['skip', 'skip', 'skip', 'skip', 'repeat'] as const
 /** Long enough for every fault to end, and for each job to run again. */
 const HEALING_MS = 200_000
 
-export interface Verdict {
-  /** The counts cover the jobs in the default mode. */
-  readonly counts: { ticks: number; completed: number; interrupted: number; missed: number; faults: number }
-  readonly violations: readonly string[]
-}
-
-/** Plays `ticks` ticks in the default mode, and a quarter as many in the mode `repeat`. */
 export function playFleet(seed: number, ticks: number): Promise<Verdict> {
-  return new Fleet(seed).play(ticks / MODES.filter((mode) => mode === 'skip').length)
+  return new Fleet(seed).play(ticks / Object.keys(JOBS).length)
 }
 
 class Fleet {
   readonly #world: World
+  readonly #log: FleetLog
   readonly #replicas: Replica[] = []
-  /** By job and tick. */
-  readonly #begun = new Map<string, number>()
-  readonly #completed = new Set<string>()
-  readonly #running = new Map<string, { readonly run: JobRun; readonly replica: Replica }>()
-  readonly #violations: string[] = []
   #started = 0
 
   constructor(seed: number) {
     this.#world = new World({ seed })
+    this.#log = new FleetLog(this.#world)
   }
 
   async play(rounds: number): Promise<Verdict> {
@@ -39,17 +31,17 @@ class Fleet {
     const endMs = START + rounds * PERIOD_MS
     for (const slot of [0, 1, 2]) this.#start(slot)
     await world.pass(PERIOD_MS / 2)
-    let faults = 0
-    for (; world.clock.wallMs() < endMs; faults++) {
+    void this.#operate(world.start('operator').jobs, endMs)
+    while (world.clock.wallMs() < endMs) {
       const slot = Math.floor(this.#upTo(3))
       await world.pass(this.#upTo(60_000))
       // Half of the faults strike while their replica is recording a start.
       const untilTickMs = PERIOD_MS - (this.#replicas[slot]!.clock.wallMs() % PERIOD_MS)
-      if (this.#upTo(1) < 0.5) await world.pass(untilTickMs + this.#upTo(100))
+      if (this.#upTo(1) < 0.5) await world.pass(untilTickMs + this.#upTo(200))
       this.#strike(slot)
     }
     await world.pass(HEALING_MS)
-    const verdict = this.#judge(endMs, faults)
+    const verdict = this.#log.judge(endMs)
     await world.close()
     return verdict
   }
@@ -62,23 +54,41 @@ class Fleet {
     // The first replicas agree on when the jobs were created.
     if (this.#started > 3) replica.skewMs = this.#skew()
     this.#world.space.delayReplies(replica.backend, this.#upTo(30))
-    for (const [index, onInterrupted] of MODES.entries()) {
-      const job = `job-${index}`
-      replica.jobs.cron(job, '*/10 * * * * *', (run) => this.#work(job, replica, run), { onInterrupted })
-    }
+    const memo = replica.backend.memo!
+    const { write } = memo
+    memo.write = async (...request) => (this.#upTo(1) < 0.03 ? undefined : write(...request))
+    for (const [job, options] of Object.entries(JOBS))
+      replica.jobs.cron(job, '*/10 * * * * *', (run) => this.#work(job as JobName, replica, run), options)
     this.#replicas[slot] = replica
   }
 
-  async #work(job: string, replica: Replica, run: JobRun): Promise<void> {
-    const key = `${job} ${+run.tick}`
-    const other = this.#running.get(job)
-    if (other?.replica.isDead === false && other.run.isValid())
-      this.#violations.push(`${key} overlaps another run`)
-    if (!run.isValid()) this.#violations.push(`${key} began without a lease`)
-    this.#running.set(job, { run, replica })
-    this.#begun.set(key, (this.#begun.get(key) ?? 0) + 1)
-    await pause(replica.clock, this.#upTo(this.#upTo(1) < 0.03 ? 25_000 : 800), run.signal)
-    this.#completed.add(key)
+  async #work(job: JobName, replica: Replica, run: JobRun): Promise<void> {
+    const attempt = this.#log.begin(job, replica, run)
+    if (job === 'triggered' && this.#upTo(1) < 0.04) await new Promise(() => undefined)
+    const isSlow = this.#upTo(1) < (job === 'cancelled' ? 0.2 : 0.03)
+    await pause(replica.clock, this.#upTo(isSlow ? 25_000 : 800), run.signal).catch(() => undefined)
+    attempt.hasSettled = !run.signal.aborted || job === 'triggered'
+    if (this.#upTo(1) < 0.15) throw new Error('the work failed')
+  }
+
+  async #operate(jobs: Jobs, endMs: number): Promise<void> {
+    const { clock } = this.#world
+    const { pauses, triggers } = this.#log
+    while (clock.wallMs() < endMs) {
+      const window = { askedAt: clock.wallMs(), from: Infinity, until: Infinity, liftedAt: Infinity }
+      const pausing = this.#upTo(1) < 0.15
+      if (pausing) {
+        pauses.push(window)
+        if (await succeeds(jobs.pause('paused'))) window.from = clock.wallMs()
+      }
+      await pause(clock, this.#upTo(60_000))
+      window.until = clock.wallMs()
+      if (pausing) while (!(await succeeds(jobs.resume('paused')))) await pause(clock, 1000)
+      window.liftedAt = clock.wallMs()
+      triggers.asked++
+      if (await succeeds(jobs.trigger('triggered'))) triggers.stored++
+      await succeeds(jobs.cancel('cancelled'))
+    }
   }
 
   #strike(slot: number): void {
@@ -88,7 +98,7 @@ class Fleet {
       () => this.#restart(slot),
       () => [0, 1, 2].forEach((each) => this.#restart(each)),
       () => this.#deploy(slot),
-      () => this.#pause(replica),
+      () => this.#freeze(replica),
       () => this.#cutOff([replica]),
       () => this.#cutOff([...this.#replicas]),
       () => space.loseReplies(replica.backend, Math.ceil(this.#upTo(20))),
@@ -109,7 +119,7 @@ class Fleet {
     this.#start(slot)
   }
 
-  #pause(replica: Replica): void {
+  #freeze(replica: Replica): void {
     replica.pause()
     this.#later(() => replica.isDead || replica.resume())
   }
@@ -120,37 +130,9 @@ class Fleet {
     this.#later(() => replicas.forEach(({ backend }) => space.reconnect(backend)))
   }
 
-  #judge(endMs: number, faults: number): Verdict {
-    const violations = [...this.#violations]
-    const counts = { ticks: 0, completed: 0, interrupted: 0, missed: 0, faults }
-    const interrupted = new Set(
-      this.#world.reported('JOB_INTERRUPTED').map(({ job, tick }) => `${job} ${tick}`),
-    )
-    const missed = new Set<string>()
-    for (const { job, tick, lastTick } of this.#world.reported('JOB_MISSED'))
-      for (let each = tick; each <= lastTick; each += PERIOD_MS) missed.add(`${job} ${each}`)
-    const fateOf = (key: string) => {
-      if (this.#completed.has(key)) return 'completed'
-      if (interrupted.has(key)) return 'interrupted'
-      return missed.has(key) && !this.#begun.has(key) ? 'missed' : undefined
-    }
-    for (const [index, mode] of MODES.entries()) {
-      for (let tick = START + PERIOD_MS; tick <= endMs; tick += PERIOD_MS) {
-        const key = `job-${index} ${tick}`
-        const starts = this.#begun.get(key) ?? 0
-        const fate = fateOf(key)
-        if (starts > (mode === 'skip' ? 1 : 3)) violations.push(`${key} began ${starts} times`)
-        if (fate === undefined) violations.push(`${key} neither ran to its end nor was reported`)
-        else if (mode === 'skip') counts[fate]++
-        if (mode === 'skip') counts.ticks++
-      }
-    }
-    return { counts, violations }
-  }
-
   /** Usually a few ms, so that replicas race, and sometimes more than a period. */
   #skew(): number {
-    const maxMs = this.#upTo(1) < 0.7 ? 20 : 15_000
+    const maxMs = this.#upTo(1) < 0.7 ? 20 : SKEW_MAX_MS
     return between(this.#world.random, -maxMs, maxMs)
   }
 
@@ -161,4 +143,11 @@ class Fleet {
   #upTo(max: number): number {
     return between(this.#world.random, 0, max)
   }
+}
+
+function succeeds(request: Promise<void>): Promise<boolean> {
+  return request.then(
+    () => true,
+    () => false,
+  )
 }

@@ -246,6 +246,7 @@ describe('a request', () => {
     await world.pass(25_000)
     expect(world.runs).toHaveLength(2)
     expect([a.jobs.state.type, (await recordIn(world, a, 'sync')).outcome]).toEqual(['ready', 'succeeded'])
+    expect(world.advice).toEqual([expect.stringContaining(`cannot read '${CONTROLS}'`)])
     await expect(world.settle(a.jobs.pause('sync'))).rejects.toBe(refusal)
   })
 })

@@ -28,6 +28,7 @@ export class World {
   readonly leaseMs: number
   readonly runs: Run[] = []
   readonly failures: unknown[] = []
+  readonly advice: string[] = []
   readonly #replicas: Replica[] = []
 
   constructor({ seed = 1, wallMs = START, leaseMs = 10_000 } = {}) {
@@ -49,6 +50,7 @@ export class World {
       clock,
       candidateId,
       timing: { leaseMs: this.leaseMs },
+      logger: { warn: (line: string) => void this.advice.push(line) },
       onBackgroundFailure: ({ error }) => this.failures.push(error),
     })
   }

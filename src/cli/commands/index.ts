@@ -3,7 +3,13 @@ import type { CommandSpec } from '../config/command.ts'
 import { oldFlags } from './serve/old-flags.ts'
 import { settings } from '../config/settings.ts'
 import { commonSettings } from '../config/common-settings.ts'
-import { drainSettings, jobSettings, operatorSettings, recoverSettings, statusSettings } from '../operator/settings.ts'
+import {
+  drainSettings,
+  jobSettings,
+  operatorSettings,
+  recoverSettings,
+  statusSettings,
+} from '../operator/settings.ts'
 import { manifestSettings } from './manifests/settings.ts'
 import { compareSettings, simulateSettings } from './simulation-settings.ts'
 import { demoSettings, keySettings, playgroundSettings } from './tool-settings.ts'
@@ -130,7 +136,11 @@ export const commands: readonly CommandSpec[] = [
     summary:
       'show, trigger, pause, resume or cancel a scheduled job; trigger exits with 1 if the run fails, and with 75 if no replica takes it',
     settings: [jobSettings.wait, backend, config, json],
-    examples: ['mandate job show jobs report', 'mandate job trigger jobs report', 'mandate job pause jobs report'],
+    examples: [
+      'mandate job show jobs report',
+      'mandate job trigger jobs report',
+      'mandate job pause jobs report',
+    ],
     load: async () => (await import('./job/job.ts')).job,
   },
   {

@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict'
 
 import { MEMO_STORED } from '../../contract/memo.ts'
-import type { Jobs } from '../../jobs/index.ts'
+import type { Jobs, JobWork } from '../../jobs/index.ts'
 import { ELECTION } from './member.ts'
 import type { Scene } from './scene.ts'
 import { theme } from './theme.ts'
 
 /** A job name that Kubernetes would refuse for an object, and etcd for an election. */
 const JOB = 'Reports/Zürich'
+
+const LEAP_DAY = '0 3 29 2 *'
+const RETRY_AND_POLL_MS = 10_000
 
 /** The expected and the new text of each write. Only the first and the fourth find what they expect. */
 const WRITES = [
@@ -48,6 +51,46 @@ export const jobs = theme('jobs', ({ it, when }) => {
       const record = await scene.outcome('reading the record', c.last(JOB))
       assert.deepEqual([record?.tick, record?.previousTick, record?.replica], [3, 2, 'c'])
       await scene.outcome('c ends', c.close())
+    })
+
+    it('with a memo, a pause, a trigger and a cancellation reach other processes, and a run that times out is retried', async (scene) => {
+      const [a, operator] = [await replica(scene, 'a'), await replica(scene, 'operator')]
+      if (a === undefined || operator === undefined) return
+      const withinMs = scene.patienceMs + RETRY_AND_POLL_MS
+      let retried: AbortSignal | undefined
+      const untilAborted: JobWork = ({ signal, attempt }) => {
+        if (attempt === 2) retried = signal
+        return new Promise((resolve) => signal.addEventListener('abort', resolve))
+      }
+      a.cron(JOB, LEAP_DAY, untilAborted)
+      a.cron('slow', LEAP_DAY, untilAborted, { timeoutMs: 1, retries: 1 })
+      await scene.outcome('the first trigger', a.trigger('slow'), withinMs)
+
+      await scene.outcome('the pause', a.pause(JOB), withinMs)
+      assert.equal(
+        await scene.outcome(
+          'a paused tick',
+          operator.run(JOB, 1, () => 'ran'),
+          withinMs,
+        ),
+        undefined,
+      )
+      await scene.outcome(
+        'a has recorded its next tick',
+        a.run(JOB, 2, () => undefined),
+        withinMs,
+      )
+      await scene.outcome('the second trigger', operator.trigger(JOB), withinMs)
+      await scene.until('the triggered run begins', () => a.state.running.includes(JOB), withinMs)
+      await scene.outcome('the cancellation', operator.cancel(JOB), withinMs)
+      await scene.until('the retry has timed out', () => retried?.aborted === true, withinMs)
+      await scene.outcome('a ends after its runs', a.close(), withinMs)
+      const record = await scene.outcome('reading the record', operator.last(JOB))
+      assert.deepEqual(
+        [record?.outcome, record?.triggered, typeof record?.pausedAt],
+        ['failed', true, 'number'],
+      )
+      await scene.outcome('the operator ends', operator.close())
     })
 
     it('with a memo, a write is confirmed only if it has matched and is stored', async (scene) => {

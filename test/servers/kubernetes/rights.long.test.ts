@@ -8,7 +8,7 @@ import { kubernetes, type KubernetesOptions } from '../../../src/backends/kubern
 import { lockFormats, type LockKind } from '../../../src/backends/kubernetes/lock-format.ts'
 import { roleFor } from '../../../src/backends/kubernetes/role.ts'
 import { createElection, isMandateError } from '../../../src/index.ts'
-import { createJobs } from '../../../src/jobs/index.ts'
+import { createJobs, type Jobs } from '../../../src/jobs/index.ts'
 import { Stage } from '../../cli/processes.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { KubernetesServer } from '../kubernetes.ts'
@@ -98,7 +98,8 @@ describe('the Role that we print', () => {
     },
   )
 
-  it('of `manifests --jobs` is enough to run and to list the jobs that it names', async () => {
+  /** Jobs under the Role of `manifests --jobs`, as `edit` leaves it. */
+  async function jobsUnderRole(edit: (manifests: string) => string): Promise<Jobs> {
     const namespace = await freshNamespace()
     const stage = new Stage()
     onTestFinished(() => stage.close())
@@ -110,7 +111,9 @@ describe('the Role that we print', () => {
       '--jobs',
       'mail,Daily Report',
     ])
-    const objects = stdout.split('---\n').map((text) => parse(text) as { kind: string })
+    const objects = edit(stdout)
+      .split('---\n')
+      .map((text) => parse(text) as { kind: string })
     const role = objects.find(({ kind }) => kind === 'Role')
     expect(await server.call('POST', rbac(namespace, 'roles'), role)).toMatchObject({ status: 201 })
     await bind(namespace)
@@ -118,9 +121,26 @@ describe('the Role that we print', () => {
     const backend = kubernetes({ kubeconfig: server.kubeconfig('worker', server.url, namespace) })
     const jobs = createJobs({ name: 'billing', backend })
     onTestFinished(jobs.close)
+    return jobs
+  }
+
+  it('of `manifests --jobs` is enough to run, list and pause the jobs that it names', async () => {
+    const jobs = await jobsUnderRole((manifests) => manifests)
     for (const job of ['mail', 'Daily Report']) expect(await jobs.run(job, 1, () => job)).toBe(job)
     await expect.poll(jobs.metrics).toContain('job_name="Daily Report",outcome="succeeded"} 1')
     await expect(jobs.last('unnamed')).rejects.toMatchObject({ code: 'FORBIDDEN' })
+    await jobs.pause('mail')
+    expect(await jobs.run('mail', 2, () => 'ran')).toBeUndefined()
+  })
+
+  it('of 0.3.0 still runs ticks, and a request names the Lease that it lacks', async () => {
+    const jobs = await jobsUnderRole((manifests) => manifests.replace("'billing.jobs.controls', ", ''))
+    expect(await jobs.run('mail', 1, () => 'ran')).toBe('ran')
+    expect(await jobs.last('mail')).toMatchObject({ outcome: 'succeeded' })
+    await expect(jobs.pause('mail')).rejects.toMatchObject({
+      code: 'FORBIDDEN',
+      message: expect.stringContaining('billing.jobs.controls'),
+    })
   })
 
   it('is printed in the error for missing rights, with the right names', async () => {

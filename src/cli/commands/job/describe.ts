@@ -23,7 +23,9 @@ export function describeJob(name: string, record: JobRecord, nowMs: number): str
     'last success': when(lastSuccessAt) ?? 'never',
     'next tick': pausedAt === null ? when(nextTick) : null,
   })
-  const lines = facts.flatMap(([label, text]) => (text === null ? [] : `${`${label}:`.padEnd(14)}${printable(text)}`))
+  const lines = facts.flatMap(([label, text]) =>
+    text === null ? [] : `${`${label}:`.padEnd(14)}${printable(text)}`,
+  )
   if (history.length > 0) lines.push('', table(HISTORY_COLUMNS, history.map(cellsOf)))
   return lines.join('\n')
 }
@@ -35,10 +37,20 @@ export function timeText(ms: number | null): string {
 function latestRun(record: JobRecord, when: (ms: number | null) => string | null): string {
   const { outcome, replica, startedAt, tick } = record
   if (outcome === null) return 'none yet'
-  return startedAt === null ? `${outcome}, due ${when(tick)}` : `${outcome} on '${replica}', started ${when(startedAt)}`
+  return startedAt === null
+    ? `${outcome}, due ${when(tick)}`
+    : `${outcome} on '${replica}', started ${when(startedAt)}`
 }
 
-function cellsOf({ tick, triggered, outcome, attempt, replica, durationMs, error }: JobHistoryEntry): string[] {
+function cellsOf({
+  tick,
+  triggered,
+  outcome,
+  attempt,
+  replica,
+  durationMs,
+  error,
+}: JobHistoryEntry): string[] {
   return [
     `${timeText(tick)}${triggered ? ' (triggered)' : ''}`,
     outcome,

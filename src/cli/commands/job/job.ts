@@ -29,7 +29,8 @@ const ACTIONS = new Map<string, Action>([
 export async function job(context: CommandContext): Promise<number> {
   const [action = '', name = '', jobName = ''] = context.operands
   const act = ACTIONS.get(action)
-  if (act === undefined) throw new UsageError(`unknown action '${action}': use ${[...ACTIONS.keys()].join(', ')}`)
+  if (act === undefined)
+    throw new UsageError(`unknown action '${action}': use ${[...ACTIONS.keys()].join(', ')}`)
   checkElectionName(name)
   const { wait } = settingsOf(jobSettings, context)
   const backend = await openReader(context)
@@ -48,19 +49,28 @@ export async function job(context: CommandContext): Promise<number> {
 async function pauseJob({ operator, name }: RemoteJob, { job, outcome }: JobRecord): Promise<JobResult> {
   await operator.pause(job)
   const running = outcome === 'running' ? ', but its current run continues' : ''
-  return done('paused', `job '${job}' is paused${running}. To resume it, run: ${jobCommand('resume', name, job)}`)
+  return done(
+    'paused',
+    `job '${job}' is paused${running}. To resume it, run: ${jobCommand('resume', name, job)}`,
+  )
 }
 
 async function resumeJob({ operator }: RemoteJob, { job, pausedAt }: JobRecord): Promise<JobResult> {
   await operator.resume(job)
-  return done('resumed', `job '${job}' ${pausedAt === null ? 'was not paused' : 'runs again from its next tick'}`)
+  return done(
+    'resumed',
+    `job '${job}' ${pausedAt === null ? 'was not paused' : 'runs again from its next tick'}`,
+  )
 }
 
 async function cancelJob(remote: RemoteJob, before: JobRecord, waitMs: number): Promise<JobResult> {
   const { job, tick, replica, token } = before
   await remote.operator.cancel(job)
   if (before.outcome !== 'running')
-    return done('cancelled', `job '${job}' was not running. Any retry or trigger that was waiting is withdrawn`)
+    return done(
+      'cancelled',
+      `job '${job}' was not running. Any retry or trigger that was waiting is withdrawn`,
+    )
   const run = `the run of ${timeText(tick)} on '${replica}'`
   tell(`asked ${run} to stop. Its work gets one lease for that`)
   for (const untilMs = performance.now() + waitMs; performance.now() < untilMs; await pause(LOOK_MS)) {

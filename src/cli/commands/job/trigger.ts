@@ -22,7 +22,8 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
     attempt = record.history.find(({ tick, triggered }) => triggered && tick === id) ?? attempt
     const progress = progressOf(record, id, attempt)
     hasBegun ||= progress !== undefined || attempt !== undefined
-    if (attempt?.outcome === 'succeeded' || !remote.triggers.includes(id)) return resultOf(remote, attempt, hasBegun)
+    if (attempt?.outcome === 'succeeded' || !remote.triggers.includes(id))
+      return resultOf(remote, attempt, hasBegun)
     if (progress === undefined) continue
     if (progress !== told) tell(progress)
     told = progress
@@ -35,13 +36,22 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
 function progressOf(record: JobRecord, id: number, attempt: JobHistoryEntry | undefined): string | undefined {
   if (record.triggered && record.tick === id && record.outcome === 'running')
     return `attempt ${record.attempt} is running on '${record.replica}'`
-  if (attempt?.outcome !== 'failed' || record.retryAt === null || record.retryAt < Date.now()) return undefined
+  if (attempt?.outcome !== 'failed' || record.retryAt === null || record.retryAt < Date.now())
+    return undefined
   return `attempt ${attempt.attempt} failed, and is retried at ${timeText(record.retryAt)}: ${attempt.error}`
 }
 
-function resultOf({ name, job }: RemoteJob, attempt: JobHistoryEntry | undefined, hasBegun: boolean): JobResult {
+function resultOf(
+  { name, job }: RemoteJob,
+  attempt: JobHistoryEntry | undefined,
+  hasBegun: boolean,
+): JobResult {
   if (attempt === undefined && !hasBegun)
-    return { outcome: 'cancelled', code: exitCode.negative, text: 'the request was cancelled before it was taken' }
+    return {
+      outcome: 'cancelled',
+      code: exitCode.negative,
+      text: 'the request was cancelled before it was taken',
+    }
   if (attempt === undefined) {
     const text = `the outcome of the run could not be read. Look it up with: ${jobCommand('show', name, job)}`
     return { outcome: 'late', code: exitCode.notElected, text }
