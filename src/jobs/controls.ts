@@ -122,7 +122,7 @@ export function withResumption(controls: Controls, job: string, nowMs: number): 
   return mapped(controls, (entry) => (entry === pause ? { ...pause, until: nowMs } : entry))
 }
 
-/** Also withdraws the job's triggers. `tick` is the latest one that has begun. */
+/** Also withdraws the job's triggers that no replica has taken. `tick` is the latest one that has begun. */
 export function withCancellation(
   controls: Controls,
   job: string,
@@ -130,7 +130,7 @@ export function withCancellation(
   minId: number,
 ): Controls {
   const id = Math.max(controls.lastId + 1, minId)
-  const others = controls.entries.filter((entry) => entry.job !== job || entry.type === 'pause')
+  const others = controls.entries.filter((entry) => entry.job !== job || entry.type === 'pause' || 'isTaken' in entry)
   return { lastId: id, entries: [...others, { type: 'cancel', job, id, tick }] }
 }
 

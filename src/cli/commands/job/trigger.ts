@@ -22,7 +22,7 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
     attempt = record.history.find(({ tick, triggered }) => triggered && tick === id) ?? attempt
     const progress = progressOf(record, id, attempt)
     hasBegun ||= progress !== undefined || attempt !== undefined
-    if (attempt?.outcome === 'succeeded' || !remote.triggers.includes(id))
+    if (attempt?.outcome === 'succeeded' || (progress === undefined && !remote.triggers.includes(id)))
       return resultOf(remote, attempt, hasBegun)
     if (progress === undefined) continue
     if (progress !== told) tell(progress)
