@@ -130,7 +130,9 @@ export function withCancellation(
   minId: number,
 ): Controls {
   const id = Math.max(controls.lastId + 1, minId)
-  const others = controls.entries.filter((entry) => entry.job !== job || entry.type === 'pause' || 'isTaken' in entry)
+  const others = controls.entries.filter(
+    (entry) => entry.job !== job || entry.type === 'pause' || 'isTaken' in entry,
+  )
   return { lastId: id, entries: [...others, { type: 'cancel', job, id, tick }] }
 }
 
