@@ -68,7 +68,7 @@ describe('trigger()', () => {
     await world.settle(world.start('operator').jobs.trigger('report'))
     startNightly(world, 'new')
     await world.pass(1000)
-    expect(world.runs.map(({ tick }) => tick === THREE).toSorted()).toEqual([false, true])
+    expect(new Set(world.runs.map(({ tick }) => tick))).toEqual(new Set([THREE, THREE + 50_100]))
   })
 
   test('gets its retries, also on another replica', async () => {
