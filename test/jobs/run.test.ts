@@ -1,7 +1,8 @@
 import { describe, expect, test, vi } from 'vitest'
 import { MandateError } from '../../src/errors.ts'
 import { createJobs } from '../../src/jobs/index.ts'
-import { HOUR_MS, MINUTE_MS, START, testWorld } from './replicas.ts'
+import { deferred } from '../../src/waiting/deferred.ts'
+import { HOUR_MS, MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
 
 describe('a tick', () => {
   test('runs on one of the replicas that ask, and is recorded', async () => {
@@ -102,7 +103,69 @@ describe('an interrupted run', () => {
   })
 })
 
+describe('a replica that stalls', () => {
+  /** Starts a replica that freezes just after the store has served its first `request` for the job's record. */
+  function freezingAfter(world: World, request: 'read' | 'write'): { replica: Replica; thaw: () => void } {
+    const replica = world.start('frozen')
+    const memo = replica.backend.memo!
+    const { read, write } = memo
+    const thawed = deferred<void>()
+    let hasFrozen = false
+    const freeze = async (name: string): Promise<void> => {
+      if (hasFrozen || name !== 'jobs.job.report') return
+      hasFrozen = true
+      replica.pause()
+      await thawed.promise
+    }
+    const thaw = (): void => {
+      replica.resume()
+      thawed.resolve()
+    }
+    if (request === 'write') memo.write = (name, ...rest) => write(name, ...rest).finally(() => freeze(name))
+    else memo.read = (name, o) => freeze(name).then(() => read(name, o))
+    return { replica, thaw }
+  }
+
+  test("does not take its successor's run for an interrupted one", async () => {
+    const world = testWorld()
+    const { replica, thaw } = freezingAfter(world, 'read')
+    void replica.jobs.run('report', START, replica.work())
+    await world.pass(0)
+    const b = world.start('b')
+    void b.jobs.run('report', START, b.work(MINUTE_MS))
+    await world.pass(2 * world.leaseMs)
+    thaw()
+    await world.pass(MINUTE_MS)
+    expect(world.runs).toMatchObject([{ replica: 'b' }])
+    expect(world.reported('JOB_INTERRUPTED')).toEqual([])
+  })
+
+  test('after recording the start calls the work only under a new lease', async () => {
+    const world = testWorld()
+    const { replica, thaw } = freezingAfter(world, 'write')
+    const running = replica.jobs.run('report', START, ({ isValid }) => isValid())
+    await world.pass(2 * world.leaseMs)
+    thaw()
+    expect(await world.settle(running, MINUTE_MS)).toBe(true)
+  })
+})
+
 describe('a failing store', () => {
+  test('that goes back to an older record gets the newer one back from a replica that knows it', async () => {
+    const world = testWorld()
+    const a = world.start('a')
+    const { memos } = world.space.arbiter
+    await world.settle(a.jobs.run('report', 1, a.work()))
+    const backup = memos.get('jobs.job.report')!
+    await world.settle(a.jobs.run('report', 2, a.work()))
+    memos.set('jobs.job.report', backup)
+    await world.settle(a.jobs.run('report', 3, a.work()))
+    expect(await world.settle(a.jobs.last('report'))).toMatchObject({
+      previousTick: 2,
+      counts: { succeeded: 3 },
+    })
+  })
+
   test('fails only the tick that it outlasts', async () => {
     const world = testWorld()
     const a = world.start('a', { catchUpMs: 20_000 })

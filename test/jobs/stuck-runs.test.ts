@@ -117,7 +117,10 @@ describe('work that follows its signal', () => {
     const [, b] = ['a', 'b'].map((id) => startNightly(world, id, slow, EAGER))
     await passUntil(world, THREE + 1000)
     await world.settle(b!.jobs.cancel('report'))
+    const set = vi.spyOn(world.space.arbiter.memos, 'set')
     await world.pass(POLL_MS)
+    // Not even for a moment does the record offer a retry, which a replica without the controls would take.
+    expect(set.mock.calls.join()).not.toContain('retryAt')
     expect(await recordIn(world, b!)).toMatchObject({
       outcome: 'failed',
       error: 'the run was cancelled by an operator',
