@@ -26,6 +26,7 @@ import { proclaim } from './conformance/proclaim.ts'
 import { resign } from './conformance/resign.ts'
 import { jobs } from './conformance/jobs.ts'
 import { schedule } from './conformance/schedule.ts'
+import { SafetyBreach } from './conformance/safety-breach.ts'
 import { Scene } from './conformance/scene.ts'
 import type { ConformanceCase, ConformanceSetup } from './conformance/setup.ts'
 import { shutdown } from './conformance/shutdown.ts'
@@ -87,7 +88,11 @@ export function backendConformance(given: ConformanceSetup<Guarantee>): readonly
         name,
         theme,
         skipped: skips.get(claim) ?? skips.get(name) ?? inapplicable(setup, definition, mode),
-        run: () => runCase(setup, definition, mode ?? capabilities.exclusivity[0] ?? 'token'),
+        // Jest and Mocha would pass a callback to a function that declares a parameter without a default.
+        run: async (test = {}) => {
+          const reason = await runCase(setup, definition, mode ?? capabilities.exclusivity[0] ?? 'token')
+          if (reason !== undefined) test.skip?.(reason)
+        },
       }
     }),
   )
@@ -156,28 +161,23 @@ function inapplicable(
   return hook === undefined ? undefined : `no ${hook} here: ${absent[hook]}`
 }
 
-/** Runs one case in a new world. Rejects with the first failure. */
+/** Runs one case in a new world. Resolves with a reason if the case finds that it does not apply. */
 async function runCase(
   setup: ConformanceSetup,
   { needs = [], run }: CaseDefinition,
   mode: Exclusivity,
-): Promise<void> {
+): Promise<string | undefined> {
   const world = withPresentHooks(await setup.create())
   const scene = new Scene(setup, world, mode)
   const failures: unknown[] = []
-  const attempt = async (step: () => Promise<void>): Promise<void> => {
-    try {
-      await step()
-      assert.deepEqual(scene.breaches, [], 'rules that hold in every case')
-    } catch (error) {
-      failures.push(error)
-    }
-  }
-  await attempt(async () => {
+  const play = async (): Promise<void> => {
     const missing = needs.filter((hook) => world[hook] === undefined)
     assert.deepEqual(missing, [], 'these hooks are neither provided nor declared absent')
     await run(scene)
-  })
-  await attempt(() => scene.close())
+  }
+  await play().catch((error: unknown) => failures.push(error))
+  await scene.close().catch((error: unknown) => failures.push(error))
+  if (scene.breaches.length > 0) throw new SafetyBreach(scene.breaches, failures[0])
   if (failures.length > 0) throw failures[0]
+  return scene.skipReason
 }

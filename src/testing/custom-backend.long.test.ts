@@ -23,22 +23,31 @@ interface Documented {
 }
 
 const { storeDriver, capabilities } = await documentedExample<Documented>('reference/custom-backend')
+const claim = 'with a memo, a tick of a job runs once, and its record outlives the replicas'
+const skip = [{ case: claim, reason: 'it has no memo' }]
 const skipped = [
+  'it has no memo',
   'no evidence here: it frees an election by expiry alone',
   'no restartArbiter here: its store does not restart',
 ]
 
 playConformance(
-  storeConformance('the backend of docs/reference/custom-backend.md', capabilities, (store, options) =>
-    defineStore(() => storeDriver(store), options),
-  ),
+  {
+    ...storeConformance('the backend of docs/reference/custom-backend.md', capabilities, (store, options) =>
+      defineStore(() => storeDriver(store), options),
+    ),
+    skip,
+  },
   skipped,
 )
 
 playConformance(
-  storeConformance('a BackendDriver that manages its sessions itself', capabilities, (store, options) =>
-    defineBackend((env) => olderDriver(store, env), options),
-  ),
+  {
+    ...storeConformance('a BackendDriver that manages its sessions itself', capabilities, (store, options) =>
+      defineBackend((env) => olderDriver(store, env), options),
+    ),
+    skip,
+  },
   skipped,
 )
 

@@ -63,7 +63,7 @@ describe(setup.name, () => {
     // These must keep a short lease for seconds, and the peers of other cases would share their thread.
     const concurrent = !name.includes('costs nobody the leadership')
     if (themes.includes(theme) && skipped === undefined)
-      it(`${theme}: ${name}`, { concurrent }, () => unlessStalled(run, timing.heartbeatMs))
+      it(`${theme}: ${name}`, { concurrent }, unlessStalled(run, timing.heartbeatMs))
   }
 })
 

@@ -67,7 +67,7 @@ const killing = all.filter(
 )
 
 describe.concurrent('local conforms where processes are killed', () => {
-  for (const { theme, name, run } of killing) it(`${theme}: ${name}`, () => unlessStalled(run, leaseMs / 3))
+  for (const { theme, name, run } of killing) it(`${theme}: ${name}`, unlessStalled(run, leaseMs / 3))
 })
 
 it('plays every case that kills', () => expect(killing.length).toBeGreaterThanOrEqual(5))

@@ -108,7 +108,9 @@ export function playOnServers(suite: ServerSuite, leftOut: readonly string[]): v
   describe(`${suite.name} conforms`, () => {
     for (const { theme, name, skipped, run } of cases)
       if (skipped === undefined)
-        it(`${theme}: ${name}`, { concurrent: theme !== RUNS_ALONE }, () =>
+        it(
+          `${theme}: ${name}`,
+          { concurrent: theme !== RUNS_ALONE },
           unlessStalled(run, toleratedStallMs, server),
         )
   })

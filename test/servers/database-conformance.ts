@@ -136,7 +136,7 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
   describe(`${name} that restarts conforms`, () => {
     for (const { theme, name: claim, run } of restarting) {
       if (left.some((each) => each.name === claim))
-        it(`${theme}: ${claim}`, () => unlessStalled(run, toleratedStallMs, server))
+        it(`${theme}: ${claim}`, unlessStalled(run, toleratedStallMs, server))
     }
   })
 }

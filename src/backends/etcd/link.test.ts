@@ -28,10 +28,11 @@ it('drop() fails a stream that has not begun', async () => {
 })
 
 it('drop() fails a request that waits for the connection', async () => {
-  const requested = link.request('POST', '/x', {})
-  const stream = requested.then((each) => once(each, 'error'))
+  const failure = link
+    .request('POST', '/x', {})
+    .then(async (stream) => (await once(stream, 'error'))[0] as unknown)
   link.drop()
-  await stream.catch(() => undefined)
+  expect(await failure).toMatchObject({ message: 'the connection was dropped' })
 })
 
 it('turns on TCP keep-alive, because a firewall may drop an idle connection', async () => {

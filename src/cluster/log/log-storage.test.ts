@@ -359,13 +359,22 @@ describe('logStorage', () => {
         details: { option: 'dataDir', value: wrong },
       })
     }
-    if (process.getuid?.() === 0) return
+  })
+
+  it('refuses a folder that this user may not read', async () => {
     const closed = freshFolder()
     await storageIn(closed).open()
     await opened.pop()?.close()
     chmodSync(closed, 0)
-    await expect(storageIn(closed).open()).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
-    chmodSync(closed, 0o700)
+    // Root may read everything.
+    const isRoot = process.getuid?.() === 0
+    if (isRoot) process.seteuid?.(65_534)
+    try {
+      await expect(storageIn(closed).open()).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
+    } finally {
+      if (isRoot) process.seteuid?.(0)
+      chmodSync(closed, 0o700)
+    }
   })
 
   // Node's own recursive `mkdirSync` never returns for this path.

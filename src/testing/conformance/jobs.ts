@@ -38,9 +38,16 @@ export const jobs = theme('jobs', ({ it, when }) => {
   when({ mode: 'once', unless }, () => {
     it('with a memo, a tick of a job runs once, and its record outlives the replicas', async (scene) => {
       const runs: number[] = []
-      const ask = (on: Jobs, tick: number): Promise<unknown> => on.run(JOB, tick, () => runs.push(tick))
+      const ask = (on: Jobs, tick: number): Promise<unknown> =>
+        on.run(JOB, tick, () => {
+          scene.assertSafe(!runs.includes(tick), `tick ${tick} begins only once`)
+          runs.push(tick)
+        })
       const [a, b] = [await replica(scene, 'a'), await replica(scene, 'b')]
-      if (a === undefined || b === undefined) return
+      if (a === undefined || b === undefined) {
+        scene.skipReason = 'it has no memo'
+        return
+      }
       for (const tick of [1, 2])
         await scene.outcome(`tick ${tick}`, Promise.all([ask(a, tick), ask(b, tick)]))
       await scene.outcome('both end', Promise.all([a.close(), b.close()]))

@@ -46,7 +46,7 @@ export const leadWork = theme('lead and close', ({ it, when }) => {
     await scene.outcome('close() of a', a.election.close())
     assert.equal(await scene.outcome('lost', held.lost), 'resigned')
     const next = await scene.outcome('campaign() of b', waiting)
-    assert.ok(next.token > held.token, 'the token grew')
+    scene.assertSafe(next.token > held.token, 'the token grows')
   })
 
   it('close() settles every wait, and later calls are refused with CLOSED', async (scene) => {
@@ -89,7 +89,7 @@ export const leadWork = theme('lead and close', ({ it, when }) => {
       const all = (): readonly Leadership[] => [...a.held, ...b.held]
       const valid = (): number => all().filter((leadership) => leadership.isValid()).length
       const oneWorks = (): boolean => {
-        assert.ok(valid() <= 1, 'two are valid at once')
+        scene.assertSafe(valid() <= 1, 'at most one leadership is valid')
         return valid() === 1
       }
       await scene.until('one of them works', oneWorks)
@@ -102,7 +102,7 @@ export const leadWork = theme('lead and close', ({ it, when }) => {
         await scene.stays('the other goes on', 2 * scene.leaseMs, oneWorks)
       }
       const tokens = new Set(all().map(({ token }) => token))
-      assert.equal(tokens.size, all().length, 'every leadership has a token of its own')
+      scene.assertSafe(tokens.size === all().length, 'every leadership has a token of its own')
       stop.abort()
       await scene.outcome('lead() of a', a.leading, scene.expiryMs)
       await scene.outcome('lead() of b', b.leading, scene.expiryMs)

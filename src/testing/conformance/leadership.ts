@@ -131,13 +131,16 @@ export const leadership = theme('leadership', ({ it, when }) => {
         return next.leadership !== undefined
       }
       await scene.until('b leads', otherLeads, scene.expiryMs)
-      assert.equal(overlaps, false, 'a was valid while b led')
+      scene.assertSafe(!overlaps, 'a is not valid while b leads')
       assert.equal(held.signal.aborted, true)
       assert.equal(order[0], 'abort, valid: false')
       assert.match(order[1] ?? 'lost is pending', /^lost: (expired|session-lost), aborted: true$/)
-      assert.ok((next.leadership?.token ?? 0n) > held.token, 'the token grew')
+      scene.assertSafe((next.leadership?.token ?? 0n) > held.token, 'the token grows')
       await scene.reconnect(a)
-      await scene.stays('a stays lost', 3 * scene.leaseMs, () => !held.isValid())
+      await scene.stays('a stays lost', 3 * scene.leaseMs, () => {
+        scene.assertSafe(!held.isValid(), 'a lost leadership never becomes valid again')
+        return true
+      })
     })
   })
 
@@ -172,7 +175,7 @@ export const leadership = theme('leadership', ({ it, when }) => {
       await scene.disconnect(a)
       await scene.evidence('a')
       await scene.until('b leads', () => next.leadership !== undefined)
-      assert.ok((next.leadership?.token ?? 0n) > held.token, 'the token grew')
+      scene.assertSafe((next.leadership?.token ?? 0n) > held.token, 'the token grows')
       await scene.reconnect(a)
       await scene.outcome('lost of a', held.lost, scene.expiryMs)
     })

@@ -82,7 +82,7 @@ export const operator = theme('operator', ({ it, when }) => {
       await scene.stays('nobody follows while the work drains', scene.leaseMs, () => !isFollowed)
       finish()
       const second = await scene.outcome('campaign() of b', waiting)
-      assert.ok(second.token > first.token)
+      scene.assertSafe(second.token > first.token, 'the token grows')
       await scene.outcome('resign() of b', second.resign())
       await scene.until('a works again', () => held.length === 2, scene.expiryMs)
       stop.abort()

@@ -46,6 +46,8 @@ export class Scene implements Stage {
   readonly longLeaseMs: number
   /** Rules that were broken so far. */
   readonly breaches: string[] = []
+  /** Set by a case that finds that it does not apply. */
+  skipReason: string | undefined
   readonly #world: ConformanceWorld
   readonly #backends = new Set<Backend>()
   readonly #disconnected = new Set<Backend>()
@@ -227,6 +229,12 @@ export class Scene implements Stage {
 
   breach(what: string): void {
     this.breaches.push(what)
+  }
+
+  /** Asserts a rule that must hold however slow the machine is. */
+  assertSafe(holds: boolean, rule: string): void {
+    if (!holds) this.breach(rule)
+    assert.ok(holds, rule)
   }
 
   granted(winner: RecordedCandidacy, token: bigint): void {

@@ -25,7 +25,10 @@ export const schedule = theme('schedule', ({ it, when }) => {
       const fire = (on: Schedule, id: string, tick: number): Promise<unknown> =>
         scene.outcome(
           `tick ${tick} on ${id}`,
-          on.run('job', tick, () => runs.push(`${id}${tick}`)),
+          on.run('job', tick, () => {
+            scene.assertSafe(!runs.some((run) => run.endsWith(`${tick}`)), `tick ${tick} begins only once`)
+            runs.push(`${id}${tick}`)
+          }),
         )
       const a = await replica(scene, 'a')
       await scene.until('a leads', () => a.leadership !== undefined)

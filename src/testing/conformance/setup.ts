@@ -89,6 +89,9 @@ export interface ConformanceCase {
   readonly theme: string
   /** Why the case does not apply to this backend. Undefined if it does. */
   readonly skipped: string | undefined
-  /** Rejects with what was expected and what was found. */
-  run(): Promise<void>
+  /**
+   * Rejects with what was expected and what was found. A case that finds only while it runs that it does not apply calls
+   * `test.skip`, which Vitest and `node:test` pass to a test.
+   */
+  run(test?: { skip?(reason: string): unknown }): Promise<void>
 }

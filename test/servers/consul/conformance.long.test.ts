@@ -67,8 +67,7 @@ const restarting = backendConformance({
 
 describe.concurrent('consul that restarts conforms', () => {
   for (const { theme, name, run } of restarting) {
-    if (left.some((each) => each.name === name))
-      it(`${theme}: ${name}`, () => unlessStalled(run, toleratedStallMs))
+    if (left.some((each) => each.name === name)) it(`${theme}: ${name}`, unlessStalled(run, toleratedStallMs))
   }
 })
 

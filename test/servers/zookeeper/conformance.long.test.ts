@@ -55,7 +55,7 @@ describe.concurrent('zookeeper conforms, on a server that restarts', () => {
     ),
   )
   for (const { theme, name, run } of backendConformance(suite))
-    if (restarting.has(name)) it(`${theme}: ${name}`, () => unlessStalled(run, leaseMs / 3))
+    if (restarting.has(name)) it(`${theme}: ${name}`, unlessStalled(run, leaseMs / 3))
 })
 
 function worldOn(servers: ZooKeeperServers, close: () => Promise<void>): ConformanceWorld {
