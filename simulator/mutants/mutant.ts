@@ -16,6 +16,8 @@ export interface Mutant {
   readonly source: string
   /** The path in the repository. Null: only seeds of the simulator detect the bug. */
   readonly test: string | null
+  /** A part of the name of the test that fails. It is tried first, which saves minutes in a slow file. */
+  readonly case?: string | undefined
   /** Relative to `src/`. */
   readonly file: string
   /** Whole lines that occur exactly once in the file. */
@@ -24,7 +26,7 @@ export interface Mutant {
 }
 
 const FORMAT =
-  /^claim: (?<claim>.+)\nsource: (?<source>.+)\n(?:test: (?<test>.+)\n)?\n--- src\/(?<file>.+)\n(?<lines>(?:(?:[ +-].*)?\n)+)$/
+  /^claim: (?<claim>.+)\nsource: (?<source>.+)\n(?:test: (?<test>.+)\n)?(?:case: (?<case>.+)\n)?\n--- src\/(?<file>.+)\n(?<lines>(?:(?:[ +-].*)?\n)+)$/
 
 /** The folder of `package.json`. @throws UNSUPPORTED outside of a clone that was built */
 export function cloneRoot(folder = import.meta.dirname): string {
@@ -51,12 +53,13 @@ export function readMutant(path: string): Mutant {
     claim = '',
     source = '',
     test = null,
+    case: testCase,
     file = '',
     lines = '',
   } = FORMAT.exec(readFileSync(path, 'utf8'))?.groups ?? {}
   const textOf = (removed: '+' | '-'): string =>
     lines.replaceAll(/^(.?)(.*\n)/gm, (_, sign, text) => (sign === removed ? '' : text))
-  const mutant = { name, claim, source, test, file, find: textOf('+'), replace: textOf('-') }
+  const mutant = { name, claim, source, test, case: testCase, file, find: textOf('+'), replace: textOf('-') }
   if (claim === '') throw misfit(mutant, 'it is not in the format of the others')
   return mutant
 }

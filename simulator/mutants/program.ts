@@ -9,9 +9,12 @@ export interface Sight {
   readonly by: string
   readonly invariant: string
   readonly message: string
+  /** Absent if a whole file has failed, or a seed. */
+  readonly testName?: string
 }
 
 interface TestReport {
+  readonly numPassedTests: number
   readonly testResults: readonly {
     readonly message: string
     readonly assertionResults: readonly {
@@ -22,8 +25,9 @@ interface TestReport {
   }[]
 }
 
-/** Far longer than any test file takes on a busy machine. */
-const TEST_MS = 600_000
+/** Far longer than a test file takes on a busy machine. */
+const LONG_FILE_MS = 600_000
+const QUICK_FILE_MS = 120_000
 
 export class Program {
   readonly #root: string
@@ -37,29 +41,34 @@ export class Program {
     this.#node = withBug(root, bug)
   }
 
-  /** Runs test files until one fails. A test that does not end has failed. */
-  async test(files: readonly string[], limitMs = TEST_MS): Promise<Sight | null> {
-    if (files.length === 0) return null
+  /**
+   * Runs a test file until a test fails. A test that does not end has failed. With `names`, it runs only the tests whose
+   * name contains one of them, or all tests if there is none.
+   */
+  async test(file: string, names: readonly string[] = []): Promise<Sight | null> {
     const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'simulator/mutants/vitest.config.ts']
-    const { stdout, stderr, end } = await this.#run(
-      [...vitest, '--bail=1', '--reporter=json', ...files],
-      limitMs,
-    )
-    const by = `test:${files.join(' ')}`
+    const pattern = names.map((name) => name.replaceAll(/[^\w ]/g, '\\$&')).join('|')
+    const chosen = names.length === 0 ? [] : [`--testNamePattern=${pattern}`]
+    const limitMs = file.endsWith('.long.test.ts') ? LONG_FILE_MS : QUICK_FILE_MS
+    const args = [...vitest, '--bail=1', '--reporter=json', ...chosen, file]
+    const { stdout, stderr, end } = await this.#run(args, limitMs)
+    const by = `test:${file}`
     if (end === 'late')
       return { by, invariant: 'the tests end', message: `they still run after ${limitMs / 1000} s` }
     if (!stdout.startsWith('{')) return { by, invariant: 'the tests run', message: stderr }
-    for (const { message, assertionResults } of (JSON.parse(stdout) as TestReport).testResults) {
+    const { testResults, numPassedTests } = JSON.parse(stdout) as TestReport
+    for (const { message, assertionResults } of testResults) {
       const failed = assertionResults.find(({ status }) => status === 'failed')
       if (failed !== undefined)
         return {
           by,
           invariant: failed.fullName,
+          testName: failed.fullName,
           message: failed.failureMessages[0]?.split('\n    at ')[0] ?? '',
         }
       if (message !== '') return { by, invariant: 'the tests run', message }
     }
-    return null
+    return numPassedTests === 0 && names.length > 0 ? this.test(file) : null
   }
 
   /** Plays seeds until one detects a violation, or the time is up. */

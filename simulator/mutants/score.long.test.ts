@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { dirname, join } from 'node:path'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { groupGone } from '../../src/cli/commands/run/process-group.ts'
 import { isMandateError } from '../../src/errors.ts'
 import { cloneRoot } from './mutant.ts'
@@ -34,6 +34,31 @@ it('reports which planted bugs are detected, and by which test or seed', async (
   expect(harmful).toMatchObject({ caught: true, by: 'test:src/lease/deadline.test.ts' })
   expect(harmless).toMatchObject({ caught: false, by: null, invariant: null, seedsTried: 1, firstSeed: null })
   expect(lines).toHaveLength(3)
+})
+
+it('continues a recorded run, and plants again what was missed', async () => {
+  const record = join(mkdtempSync(join(tmpdir(), 'mandate-record-')), 'record.ndjson')
+  onTestFinished(() => rmSync(dirname(record), { recursive: true }))
+  const options = {
+    folder,
+    record,
+    only: ['harmful', 'harmless'],
+    seeds: 1,
+    stopsAtFirstSight: true,
+    progress() {},
+  }
+  const [first, second] = [await scoreMutants(options), await scoreMutants(options)]
+  expect(first.mutants).toMatchObject([{ caught: true, seedsTried: 0 }, { caught: false }])
+  expect(second.mutants[0]).toEqual(first.mutants[0])
+  expect(second.mutants[1]?.wallMs).not.toBe(first.mutants[1]?.wallMs)
+})
+
+it('refuses to judge a bug whose test needs a server that is missing', async () => {
+  const other = mkdtempSync(join(tmpdir(), 'mandate-planted-'))
+  onTestFinished(() => rmSync(other, { recursive: true }))
+  const head = 'claim: Nothing is broken.\nsource: this test\ntest: test/servers/absent/a.long.test.ts\n'
+  writeFileSync(join(other, 'bug.diff'), `${head}\n--- src/lease/deadline.ts\n-${line}\n`)
+  await expect(scoreMutants({ folder: other })).rejects.toThrow('npm run servers absent')
 })
 
 it('refuses a name that no planted bug has', async () => {

@@ -4,9 +4,11 @@
  */
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { MandateError } from '../../src/errors.ts'
 import { cloneRoot, readMutants, type Mutant } from './mutant.ts'
 import { Program, type Sight } from './program.ts'
+import { ScoreRecord } from './record.ts'
 import { worldOf } from './seeds.ts'
 
 export interface ScoreOptions {
@@ -18,6 +20,10 @@ export interface ScoreOptions {
   readonly seeds?: number | undefined
   /** @default 1 */
   readonly firstSeed?: number | undefined
+  /** Plays no seeds for a bug that its test has detected, which is several times faster. @default false */
+  readonly stopsAtFirstSight?: boolean | undefined
+  /** A file that collects the detected bugs. Those that it holds already are not planted again. @default none */
+  readonly record?: string | undefined
   /** The number of processes. @default one per core */
   readonly parallel?: number | undefined
   /** Called with a line for each bug. @default prints to stderr */
@@ -36,6 +42,8 @@ export interface MutantScore {
   /** The test that failed, or the invariant. */
   readonly invariant: string | null
   readonly message: string | null
+  /** Null unless a single test has failed. */
+  readonly testName: string | null
   /** The number of seeds, including the one that detected it. */
   readonly seedsTried: number
   readonly firstSeed: string | null
@@ -59,12 +67,12 @@ export interface ScoreReport {
 
 /** The real time for the seeds of one bug, if its test has detected it, and if not. */
 const SEEN_MS = 6_000
-const UNSEEN_MS = 60_000
-/** The time limit for all tests, and for the seeds of one engine, without a bug. */
+const UNSEEN_MS = 180_000
+/** The time limit for the seeds of one engine without a bug. */
 const CLEAN_MS = 1_800_000
 
 /**
- * @throws UNSUPPORTED outside of a clone with its development tools
+ * @throws UNSUPPORTED outside of a clone with its development tools, or without a server that a test needs
  * @throws INVALID_OPTIONS for an unknown name, or a bug that does not fit the code
  */
 export async function scoreMutants(options: ScoreOptions = {}): Promise<ScoreReport> {
@@ -79,19 +87,32 @@ export async function scoreMutants(options: ScoreOptions = {}): Promise<ScoreRep
   const root = cloneRoot()
   const folder = options.folder ?? join(root, 'mutants')
   const mutants = chosen(readMutants(folder), options.only)
-  let done = 0
-  const scores = await eachInTurn(mutants, parallel, async (mutant) => {
+  await requireServers(root, mutants)
+  const record = options.record === undefined ? undefined : new ScoreRecord<MutantScore>(root, options.record)
+  const plant = async (mutant: Mutant): Promise<MutantScore> => {
     const beganAt = performance.now()
     const program = new Program(root, signal, join(folder, `${mutant.name}.diff`))
-    const test = await program.test(mutant.test === null ? [] : [mutant.test])
+    const test = mutant.test === null ? null : await failingTest(program, mutant.test, mutant.case)
     const order = { world: worldOf(mutant.file), firstSeed, seeds }
-    const { tried, sight } = await program.play(order, test === null ? UNSEEN_MS : SEEN_MS)
+    const { tried, sight } =
+      test !== null && options.stopsAtFirstSight === true
+        ? { tried: 0, sight: null }
+        : await program.play(order, test === null ? UNSEEN_MS : SEEN_MS)
     const score = scoreOf(mutant, test, sight, { seedsTried: tried, wallMs: performance.now() - beganAt })
+    if (score.caught) record?.add(mutant, score)
+    return score
+  }
+  let done = 0
+  const scores = await eachInTurn(mutants, parallel, async (mutant) => {
+    const score = record?.get(mutant) ?? (await plant(mutant))
     done += 1
     progress(`${String(done).padStart(3)}/${mutants.length} ${lineOf(score)}`)
     return score
   })
-  const cleanFailures = await failuresOf(new Program(root, signal), scores, firstSeed)
+  const controls = controlsOf(new Program(root, signal), scores, firstSeed)
+  const cleanFailures = (await eachInTurn(controls, parallel, (run) => run())).filter(
+    (sight) => sight !== null,
+  )
   for (const { by, invariant, message } of cleanFailures)
     progress(`WITHOUT a planted bug fails ${by}: ${invariant}: ${message}`)
   const missed = scores.filter(({ caught }) => !caught).map(({ name }) => name)
@@ -107,21 +128,51 @@ export async function scoreMutants(options: ScoreOptions = {}): Promise<ScoreRep
   }
 }
 
-/** Repeats the tests and seeds that detected a bug, without a bug. All must pass. */
-async function failuresOf(
+/** If the named case passes, the whole file decides. */
+async function failingTest(program: Program, file: string, hint: string | undefined): Promise<Sight | null> {
+  return (hint === undefined ? null : await program.test(file, [hint])) ?? program.test(file)
+}
+
+/** The tests and seeds that detected a bug. Without a bug, all of them must pass. */
+function controlsOf(
   program: Program,
   scores: readonly MutantScore[],
   firstSeed: number,
-): Promise<Sight[]> {
-  const tests = scores.flatMap(({ by }) => (by?.startsWith('test:') ? [by.slice('test:'.length)] : []))
-  const failures = [await program.test([...new Set(tests)], CLEAN_MS)]
-  for (const world of new Set(scores.map(({ file }) => worldOf(file)))) {
+): (() => Promise<Sight | null>)[] {
+  const files = new Set(
+    scores.flatMap(({ by }) => (by?.startsWith('test:') ? [by.slice('test:'.length)] : [])),
+  )
+  const tests = [...files].map((file) => async () => {
+    const names = scores.filter(({ by }) => by === `test:${file}`).map(({ testName }) => testName)
+    // Only a long file is worth narrowing down.
+    const isNarrowed = file.endsWith('.long.test.ts') && names.every((name) => name !== null)
+    return program.test(file, isNarrowed ? names : [])
+  })
+  const seeds = [...new Set(scores.map(({ file }) => worldOf(file)))].flatMap((world) => {
     const ofWorld = scores.filter(({ file }) => worldOf(file) === world)
-    const lastSeed = Math.max(...ofWorld.map((score) => Number(score.firstSeed ?? 0)))
-    const order = { world, firstSeed, seeds: lastSeed + 1 - firstSeed }
-    failures.push((await program.play(order, CLEAN_MS)).sight)
+    const count = Math.max(...ofWorld.map((score) => Number(score.firstSeed ?? 0))) + 1 - firstSeed
+    return count > 0
+      ? [async () => (await program.play({ world, firstSeed, seeds: count }, CLEAN_MS)).sight]
+      : []
+  })
+  return [...seeds, ...tests]
+}
+
+/** Without its server a test fails with or without a bug, which says nothing about the bug. */
+async function requireServers(root: string, mutants: readonly Mutant[]): Promise<void> {
+  const { findServer } = (await import(pathToFileURL(join(root, 'scripts/servers.mjs')).href)) as {
+    findServer(name: string): unknown
   }
-  return failures.filter((sight) => sight !== null)
+  const needed = new Set(
+    mutants.flatMap(({ test }) => /^test\/servers\/([^/]+)\//.exec(test ?? '')?.[1] ?? []),
+  )
+  const missing = [...needed].filter((name) => findServer(name) === undefined)
+  if (missing.length === 0) return
+  throw new MandateError(
+    'UNSUPPORTED',
+    `The tests of some planted bugs need servers that are not here. Run: npm run servers ${missing.join(' ')}`,
+    { feature: 'simulate --mutants' },
+  )
 }
 
 function chosen(mutants: readonly Mutant[], only: readonly string[] | undefined): readonly Mutant[] {
@@ -150,6 +201,7 @@ function scoreOf(
     by: test?.by ?? (seed === null ? null : 'seed'),
     invariant: sight?.invariant ?? null,
     message: sight?.message ?? null,
+    testName: test?.testName ?? null,
     firstSeed: seed?.by ?? null,
     seedInvariant: seed?.invariant ?? null,
     ...costs,

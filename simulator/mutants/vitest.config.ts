@@ -6,6 +6,7 @@ import { plant, readMutant } from './mutant.ts'
 const root = join(import.meta.dirname, '../..')
 const path = process.env['MANDATE_PLANTED_BUG']
 const mutant = path === undefined ? null : readMutant(path)
+const planted = mutant && join(root, 'src', mutant.file)
 
 export default defineConfig({
   root,
@@ -13,8 +14,10 @@ export default defineConfig({
     {
       name: 'planted-bug',
       enforce: 'pre',
-      transform: (code, id) =>
-        mutant !== null && id === join(root, 'src', mutant.file) ? plant(mutant, code) : undefined,
+      // The module with the bug must neither come from the cache nor get into it.
+      configureVitest: ({ experimental_defineCacheKeyGenerator: defineKey }) =>
+        defineKey(({ id }) => (id === planted ? false : undefined)),
+      transform: (code, id) => (mutant !== null && id === planted ? plant(mutant, code) : undefined),
     },
   ],
   test: {
@@ -22,5 +25,9 @@ export default defineConfig({
     pool: 'forks',
     isolate: false,
     testTimeout: 120_000,
+    hookTimeout: 180_000,
+    expect: { poll: { timeout: 10_000 } },
+    // Hundreds of runs load the same modules.
+    experimental: { fsModuleCache: true, fsModuleCachePath: join(root, '.cache/mutants/modules') },
   },
 })

@@ -441,6 +441,18 @@ describe('Raft Figure 2, while the disk is busy with an earlier write', () => {
   })
 })
 
+describe('Raft §7: log compaction', () => {
+  it('a follower that lacks discarded entries gets a snapshot, and no second one while it is on its way', () => {
+    const raft = leader({ terms: [1, 1] })
+    acknowledge(raft, 'b')
+    step(raft, { type: 'compact', index: 3 })
+    const snapshot = { type: 'send-snapshot', to: 'c' }
+    const refusal = { type: 'append-reply', term: 2, accepted: false, matchIndex: 1 } as const
+    expect(receive(raft, 'c', refusal)).toContainEqual(snapshot)
+    expect(step(raft, { type: 'propose', data: ['x'] })).not.toContainEqual(snapshot)
+  })
+})
+
 describe('Raft §8: clients', () => {
   it('a new leader appends a no-op, and serves reads only once that is committed', () => {
     const raft = leader({ terms: [1, 1] })
