@@ -176,3 +176,11 @@ it.each(['expired', 'session-lost', 'suspended'] as const)(
 it('run() refuses a function', async () => {
   await expect(testCluster().run((() => 1) as never)).rejects.toThrow('run needs a promise')
 })
+
+it('starts the clocks of all processes at a given time', () => {
+  const now = new Date('2027-03-01T02:59:00Z')
+  expect(testCluster({ now }).process('a').clock.wallMs()).toBe(now.getTime())
+  expect(() => testCluster({ now: new Date('soon') })).toThrow(
+    expect.objectContaining({ code: 'INVALID_OPTIONS', details: expect.objectContaining({ option: 'now' }) }),
+  )
+})

@@ -8,6 +8,7 @@ import type { Leadership } from '../election/leadership.ts'
 import type { ElectionOptions } from '../election/options.ts'
 import { checkKeys } from '../election/options.ts'
 import { MandateError } from '../errors.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 import type { Random } from '../seams/random.ts'
 import { leaderHistory } from './leader-history.ts'
 import type { LeaderHistory } from './leader-history.ts'
@@ -20,6 +21,8 @@ export interface TestClusterOptions {
   readonly leaseMs?: number | undefined
   /** Seed of the random retry delays. The same seed gives the same run. @default 1 */
   readonly seed?: number | undefined
+  /** Where the wall clocks start, as a date or in ms since 1970. @default 2023-11-14T22:13:20Z */
+  readonly now?: Date | number | undefined
 }
 
 /**
@@ -94,19 +97,27 @@ export interface TestCluster {
 
 const PATIENCE_MS = 60_000
 
+/** @throws INVALID_OPTIONS */
 export function testCluster(options: TestClusterOptions = {}): TestCluster {
-  checkKeys(options, ['leaseMs', 'seed'], '')
+  checkKeys(options, ['leaseMs', 'seed', 'now'], '')
   return new MemoryCluster(options)
 }
 
+function wallMsOf(now: unknown): number {
+  const wallMs: unknown = now?.valueOf()
+  if (typeof wallMs === 'number' && Number.isFinite(wallMs)) return wallMs
+  throw invalidOption('now', now, 'a Date or ms since 1970')
+}
+
 class MemoryCluster implements TestCluster {
-  readonly clock = manualClock()
+  readonly clock: ManualClock
   readonly space: MemorySpace
   readonly history = leaderHistory({ now: () => this.clock.trueMs() })
   readonly #leaseMs: number
   readonly #random: Random
 
-  constructor({ leaseMs = 1000, seed = 1 }: TestClusterOptions) {
+  constructor({ leaseMs = 1000, seed = 1, now }: TestClusterOptions) {
+    this.clock = manualClock(now === undefined ? {} : { wallMs: wallMsOf(now) })
     this.#leaseMs = leaseMs
     this.#random = seededRandom(seed)
     this.space = memorySpace({ clock: this.clock, random: this.#random })

@@ -13,7 +13,10 @@ export async function documentedExample<Exports>(page: string, heading = ''): Pr
   const folder = new URL(`.cache/examples/`, root)
   mkdirSync(folder, { recursive: true })
   const file = fileURLToPath(new URL(`${(page + heading).replaceAll(/\W+/g, '-')}.ts`, folder))
-  const library = fileURLToPath(new URL('src/index.ts', root))
-  writeFileSync(file, example.replaceAll(`'mandate'`, `'${library}'`))
+  const sourceOf = (entry = ''): string => fileURLToPath(new URL(`src${entry}/index.ts`, root))
+  writeFileSync(
+    file,
+    example.replaceAll(/'mandate(\/(?:jobs|testing))?'/g, (_, entry?: string) => `'${sourceOf(entry)}'`),
+  )
   return (await import(/* @vite-ignore */ file)) as Exports
 }

@@ -149,12 +149,12 @@ describe('docs/guides/testing.md', () => {
   })
 
   it('shows tests that pass', async () => {
-    expect(await examplesOf('docs/guides/testing.md', 'testCluster(')).toHaveLength(3)
+    expect(await examplesOf('docs/guides/testing.md', 'twoBillers(')).toHaveLength(3)
   })
 
   it('names the tests that fail if the application does not check', async () => {
     const carelessly = (text: string): string => text.replace('leadership.isValid()', 'true')
-    const example = await importExample('docs/guides/testing.md', 'testCluster(', carelessly)
+    const example = await importExample('docs/guides/testing.md', 'twoBillers(', carelessly)
     const outcomes: Record<string, string> = {}
     for (const [name, run] of Object.entries(example)) {
       outcomes[name] = await run().then(

@@ -1,12 +1,12 @@
 import type { Backend } from '../../contract/backend.ts'
 import { type ClockOption, type DeprecatedClock, withBothNames } from '../../contract/clock-option.ts'
 import { Arbiter } from './arbiter.ts'
+import { defaultClock } from './default-clock.ts'
 import { Link } from './link.ts'
 import { anything, checkOptions } from '../../contract/option-problems.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
-import { systemClock } from '../../system/clock.ts'
 import { systemRandom } from '../../system/random.ts'
 
 export interface MemorySpaceOptions {
@@ -44,7 +44,7 @@ export class MemorySpace {
   /** @throws INVALID_OPTIONS */
   constructor(options: MemorySpaceOptions = {}) {
     checkOptions(options, { clock: anything, random: anything, ...CLOCK_BOUNDS_RULES })
-    this.clock = withBothNames(options.clock ?? systemClock())
+    this.clock = withBothNames(options.clock ?? defaultClock())
     this.random = options.random ?? systemRandom()
     this.maxClockDrift = options.maxClockDrift ?? 0.001
     this.tickMs = options.tickMs ?? 1

@@ -1,0 +1,23 @@
+import type { Clock, Timer } from '../../seams/clock.ts'
+import { systemClock } from '../../system/clock.ts'
+
+/**
+ * The system's clock, except that messages still arrive while a test runner fakes the timers. They would otherwise wait
+ * for a faked `setImmediate`, and a test that awaits any call would hang.
+ */
+export function defaultClock(): Clock {
+  const clock = systemClock()
+  return { ...clock, afterPoll: (run) => (areTimersFake() ? inMicrotask(run) : clock.afterPoll(run)) }
+}
+
+/** The fake timers of Vitest, Jest and Sinon all come from one library, which marks its functions. */
+function areTimersFake(): boolean {
+  return Object.hasOwn(setImmediate, 'clock') || Object.hasOwn(setTimeout, 'clock')
+}
+
+/** A real `setImmediate` would let fake time pass while a message is on its way. Jest fakes `queueMicrotask`. */
+function inMicrotask(run: () => void): Timer {
+  let isCancelled = false
+  void Promise.resolve().then(() => isCancelled || run())
+  return { cancel: () => void (isCancelled = true) }
+}
