@@ -28,7 +28,7 @@ export default {
     'apt-get',
     'micromamba',
     'openssl',
-    'xz',
+    'dpkg-query',
     'protoc',
     'unshare',
     'ip',

@@ -86,7 +86,7 @@ function main(args) {
       found.push(server)
       if (!json) tell(server)
     } catch (error) {
-      if (kind.obtainable?.() ?? true) failed++
+      if (asked.length > 0 || (kind.obtainable?.() ?? true)) failed++
       const reason = error instanceof Error ? error.message : String(error)
       console.error(`${kind.name}: ${reason}\n  by hand: ${kind.byHand}`)
     }

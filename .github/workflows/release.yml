@@ -7,20 +7,27 @@ on:
     tags: ['v*']
 permissions:
   contents: read
-  id-token: write # for the provenance that npm shows beside the package
 jobs:
+  checks:
+    uses: ./.github/workflows/ci.yml
   publish:
+    needs: checks
+    permissions:
+      contents: read
+      id-token: write # for the provenance that npm shows beside the package
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # The matrix installs the package from this repository.
       - uses: actions/setup-node@v5
         with:
           node-version: 24
           registry-url: https://registry.npmjs.org
       - name: The tag names the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
-      - run: .ci/run
+      - run: .ci/run matrix
       - name: Provenance needs the address of this repository
         run: npm pkg set repository.type=git repository.url="git+https://github.com/$GITHUB_REPOSITORY.git"
       - run: npm publish --provenance --access public

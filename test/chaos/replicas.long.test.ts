@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { ChaosCluster, type Place } from './cluster.ts'
 import { missingForHosts } from './hosts.ts'
 
-test('replicas keep electing leaders after a new address and a partition', async (context) => {
+test('replicas keep electing leaders after a new address and a partition (needs root)', async (context) => {
   const missing = missingForHosts()
   if (missing !== undefined) context.skip(missing)
   const folder = mkdtempSync(join(tmpdir(), 'mandate-replicas-'))

@@ -14,7 +14,7 @@ const onlyWith = (kept: string) => ['setpriv', '--inh-caps=-all', `--bounding-se
 const probe = [...onlyWith('+setuid').slice(1), 'test', '-r', import.meta.filename]
 const mayDrop = process.getuid?.() === 0 && spawnSync('setpriv', probe).status === 0
 
-describe.runIf(mayDrop)('root', { concurrent: true }, () => {
+describe.runIf(mayDrop)('capabilities (needs root)', { concurrent: true }, () => {
   const job = `${asNobody} sh -c 'echo $$; exec sleep 600'`
 
   test.for([

@@ -78,77 +78,82 @@ test('wrong arguments end with the matching exit code, and print no object', asy
   }
 })
 
-describe.runIf(mayMount)('with the files of deploy/Dockerfile, its user and a read-only root', () => {
-  let server: FakeApiServer
-  beforeEach(async () => void (server = await FakeApiServer.start()))
-  afterEach(() => server.close())
+describe.runIf(mayMount)(
+  'with the files of deploy/Dockerfile, its user and a read-only root (needs root)',
+  () => {
+    let server: FakeApiServer
+    beforeEach(async () => void (server = await FakeApiServer.start()))
+    afterEach(() => server.close())
 
-  /** The settings that the kubelet gets, and the connection to an API server. */
-  async function podOf(...flags: readonly string[]) {
-    const { stdout } = await stage.finish(['manifests', 'billing', ...flags])
-    const { spec } = parseAllDocuments(stdout).at(-1)!.toJS() as { spec: { template: { spec: PodSpec } } }
-    const config = {
-      'current-context': 'test',
-      contexts: [{ name: 'test', context: { cluster: 'test' } }],
-      clusters: [{ name: 'test', cluster: { server: server.url } }],
+    /** The settings that the kubelet gets, and the connection to an API server. */
+    async function podOf(...flags: readonly string[]) {
+      const { stdout } = await stage.finish(['manifests', 'billing', ...flags])
+      const { spec } = parseAllDocuments(stdout).at(-1)!.toJS() as { spec: { template: { spec: PodSpec } } }
+      const config = {
+        'current-context': 'test',
+        contexts: [{ name: 'test', context: { cluster: 'test' } }],
+        clusters: [{ name: 'test', cluster: { server: server.url } }],
+      }
+      const surroundings = {
+        env: { KUBECONFIG: '/tmp/kubeconfig' },
+        files: { kubeconfig: JSON.stringify(config) },
+      }
+      return { pod: spec.template.spec, surroundings }
     }
-    const surroundings = {
-      env: { KUBECONFIG: '/tmp/kubeconfig' },
-      files: { kubeconfig: JSON.stringify(config) },
-    }
-    return { pod: spec.template.spec, surroundings }
-  }
 
-  test('`mandate run` leads, its program can write only to /tmp, and both end on SIGTERM', async () => {
-    const { pod, surroundings } = await podOf()
-    const program = `
+    test('`mandate run` leads, its program can write only to /tmp, and both end on SIGTERM', async () => {
+      const { pod, surroundings } = await podOf()
+      const program = `
       const tryIn = (folder) => { try { require('fs').writeFileSync(folder + '/file', ''); return 'written' } catch ({ code }) { return code } }
       process.on('SIGTERM', () => process.exit(0))
       setInterval(() => undefined, 1000)
       const written = ['/tmp', '/opt/program'].map(tryIn)
       console.log(JSON.stringify({ event: 'start', pid: process.pid, user: process.getuid() + ':' + process.getgid(), written }))`
-    const container = startContainer(stage, pod, pod.containers[0]!, { ...surroundings, program })
-    await container.commandPid()
-    const { user } = imageIn(join(stage.folder, 'compared'))
-    expect(container.told('start')).toMatchObject([{ user, written: ['written', 'EROFS'] }])
-    container.kill('SIGTERM')
-    expect(await container.ended, container.stderr).toBe(0)
-    expect(container.events('resigned')).toHaveLength(1)
-  })
+      const container = startContainer(stage, pod, pod.containers[0]!, { ...surroundings, program })
+      await container.commandPid()
+      const { user } = imageIn(join(stage.folder, 'compared'))
+      expect(container.told('start')).toMatchObject([{ user, written: ['written', 'EROFS'] }])
+      container.kill('SIGTERM')
+      expect(await container.ended, container.stderr).toBe(0)
+      expect(container.events('resigned')).toHaveLength(1)
+    })
 
-  test('`mandate run` with --probes is ready when it has reached the API server', async () => {
-    const { pod, surroundings } = await podOf('--probes')
-    const [given] = pod.containers
-    // Another program may use the port of the manifest on this machine.
-    const args = given!.args.map((arg) => (arg === ':4040' ? '127.0.0.1:0' : arg))
-    const program = `console.log(JSON.stringify({ event: 'start', pid: process.pid })); setInterval(() => undefined, 1000)`
-    const container = startContainer(stage, pod, { ...given!, args }, { ...surroundings, program })
-    await container.commandPid()
-    const url = container.events().flatMap(({ msg }) => /^answering on (.*)$/.exec(String(msg))?.[1] ?? [])[0]
-    await answers(container, url ?? '', '/readyz', led)
-  })
+    test('`mandate run` with --probes is ready when it has reached the API server', async () => {
+      const { pod, surroundings } = await podOf('--probes')
+      const [given] = pod.containers
+      // Another program may use the port of the manifest on this machine.
+      const args = given!.args.map((arg) => (arg === ':4040' ? '127.0.0.1:0' : arg))
+      const program = `console.log(JSON.stringify({ event: 'start', pid: process.pid })); setInterval(() => undefined, 1000)`
+      const container = startContainer(stage, pod, { ...given!, args }, { ...surroundings, program })
+      await container.commandPid()
+      const url = container
+        .events()
+        .flatMap(({ msg }) => /^answering on (.*)$/.exec(String(msg))?.[1] ?? [])[0]
+      await answers(container, url ?? '', '/readyz', led)
+    })
 
-  test('`mandate run` accepts the times of the shortest preset', async () => {
-    const { pod, surroundings } = await podOf('--preset', 'fast')
-    const program = `console.log(JSON.stringify({ event: 'start', pid: process.pid }))`
-    const container = startContainer(stage, pod, pod.containers[0]!, { ...surroundings, program })
-    expect(await container.commandPid(), container.stderr).toBeGreaterThan(0)
-  })
+    test('`mandate run` accepts the times of the shortest preset', async () => {
+      const { pod, surroundings } = await podOf('--preset', 'fast')
+      const program = `console.log(JSON.stringify({ event: 'start', pid: process.pid }))`
+      const container = startContainer(stage, pod, pod.containers[0]!, { ...surroundings, program })
+      expect(await container.commandPid(), container.stderr).toBeGreaterThan(0)
+    })
 
-  test('`mandate serve` answers the probes without a writable folder, and ends on SIGTERM', async () => {
-    const { pod, surroundings } = await podOf('--sidecar')
-    const sidecar = pod.initContainers![0]!
-    // Another program may use the port of the manifest on this machine.
-    const args = [...sidecar.args.map((arg) => (arg === ':4040' ? '127.0.0.1:0' : arg)), '--json']
-    const container = startContainer(stage, pod, { ...sidecar, args }, surroundings)
-    await until(
-      () => container.events('elected').length > 0,
-      'the election',
-      () => container.stderr,
-    )
-    const { url } = JSON.parse(container.stdout) as { readonly url: string }
-    for (const path of ['/readyz', '/livez']) expect((await fetch(`${url}${path}`)).status).toBe(200)
-    container.kill('SIGTERM')
-    expect(await container.ended, container.stderr).toBe(0)
-  })
-})
+    test('`mandate serve` answers the probes without a writable folder, and ends on SIGTERM', async () => {
+      const { pod, surroundings } = await podOf('--sidecar')
+      const sidecar = pod.initContainers![0]!
+      // Another program may use the port of the manifest on this machine.
+      const args = [...sidecar.args.map((arg) => (arg === ':4040' ? '127.0.0.1:0' : arg)), '--json']
+      const container = startContainer(stage, pod, { ...sidecar, args }, surroundings)
+      await until(
+        () => container.events('elected').length > 0,
+        'the election',
+        () => container.stderr,
+      )
+      const { url } = JSON.parse(container.stdout) as { readonly url: string }
+      for (const path of ['/readyz', '/livez']) expect((await fetch(`${url}${path}`)).status).toBe(200)
+      container.kill('SIGTERM')
+      expect(await container.ended, container.stderr).toBe(0)
+    })
+  },
+)

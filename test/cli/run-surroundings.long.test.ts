@@ -65,7 +65,7 @@ const mayUnshare = works('unshare', ...newPidNamespace.slice(1), 'true')
 const orphans =
   'for i in 1 2 3; do (sleep 0.2 &); done; sleep 1; grep -l "^State:.Z" /proc/[0-9]*/status 2>/dev/null | wc -l'
 
-describe.runIf(mayUnshare)('as the first process', { concurrent: true }, () => {
+describe.runIf(mayUnshare)('as the first process (needs root)', { concurrent: true }, () => {
   test('passes signals and the code on, and reports that it cannot collect orphans', async ({ stage }) => {
     const mandate = stage.start([...memory, ...json, '--', node, job, 'orderly'], {}, newPidNamespace)
     await until(

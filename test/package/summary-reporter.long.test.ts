@@ -18,6 +18,7 @@ afterAll(() => {
 function run(
   text: string,
   env: Record<string, string> = {},
+  lines = 1,
 ): { status: number | null; lastLine: string | undefined } {
   writeFileSync(
     join(folder, 'sample.test.ts'),
@@ -25,13 +26,13 @@ function run(
   )
   const args = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--root', folder]
   args.push('--reporter=default', `--reporter=${join(root, 'scripts/summary-reporter.mjs')}`)
-  const { MANDATE_REQUIRE_SERVERS: _, ...inherited } = process.env
+  const { MANDATE_REQUIRE_SERVERS: _, MANDATE_TEST_REPORT: __, ...inherited } = process.env
   const child = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     cwd: folder,
     env: { ...inherited, ...env },
   })
-  return { status: child.status, lastLine: child.stdout.trimEnd().split('\n').at(-1) }
+  return { status: child.status, lastLine: child.stdout.trimEnd().split('\n').slice(-lines).join('\n') }
 }
 
 describe('the last line of a test run', () => {
@@ -55,5 +56,20 @@ describe('the last line of a test run', () => {
     expect(run(mixed)).toEqual({ status: 0, lastLine: '1 passed, 0 failed, 1 skipped' })
     const required = run(mixed, { MANDATE_REQUIRE_SERVERS: 'all' })
     expect(required).toEqual({ status: 1, lastLine: '1 passed, 0 failed, 1 skipped' })
+  })
+
+  it('a run that may lack root skips only the tests that need it', () => {
+    const env = { MANDATE_REQUIRE_SERVERS: 'all', MANDATE_MAY_LACK: 'root' }
+    const excused = `it('a', () => {})\nit.skip("b (needs root)", () => {})\n`
+    expect(run(excused, env).status).toBe(0)
+    expect(run(`${excused}it.skip('c', () => {})`, env, 2)).toEqual({
+      status: 1,
+      lastLine: 'must not be skipped: c\n1 passed, 0 failed, 2 skipped',
+    })
+  })
+
+  it('follows the failures that were retried', () => {
+    const retried = "it('a', ({ task }) => { task.meta.retriedAfterStall = ['too late'] })\n"
+    expect(run(retried, {}, 3).lastLine).toMatch(/^1 retried after a stall.*\n {2}a: too late\n1 passed/)
   })
 })

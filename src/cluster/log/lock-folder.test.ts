@@ -120,7 +120,7 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
   })
 
   it.runIf(isRoot)(
-    'leaves nothing of a killed process of root that the owner of the directory cannot remove',
+    'leaves nothing of a killed process of root that the owner of the directory cannot remove (needs root)',
     async () => {
       chownSync(folder, NOBODY, NOBODY)
       const child = contender(system)
@@ -183,7 +183,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     await (await lockFolder(folder)).release()
   })
 
-  it.runIf(isRoot)('is ignored if a user without rights in the directory holds it', async () => {
+  it.runIf(isRoot)('is ignored if a user without rights in the directory holds it (needs root)', async () => {
     // A setuid-root program, like `su`, that inherits the socket.
     const program = join(parent, 'cat')
     copyFileSync('/bin/cat', program)
@@ -195,7 +195,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     await held.release()
   })
 
-  it.runIf(isRoot)('is respected if the owner of the directory holds it', async () => {
+  it.runIf(isRoot)('is respected if the owner of the directory holds it (needs root)', async () => {
     chownSync(folder, NOBODY, NOBODY)
     expect(await line(binder(nameOf(folder), NOBODY))).toBe('held')
     await expect(lockFolder(folder)).rejects.toMatchObject(refusal)
@@ -228,7 +228,7 @@ it.runIf(isLinux).each([
   expect(await line(child)).toBe(outcome)
 })
 
-it.runIf(isLinux && isRoot)('refuses a lock that this user may not read', async () => {
+it.runIf(isLinux && isRoot)('refuses a lock that this user may not read (needs root)', async () => {
   chownSync(folder, NOBODY, NOBODY)
   mkdirSync(join(folder, 'in-use.sock'), { mode: 0o700 })
   const child = start(`
@@ -241,7 +241,7 @@ it.runIf(isLinux && isRoot)('refuses a lock that this user may not read', async 
 it.runIf(isRoot).each([
   ['770', '770'],
   ['1777', '700'],
-])("in root's directory with the mode %s, the lock has the mode %s", async (mode, ofLock) => {
+])('in a directory of root with the mode %s, the lock has the mode %s (needs root)', async (mode, ofLock) => {
   chmodSync(folder, mode)
   const held = await lockFolder(folder)
   expect((statSync(join(folder, 'in-use.sock')).mode & 0o7777).toString(8)).toBe(ofLock)

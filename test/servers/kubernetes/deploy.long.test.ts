@@ -289,7 +289,7 @@ it('while the API server hangs it answers 503 but stays alive and ready, and the
 const clientGo = findServer('client-go')?.programs['candidate']
 
 it.runIf(clientGo)(
-  'it names a leading client-go candidate, and leads after that one has released',
+  'it names a leading client-go candidate, and leads after that one has released (needs client-go)',
   async () => {
     const all = await deployed('mixed', '--preset', 'fast')
     const lease = [

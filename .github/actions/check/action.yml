@@ -1,0 +1,24 @@
+name: check
+description: Runs one step of `npm run check` in a fresh checkout, after installing what it needs.
+inputs:
+  step:
+    description: The name of the step.
+    required: true
+  node:
+    description: The version of Node.js.
+    default: '20'
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-node@v5
+      with:
+        node-version: ${{ inputs.node }}
+    # MongoDB, kube-apiserver and the newer servers come from conda-forge.
+    - if: job.container.id
+      uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+    - run: .ci/run "$STEP"
+      shell: bash
+      env:
+        STEP: ${{ inputs.step }}

@@ -1,0 +1,50 @@
+# Each job runs one step of `npm run check`, which scripts/check/steps.mjs defines.
+name: ci
+on:
+  push:
+    branches: ['**']
+  pull_request:
+  workflow_call:
+permissions:
+  contents: read
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  as-user:
+    name: ${{ matrix.step }} (Node.js ${{ matrix.node }})
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [quick, source, simulated, package]
+        node: ['20']
+        include:
+          - { step: quick, node: '22' }
+          - { step: quick, node: '24' }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/check
+        with:
+          step: ${{ matrix.step }}
+          node: ${{ matrix.node }}
+
+  # The servers come from Debian's packages.
+  on-debian:
+    name: ${{ matrix.step }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    container:
+      image: buildpack-deps:bookworm
+      # The tests that need root create namespaces and drop capabilities. `processes` includes some of them.
+      options: --init ${{ (matrix.step == 'root' || matrix.step == 'processes') && '--privileged' || '' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [processes, postgres, redis, mysql, mongodb, etcd, consul, zookeeper, kubernetes, root]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/check
+        with:
+          step: ${{ matrix.step }}

@@ -1,0 +1,144 @@
+// The steps of `npm run check`. The workflows in .github/ name them, and a test keeps both in line.
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+
+/**
+ * @typedef {object} Step
+ * @property {string} name
+ * @property {readonly (readonly string[])[]} [commands] run one after the other
+ * @property {() => readonly string[]} [tests] its test files; those of several steps share one run of Vitest
+ * @property {readonly string[]} [servers] by their names in `npm run servers`
+ * @property {readonly string[]} [packages] the Debian packages that it needs
+ * @property {boolean} [needsRoot]
+ * @property {boolean} [isIdle] it has no time limits, so it can use the idle time of the long tests
+ */
+
+export const root = resolve(import.meta.dirname, '../..')
+
+/** Long tests that take much time and rarely find anything. They run every night instead of on every push. */
+const SLOW = [
+  /^simulator\/(explore\/|compare\/|mutants\/|variants\/|core\/planted-bugs|paxos\/scale|drift|evaluations)/,
+  /^src\/backends\/paxos\/cost/,
+  /^test\/bench\//,
+  /^test\/cli\/(classic-bully|compare|demo-live|playground|simulate|simulate-violation)\./,
+  /^test\/integration\/(bounded|bully-kills|snapshots)\./,
+  /^test\/playground\/browser\./,
+  /^test\/servers\/(consul|etcd|kubernetes|zookeeper)\/faults\./,
+  /^test\/servers\/(consul\/(many|server-leaves)|etcd\/(ensemble|full|rebuilt)|zookeeper\/deposed-leader)\./,
+]
+
+/** The servers of each store. The tests of a server are in the folder of its name in test/servers/. */
+const STORES = {
+  postgres: { servers: ['postgres', 'pgbouncer'], packages: ['postgresql'] },
+  redis: { servers: ['redis'] },
+  mysql: { servers: ['mariadb'] },
+  mongodb: { servers: ['mongodb'] },
+  etcd: { servers: ['etcd', 'etcd3'] },
+  consul: { servers: ['consul'] },
+  zookeeper: { servers: ['zookeeper'], packages: ['default-jdk-headless', 'python3'] },
+  kubernetes: { servers: ['kubernetes'] },
+}
+
+/** Other versions, each with the store whose tests it runs. */
+const VERSIONS = {
+  postgres18: 'postgres',
+  redis8: 'redis',
+  valkey9: 'redis',
+  'mysql8.4': 'mysql',
+  mysql9: 'mysql',
+}
+
+export const testFiles = ['src', 'simulator', 'test']
+  .flatMap((top) =>
+    readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((path) => `${top}/${path}`),
+  )
+  .filter((path) => path.endsWith('.test.ts'))
+
+const longFiles = testFiles.filter((path) => path.endsWith('.long.test.ts'))
+const isSlow = (path) => SLOW.some((pattern) => pattern.test(path))
+const serverOf = (path) => /^test\/servers\/([^/]+)\//.exec(path)?.[1]
+const isSimulated = (path) => /^(src|simulator)\/|^test\/jobs\/faults\./.test(path)
+const longTests = (belongs) => () => longFiles.filter((path) => !isSlow(path) && belongs(path))
+/** Files with a test whose name ends in, for example, `(needs root)`. */
+const testsThatNeed = (what) => () =>
+  testFiles.filter((path) => readFileSync(join(root, path), 'utf8').includes(` (needs ${what})'`))
+
+const node = (...args) => [process.execPath, ...args]
+const mandate = (...args) => node('bin/mandate.js', ...args)
+const vitest = (...args) => node('node_modules/vitest/vitest.mjs', 'run', ...args)
+/** Each run plays other seeds, and prints the command that repeats a violation. */
+const firstSeed = String(Math.floor(Math.random() * 1e9))
+
+/** What every push has to pass. @type {readonly Step[]} */
+export const pushSteps = [
+  { name: 'quick', commands: [['npm', 'test']], packages: ['openssl'] },
+  { name: 'source', commands: [node('scripts/verify.mjs', 'source')], isIdle: true },
+  { name: 'simulated', tests: longTests(isSimulated) },
+  {
+    name: 'processes',
+    tests: longTests((path) => !isSimulated(path) && serverOf(path) === undefined),
+    packages: ['busybox', 'chromium', 'iproute2', 'iptables', 'openssl', 'prometheus'],
+  },
+  ...Object.entries(STORES).map(([name, { servers, packages = [] }]) => ({
+    name,
+    tests: longTests((path) => servers.includes(serverOf(path))),
+    servers,
+    packages: ['openssl', ...packages],
+  })),
+  {
+    name: 'root',
+    tests: testsThatNeed('root'),
+    packages: ['busybox', 'iproute2', 'iptables', 'openssl'],
+    needsRoot: true,
+  },
+  {
+    name: 'package',
+    commands: [node('scripts/verify.mjs', 'package'), node('scripts/matrix.mjs', 'the tools', 'nodenext')],
+  },
+]
+
+/** @type {readonly Step[]} */
+export const nightlySteps = [
+  {
+    name: 'slow',
+    tests: () => longFiles.filter(isSlow),
+    servers: ['consul', 'etcd', 'kubernetes', 'zookeeper'],
+    packages: ['chromium', 'default-jdk-headless', 'openssl', 'tmux'],
+  },
+  {
+    name: 'demos',
+    commands: [mandate('demo', '--json'), mandate('compare', '--environment', 'processes', '--trials', '1')],
+  },
+  {
+    name: 'mutants',
+    commands: [node('scripts/mutants.mjs')],
+    servers: Object.values(STORES).flatMap(({ servers }) => servers),
+    packages: ['default-jdk-headless', 'openssl', 'postgresql', 'python3'],
+  },
+  {
+    name: 'chaos',
+    commands: [node('dist/test/chaos/main.js', '--seed', firstSeed)],
+    packages: ['iproute2', 'iptables'],
+    needsRoot: true,
+  },
+  { name: 'explore', commands: [mandate('simulate', '--explore')] },
+  {
+    name: 'seeds',
+    commands: ['raft', 'paxos', 'bully'].map((protocol) =>
+      mandate('simulate', '--protocol', protocol, '--first-seed', firstSeed, '--wall', '15m'),
+    ),
+  },
+  { name: 'matrix', commands: [node('scripts/matrix.mjs')] },
+  {
+    name: 'client-go',
+    tests: () => [...longTests((path) => serverOf(path) === 'client-go')(), ...testsThatNeed('client-go')()],
+    servers: ['kubernetes', 'client-go'],
+    packages: ['openssl'],
+  },
+  ...Object.entries(VERSIONS).map(([name, store]) => ({
+    name,
+    commands: [vitest('--project', name)],
+    servers: [name, ...STORES[store].servers],
+    packages: ['openssl', ...(STORES[store].packages ?? [])],
+  })),
+]
