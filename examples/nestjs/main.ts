@@ -1,34 +1,50 @@
 import 'reflect-metadata'
-import { Injectable, Module } from '@nestjs/common'
-import type { OnApplicationShutdown } from '@nestjs/common'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Injectable, Logger, Module } from '@nestjs/common'
+import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
-import { Cron, ScheduleModule } from '@nestjs/schedule'
 import { createJobs } from 'mandate/jobs'
 import { backend } from '../backend.js'
 
-const SECOND_MS = 1000
+/** Stands for anything that a job needs and that closes on shutdown, such as the pool of your ORM. */
+@Injectable()
+class Mailer implements OnModuleDestroy {
+  private isClosed = false
+
+  async send(subject: string) {
+    await sleep(2000)
+    if (this.isClosed) throw new Error('the mailer is closed')
+    console.log(`${process.pid} has sent ${subject}`)
+  }
+
+  onModuleDestroy() {
+    this.isClosed = true
+  }
+}
+
+@Module({ providers: [Mailer], exports: [Mailer] })
+class MailModule {}
 
 @Injectable()
-class Reports implements OnApplicationShutdown {
-  private readonly jobs = createJobs({ name: 'nestjs', backend })
+class Reports implements OnApplicationBootstrap, OnModuleDestroy {
+  private readonly jobs = createJobs({ name: 'nestjs', backend, logger: new Logger('Jobs') })
 
-  @Cron('* * * * * *')
-  async everySecond() {
-    // The moment for which the run was planned, the same in all replicas. For a job of each minute, round to minutes.
-    const tick = Math.round(Date.now() / SECOND_MS) * SECOND_MS
-    await this.jobs.run('report', tick, () => this.send(new Date(tick)))
+  constructor(private readonly mailer: Mailer) {}
+
+  onApplicationBootstrap() {
+    this.jobs.cron('report', '*/5 * * * * *', async ({ tick }) => {
+      console.log(`${process.pid} begins the report of ${tick.toISOString()}`)
+      await this.mailer.send(`the report of ${tick.toISOString()}`)
+    })
   }
 
-  private send(date: Date) {
-    console.log(`${process.pid} sends the report of ${date.toISOString()}`)
-  }
-
-  onApplicationShutdown() {
+  // This waits for a running job. In `onApplicationShutdown`, the mailer would be closed already.
+  onModuleDestroy() {
     return this.jobs.close()
   }
 }
 
-@Module({ imports: [ScheduleModule.forRoot()], providers: [Reports] })
+@Module({ imports: [MailModule], providers: [Reports] })
 class AppModule {}
 
 const app = await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] })

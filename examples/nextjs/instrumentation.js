@@ -3,6 +3,6 @@ export async function register() {
   // After an early `return`, webpack would still compile the import for the edge runtime.
   if (process.env.NEXT_RUNTIME === 'nodejs') {
     const { startJobs } = await import('./jobs.js')
-    startJobs()
+    await startJobs()
   }
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { startReplicas } from './replicas.ts'
+import { startReplicas, type Replica, type Replicas } from './replicas.ts'
 
 const root = resolve(import.meta.dirname, '../..')
 const fixtures = join(import.meta.dirname, 'fixtures')
@@ -20,15 +20,27 @@ it.each(['node-cron', 'croner'])(
   },
 )
 
-it('nestjs: each report is sent once', async () => {
+/** A deploy: the replica that is sending a report gets SIGTERM, finishes that report, and the other one goes on. */
+async function deployDuringReport(replicas: Replicas, end: 0 | 'SIGTERM'): Promise<void> {
+  const sending = (): Replica | undefined =>
+    replicas.all.find((each) => each.lines().at(-1)?.includes(' begins '))
+  await expect.poll(sending, { timeout: 60_000, interval: 20 }).toBeDefined()
+  const first = sending()!
+  first.process.kill('SIGTERM')
+  expect(await first.ended, first.output).toBe(end)
+  expect(first.lines().at(-1), first.output).toContain('has sent the report')
+  await replicas.printed(/has sent the report/, first)
+  await replicas.stop(end)
+  const ticks = (verb: string): string[] =>
+    replicas.lines().flatMap((line) => (line.startsWith(verb) ? line.split(' ').slice(-1) : []))
+  expect(ticks('has sent')).toEqual([...new Set(ticks('begins'))])
+}
+
+it('nestjs: each report is sent once, and one that is under way survives SIGTERM', async () => {
   const tsc = join(root, 'node_modules/typescript/bin/tsc')
   execFileSync(process.execPath, [tsc, '-p', 'examples/nestjs'], { cwd: root, stdio: 'inherit' })
-  const replicas = startReplicas(join(root, '.cache/nestjs/nestjs/main.js'), 2)
-  const sender = await replicas.printed(/sends the report/)
-  await expect.poll(() => sender.lines().length, { timeout: 60_000 }).toBeGreaterThan(2)
   // Nest ends the process with the signal again.
-  await replicas.stop('SIGTERM')
-  expect(replicas.lines()).toEqual([...new Set(replicas.lines())])
+  await deployDuringReport(startReplicas(join(root, '.cache/nestjs/nestjs/main.js'), 2), 'SIGTERM')
 })
 
 it('cluster: one worker leads, and another one when it is killed', async () => {
@@ -41,15 +53,9 @@ it('cluster: one worker leads, and another one when it is killed', async () => {
   await replicas.stop()
 })
 
-it('nextjs: one instance sends the report', async () => {
-  const replicas = startReplicas(join(fixtures, 'next-server.mjs'), 3)
-  await replicas.printed(/sends the report/)
-  await expect
-    .poll(() => replicas.lines().filter((line) => line === 'ready').length, { timeout: 60_000 })
-    .toBe(3)
-  await replicas.stop('SIGTERM')
-  const reports = replicas.lines().filter((line) => line !== 'ready')
-  expect(reports).toEqual([...new Set(reports)])
+it('nextjs: each report is sent once, and one that is under way survives SIGTERM', async () => {
+  const env = { NEXT_MANUAL_SIG_HANDLE: 'true' }
+  await deployDuringReport(startReplicas(join(fixtures, 'next-server.mjs'), 2, env), 0)
 })
 
 it('payload: one instance runs the queue, and the next one when it dies', async () => {
