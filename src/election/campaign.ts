@@ -5,8 +5,7 @@ import type {
   Session,
   SessionShare,
 } from '../contract/backend.ts'
-import { enter } from './candidacy.ts'
-import type { Entry, Outcome } from './candidacy.ts'
+import { Entry, type Outcome } from './candidacy.ts'
 import type { CandidateState, StateTracker } from './candidate-state.ts'
 import type { RetryRule } from './retry-rule.ts'
 import type { DrainedCandidate } from './drained-candidate.ts'
@@ -150,7 +149,7 @@ async function campaignOnce(
   const { name, candidateId } = settings
   publish('mandate:campaign', () => ({ election: name, candidateId }))
   attempt?.entered(share.session)
-  const entry = enter(settings, share.session, {
+  const entry = new Entry(settings, share.session, {
     onHandoverRequest,
     waiting: () => {
       tracker.waits('standby')

@@ -91,6 +91,15 @@ export interface ElectionSettings {
   readonly releaseId: () => void
 }
 
+const idSource = Symbol('idSource')
+/** All settings share this getter, because V8 turns an object literal with a getter of its own into a hash table. */
+const CANDIDATE_ID: PropertyDescriptor = {
+  enumerable: true,
+  get(this: { readonly [idSource]: { readonly value: string } }) {
+    return this[idSource].value
+  },
+}
+
 export const ELECTION_OPTIONS = [
   'name',
   'backend',
@@ -127,14 +136,12 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
   if (typeof releaseOnExit !== 'boolean') throw invalidOption('releaseOnExit', releaseOnExit, 'true or false')
   const defaultId =
     candidateId === candidate.id ? undefined : new DefaultCandidateId(backend, candidateId, leaseMs)
-  return {
+  const settings = {
     name,
     backend,
     exclusivity,
     leaseMs,
-    get candidateId() {
-      return defaultId?.value ?? candidateId
-    },
+    [idSource]: defaultId ?? { value: candidateId },
     priority,
     metadata,
     health,
@@ -144,6 +151,7 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
     advise,
     releaseId: () => defaultId?.release(),
   }
+  return Object.defineProperty(settings, 'candidateId', CANDIDATE_ID) as typeof settings & { candidateId: string }
 }
 
 /** A checked copy, so that later changes to the caller's object have no effect. */

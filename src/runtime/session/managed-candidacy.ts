@@ -47,6 +47,16 @@ export interface CandidacyHost {
 /** Made once, because an exception with its stack costs as much as the rest of a release. */
 const CANDIDACY_ENDED = new DOMException('the candidacy has ended', 'AbortError')
 
+const late = Symbol('late')
+type SignalSource = { readonly [late]: LateSignal }
+/** All claims share this getter, because V8 turns an object literal with a getter of its own into a hash table. */
+const SIGNAL: PropertyDescriptor = {
+  enumerable: true,
+  get(this: SignalSource) {
+    return this[late].signal
+  },
+}
+
 type State =
   | { readonly is: 'asking' }
   /** The store granted the election. The caller gets the win after a renewal that proves the session alive. */
@@ -72,7 +82,7 @@ export class ManagedCandidacy implements Candidacy {
   /** The newest update of the metadata. */
   #updating: Promise<unknown> | undefined
   /** The checks of operators' targets that are under way, by target. */
-  readonly #targetChecks = new Map<string, Promise<boolean | null | undefined>>()
+  #targetChecks: Map<string, Promise<boolean | null | undefined>> | undefined
   /** The newest `isWaiting`. */
   #question: Promise<unknown> = Promise.resolve()
   /** Set where each election has a lease of its own. */
@@ -81,11 +91,8 @@ export class ManagedCandidacy implements Candidacy {
   constructor(request: CandidacyRequest, on: CandidacyEvents, host: CandidacyHost) {
     this.#on = on
     this.#host = host
-    const abort = this.#abort
-    this.claim = {
-      get signal() {
-        return abort.signal
-      },
+    const claim: Omit<Claim, 'signal'> & SignalSource = {
+      [late]: this.#abort,
       waiting: () => {
         this.#failure = undefined
         if (this.#isToldToWait || !this.#isAsking()) return
@@ -105,6 +112,7 @@ export class ManagedCandidacy implements Candidacy {
       // Last: in Node.js 20 an object that begins with a copy gets each further field fifty times as slowly.
       ...request,
     }
+    this.claim = Object.defineProperty(claim, 'signal', SIGNAL) as typeof claim & Pick<Claim, 'signal'>
   }
 
   get holds(): boolean {
@@ -186,12 +194,13 @@ export class ManagedCandidacy implements Candidacy {
 
   /** Copies of a request share one check. Otherwise a copy could act after the operator got a refusal. Null: no answer. */
   #checkTarget(to: string): Promise<boolean | null | undefined> {
+    const checks = (this.#targetChecks ??= new Map<string, Promise<boolean | null | undefined>>())
     const waits =
-      this.#targetChecks.get(to) ??
+      checks.get(to) ??
       this.#waits(to, {})
         .catch(() => null)
-        .finally(() => this.#targetChecks.delete(to))
-    this.#targetChecks.set(to, waits)
+        .finally(() => checks.delete(to))
+    checks.set(to, waits)
     return waits
   }
 
