@@ -11,6 +11,7 @@ import {
   databaseRule,
   defineDatabase,
 } from './database/define-database.ts'
+import { withCallersContext } from './database/url-source.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
 import type { MongodbDatabase } from './mongodb/clients.ts'
 import { MongodbTable } from './mongodb/table.ts'
@@ -50,6 +51,7 @@ const DATABASE = databaseRule(
  */
 export function mongodb(options: MongodbOptions): Backend {
   checkDatabase(options, { database: DATABASE, prefix: PREFIX })
-  const { database, prefix = 'mandate' } = options
+  const { prefix = 'mandate' } = options
+  const database = withCallersContext(options.database)
   return defineDatabase(options, (o) => new MongodbTable(database, prefix, o))
 }

@@ -12,6 +12,7 @@ import {
   defineDatabase,
   SQL_PREFIX,
 } from './database/define-database.ts'
+import { withCallersContext } from './database/url-source.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
 import { sourceOf } from './mysql/clients.ts'
 import type { MysqlDatabase } from './mysql/clients.ts'
@@ -63,7 +64,8 @@ const RULES = {
  */
 export function mysql(options: MysqlOptions): Backend {
   checkDatabase(options, RULES)
-  const { database, prefix = 'mandate' } = options
+  const { prefix = 'mandate' } = options
+  const database = withCallersContext(options.database)
   const source = sourceOf(database)
   const connect = withTlsBackOff(source.connect)
   return defineDatabase(options, (o) => new MysqlTable({ ...source, connect }, prefix, o))

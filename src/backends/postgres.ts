@@ -12,6 +12,7 @@ import {
   defineDatabase,
   SQL_PREFIX,
 } from './database/define-database.ts'
+import { withCallersContext } from './database/url-source.ts'
 import type { DatabaseOptions, TableEnv } from './database/define-database.ts'
 import { sourceOf } from './postgres/clients.ts'
 import type { PostgresDatabase } from './postgres/clients.ts'
@@ -54,7 +55,8 @@ const RULES = {
  */
 export function postgres(options: PostgresOptions): Backend {
   checkDatabase(options, RULES)
-  const { database, prefix = 'mandate' } = options
+  const { prefix = 'mandate' } = options
+  const database = withCallersContext(options.database)
   const create = (o: TableEnv): PostgresTable => new PostgresTable(sourceOf(database, o.connectMs), prefix, o)
   return defineDatabase(options, create, postgresCapabilities)
 }

@@ -10,6 +10,7 @@ import {
   databaseRule,
   defineDatabase,
 } from './database/define-database.ts'
+import { withCallersContext } from './database/url-source.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
 import type { OptionRule } from '../contract/option-problems.ts'
 import type { RedisDatabase } from './redis/clients.ts'
@@ -50,6 +51,7 @@ const DATABASE = databaseRule(
  */
 export function redis(options: RedisOptions): Backend {
   checkDatabase(options, { database: DATABASE, prefix: PREFIX })
-  const { database, prefix = 'mandate' } = options
+  const { prefix = 'mandate' } = options
+  const database = withCallersContext(options.database)
   return defineDatabase(options, (o) => new RedisTable(database, prefix, o))
 }

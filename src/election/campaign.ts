@@ -14,6 +14,7 @@ import type { HeldLeadershipBase } from './leadership-base.ts'
 import { logLeadership } from './logger.ts'
 import type { ElectionSettings } from './options.ts'
 import { cancelled, linkSignals, orAborted } from '../waiting/abort.ts'
+import { inCurrentContext } from '../waiting/async-context.ts'
 import { backOffMs, isTransient } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { isError, MandateError } from '../errors.ts'
@@ -150,7 +151,7 @@ async function campaignOnce(
   publish('mandate:campaign', () => ({ election: name, candidateId }))
   attempt?.entered(share.session)
   const entry = new Entry(settings, share.session, {
-    onHandoverRequest,
+    onHandoverRequest: onHandoverRequest && inCurrentContext(onHandoverRequest),
     waiting: () => {
       tracker.waits('standby')
       context.accepted()

@@ -1,5 +1,12 @@
 import { rankOf } from '../contract/backend.ts'
-import type { Candidacy, CandidacyEvents, Guarantee, LossReason, OngoingFailure, Session } from '../contract/backend.ts'
+import type {
+  Candidacy,
+  CandidacyEvents,
+  Guarantee,
+  LossReason,
+  OngoingFailure,
+  Session,
+} from '../contract/backend.ts'
 import { HeldAdvisoryLeadership } from './advisory-leadership.ts'
 import { leaderOf, type LeaderOf } from './leader.ts'
 import { leave } from './leadership-base.ts'
@@ -68,7 +75,9 @@ export class Entry {
 
   /** What keeps the candidacy from reaching the store. Undefined after its win or release. */
   get failure(): OngoingFailure | undefined {
-    return this.leadership === undefined && this.#releasing === undefined ? this.#candidacy.failure : undefined
+    return this.leadership === undefined && this.#releasing === undefined
+      ? this.#candidacy.failure
+      : undefined
   }
 
   /** Ends the candidacy, and releases what it won or may still win. Never rejects. */

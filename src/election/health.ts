@@ -4,6 +4,7 @@ import { MandateError, shown } from '../errors.ts'
 import { afterCheck, unchecked, type Hysteresis } from '../protocols/detector/hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
 import { invalidOption } from '../input/invalid-option.ts'
+import { inCurrentContext } from '../waiting/async-context.ts'
 
 /**
  * Resolves if this process can do the leader's work, and rejects if it cannot. `signal` aborts after `timeoutMs`. A check that
@@ -67,7 +68,10 @@ export function healthSettings(
     if (Number.isSafeInteger(value) && value >= 1 && value <= COUNT_MAX) continue
     throw invalidOption(`${option}.${name}`, value, `a whole number from 1 to ${COUNT_MAX}`)
   }
-  return advise === undefined ? settings : { ...settings, check: advising(check, advise) }
+  return {
+    ...settings,
+    check: inCurrentContext(advise === undefined ? check.bind(settings) : advising(check, advise)),
+  }
 }
 
 /** Replaces the predicate by a check that throws. */

@@ -3,6 +3,7 @@ import type { BackendEnv, LossReason } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { printable } from '../input/control-characters.ts'
 import { isGivenUp } from '../observability/channels.ts'
+import { inCurrentContext } from '../waiting/async-context.ts'
 
 /** The most pieces of advice that one election logs. */
 const ADVICE_MAX = 20
@@ -37,15 +38,18 @@ const stderrLogger: ElectionLogger = { info: writeLine, warn: writeLine }
 export function loggerOf(given: unknown): ElectionLogger | null {
   if (given === undefined) return process.env['NODE_ENV'] === 'test' ? null : stderrLogger
   if (given === false) return null
-  if (hasMethods(given, ['info', 'warn'])) return given
-  if (hasMethods(given, ['log', 'warn']))
-    return { info: (message) => given.log(message), warn: (message) => given.warn(message) }
+  if (hasMethods(given, ['info', 'warn'])) return loggerWith((message) => given.info(message), given)
+  if (hasMethods(given, ['log', 'warn'])) return loggerWith((message) => given.log(message), given)
   const expected = 'false, or an object with warn() and either info() or log(), such as console'
   throw new MandateError('INVALID_OPTIONS', `option logger is not valid; expected ${expected}`, {
     option: 'logger',
     value: given,
     expected,
   })
+}
+
+function loggerWith(info: ElectionLogger['info'], given: Pick<ElectionLogger, 'warn'>): ElectionLogger {
+  return { info: inCurrentContext(info), warn: inCurrentContext((message) => given.warn(message)) }
 }
 
 function hasMethods<Name extends string>(

@@ -1,11 +1,14 @@
 import type { LossReason } from '../contract/backend.ts'
 import { LateSignal } from '../seams/late-signal.ts'
+import { inCurrentContext } from '../waiting/async-context.ts'
 
 /** The `signal` and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
 export class LossNotice {
   readonly #late = new LateSignal()
   readonly #lost: Promise<LossReason>
   #resolve!: (reason: LossReason) => void
+  /** Aborts the signal in the async context of its first reader, who will have added the listeners. */
+  #abort: ((error: () => unknown) => void) | undefined
   #isWatched = false
   #isAnnounced = false
   #wasSeen = false
@@ -16,6 +19,7 @@ export class LossNotice {
 
   get signal(): AbortSignal {
     this.#isWatched = true
+    this.#abort ??= inCurrentContext((error) => this.#late.abort(error))
     return this.#late.signal
   }
 
@@ -43,7 +47,8 @@ export class LossNotice {
   announce(reason: LossReason, error: () => unknown): void {
     this.#isAnnounced = true
     try {
-      this.#late.abort(error)
+      if (this.#abort === undefined) this.#late.abort(error)
+      else this.#abort(error)
     } finally {
       this.#resolve(reason)
     }

@@ -151,7 +151,9 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
     advise,
     releaseId: () => defaultId?.release(),
   }
-  return Object.defineProperty(settings, 'candidateId', CANDIDATE_ID) as typeof settings & { candidateId: string }
+  return Object.defineProperty(settings, 'candidateId', CANDIDATE_ID) as typeof settings & {
+    candidateId: string
+  }
 }
 
 /** A checked copy, so that later changes to the caller's object have no effect. */

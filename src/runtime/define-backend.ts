@@ -1,6 +1,7 @@
 import { hostname } from 'node:os'
 import { askHolder } from './operator-request.ts'
 import { checkCandidateId, checkElectionName, checkLease } from '../contract/backend.ts'
+import { inCurrentContext } from '../waiting/async-context.ts'
 import { signalIn } from '../waiting/call-signal.ts'
 import { requestWithin } from '../waiting/within.ts'
 import type {
@@ -380,7 +381,7 @@ function environment(options: BackendOptions): BackendEnv {
   const random = options.random ?? systemRandom()
   const listener = options.onBackgroundFailure ?? new FailureLog(clock, options.logger).listener
   const log = FailureLog.behind(listener)
-  const advise = adviserOf(options.logger, clock)
+  const advise = inCurrentContext(adviserOf(options.logger, clock))
   const reportingTo = (report: (failure: BackgroundFailure) => void): BackendEnv => ({
     clock,
     random,
@@ -390,9 +391,10 @@ function environment(options: BackendOptions): BackendEnv {
       told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
     },
   })
-  if (log === undefined) return reportingTo(listener)
+  const env = reportingTo(inCurrentContext(listener))
+  if (log === undefined) return env
   return {
-    ...reportingTo(listener),
+    ...env,
     withLogger: (logger) => {
       log.offer(logger)
       return reportingTo((failure) => log.add(failure, logger))

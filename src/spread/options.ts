@@ -5,7 +5,6 @@ import { checkKeys, ELECTION_OPTIONS, electionSettings } from '../election/optio
 import type { CandidateOptions, ElectionOptions, ElectionSettings } from '../election/options.ts'
 import { MandateError } from '../errors.ts'
 import { invalidOption } from '../input/invalid-option.ts'
-import { inCurrentContext } from '../waiting/async-context.ts'
 import type { KeyLeadership } from './key-leadership.ts'
 import { SLOT_COUNT } from './slots.ts'
 
@@ -80,15 +79,5 @@ export function spreadSettings(options: SpreadOptions): SpreadSettings {
     const message = 'a spread needs a backend that issues tokens and supports proclaim()'
     throw new MandateError('UNSUPPORTED', message, { feature: 'spread' })
   }
-  const { health, logger } = settings
-  return {
-    ...settings,
-    backend: options.backend,
-    settleMs,
-    health: health && { ...health, check: inCurrentContext(health.check) },
-    logger: logger && {
-      info: inCurrentContext((message) => logger.info(message)),
-      warn: inCurrentContext((message) => logger.warn(message)),
-    },
-  }
+  return { ...settings, backend: options.backend, settleMs }
 }

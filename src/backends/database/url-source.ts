@@ -1,5 +1,6 @@
 import { MandateError, messageOf } from '../../errors.ts'
 import { invalidOption, NOT_SHOWN } from '../../input/invalid-option.ts'
+import { inCurrentContext } from '../../waiting/async-context.ts'
 
 /** Returns the URL of a database. It is called for each new connection, so the password may be a short-lived token. */
 export type UrlProvider = () => string | Promise<string>
@@ -10,6 +11,13 @@ export type UrlSource = string | UrlProvider
 export function isUrlSource(database: unknown): database is UrlSource {
   if (typeof database !== 'function') return typeof database === 'string'
   return !('unsafe' in database || 'raw' in database)
+}
+
+/** The `database` option, with a function tied to the async context in which the backend is created. */
+export function withCallersContext<Database>(database: Database): Database {
+  return isUrlSource(database) && typeof database === 'function'
+    ? (inCurrentContext(database) as Database)
+    : database
 }
 
 /** @throws BACKEND_UNAVAILABLE if the function fails, which may pass; INVALID_OPTIONS if it returns no string */

@@ -4,6 +4,7 @@ import { MandateError, messageOf } from '../../errors.ts'
 import { parseAddress } from './address.ts'
 import { invalidOption } from '../../input/invalid-option.ts'
 import { isAddress, type Address } from '../../input/address.ts'
+import { inCurrentContext } from '../../waiting/async-context.ts'
 
 /**
  * Where to find the replicas of a cluster: `dns:NAME:PORT` for the addresses of a name, `dns:NAME` for its SRV records,
@@ -33,8 +34,9 @@ const system: NameServer = {
 /** @throws INVALID_OPTIONS for a string or a list that names no address */
 export function lookUpOf(discover: Discover, names = system): LookUp {
   if (typeof discover === 'function') {
+    const ask = inCurrentContext(discover)
     return async () => {
-      const found = await discover()
+      const found = await ask()
       // Perhaps no replica runs yet.
       return Array.isArray(found) && found.length === 0 ? found : checked(found)
     }
