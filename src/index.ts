@@ -47,6 +47,7 @@ export type { RecordStoreOptions } from './runtime/record-store/define-record-st
 export type { RecordStore } from './runtime/record-store/stored-records.ts'
 export { defineBackend } from './runtime/define-backend.ts'
 export type { BackendOptions } from './runtime/define-backend.ts'
+export type { DeadNeighbour, Neighbours, NoteSlot, SessionNote } from './seams/neighbours.ts'
 export type {
   AdviceLogger,
   Backend,

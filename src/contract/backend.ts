@@ -316,12 +316,19 @@ export interface SessionShare {
   readonly session: Session
   /** True if the session has ended. `share()` then opens the next one. Undefined if unknown. */
   readonly hasEnded?: boolean
+  /** Call it after each win, because the ticket that the session leaves for its neighbours may list its elections. */
+  won?(): void
   leave(o: Cancellable): Promise<void>
 }
 
 export interface ShareOptions extends Cancellable {
   /** `Backend.close()` calls and awaits it before it closes the session, so that work can stop under its lease. */
   readonly beforeClose?: (() => Promise<void>) | undefined
+  /**
+   * For `share()`: if every share of the session has this, a process on the same machine releases the session once this
+   * one is dead. This share then also releases such sessions of others. @default false
+   */
+  readonly releaseOnExit?: boolean | undefined
 }
 
 /** The backend that `createElection` takes. `raft()`, `memory()` and the others create it with `defineBackend`. */

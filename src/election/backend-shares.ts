@@ -24,8 +24,11 @@ export class BackendShares {
   async session(signal: AbortSignal): Promise<SessionShare> {
     const before = this.#session
     if (before?.hasEnded === false) return before
-    const { backend, candidateId, leaseMs } = this.#settings
-    this.#session = await backend.share({ candidateId, leaseMs }, { signal, beforeClose: this.#beforeClose })
+    const { backend, candidateId, leaseMs, releaseOnExit } = this.#settings
+    this.#session = await backend.share(
+      { candidateId, leaseMs },
+      { signal, beforeClose: this.#beforeClose, releaseOnExit },
+    )
     if (before !== undefined) void this.#settle(before.leave({}))
     return this.#session
   }

@@ -168,6 +168,7 @@ async function campaignOnce(
       leadership.expire()
       return undefined
     }
+    share.won?.()
     context.accepted()
     tracker.changed()
     void leadership.lost.then(() => tracker.changed())

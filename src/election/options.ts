@@ -45,9 +45,9 @@ export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
    */
   readonly logger?: ElectionLogger | NestStyleLogger | false | undefined
   /**
-   * Releases the leadership when the process exits, including through an uncaught exception or `process.exit()`, so
-   * that the successor need not wait for the lease. This is best effort. Turn it on only if the successor may overlap
-   * with requests that are still in flight, and with child processes that ignore the signal.
+   * Releases the leadership when the process exits, so that the successor need not wait for the lease. After `kill -9`,
+   * another process on the same Linux machine does so. This is best effort. Turn it on only if the successor may overlap
+   * with requests that are still in flight, and with child processes.
    * @default true in token mode, otherwise false
    */
   readonly releaseOnExit?: boolean | undefined

@@ -11,7 +11,7 @@ import { RETRY_MS } from './memos.ts'
  * `beforeClose` is called if somebody closes the backend. Never rejects.
  */
 export async function stayConnected(
-  { name, backend, candidateId, leaseMs }: ElectionSettings,
+  { name, backend, candidateId, leaseMs, releaseOnExit }: ElectionSettings,
   options: { readonly signal: AbortSignal; readonly beforeClose: () => Promise<void> },
   on: { connected(): void; failed(error: unknown): void },
 ): Promise<void> {
@@ -25,7 +25,7 @@ export async function stayConnected(
     try {
       peer ??= await backend.standBy?.(leaseMs, options)
       const ended = session
-      session = await backend.share({ candidateId, leaseMs }, options)
+      session = await backend.share({ candidateId, leaseMs }, { ...options, releaseOnExit })
       await ended?.leave({}).catch(report)
       failures = 0
       on.connected()

@@ -3,6 +3,7 @@ import type { LeaseTiming } from '../contract/backend.ts'
 import type { ClockOption } from '../contract/clock-option.ts'
 import type { CommonOptions } from '../contract/common-options.ts'
 import { systemClock } from '../system/clock.ts'
+import { machineNeighbours } from '../system/neighbours/machine-neighbours.ts'
 import type { BackendOptions } from './define-backend.ts'
 
 export function storeTiming(options: CommonOptions, leaseMs: number): LeaseTiming {
@@ -18,6 +19,8 @@ export function backendOptions(
     timing,
     clock: options.clock ?? systemClock(onClockStep === undefined ? {} : { onClockStep }),
     random: options.random,
+    // A test with its own clock must not meet real processes.
+    neighbours: options.clock === undefined ? machineNeighbours() : null,
     onBackgroundFailure: options.onBackgroundFailure,
     logger: options.logger,
     defaultCandidateId: options.candidateId,

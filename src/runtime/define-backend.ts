@@ -26,6 +26,8 @@ import type {
 } from '../contract/backend.ts'
 import type { ElectionList, ListOptions } from '../contract/election-list.ts'
 import { capabilitiesOf } from '../contract/capabilities.ts'
+import { DeadSessions, releasePredecessors, type DeadSessionsOptions } from './session/dead-sessions.ts'
+import { Share } from './session/session-share.ts'
 import { GuardedSession } from './session/guarded-session.ts'
 import { ManagedSession } from './session/managed-session.ts'
 import { backendClosed, OpenCalls } from './open-calls.ts'
@@ -35,8 +37,10 @@ import type { Reference } from './shared-resource.ts'
 import { adviserOf, FailureLog, warn } from './warn.ts'
 import { isMandateError, MandateError } from '../errors.ts'
 import { type ClockOption, withBothNames } from '../contract/clock-option.ts'
+import type { Neighbours } from '../seams/neighbours.ts'
 import type { Random } from '../seams/random.ts'
 import { systemClock } from '../system/clock.ts'
+import { machineNeighbours } from '../system/neighbours/machine-neighbours.ts'
 import { systemRandom } from '../system/random.ts'
 
 /** How long one request for a memo may take. */
@@ -51,6 +55,11 @@ export interface BackendOptions {
   readonly onBackgroundFailure?: ((failure: BackgroundFailure) => void) | undefined
   /** Logs background failures and advice about the setup. `false` silences the advice. @default a process warning */
   readonly logger?: AdviceLogger | false | undefined
+  /**
+   * Proves the death of other processes, whose sessions are then released if they had `releaseOnExit`. Null turns that
+   * off. @default the processes of this machine, unless `clock` is given
+   */
+  readonly neighbours?: Neighbours | null | undefined
   readonly timing: LeaseTiming
   /** @default host name and a random suffix, the same for every election on this backend */
   readonly defaultCandidateId?: string | undefined
@@ -72,6 +81,7 @@ export function defineBackend<G extends Guarantee = 'linearizable'>(
 
 interface OpenSession<G extends Guarantee> {
   readonly session: ManagedSession | GuardedSession
+  readonly deadSessions: DeadSessions | undefined
   readonly driver: Reference<BackendDriver<G>>
 }
 
@@ -92,6 +102,8 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   readonly listElections?: (o?: ListOptions) => Promise<ElectionList>
   readonly memo?: Memo
   readonly #mayHavePeer: boolean
+  /** Undefined if this backend does not release the sessions of dead processes. */
+  readonly #neighbours: Neighbours | undefined
   readonly #driver: SharedResource<BackendDriver<G>>
   readonly #observer: SharedResource<OpenObserver<G>>
   /** By candidate id and lease. Two leases of one id need two sessions. */
@@ -119,6 +131,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
       this.listElections = (options = {}) =>
         this.#calls.run(options, (o) => this.#listElections(options.election, o))
     this.#mayHavePeer = next.expectSession !== undefined
+    this.#neighbours = neighboursFor(next, options)
     if (next.memo !== undefined)
       this.memo = {
         read: (election, o) => this.#onMemo(o, (memo, limited) => memo.read(election, limited)),
@@ -155,25 +168,28 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     checkLease(leaseMs, this.capabilities, this.timing)
     checkCandidateId(request.candidateId, 'candidateId', this.capabilities.limits.idBytes)
     const key = JSON.stringify([request.candidateId, leaseMs])
-    const opening = this.#whileOpen(() => this.#session(key, { ...request, leaseMs }).acquire(o))
+    const { releaseOnExit = false } = o
+    const opening = this.#whileOpen(() =>
+      this.#session(key, { ...request, leaseMs }, releaseOnExit).acquire(o),
+    )
     const reference = await opening.catch((error: unknown) => {
       throw isMandateError(error, 'DUPLICATE_ID')
         ? (this.#ownTwin(request.candidateId, leaseMs) ?? error)
         : error
     })
     const forget = this.#callBeforeClose(o)
-    const { session } = reference.value
-    return {
-      session,
-      get hasEnded() {
-        return session.ended !== undefined
-      },
-      leave: async (options) => {
-        forget()
-        await reference.release(options)
-        if (this.#sessions.get(key)?.idle === true) this.#sessions.delete(key)
-      },
-    }
+    const { session, deadSessions } = reference.value
+    deadSessions?.count(releaseOnExit, 1)
+    let hasLeft = false
+    const share = new Share(session, deadSessions, async (options) => {
+      forget()
+      if (!hasLeft) deadSessions?.count(releaseOnExit, -1)
+      hasLeft = true
+      await reference.release(options)
+      if (this.#sessions.get(key)?.idle === true) this.#sessions.delete(key)
+    })
+    if (releaseOnExit && deadSessions !== undefined) await deadSessions.releaseNeighbours(o.signal)
+    return share
   }
 
   /** One candidate with two leases has two sessions. The store mistakes the second one for another process. */
@@ -232,16 +248,32 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     this.#calls.end()
   }
 
-  #session(key: string, request: SessionRequest): SharedResource<OpenSession<G>> {
+  /** `releaseOnExit` is that of the first share. */
+  #session(
+    key: string,
+    request: SessionRequest & { readonly leaseMs: number },
+    releaseOnExit: boolean,
+  ): SharedResource<OpenSession<G>> {
     const known = this.#sessions.get(key)
     if (known !== undefined) return known
     const shared: SharedResource<OpenSession<G>> = new SharedResource({
       open: (o) =>
         this.#onDriver(o, async (driver) => {
-          const session = await driver.value.open(request, o)
-          return { session: this.#withRules(session, request.candidateId), driver }
+          const neighbours = this.#neighbours
+          const parts: DeadSessionsOptions | undefined = neighbours && {
+            ...request,
+            neighbours,
+            driver: driver.value,
+            clock: this.env.clock,
+          }
+          if (parts !== undefined && releaseOnExit) await releasePredecessors(parts, o.signal)
+          const session = this.#withRules(await driver.value.open(request, o), request.candidateId)
+          return { session, deadSessions: parts && new DeadSessions(parts, session), driver }
         }),
-      close: ({ session, driver }, o) => inTurn(() => session.close(o), driver),
+      close: ({ session, deadSessions, driver }, o) => {
+        deadSessions?.close()
+        return inTurn(() => session.close(o), driver)
+      },
       closeFailed: (error) =>
         this.env.report({ during: 'close of a session', activity: 'close-session', error }),
       ended: ({ session }) => session.ended,
@@ -361,6 +393,16 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     this.#beforeClose.add(call)
     return () => void this.#beforeClose.delete(call)
   }
+}
+
+/** Embedded peers and backends whose elections end with their process notice a death by themselves. */
+function neighboursFor<G extends Guarantee>(
+  driver: BackendDriver<G>,
+  { neighbours, clock }: BackendOptions,
+): Neighbours | undefined {
+  const noticesDeath = driver.expectSession !== undefined || capabilitiesOf(driver).heldBy === 'process'
+  if (neighbours === null || driver.releaseSession === undefined || noticesDeath) return undefined
+  return neighbours ?? (clock === undefined ? machineNeighbours() : undefined)
 }
 
 function handoverOf<G extends Guarantee>(driver: BackendDriver<G>): BackendDriver['requestHandover'] {

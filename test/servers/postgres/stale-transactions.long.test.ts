@@ -130,6 +130,14 @@ describe("with the guard's own table", () => {
     expect(await show(client, 'role')).toBe({ app: 'none', member: 'owner', proxy: 'app' }[next])
   })
 
+  it('refuses a newer token of another scope as foreign', async () => {
+    elections++
+    await (await checked(withTable, fence(1n), 'app')).query('COMMIT')
+    await expect(checked(withTable, { ...fence(2n), scope: 'other' }, 'app')).rejects.toMatchObject({
+      code: 'MD002',
+    })
+  })
+
   it('ends it before the statement_timeout of the successor, and spares other elections', async () => {
     const other = await checked(withTable, { ...fence(1n), election: 'other' }, 'app')
     elections++
