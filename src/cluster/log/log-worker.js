@@ -1,12 +1,12 @@
 // @ts-check
 /**
- * The thread that writes the log: synchronous calls on a thread of its own, because libuv's pool is shared with the
- * application (an fdatasync waited 5.8 s behind eight hashes). JavaScript that imports nothing of ours, because it
- * runs from its text in `log-worker.generated.ts`. `npx vitest run src/cluster/log -u` writes that file.
+ * The thread that writes the log. It makes synchronous calls on its own thread, because libuv's pool is shared with the
+ * application (an fdatasync once waited 5.8 s behind eight hashes). It is plain JavaScript and imports nothing of ours,
+ * because it runs from its text in `log-worker.generated.ts`, which `npx vitest run src/cluster/log -u` writes.
  *
- * In: the payload of a batch (Uint8Array), a whole new file (`Replacement`), or null to end. Out: `Written` for every fsync.
- * Whatever has arrived when one fsync ends goes into the next as one group (see log-format.ts). After an error nothing more is
- * written.
+ * It receives the payload of a batch (Uint8Array), a whole new file (`Replacement`), or null to end, and answers with a
+ * `Written` for every fsync. All batches that arrive during one fsync are written as the next group (see
+ * log-format.ts). Nothing more is written after an error.
  */
 import {
   closeSync,
@@ -24,18 +24,18 @@ import { crc32 } from 'node:zlib'
 
 /**
  * @typedef {object} Written
- * @property {number} batches How many batches, in order, this answers.
- * @property {number} bytes Size of the file after it.
- * @property {{ readonly code: string, readonly message: string }} [error] Why they are not on disk.
- * @property {{ readonly code: string, readonly message: string }} [notReplaced] Why the file is still the one before.
+ * @property {number} batches How many of the oldest unanswered batches this covers.
+ * @property {number} bytes The size of the file after the write.
+ * @property {{ readonly code: string, readonly message: string }} [error] Why the batches are not on disk.
+ * @property {{ readonly code: string, readonly message: string }} [notReplaced] Why the old file is still in use.
  */
 
 /**
  * @typedef {object} Replacement
- * @property {number} next Of a new file, open for writing. A thread closes what it opened, so this one is the caller's.
+ * @property {number} next The new file's descriptor. The caller opens it, because a thread's own files close with it.
  * @property {Uint8Array} file Its header and first group.
- * @property {string} draft Path of the new file.
- * @property {string} path Of the log.
+ * @property {string} draft The path of the new file.
+ * @property {string} path The path of the log.
  * @property {string} folder
  */
 
@@ -106,13 +106,13 @@ function replaceFile({ next: shared, file, draft, path, folder }) {
     fsyncSync(/** @type {number} */ (markFd))
     renameSync(draft, path)
   } catch (error) {
-    // The old file is whole, and is written on. It may need the room that the draft took.
+    // The old file is intact and stays in use, so free the space that the draft took.
     position = before
     try {
       if (folderFd !== undefined) closeSync(folderFd)
       ftruncateSync(next, 0)
     } catch {
-      // Its folder is read again at the next start, which removes it.
+      // The next start removes the draft.
     }
     if (isDeno) closeSync(next)
     return { batches: 1, bytes: position, notReplaced: told(error) }
@@ -159,12 +159,12 @@ function writeGroup(batches) {
   }
 }
 
-/** See durable-mark.ts. Nobody waits for it, and one that is behind does no harm. Its file is closed with this thread. */
+/** Updates the mark (see durable-mark.ts) without syncing it, because a mark that lags does no harm. */
 function writeMark() {
   try {
     markSize()
   } catch {
-    // The log itself is written, and that is what counts.
+    // A failure is harmless, because the log itself has been written.
   }
 }
 
