@@ -52,7 +52,7 @@ export function paceProblems({ leaseMs, renewDeadlineMs, retryMs }: LeasePace): 
     const least = Math.ceil(retryMs * RETRY_JITTER) + 1
     problems.push(
       `renewDeadlineMs is ${renewDeadlineMs} with retryMs ${retryMs}: raise it to ${least} or more, or lower retryMs, so ` +
-        'that one attempt may fail',
+        'that there is time to retry a failed renewal',
     )
   }
   return problems

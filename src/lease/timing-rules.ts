@@ -30,7 +30,7 @@ export function leaseProblems(lease: ClockBounds & { readonly leaseMs: number })
     )
   }
   if (!isNumber(tickMs) || tickMs < 0 || tickMs > MAX_DURATION_MS) {
-    problems.push(`tickMs is ${show(tickMs)}: use the step of the clock in ms, 0 or more, such as 1`)
+    problems.push(`tickMs is ${show(tickMs)}: use the clock's resolution in ms, 0 or more, such as 1`)
   }
   return problems
 }
@@ -74,7 +74,7 @@ function relationProblems(timing: Timing): string[] {
   if (!(leaseMs >= fixMs)) {
     problems.push(
       `leaseMs is ${leaseMs} with heartbeatMs ${heartbeatMs}, maxClockDrift ${maxClockDrift} and tickMs ${tickMs}: ` +
-        `a holder could not miss one keepalive; raise leaseMs to ${fixMs} or more, or lower heartbeatMs`,
+        `a single lost keepalive would end a leadership; raise leaseMs to ${fixMs} or more, or lower heartbeatMs`,
     )
   }
   return problems
@@ -91,7 +91,7 @@ export function longestClientLeaseMs({ leaseMs }: Pick<Timing, 'leaseMs'>): numb
 /** The error for a client with a longer lease. */
 export function clientLeaseRefusal(leaseMs: number, max: number) {
   const message =
-    `the lease has ${leaseMs} ms, and this cluster grants clients at most ${max}; ` +
+    `the lease is ${leaseMs} ms, but this cluster grants clients at most ${max}; ` +
     `use a shorter one, or restart the peers one by one with a timing.leaseMs of ${leaseMs} ` +
     '(--lease of `mandate peer`, and of replicas with `discover`)'
   return { code: 'LIMIT_EXCEEDED', message, details: { limit: 'leaseMs', value: leaseMs, max } } as const

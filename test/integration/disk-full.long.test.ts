@@ -50,7 +50,7 @@ test.skipIf(process.platform === 'win32')(
       full.told('refused').at(-1),
     )
     expect(refused).toMatchObject({ code: 'CLOSED', cause: 'DISK_FULL' })
-    expect(refused.message).toMatch(/this peer stopped by itself.*a full or broken disk/)
+    expect(refused.message).toMatch(/this peer stopped because of an error.*a full or broken disk/)
     expect(verdictOn(leadershipsOf(all))).toMatchObject({ overlapMs: 0, tokenRegressions: 0 })
     for (const each of others) expect(each.told('refused')).toEqual([])
 

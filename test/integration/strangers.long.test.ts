@@ -135,7 +135,7 @@ test('a client with other peers gets an error that names both clusters and the p
     error: { code: 'BACKEND_UNAVAILABLE', kind: 'other-peer-list' },
   })
   expect(String(told.error)).toMatch(
-    /No peer serves this process: .*\(peer 'a' belongs to cluster '[0-9a-f]+', not to '/,
+    /No peer accepts this process: .*\(peer 'a' belongs to cluster '[0-9a-f]+', not to '/,
   )
   abort.abort()
   expect((await campaign).code).toBe('CANCELLED')

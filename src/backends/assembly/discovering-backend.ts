@@ -109,7 +109,7 @@ export function discoveringBackend(options: DiscoveryOptions): RaftBackend {
           'host:port of this replica, because `discover` has no port common to all replicas',
         )
       const { length } = listedIn(discover)
-      const hint = length === 1 ? '; write dns: before a name that stands for all' : ''
+      const hint = length === 1 ? '; if that name resolves to all replicas, prefix it with dns:' : ''
       if (length > 0 && expect > length)
         add('expect', expect, `at most ${length}, because \`discover\` names no more replicas${hint}`)
       const problem = options.listen === undefined ? undefined : problemOfListener(options.listen, discover)

@@ -100,5 +100,5 @@ export function newestVoters({ answers }: Pick<ClusterView, 'answers'>): readonl
 }
 
 export function stoppedByItself(failure: unknown): Problem {
-  return { kind: 'unavailable', reason: `it stopped by itself: ${messageOf(failure)}` }
+  return { kind: 'unavailable', reason: `it stopped because of an error: ${messageOf(failure)}` }
 }

@@ -32,7 +32,7 @@ it('reports a peer that reaches a majority but cannot reach the Raft leader', ()
   const b = { peer: 'b', quorum: true, leader: 'a', peers: [{ id: 'c', reachable: true }] }
   const c = { peer: 'c', quorum: false, peers: [{ id: 'a', reachable: false, problem: 'no answer' }] }
   expect(connectionProblems({ answers: [b, c] as never, silent: [] })).toEqual([
-    expect.stringContaining('c has no connection with a, which leads the peers (no answer)'),
+    expect.stringContaining('c has no connection with the Raft leader a (no answer)'),
   ])
 })
 

@@ -62,5 +62,5 @@ function lostLeader(peer: string, { answers }: Pick<ClusterView, 'answers'>): st
   const leader = answers.find(({ quorum }) => quorum)?.leader
   const link = own?.peers.find(({ id }) => id === leader && id !== peer)
   if (own?.quorum !== false || !link?.problem) return undefined
-  return `no connection with ${link.id}, which leads the peers (${link.problem}), so its candidates cannot lead: each peer must reach every other one`
+  return `no connection with the Raft leader ${link.id} (${link.problem}), so its candidates cannot lead: each peer must reach every other one`
 }

@@ -37,7 +37,7 @@ export function missingQuorum(
     .map(({ peer, address, reason }) => `${peer} at ${address} (${reason.replace(` at ${address}`, '')})`)
     .join(', ')
   const needed = majoritySize(voters.length)
-  const unready = voters.length === 1 ? 'but it is not ready' : 'but not yet each other'
+  const unready = voters.length === 1 ? 'but it is not ready' : 'but they are not connected to each other yet'
   const must = votes < needed ? `${needed} must` : unready
   const not = silence === '' ? '' : `; no answer from ${silence}`
   return `no quorum yet: ${count} answer, ${must}. Answered: ${answered}${not}${waitIn(answers)}`

@@ -81,7 +81,7 @@ export function checkEmbeddedOptions<Options extends EmbeddedOptions>(
   const { discover } = Object(options) as { readonly discover?: unknown }
   if (discover !== undefined) {
     const message =
-      'replicas that find each other need Raft, and have no list of peers: use raft({ discover, expect }) without `peers`'
+      '`discover` works only with Raft, and replaces the list of peers: use raft({ discover, expect }) without `peers`'
     throw new MandateError('UNSUPPORTED', message, { feature: 'discover' })
   }
   checkOptions(options, rules, (add) => {

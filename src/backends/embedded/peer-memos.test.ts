@@ -140,5 +140,5 @@ it('reports once that a peer of an earlier version keeps no memo', async () => {
   )
   await memos.write('jobs', { from: null, to: 'one', token: 1n }, { signal })
   await memos.read('jobs', { signal })
-  expect(reports).toEqual([expect.stringContaining('peer a has a version that keeps no ticks')])
+  expect(reports).toEqual([expect.stringContaining('peer a runs a version that does not record job ticks')])
 })

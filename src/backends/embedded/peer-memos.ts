@@ -158,7 +158,7 @@ export class PeerMemos implements Memo {
   }
 
   #reportOld(peer: string): void {
-    const message = `peer ${peer} has a version that keeps no ticks, so the next leader may run a tick again: upgrade all peers`
+    const message = `peer ${peer} runs a version that does not record job ticks, so the next leader may run a tick again: upgrade all peers`
     const error = new MandateError('UNSUPPORTED', message, { feature: 'memo' })
     this.#reportOnce?.({ during: 'keeping the ticks of a schedule', error })
     this.#reportOnce = undefined
@@ -167,7 +167,7 @@ export class PeerMemos implements Memo {
 
 function overtaken(token: bigint, newest: bigint): MandateError {
   const message =
-    `the record of ticks has the token ${newest}, above this leader's ${token}. If this persists, the cluster was reinitialized ` +
+    `the job record has the token ${newest}, above this leader's ${token}. If this persists, the cluster was reinitialized ` +
     "with a clock that was set back: stop all peers and replicas, and delete the file 'memos' in each data directory. The last tick of each job may then run again"
   return new MandateError('BACKEND_UNAVAILABLE', message, {})
 }

@@ -22,7 +22,11 @@ export function readinessProblem(view: ClusterView, self: string | undefined): s
   if (self !== undefined && view.isDiscovered !== true && awaitsList(view, self)) return undefined
   if (own === undefined && (self === undefined || view.isDiscovered === true)) return missingQuorum(view)
   const silent = view.silent.find(({ peer }) => peer === self)
-  return silent?.reason ?? missingQuorum(view) ?? 'it has no contact with the quorum of the others'
+  return (
+    silent?.reason ??
+    missingQuorum(view) ??
+    'the other peers have a quorum, but this one has no contact with it'
+  )
 }
 
 /** A new peer is added when most voters have restarted with a list that names it, so it must not hold up their restarts. */

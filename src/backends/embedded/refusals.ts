@@ -21,7 +21,9 @@ export function sessionClosed(): MandateError<'CLOSED'> {
 }
 
 export function silentSession(): MandateError<'CLOSED'> {
-  return new MandateError('CLOSED', 'the session was silent for its lease, and ended', { what: 'session' })
+  return new MandateError('CLOSED', 'the session expired, because it was not renewed within its lease', {
+    what: 'session',
+  })
 }
 
 /** False if the problem shows that the peer runs: it has other credentials, or has answered with a refusal. */
@@ -37,5 +39,5 @@ export function unreachableMessage(tried: readonly PeerProblem[]): string {
     .join(', ')
   return tried.every(mayBeDown)
     ? `No peer answers: ${reasons}. Start the peers, or check their addresses.`
-    : `No peer serves this process: ${reasons}.`
+    : `No peer accepts this process: ${reasons}.`
 }

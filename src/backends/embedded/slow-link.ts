@@ -24,7 +24,7 @@ export function reportingSlowLink<From, To>(
       const tookMs = Math.round(env.clock.monotonicMs() - startMs)
       slow = tookMs > SLOW_HEARTBEATS * heartbeatMs ? slow + 1 : 0
       if (slow < SLOW_IN_A_ROW) return
-      const message = `a connection takes ${tookMs} ms, so the network or this process is too slow for a heartbeat of ${heartbeatMs} ms: if this candidate does not lead, use a longer lease, and a calmer timing in all processes`
+      const message = `a connection takes ${tookMs} ms, so the network or this process is too slow for a heartbeat of ${heartbeatMs} ms: if this candidate does not lead, use a longer lease, and a slower timing such as 'calm' in all processes`
       env.report({ during: 'reaching a peer', error: new Error(message) })
     }
     const connecting = connect(request)

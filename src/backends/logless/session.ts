@@ -112,5 +112,5 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
 
 /** No majority answered for a lease. The request may still take effect. */
 function unanswered(): MandateError {
-  return new MandateError('BACKEND_UNAVAILABLE', 'no majority of the peers answered for a lease', {})
+  return new MandateError('BACKEND_UNAVAILABLE', 'no majority of the peers answered within the lease', {})
 }

@@ -61,7 +61,7 @@ export class AcceptorCore implements Core<PaxosRequest, PaxosReply, AcceptorReco
   problem(now: number): Problem | undefined {
     if (!isUnsure(this.#acceptor, now)) return undefined
     const seconds = Math.ceil(this.#acceptor.recovered.longestLeaseMs / 1000)
-    const reason = `it was not stopped cleanly, and votes again ${seconds} s after its start: the longest lease that was in use. Another restart resets that wait`
+    const reason = `it was not stopped cleanly, and votes again ${seconds} s after its start, when the longest lease that was in use has expired. Restarting it again resets that wait`
     return { kind: 'unclean-restart', reason }
   }
 

@@ -68,7 +68,7 @@ it('campaigns in two hundred elections at a time, and lets timers run in between
 })
 
 it.each([
-  ['a client', undefined, 600_001, 'the lease has 600001 ms, and this cluster grants clients at most 600000'],
+  ['a client', undefined, 600_001, 'the lease is 600001 ms, but this cluster grants clients at most 600000'],
   ['a client', undefined, 600_000, undefined],
   ['a peer', 'a', 600_001, undefined],
 ])(

@@ -116,7 +116,7 @@ it('a change that leaves no voter, or names no member, is refused with a hint', 
     const error: unknown = await settled(driver.changeMembers(change, {})).catch((cause: unknown) => cause)
     return isMandateError(error, 'INVALID_OPTIONS') ? error.message : String(error)
   }
-  expect(await refusal({ remove: ['a', 'b', 'c'] })).toMatch('0 voters: leave 1 to 63')
+  expect(await refusal({ remove: ['a', 'b', 'c'] })).toMatch('0 voters: it needs 1 to 63')
   const { a = '' } = world.addresses
   expect(await refusal({ add: { d: 'd:1' }, remove: ['x'] })).toMatch('one of the members: a, b, c')
   expect(await refusal({ add: { d: a } })).toMatch("an address of its own: 'a' has the same")
@@ -204,5 +204,5 @@ it('reports a member for which a removal waits', async () => {
     report: ({ error }) => reports.push(String(error)),
   }
   await Promise.all([changeMembers({ remove: ['b'] }, access, {}), clock.advanceAsync(20_000)])
-  expect(reports).toEqual([expect.stringContaining('the change of the members waits; no answer from c')])
+  expect(reports).toEqual([expect.stringContaining('the membership change is waiting; no answer from c')])
 })

@@ -76,7 +76,7 @@ function silentMembers(silent: ClusterView['silent'], leader: PeerStatus | undef
   const names = silent.flatMap(({ peer }) => (leader?.members?.wanted[peer] === undefined ? [] : peer))
   return names.length === 0
     ? undefined
-    : `the change of the members waits; no answer from ${names.join(', ')}`
+    : `the membership change is waiting; no answer from ${names.join(', ')}`
 }
 
 /** Returns a warning for a probably misspelt key. It is not refused, because existing programs may pass extra keys. */
@@ -96,7 +96,7 @@ export function checkChange(change: MembersChange): void {
   for (const [id, address] of Object.entries(add)) {
     if (!isAddress(address)) throw invalidOption('members', `${id}=${address}`, 'id=host:port')
     if (remove.includes(id)) {
-      const message = `'${id}' cannot replace itself: with an empty directory it takes its place again when it starts at its old address. At another address, give the new peer another id`
+      const message = `'${id}' cannot replace itself: to replace a lost disk, start the peer at its old address with an empty directory. A peer at another address needs another id`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'members', value: id })
     }
   }
@@ -111,7 +111,7 @@ function refuseOldPeers(answers: readonly PeerStatus[], leader: PeerStatus | und
   const isMember = (peer: string): boolean => voters === undefined || [...voters, ...learners].includes(peer)
   const old = answers.find(({ peer, members, term }) => members === undefined && term !== 0 && isMember(peer))
   if (old === undefined) return
-  const message = `peer '${old.peer}' runs version ${old.version}, whose members are fixed: upgrade all peers first`
+  const message = `peer '${old.peer}' runs version ${old.version}, which cannot change members: upgrade all peers first`
   throw new MandateError('UNSUPPORTED', message, { feature: 'members' })
 }
 

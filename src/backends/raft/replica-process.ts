@@ -74,7 +74,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
     }
     const waits = (): string =>
       replica.memory.fate.is === 'lost'
-        ? `replica '${id}' is in no cluster yet: ${replica.shown.waits ?? 'it looks for one'}`
+        ? `replica '${id}' is in no cluster yet: ${replica.shown.waits ?? 'it is looking for one'}`
         : `replica '${id}' has no vote, because it has no data of this cluster`
     const refuse = () => ({ code: 'BACKEND_UNAVAILABLE', message: waits() }) as const
     let told: string | undefined

@@ -158,7 +158,7 @@ test('a quorum of peers that are not connected yet is not reported as missing, a
   const answers = [peerStatus('b', {}), peerStatus('c', {})]
   const silent = [{ peer: 'a', address: 'h:1', kind: 'unreachable' as const, reason: 'ECONNREFUSED' }]
   expect(missingQuorum({ answers, silent })).toBe(
-    'no quorum yet: 2 of 3 peers answer, but not yet each other. Answered: b, c; no answer from a at h:1 (ECONNREFUSED)',
+    'no quorum yet: 2 of 3 peers answer, but they are not connected to each other yet. Answered: b, c; no answer from a at h:1 (ECONNREFUSED)',
   )
 })
 

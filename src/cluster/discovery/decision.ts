@@ -37,7 +37,7 @@ export function decide(
     ({ replica }, index) => blank.findIndex((other) => other.replica.id === replica.id) !== index,
   )
   if (twin !== undefined) return wait(duplicateId(twin.replica.id))
-  if (self.isStopping === true) return wait('it stops, or cannot write to its data directory')
+  if (self.isStopping === true) return wait('it is stopping, or cannot write to its data directory')
   const lack = tooFew(blank, foundersNeeded(self))
   if (lack !== undefined) return wait(lack)
   const ready = blank.filter(isReady)
@@ -69,7 +69,7 @@ export function tooFew(replicas: readonly Located[], expect: number): string | u
   const ready = replicas.filter(isReady)
   if (ready.length >= expect) return undefined
   const unable = replicas.filter(({ replica }) => replica.isStopping === true)
-  const beside = unable.map(({ replica }) => `; ${replica.id} stops, or cannot write`).join('')
+  const beside = unable.map(({ replica }) => `; ${replica.id} is stopping, or cannot write`).join('')
   const names = ready.length === 0 ? '' : `: ${ready.map(({ replica }) => replica.id).join(', ')}`
   return `${ready.length} of ${expect} replicas run${names}${beside}`
 }
@@ -87,7 +87,7 @@ function silenceIn(view: View): string | undefined {
 function busyIn(view: View, isForced: boolean): string | undefined {
   const busy = replicasIn(view).find(({ replica }) => (isForced ? replica.isMember : replica.plan !== null))
   const doing =
-    busy?.replica.isMember === true ? 'has not left the last cluster yet' : 'takes part in a bootstrap'
+    busy?.replica.isMember === true ? 'has not left the last cluster yet' : 'is taking part in a bootstrap'
   return busy && `${busy.replica.id} at ${busy.address} ${doing}`
 }
 

@@ -201,7 +201,7 @@ describe('Replica', () => {
     world.full.add(full)
     world.run(30_000)
     expect(world.processes.get('b')?.replica.shown.waits).toMatch(
-      new RegExp(`^2 of 3 .* ${full} stops, or cannot write`),
+      new RegExp(`^2 of 3 .* ${full} is stopping, or cannot write`),
     )
     world.start('d')
     world.run(3000)

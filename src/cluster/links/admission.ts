@@ -125,7 +125,7 @@ function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: b
   if (then === undefined && shown.incarnation > known.incarnation) {
     return (
       `peer '${peer}' is at start ${shown.incarnation}, but was seen at start ${known.incarnation}, which it has not ` +
-      'shown among its own; it is asked for it, and admitted once it shows that one'
+      'listed in its handshake yet; it will be admitted once it confirms that start'
     )
   }
   return (

@@ -24,6 +24,6 @@ export function mayActAs(identity: Connection['identity'], role: Role): boolean 
 }
 
 export function forbidden(role: Role): ErrorReply {
-  const reason = `these credentials do not allow the role '${role}'; use a certificate or a key for it`
+  const reason = `these credentials do not allow the role '${role}'; use a certificate or key that has this role`
   return { code: 'FORBIDDEN', message: reason, details: { reason } }
 }

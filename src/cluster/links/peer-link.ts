@@ -85,7 +85,7 @@ export class PeerLink {
 
   get problem(): Problem | undefined {
     if (!this.up) return this.#problem
-    return this.isSilent ? unreachable(`no answer any more at ${this.#options.address}`) : undefined
+    return this.isSilent ? unreachable(`${this.#options.address} has stopped answering`) : undefined
   }
 
   /**

@@ -27,7 +27,9 @@ export function watchForDeletion(path: string, deleted: (error: Error) => void):
     if (loss === undefined || !isWatching) return
     unwatch()
     const fix = `${FIXES[loss]}, and wait for \`mandate status --wait\` before you restart the next one`
-    deleted(new Error(`${path} was ${loss} while the peer runs, so its votes are on no disk: ${fix}`))
+    deleted(
+      new Error(`${path} was ${loss} while the peer was running, so its votes are no longer on disk: ${fix}`),
+    )
   }
   const changed = (): void => void look()
   watchFile(path, { persistent: false, interval: LOOK_MS }, changed)

@@ -177,7 +177,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
   it('is the only lock if the directory accepts no socket', async () => {
     mkdirSync(join(folder, 'in-use.sock', 'cannot be replaced'), { recursive: true })
     const held = await lockFolder(folder)
-    expect(held.weakness?.message).toContain('another container is not kept out')
+    expect(held.weakness?.message).toContain('does not exclude other containers')
     await expect(lockFolder(folder)).rejects.toMatchObject(refusal)
     await held.release()
     await (await lockFolder(folder)).release()

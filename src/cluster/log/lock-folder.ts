@@ -48,7 +48,7 @@ export async function lockFolder(folder: string, system: NodeJS.Platform = platf
     // Some file systems do not support sockets, and some directories accept no new files. Only the abstract socket name
     // (`lockName`) protects the directory then.
     weakness = new Error(
-      `${folder} accepts no lock socket (${messageOf(error)}), so a process in another container is not kept out: ` +
+      `cannot create a lock socket in ${folder} (${messageOf(error)}), so the lock does not exclude other containers: ` +
         'use a local directory that belongs to this user, or never start two containers on it',
     )
     return undefined

@@ -96,10 +96,10 @@ function groupProblem(
     if (file.size - offset < GROUP_HEADER_BYTES) return TORN
     const rest = file.read(offset, file.size - offset)
     const interrupted = hasZeroSector(rest, offset) && !holdsGroup(rest.subarray(1), sequence)
-    return interrupted ? TORN : 'the head of a record group is damaged'
+    return interrupted ? TORN : 'the header of a record group is damaged'
   }
   if (header.sequence !== sequence)
-    return `record group ${header.sequence} stands in the place of number ${sequence}`
+    return `found record group ${header.sequence} where group ${sequence} was expected`
   const start = offset + GROUP_HEADER_BYTES
   const end = start + header.length
   if (end > file.size) return TORN
@@ -107,7 +107,7 @@ function groupProblem(
   if (crc32(payload) === header.payloadCrc) return undefined
   // A record's length begins with zeros. At the end of a sector they would look like a sector that was not written.
   const hasHole = hasZeroSector(payload.subarray(RECORD_HEADER_BYTES), start + RECORD_HEADER_BYTES)
-  return end === file.size && hasHole ? TORN : 'the checksum of a record group differs'
+  return end === file.size && hasHole ? TORN : 'the checksum of a record group does not match'
 }
 
 /** Whether an intact group follows, which proves that everything before it was acknowledged. */

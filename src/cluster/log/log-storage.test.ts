@@ -257,7 +257,7 @@ describe('logStorage', () => {
     await deleteOpen(dataDir)
     await expect
       .poll(() => storage.reports, { timeout: 30_000 })
-      .toEqual([expect.stringContaining('was deleted while the peer runs')])
+      .toEqual([expect.stringContaining('was deleted while the peer was running')])
     await storage.close()
   })
 
@@ -268,7 +268,7 @@ describe('logStorage', () => {
     writeFileSync(join(dataDir, 'log'), '')
     await expect
       .poll(() => append(storage, vote(1)).then(() => storage.reports), { timeout: 30_000 })
-      .toEqual([expect.stringContaining('was emptied while the peer runs')])
+      .toEqual([expect.stringContaining('was emptied while the peer was running')])
     await storage.close()
   })
 

@@ -141,7 +141,7 @@ export function readReplicaFile(folder: string): Content | null {
     // A file that cannot be opened may still be intact.
     if ('syscall' in Object(cause)) throw diskError(folder, cause)
     const reason = messageOf(cause)
-    const fix = 'remove the data directory: a replica without data is admitted'
+    const fix = 'remove the data directory, and the replica will rejoin without data'
     throw new MandateError(
       'DATA_CORRUPT',
       `${file}: ${reason}; ${fix}`,

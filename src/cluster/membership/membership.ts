@@ -258,7 +258,7 @@ export class Membership {
     }
     this.#noteLost(peer, known)
     this.#considerLost(peer, seen.founding === null)
-    if (seen.isOldVersion) return `peer '${peer}' is of a version that cannot join this cluster: upgrade it`
+    if (seen.isOldVersion) return `peer '${peer}' runs a version that cannot join this cluster: upgrade it`
     const next =
       seen.founding === null
         ? 'To admit it, all peers reinitialize within a minute, which ends every leadership for a moment'

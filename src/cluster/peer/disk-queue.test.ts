@@ -60,5 +60,5 @@ it('reports three slow writes in a row once, and not the writes that one stall d
   writeSlowly(5)
   expect(told).toEqual([])
   for (let count = 0; count < 5; count++) writeSlowly(1)
-  expect(told).toEqual([expect.stringContaining('a calmer timing')])
+  expect(told).toEqual([expect.stringContaining('a slower timing')])
 })

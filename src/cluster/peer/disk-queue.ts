@@ -18,7 +18,7 @@ const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) /
 /** With the default timing, elections begin to fail a little above this. */
 const SLOW_MS = 400
 const SLOW_WRITES = 3
-const SLOW = `writes to the peer's log take more than ${SLOW_MS} ms, because the disk is slow or the event loop is busy: if nobody is elected, use a faster disk, shorter synchronous work, or a calmer timing on all peers`
+const SLOW = `writes to the peer's log take more than ${SLOW_MS} ms, because the disk is slow or the event loop is busy: if nobody is elected, use a faster disk, shorter synchronous work, or a slower timing such as 'calm' on all peers`
 
 interface Gate {
   readonly after: number

@@ -4,7 +4,7 @@ import type { PeerStatus } from '../wire/messages.ts'
 import type { PeerContacts } from './peer-contacts.ts'
 import type { HostOptions } from './peer-engine.ts'
 
-const ONE_WAY = 'it is reached, but does not connect back; check its list of peers, and the firewall'
+const ONE_WAY = 'it is reachable, but does not connect back; check its list of peers, and the firewall'
 
 interface StatusParts {
   readonly contacts: PeerContacts

@@ -4,7 +4,7 @@ import { MandateError } from '../../errors.ts'
 export function stoppedError(failure: unknown): MandateError {
   return new MandateError(
     'CLOSED',
-    'this peer stopped by itself: fix the cause, most likely a full or broken disk, and start it again',
+    'this peer stopped because of an error: fix the cause, most likely a full or broken disk, and start it again',
     { what: 'peer' },
     { cause: failure },
   )

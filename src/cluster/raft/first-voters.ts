@@ -26,7 +26,7 @@ export function firstVoters(
   const seen = firstAmong([...new Set([self, ...newestOfEach(records).map(({ peer }) => peer)])])
   if (seen !== undefined) return seen
   const message =
-    `peer '${self}' does not know with which peers its cluster began: start it with that list, and then ` +
+    `peer '${self}' does not know its cluster's original peers: start it with that list, and then ` +
     'change the members with `mandate members`'
   throw new MandateError('CLUSTER_MISMATCH', message, {
     expected: 'the first list of peers',

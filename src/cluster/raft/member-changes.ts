@@ -89,7 +89,7 @@ export class MemberChanges {
     )
     const count = Object.keys(wanted).length
     if (count === 0 || count > VOTERS_MAX || textOf(wanted).length > TEXT_MAX) {
-      const message = `the cluster would have ${count} voters: leave 1 to ${VOTERS_MAX}, with short addresses`
+      const message = `the cluster would have ${count} voters: it needs 1 to ${VOTERS_MAX}, whose ids and addresses fit into ${TEXT_MAX} characters`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'members', value: count })
     }
     const moved = Object.keys(add).find((peer) => (listed[peer] ?? add[peer]) !== add[peer])

@@ -35,7 +35,7 @@ export class Observers {
     const observer: Observer = { link, id, election, state: 'stale', toldUnknown: false }
     const ofLink = this.#observers.get(link) ?? new Map<number, Observer>()
     if (ofLink.size >= observedMax) {
-      const message = `this connection follows ${observedMax} elections already; follow the others over another one`
+      const message = `this connection already observes ${observedMax} elections; observe the others over another connection`
       const details = { limit: 'observed elections', value: observedMax + 1, max: observedMax }
       link.send({ type: 'error', id, error: { code: 'LIMIT_EXCEEDED', message, details } })
       return

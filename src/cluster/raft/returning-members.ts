@@ -29,7 +29,7 @@ const STUCK_MS = 10_000
 const STUCK_ELECTIONS = 4
 
 const NOT_LET_IN =
-  'it has no data, and no leader has let it vote. A leader first waits for the lease of its earlier process. If it takes longer, check that the others can reach the address that `mandate members` shows for it'
+  'it has no data, and no Raft leader has readmitted it. The leader first waits until the lease of the earlier process has expired. If it takes longer than that, check that the others can reach the address that `mandate members` shows for it'
 const REPLACED =
   'its directory is no longer valid, because the peer was removed, or ran with another directory'
 

@@ -14,7 +14,7 @@ export const ENDS = {
   closed: { code: 'CLOSED', message: 'the session was closed', details: { what: 'session' } },
   expired: {
     code: 'LEADERSHIP_LOST',
-    message: 'the session was silent for its lease, and a majority of the voters withdrew from it',
+    message: 'the session expired, because a majority of the voters received no renewal within its lease',
   },
   unknown: { code: 'CLOSED', message: 'there is no such session', details: { what: 'unknown session' } },
 } as const satisfies Record<string, ErrorReply>

@@ -32,7 +32,7 @@ interface RosterMemberParts {
 }
 
 export function chosenByLeader(): MandateError<'UNSUPPORTED'> {
-  const message = 'replicas that find each other choose their voters: start or stop replicas'
+  const message = 'a cluster with `discover` chooses its own voters: start or stop replicas instead'
   return new MandateError('UNSUPPORTED', message, { feature: 'members' })
 }
 

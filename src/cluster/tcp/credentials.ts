@@ -69,7 +69,7 @@ function certificates(
   const parse = (files: readonly string[]) => {
     const [cert = '', key, ca = ''] = files.map(pemOf)
     if (!beginsWithCertificate(ca))
-      throw unusable(caFile, 'is not a list of certificates; write those of the CAs as PEM')
+      throw unusable(caFile, 'is not a list of certificates; it must hold the CA certificates in PEM format')
     const damage = damageIn(ca)
     if (damage !== undefined)
       report({
@@ -122,7 +122,7 @@ function certificates(
     identityOf(socket) {
       const certificate = socket.getPeerCertificate()
       if (Object.keys(certificate).length === 0)
-        return 'it presents no certificate; give it `tls` with files of its own'
+        return 'it presents no certificate; set its `tls` option to its own certificate and key'
       if (!socket.authorized) return refusalOf(certificate, String(socket.authorizationError))
       const identity = identityIn(certificate)
       if (identity.role === 'peer') checkRole(certificate)
@@ -140,7 +140,7 @@ function refusalOf(certificate: PeerCertificate, code: string): string {
       : `${name} expired on ${to}; renew it`
   if (code === 'UNABLE_TO_GET_ISSUER_CERT') return NO_ROOT
   if (code === 'INVALID_PURPOSE')
-    return `${name} is not for clients; leave out its extended key usage, or add clientAuth. Else check its key usage and its CA`
+    return `${name} is not for clients; leave out its extended key usage, or add clientAuth. Otherwise check its key usage and its CA`
   if (code === 'CERT_NOT_YET_VALID')
     return `${name} is not valid before ${from}; compare the clocks of both machines`
   return `${name} is not signed by the CA in caFile (${code}); use one CA for the whole cluster`

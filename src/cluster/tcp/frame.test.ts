@@ -46,7 +46,7 @@ describe('FrameReader', () => {
 
   it('refuses a frame at its declared length, before its payload arrives', () => {
     const header = encodeFrame('message', Buffer.alloc(1025)).subarray(0, 10)
-    expect(refusal(header)).toBe('frame of 1025 bytes, at most 1024 are read here')
+    expect(refusal(header)).toBe('frame of 1025 bytes, the limit is 1024')
     const huge = Buffer.from(header)
     huge.writeUInt32BE(0xffff_ffff, 0)
     expect(refusal(huge)).toContain('frame of 4294967295 bytes')

@@ -94,7 +94,7 @@ export class FrameReader {
         refuse(`frame version ${version}, this peer reads version ${FRAME_VERSION}`)
       if (type === undefined) refuse(`unknown frame type ${data[offset + 5]}`)
       if (length > this.maxPayloadBytes) {
-        refuse(`frame of ${length} bytes, at most ${this.maxPayloadBytes} are read here`)
+        refuse(`frame of ${length} bytes, the limit is ${this.maxPayloadBytes}`)
       }
       const end = offset + HEADER_BYTES + length
       if (data.length < end) break

@@ -35,7 +35,7 @@ export const blankReason = (peer: string): string => `peer '${peer}' has no data
 
 export function wrongProtocol(theirs: number): ErrorReply | null {
   if (theirs === PROTOCOL) return null
-  const reason = `protocol ${theirs} is spoken there, protocol ${PROTOCOL} here; run the same version on both sides`
+  const reason = `the connecting side uses protocol ${theirs}, and the peer uses protocol ${PROTOCOL}; run the same version on both sides`
   return { code: 'PROTOCOL_ERROR', message: reason, details: { reason } }
 }
 
@@ -63,7 +63,8 @@ export function wrongCluster(
   const fix = isNewPeer ? `, or ?cluster=${ours} in its URL` : added
   const names = differentNames(ours, theirs)
   const agree = names ?? `every process needs exactly the same peers, and the same token base if any${fix}`
-  const both = runs && isTheirMember ? '. Both have begun, so each may have a leader: stop the wrong one' : ''
+  const both =
+    runs && isTheirMember ? '. Both are running, so each may have a leader: stop the wrong one' : ''
   const message = `peer '${self}' belongs to cluster '${ours}', not to '${theirs}'; ${agree}${both}`
   const kind = names === undefined ? 'other-peer-list' : 'other-cluster-name'
   return { code: 'CLUSTER_MISMATCH', kind, message, details: { expected: theirs, actual: ours, runs } }

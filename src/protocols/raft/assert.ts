@@ -14,7 +14,7 @@ export function assertSafeInteger(what: string, value: number): void {
   if (Number.isSafeInteger(value) && value >= 0) return
   throw new MandateError(
     'LIMIT_EXCEEDED',
-    `${what} ${value} is not a safe integer (0 to ${Number.MAX_SAFE_INTEGER}); a cluster that got there honestly ` +
+    `${what} ${value} is not a safe integer (0 to ${Number.MAX_SAFE_INTEGER}); if the cluster has really reached this value, it ` +
       'must be recreated with a tokenBase above its last token',
     { limit: what, value, max: Number.MAX_SAFE_INTEGER },
   )

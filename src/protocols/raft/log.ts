@@ -38,7 +38,7 @@ export function recoverLog<Data>(
     const reason = `entry ${base.index + position + 1} says index ${index}, term ${term}, after term ${previousTerm} and with hard state at term ${newestTerm}`
     throw new MandateError(
       'DATA_CORRUPT',
-      `the recovered log is not a log: ${reason}; remove this peer's data, and let it join under another id`,
+      `the recovered log is inconsistent: ${reason}; remove this peer's data, and let it join under another id`,
       { file: 'log', offset: position, reason },
     )
   }
@@ -106,7 +106,7 @@ export function overwrite<Data>(log: Log<Data>, entries: readonly Entry<Data>[])
   assertSafeInteger('log index', first.index + entries.length - 1)
   invariant(
     first.index <= lastIndex(log) + 1,
-    `entry ${first.index} would leave a gap behind ${lastIndex(log)}`,
+    `entry ${first.index} would leave a gap after ${lastIndex(log)}`,
   )
   invariant(first.index > log.base.index, `entry ${first.index} is in the snapshot up to ${log.base.index}`)
   log.entries.length = first.index - log.base.index - 1

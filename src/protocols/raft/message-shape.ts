@@ -11,7 +11,7 @@ export function checkMessage(from: PeerId, message: RaftMessage<unknown>): void 
   for (const entry of message.entries) {
     if (entry.index !== index + 1 || entry.term < term || entry.term > message.term) {
       const place = `${entry.index}/${entry.term} after ${index}/${term}`
-      throw refusal(from, message, `entry ${place} in term ${message.term} cannot stand in a log`)
+      throw refusal(from, message, `entry ${place} in term ${message.term} is out of sequence`)
     }
     index = entry.index
     term = entry.term

@@ -106,7 +106,7 @@ describe('the checks find a planted bug', () => {
         }
       }
       expect(found, `no violation in ${enoughSeeds} seeds`).toBeDefined()
-      expect(String(found)).toMatch(/SafetyViolation|invariant|cannot stand in a log/)
+      expect(String(found)).toMatch(/SafetyViolation|invariant|is out of sequence/)
     })
   }
 })

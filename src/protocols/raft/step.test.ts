@@ -211,7 +211,7 @@ describe('invalid input', () => {
         entries,
         commit: 0,
       }
-      expect(() => receive(raft, 'b', append)).toThrow(/cannot stand in a log/)
+      expect(() => receive(raft, 'b', append)).toThrow(/is out of sequence/)
       expect(raft).toMatchObject({ term: 0, log: { entries: [] } })
     }
   })
@@ -229,7 +229,7 @@ describe('invalid input', () => {
   it('a recovered log with gaps, decreasing terms or a term from the future is refused', () => {
     const hardState = { term: 2, votedFor: null }
     for (const entries of [entriesOf([1], 2), entriesOf([2, 1]), entriesOf([3]), entriesOf([0])]) {
-      expect(() => createRaft<string>(options, { hardState, entries })).toThrow(/not a log/)
+      expect(() => createRaft<string>(options, { hardState, entries })).toThrow(/log is inconsistent/)
     }
   })
 })

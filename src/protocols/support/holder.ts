@@ -66,7 +66,7 @@ export function createHolder<Instant>({ configuration, epoch }: HolderOptions): 
  */
 export function sent<Instant>(holder: Holder<Instant>, sequence: number, instant: Instant): void {
   if (!(Number.isSafeInteger(sequence) && sequence > holder.lastSequence)) {
-    const reason = `keepalive ${sequence} follows ${holder.lastSequence}; number them upwards`
+    const reason = `keepalive ${sequence} follows ${holder.lastSequence}; their numbers must increase`
     throw new MandateError('INTERNAL', `keepalives are out of order: ${reason}`, { reason })
   }
   holder.lastSequence = sequence
