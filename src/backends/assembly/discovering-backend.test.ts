@@ -19,7 +19,7 @@ it.each<[Readonly<Record<string, unknown>>, string]>([
   [{ expect: undefined, dataDir: './data' }, 'expect is absent: expected the number of voters'],
   [{ discover: 'billing-peers' }, "address is 'billing-peers'"],
   [{ peers: {} }, 'use raft({ discover, expect }) without `peers`'],
-  [{ pers: {} }, 'pers is'],
+  [{ pers: {} }, "unknown option 'pers'"],
 ])('refuses %j', (options, message) => {
   expect(() => raft({ ...base, ...options })).toThrow(message)
 })
