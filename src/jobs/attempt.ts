@@ -1,3 +1,4 @@
+import type { BackgroundFailure } from '../contract/backend.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
 import { isAbort } from '../election/run-work.ts'
 import { MandateError, messageOf } from '../errors.ts'
@@ -20,9 +21,11 @@ const STOP_REASONS = {
 
 export type StopReason = keyof typeof STOP_REASONS
 
+export type WorkFailure = Pick<BackgroundFailure, 'error' | 'fromCallback'>
+
 export interface AttemptEnd extends RunEnd {
   /** What the work threw, or why it counts as failed. Absent if it only followed its signal. */
-  readonly failure?: { readonly error: unknown } | undefined
+  readonly failure?: WorkFailure | undefined
   readonly mayRetry: boolean
 }
 
@@ -70,7 +73,7 @@ export class Attempt {
   }
 
   /** Resolves when the work has settled or was abandoned. `failedLate` gets the error of abandoned work. Never rejects. */
-  async execute(failedLate: (error: unknown) => void): Promise<AttemptEnd> {
+  async execute(failedLate: (failure: WorkFailure) => void): Promise<AttemptEnd> {
     const { timeoutMs } = this.#settings
     if (timeoutMs !== Infinity) this.#timers.push(this.#clock.setTimer(timeoutMs, () => this.stop('timeout')))
     // A cancellation may have arrived while the start was being recorded.
@@ -86,7 +89,7 @@ export class Attempt {
     this.request.attempt.catch(() => undefined)
     const settled = await Promise.race([settling, this.#abandoned.promise])
     if (settled === undefined)
-      void settling.then((late) => this.#failureIn(late)).then((late) => late && failedLate(late.error))
+      void settling.then((late) => this.#failureIn(late)).then((late) => late && failedLate(late))
     return this.#endOf(settled)
   }
 
@@ -152,9 +155,11 @@ export class Attempt {
     }
   }
 
-  #failureIn(settled: Settled | undefined): AttemptEnd['failure'] {
+  #failureIn(settled: Settled | undefined): WorkFailure | undefined {
     if (typeof settled !== 'object') return undefined
-    return this.run.reason !== undefined && isAbort(settled.error, this.run.signal) ? undefined : settled
+    return this.run.reason !== undefined && isAbort(settled.error, this.run.signal)
+      ? undefined
+      : { ...settled, fromCallback: true }
   }
 
   #why(): string {

@@ -4,6 +4,7 @@ import type { ElectionLogger } from '../election/logger.ts'
 import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
 import { publish } from '../observability/channels.ts'
+import type { WorkFailure } from './attempt.ts'
 import { jobCommand } from './names.ts'
 import type { JobRun } from './run-request.ts'
 import { mayBegin } from './run-rules.ts'
@@ -85,8 +86,8 @@ export class JobReports {
     this.#log(`closing, so tick ${timeOf(tick)} of job '${this.#about.job}' is left to the other replicas`)
   }
 
-  workFailed(error: unknown): void {
-    this.#env.report({ during: `job '${this.#about.job}'`, error, fromCallback: true })
+  workFailed(failure: WorkFailure): void {
+    this.#env.report({ during: `job '${this.#about.job}'`, ...failure })
   }
 
   storeFailed(error: unknown): void {

@@ -44,7 +44,7 @@ export class Runner {
     void attempt.over.then(() => this.#unfinished.delete(attempt))
     try {
       this.stopCancelled()
-      const end = await attempt.execute((error) => this.#parts.reports.workFailed(error))
+      const end = await attempt.execute((failure) => this.#parts.reports.workFailed(failure))
       const ended = this.#end(request, started, end)
       // If this write fails, the next turn delivers the outcome.
       stored.remember(ended)
@@ -117,7 +117,7 @@ export class Runner {
     reports.ended(runIn(ended, request.lane), request.lane, settings.repeats)
     // The caller of `run()` gets the error of the last attempt.
     const isThrown = request.plan.source === 'run' && retryAt === undefined
-    if (end.failure !== undefined && !isThrown) reports.workFailed(end.failure.error)
+    if (end.failure !== undefined && !isThrown) reports.workFailed(end.failure)
     return ended
   }
 

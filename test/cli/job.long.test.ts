@@ -1,9 +1,11 @@
-/** `mandate job`, as a real process, against a replica in this process on the `local` backend. */
+/** `mandate job`, as a real process, against replicas in this process. */
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { local } from '../../src/backends/local.ts'
+import { raft } from '../../src/backends/raft.ts'
 import { createJobs, type CronOptions, type Jobs, type JobWork } from '../../src/jobs/index.ts'
+import { peerTable } from '../integration/loopback.ts'
 import { Stage } from './processes.ts'
 
 let stage: Stage
@@ -71,4 +73,31 @@ it('pause and resume are stored, and a misspelt job is refused', async () => {
     code: 64,
     stderr: expect.stringContaining('its jobs are report'),
   })
+})
+
+it('reaches the replicas of a Raft cluster as a client, whatever mode they use', async () => {
+  const peers = await peerTable('a', 'b', 'c')
+  const runs: string[] = []
+  const replicas = Object.keys(peers).map((self) => {
+    const backend = raft({
+      self,
+      peers,
+      dataDir: join(stage.folder, self),
+      onBackgroundFailure: () => undefined,
+    })
+    const replica = createJobs({ name: 'shop', backend, exclusivity: 'token', leaseMs: 5000 })
+    onTestFinished(() => backend.close())
+    replica.cron('report', '0 3 29 2 *', () => runs.push(self))
+    return replica
+  })
+  await expect.poll(() => replicas[0]!.last('report')).toBeDefined()
+  await replicas[0]!.pause('report')
+  const url = `raft://${Object.entries(peers)
+    .map(([id, address]) => `${id}@${address}`)
+    .join(',')}`
+  expect(await stage.finish(['job', 'trigger', 'shop', 'report', '--backend', url])).toMatchObject({
+    code: 0,
+  })
+  expect(runs).toHaveLength(1)
+  await Promise.all(replicas.map(({ close }) => close()))
 })

@@ -11,6 +11,8 @@ const JOB = 'Reports/Zürich'
 
 const LEAP_DAY = '0 3 29 2 *'
 const RETRY_AND_POLL_MS = 10_000
+/** Some runs fail on purpose, and would otherwise cause process warnings. */
+const SILENT = { info: () => undefined, warn: () => undefined }
 
 /** The expected and the new text of each write. Only the first and the fourth find what they expect. */
 const WRITES = [
@@ -31,7 +33,7 @@ async function replica(scene: Scene, id: string): Promise<Jobs | undefined> {
   if (backend.memo === undefined) return undefined
   // Loaded here, so that importing the test kit does not load croner.
   const { createJobs } = await import('../../jobs/index.ts')
-  return createJobs({ name: ELECTION, backend, exclusivity, leaseMs, candidate: { id }, logger: false })
+  return createJobs({ name: ELECTION, backend, exclusivity, leaseMs, candidate: { id }, logger: SILENT })
 }
 
 export const jobs = theme('jobs', ({ it, when }) => {
